@@ -94,8 +94,9 @@ void FlagList::begin(lab::NodeKind kind, bool isAll)
     for (const auto& flag : lab::kindOf(kind).flags())
         m_known.insert(QString::fromStdString(flag.name),
             {QString::fromStdString(flag.value), QString::fromStdString(flag.about)});
+    const bool staysOpen = !m_isAll && m_fold->isChecked(); // the same flag is often changed on both of a pair
     m_isAll = isAll;
-    m_fold->setChecked(isAll);
+    m_fold->setChecked(isAll || staysOpen);
     rebuild({});
 }
 

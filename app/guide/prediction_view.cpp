@@ -82,7 +82,8 @@ void PredictionView::addNumbers(const std::vector<lab::QuestionView>& questions,
     grid->setHorizontalSpacing(10);
     grid->setVerticalSpacing(3);
     grid->setColumnStretch(0, 1);
-    grid->addWidget(label(byLab ? tr("lab's answer") : tr("your answer"), this, true), 0, 1, Qt::AlignRight);
+    // The head may reach over the names: in a narrow guide they need the room beside the numbers.
+    grid->addWidget(label(byLab ? tr("lab's answer") : tr("your answer"), this, true), 0, 0, 1, 2, Qt::AlignRight);
     grid->addWidget(label(tr("result"), this, true), 0, 2, 1, 2, Qt::AlignRight);
     int row = 1;
     for (const auto& question : questions) {

@@ -51,6 +51,13 @@ bool asksAboutStory(const lab::StepView& step)
     return isAsked && step.kind != "predict";
 }
 
+/// Something began in it.
+bool hasNews(const lab::StoryReader& reader, const StorySection& section)
+{
+    return std::ranges::any_of(reader.blocks(section.from, section.to),
+        [&](const lab::StoryBlock& block) { return block.from > section.from; });
+}
+
 } // namespace
 
 std::vector<StorySection> storySections(
@@ -78,8 +85,14 @@ std::vector<StorySection> storySections(
     }
     if (out.empty())
         out.push_back({.title = {}, .from = zeroTime, .to = now, .rows = {}});
+    const bool isOver = guide.finished || !last.empty();
+    while (isOver && out.size() > 1 && !hasNews(reader, out.back())) { // what it asks for was done a step early
+        const auto to = out.back().to;
+        out.pop_back();
+        out.back().to = to;
+    }
     out.back().title.clear();
-    out.back().isOver = guide.finished || !last.empty();
+    out.back().isOver = isOver;
     for (auto& section : out)
         section.rows = reader.rows(section.from, section.to);
     std::erase_if(out, [&](const StorySection& one) { return &one != &out.back() && one.rows.empty(); });

@@ -63,7 +63,8 @@ private:
 };
 
 /// The steps of a run as sections, the one that is told at `now` last. A step that only asks goes on with the story of
-/// the one before it. `last`: the id of the last one to be told; empty: all.
+/// the one before it, and so does a finished one in which nothing began.
+/// `last`: the id of the last one to be told; empty: all.
 std::vector<StorySection> storySections(
     const lab::StoryReader& reader, const lab::GuideView& guide, Time now, const std::string& last = {});
 

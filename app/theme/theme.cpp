@@ -343,7 +343,7 @@ QToolButton[kind="segment"] { border: 1px solid transparent; border-radius: 6px;
 QToolButton[kind="segment"]:checked { color: @text; background: @panel; border-color: @line; font-weight: 600; }
 QToolButton[kind="segment"]:focus { border: 2px solid @accent; padding: 2px 1px; }
 QToolButton::menu-indicator { image: none; width: 0; }
-QComboBox { padding-right: @arrow; }
+QComboBox { padding-right: @arrow; combobox-popup: 0; }
 QComboBox:focus { padding-right: @arrow; }
 QComboBox::drop-down { border: none; width: 0; }
 QComboBox::down-arrow { image: none; }

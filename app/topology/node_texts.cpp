@@ -6,6 +6,7 @@
 
 #include <QCoreApplication>
 #include <QFontMetricsF>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <cmath>
@@ -45,6 +46,15 @@ QString roleOf(const lab::NodeView& node)
                                                   : state.section(u',', 0, 0);
 }
 
+/// In the colour of notifications the number says enough.
+QString briefOf(const lab::NodeView& node, const QString& pill)
+{
+    static const QRegularExpression number(QStringLiteral("[0-9]+"));
+    const auto found = number.match(pill);
+    const bool isSender = node.kind == lab::NodeKind::Alertmanager && node.badgeKind == "notification";
+    return isSender && found.hasMatch() ? CardText::tr("sent %1", "notifications").arg(found.captured()) : QString();
+}
+
 /// Before the last clause; −1 where there is one alone.
 qsizetype clauseEnd(const QString& text)
 {
@@ -68,6 +78,7 @@ CardTexts cardTexts(const lab::NodeView& node)
 {
     CardTexts out{
         .role = roleOf(node), .pill = shownText(node.badge), .meaning = QString::fromStdString(node.badgeKind)};
+    out.brief = briefOf(node, out.pill);
     if (!out.pill.isEmpty() || node.state != lab::NodeState::Running || node.isGuest)
         return out;
     if (node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager)
@@ -86,6 +97,12 @@ FittedText fittedText(const QString& whole, const QFont& font, qreal width)
     }
     out.text = QFontMetricsF(out.font).elidedText(out.text, Qt::ElideRight, width);
     return out;
+}
+
+FittedText fittedPill(const CardTexts& texts, const QFont& font, qreal width)
+{
+    const auto whole = fittedText(texts.pill, font, width);
+    return whole.text == texts.pill || texts.brief.isEmpty() ? whole : fittedText(texts.brief, font, width);
 }
 
 FittedText fittedLines(const QString& whole, const QFont& font, qreal width, int linesMax)

@@ -16,6 +16,7 @@ struct CardTexts {
     QString role; ///< "position 0 · sends first"; a small card has its first clause alone
     QString pill; ///< about the newest alert: "sent 1 notification"; empty where nothing runs
     QString meaning; ///< the pill's, for Theme::meaning()
+    QString brief = {}; ///< the pill where it has no room: "sent 1"; empty = there is none
 };
 CardTexts cardTexts(const lab::NodeView& node);
 
@@ -27,7 +28,9 @@ struct FittedText {
     int lines = 1;
 };
 FittedText fittedText(const QString& whole, const QFont& font, qreal width);
-/// The same in up to `linesMax` lines, and no smaller letters while a clause is left.
+/// The pill, or its brief form where the pill would be cut.
+FittedText fittedPill(const CardTexts& texts, const QFont& font, qreal width);
+/// As fittedText(), in up to `linesMax` lines, and no smaller letters while a clause is left.
 FittedText fittedLines(const QString& whole, const QFont& font, qreal width, int linesMax);
 /// Nodes are told apart by the end of their names: what has no room in smaller letters loses its middle.
 FittedText fittedName(const QString& name, const QFont& font, qreal width);

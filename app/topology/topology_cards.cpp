@@ -38,6 +38,7 @@ CardTexts markedTexts(const lab::NodeView& view, const NodeMark& mark)
     auto texts = cardTexts(view);
     if (!mark.text.isEmpty()) {
         texts.pill = mark.text;
+        texts.brief.clear();
         texts.meaning = QStringLiteral("gossip");
     }
     return texts;
@@ -155,7 +156,7 @@ void TopologyView::paintPill(QPainter& painter, const QRectF& box, const lab::No
     const qreal inner = box.width() - m_form.em() * 0.5;
     const bool isLarge = m_form.kind == CardForm::Kind::Large;
     const auto fitted = isLarge ? fittedLines(texts.pill, m_form.pillFont(), box.width(), 2)
-                                : fittedText(texts.pill, m_form.pillFont(), inner);
+                                : fittedPill(texts, m_form.pillFont(), inner);
     painter.setPen(theme.readable(color, theme.soft(color)));
     painter.setFont(fitted.font);
     painter.drawText(box, int(Qt::AlignCenter) | (isLarge ? int(Qt::TextWordWrap) : 0), fitted.text);
@@ -296,10 +297,10 @@ void TopologyView::paintSmall(QPainter& painter, const lab::NodeView& view) cons
     const qreal below = box.bottom() + 2;
     const auto called = fittedName(shownLine(view.name), m_form.nameFont(), card.width() + 12);
     write(called.text, called.font, isUp ? colors.text : colors.muted, below);
-    const auto& about = isUp && !texts.pill.isEmpty() ? texts.pill : texts.role;
-    const auto fitted = fittedText(about, m_form.nameFont(), card.width() + 10);
-    write(fitted.text, fitted.font, isUp && !texts.pill.isEmpty() ? theme.meaning(texts.meaning) : colors.muted,
-        below + metrics.height());
+    const bool hasPill = isUp && !texts.pill.isEmpty();
+    const auto fitted = hasPill ? fittedPill(texts, m_form.nameFont(), card.width() + 10)
+                                : fittedText(texts.role, m_form.nameFont(), card.width() + 10);
+    write(fitted.text, fitted.font, hasPill ? theme.meaning(texts.meaning) : colors.muted, below + metrics.height());
 }
 
 } // namespace halab::app

@@ -310,6 +310,9 @@ private Q_SLOTS:
         QVERIFY(says("In use since"));
         click("configurationGiven");
         QVERIFY(m_student->waitFor([&] { return peers() == 1; }));
+        look("alertmanager-1");
+        QVERIFY2(page().flags()->fold()->isChecked(), "the flags have closed on the way to the other node");
+        click("configurationFlags");
     }
 
     /// A button that cannot be pressed any more must not hand the focus to one that leaves the lab.

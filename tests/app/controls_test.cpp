@@ -210,6 +210,23 @@ private Q_SLOTS:
         presets->hidePopup();
     }
 
+    /// Not with the chosen entry over the button: at the top of a screen the first ones would be out of sight.
+    void popUpListsOpenBelowTheirButton()
+    {
+        ComboBox choice;
+        for (int i = 0; i < 6; ++i)
+            choice.addItem(QString::number(i));
+        choice.setCurrentIndex(5);
+        choice.move(0, 0);
+        choice.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&choice));
+        choice.showPopup();
+        const auto* view = choice.view();
+        QVERIFY(view->window()->y() >= choice.mapToGlobal(QPoint(0, choice.height() - 1)).y());
+        QVERIFY(view->viewport()->rect().contains(view->visualRect(view->model()->index(0, 0))));
+        choice.hidePopup();
+    }
+
     void aMistypedFilterIsTold()
     {
         LabWindow lab;

@@ -1,9 +1,10 @@
 // For an author who wants to see a lab as students do: HALAB_PICTURES="rolling-upgrade ghost" has these solved in the
 // window, step by step, with pictures of each step and of the debrief in both sizes and themes. HALAB_PICTURES=all
 // takes each exercise, but only its first view, its main moment and its end. HALAB_DETAILS=1 is for the view with all
-// details.
+// details. Texts that are cut are named.
 
 #include "app/lab_window.h"
+#include "app/painted_texts.h"
 #include "support/registry.h"
 
 #include <QPushButton>
@@ -23,6 +24,8 @@ class LabPicturesTest : public QObject {
         for (const QSize size : {QSize(1440, 900), QSize(1024, 640)}) {
             lab.window().resize(size);
             lab.pictures(name + QStringLiteral("-%1").arg(size.width()));
+            for (const auto& line : test::badlyPainted(lab.window()))
+                qWarning().noquote() << name << size.width() << line;
         }
         lab.window().resize(1440, 900);
     }

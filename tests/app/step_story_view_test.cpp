@@ -213,6 +213,22 @@ private Q_SLOTS:
         QVERIFY2(shown.story.view()->verticalScrollBar()->value() > 0, "the next step is told below");
     }
 
+    /// What it asks for was done a step early, and so it has passed at once.
+    void aStepWithoutNewsKeepsTheStoryBefore()
+    {
+        OneStory told;
+        told.happens(25s, "student", kind::stepStarted, {{"step", StoryText("back")}, {"title", StoryText("Early")}});
+        lab::StoryReader reader;
+        for (const auto& event : told.events)
+            reader.take(event);
+        const auto snapshot = storySnapshot(26s);
+        QCOMPARE(
+            storySections(reader, snapshot->guide, snapshot->now).back().rows.size(), std::size_t(1)); // still away
+        const auto finished = storySections(reader, snapshot->guide, snapshot->now, "back");
+        QCOMPARE(finished.size(), std::size_t(1));
+        QCOMPARE(finished.back().rows.size(), std::size_t(4));
+    }
+
     void theNewestEventIsInSight()
     {
         ShownStory shown;

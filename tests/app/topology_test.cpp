@@ -117,6 +117,18 @@ private Q_SLOTS:
             QCOMPARE(fitted.text, shown);
     }
 
+    void aSmallCardSaysHowManyWereSent()
+    {
+        lab::NodeView node;
+        node.kind = lab::NodeKind::Alertmanager;
+        node.badge = "sent 12 notifications";
+        node.badgeKind = "notification";
+        const auto texts = cardTexts(node);
+        const qreal whole = QFontMetricsF(Theme::font()).horizontalAdvance(texts.pill);
+        QCOMPARE(fittedPill(texts, Theme::font(), whole).text, texts.pill);
+        QCOMPARE(fittedPill(texts, Theme::font(), whole / 2).text, QStringLiteral("sent 12"));
+    }
+
     /// Nodes are told apart by the end of their names.
     void aNameKeepsItsEnd()
     {

@@ -177,7 +177,7 @@ private Q_SLOTS:
         QVERIFY(session.world().runUntil([&] { return lab.looksCut() == isCut; }, 10s));
     }
 
-    /// It is hidden as well, but everybody has seen what came of it.
+    /// Everybody sees it in the picture, so the story tells it, too.
     void whatAStepPlaysIsNotToFindOut()
     {
         const Heard lab(lt::with(hiddenLab(), "    kind: diagnose\n",
@@ -188,6 +188,7 @@ private Q_SLOTS:
         auto& session = *lab.session;
         QVERIFY(session.play());
         QVERIFY(session.world().runUntil([&] { return !session.snapshot().guide.playing; }, 1min));
+        QVERIFY(session.world().runUntil([&] { return lab.hasHeard(kind::nodeStopped); }, 1min));
         for (int step = 0; step < 2; ++step)
             QVERIFY(session.skipStep());
         const auto text = session.snapshot().guide.finishText;

@@ -362,6 +362,8 @@ Status LabSession::perform(const Deed& deed, Actor by)
         if (m_away.contains(node))
             return fail(ErrorKind::InvalidInput, node + " was removed from the cluster; restore it first");
     }
+    if (by == Actor::Setup && m_runner->isReady() && fault->target == Fault::Target::Node)
+        by = Actor::Solve; // a step's button has stopped or started a node, which the picture shows anyway
     auto done = fault->apply(*m_fleet, *m_wires, deed, by);
     if (done && by == Actor::Setup)
         keepSecret(deed);
