@@ -70,6 +70,7 @@ QWidget* GuidePanel::makeSteps()
     m_lastWindow = new LastWindow(m_content);
     m_finish = new FinishCard(m_content);
     connect(m_notices, &Notices::cureWanted, this, &GuidePanel::cureWanted);
+    connect(m_notices, &Notices::obstacleAppeared, this, [this] { reveal(m_notices); });
     connect(m_finish, &FinishCard::homeWanted, this, &GuidePanel::homeWanted);
     connect(m_finish, &FinishCard::resetWanted, this, &GuidePanel::resetWanted);
     connect(m_finish, &FinishCard::nextWanted, this, &GuidePanel::nextWanted);

@@ -93,8 +93,18 @@ void Notices::show(const lab::GuideView& guide)
             : waiting.isEmpty() ? tr("The cluster is starting.")
                                 : tr("Waiting until: %1").arg(waiting));
     m_waiting->setVisible((!guide.ready || isResuming) && !guide.finished);
+    const auto before = m_problemText->text();
     showObstacles(guide);
     QWidget::setVisible(!m_waiting->isHidden() || !m_problem->isHidden());
+    if (!before.contains(m_problemText->text()))
+        Q_EMIT obstacleAppeared();
+}
+
+QString Notices::cureText(const lab::Obstacle& obstacle)
+{
+    if (obstacle.cure == "heal")
+        return tr("Restore the link");
+    return (obstacle.cure == "resume" ? tr("Resume %1") : tr("Start %1")).arg(QString::fromStdString(obstacle.node));
 }
 
 void Notices::showObstacles(const lab::GuideView& guide)
@@ -104,7 +114,7 @@ void Notices::showObstacles(const lab::GuideView& guide)
         texts << shownText(warning);
     for (const auto& one : guide.obstacles) {
         texts << shownText(one.text);
-        cures << QString::fromStdString(one.cure + ' ' + one.node);
+        cures << QString::fromStdString(one.cure + ' ' + one.node + ' ' + one.other);
     }
     m_problemText->setText(texts.join(u'\n'));
     m_problem->setVisible(!texts.isEmpty());
@@ -114,11 +124,14 @@ void Notices::showObstacles(const lab::GuideView& guide)
     for (auto* button : m_problem->findChildren<QPushButton*>())
         button->deleteLater();
     for (const auto& one : guide.obstacles) {
-        const auto verb = QString::fromStdString(one.cure), node = QString::fromStdString(one.node);
-        auto* button =
-            new QPushButton(shownName((one.cure == "resume" ? tr("Resume %1") : tr("Start %1")).arg(node)), m_problem);
-        button->setObjectName(QStringLiteral("cure:") + node);
-        connect(button, &QPushButton::clicked, this, [this, verb, node] { Q_EMIT cureWanted(verb, node); });
+        if (one.cure.empty())
+            continue;
+        const auto node = QString::fromStdString(one.node);
+        auto* button = new QPushButton(shownName(cureText(one)), m_problem);
+        button->setObjectName(one.other.empty() ? QStringLiteral("cure:") + node : QStringLiteral("cureLink"));
+        button->setAccessibleDescription(shownText(one.text));
+        connect(button, &QPushButton::clicked, this,
+            [this, one] { Q_EMIT cureWanted({.fault = one.cure, .node = one.node, .other = one.other}); });
         m_cures->addWidget(button, 0, Qt::AlignLeft);
     }
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "lab/exercise/deed.h"
 #include "lab/exercise/snapshot.h"
 
 #include <QFrame>
@@ -27,10 +28,12 @@ public:
 
 Q_SIGNALS:
     /// `verb`: start | resume
-    void cureWanted(const QString& verb, const QString& node);
+    void obstacleAppeared(); ///< it says something new
+    void cureWanted(const halab::lab::Deed& deed);
 
 private:
     QFrame* makeWaiting();
+    static QString cureText(const lab::Obstacle& obstacle);
     void showObstacles(const lab::GuideView& guide);
 
     QFrame* m_waiting = nullptr;

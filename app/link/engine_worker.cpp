@@ -2,6 +2,7 @@
 
 #include "host/vocabulary.h"
 #include "lab/exercise/exercise.h"
+#include "lab/journal/rehearsal.h"
 #include "lab/runner/runner.h"
 
 #include <algorithm>
@@ -191,8 +192,31 @@ void EngineWorker::setLabPauses(bool on)
 
 void EngineWorker::tryStepAgain()
 {
+    if (!m_session)
+        return;
     m_solving = {};
-    beginStepAgain(lab::journal::Beginning::AsItWas);
+    const auto generation = m_generation;
+    const auto beginning = lab::journal::passableBeginning(*m_session, [&, told = -1](double done) mutable {
+        if (const int percent = qRound(done * 100); std::exchange(told, percent) != percent)
+            Q_EMIT rehearsing(done, generation);
+        return m_wanted == generation;
+    });
+    if (m_wanted != generation)
+        return;
+    if (beginning == lab::journal::Beginning::AsItWas)
+        return beginStepAgain(beginning);
+    if (m_session->runner().currentStep() >= 0 && lab::journal::hasEarlierEdits(*m_session))
+        return Q_EMIT editsAtStake(generation);
+    replayFinishedSteps();
+}
+
+void EngineWorker::replayFinishedSteps()
+{
+    const bool isNews = m_session && m_options.runtime == "simulated" && m_session->runner().currentStep() > 0 &&
+        !m_session->isResuming(); // on real time it is the only way
+    beginStepAgain(lab::journal::Beginning::AsSolved);
+    if (isNews)
+        Q_EMIT refused(QString::fromStdString(lab::journal::whyNotAsItWas()));
 }
 
 void EngineWorker::solveStep()

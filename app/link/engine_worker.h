@@ -37,8 +37,11 @@ public:
     void run(double speed, lab::RunUntil until);
     void setLabPauses(bool on);
     void close();
-    /// The current step begins again (startingAgain); refused where none is under way.
+    /// The current step begins again (startingAgain), so that it can be passed; refused where none is under way. Where
+    /// that would cost the student's own files or flags, it only says so (editsAtStake).
     void tryStepAgain();
+    /// The current step begins again after the lab's own solutions of the finished ones.
+    void replayFinishedSteps();
     /// Does the current step until it has passed; begins it again where that needs it.
     void solveStep();
     void skipStep();
@@ -59,6 +62,8 @@ Q_SIGNALS:
     void refused(const QString& message);
     /// The run is told from its beginning now, up to that of its current step. Then come opened or failed.
     void startingAgain(quint64 generation);
+    void rehearsing(double done, quint64 generation); ///< before startingAgain: lab/journal/rehearsal.h
+    void editsAtStake(quint64 generation);
     void snapshotMade(const halab::lab::SnapshotPtr& snapshot, quint64 generation);
     void eventsMade(const halab::lab::EventBatch& events, quint64 generation);
     /// Of a run that is brought back: a piece of its past, and how things stood at its end.

@@ -86,6 +86,16 @@ LabController::LabController(QObject* parent)
         Q_EMIT failed(message);
     });
     hear(&EngineWorker::refused, &LabController::refused);
+    hear(&EngineWorker::rehearsing, [this](double done, quint64 generation) {
+        if (generation == m_generation)
+            Q_EMIT repeating(done);
+    });
+    hear(&EngineWorker::editsAtStake, [this](quint64 generation) {
+        if (generation != m_generation)
+            return;
+        Q_EMIT pauseChanged(); // the banner has told of the rehearsal
+        Q_EMIT editsAtStake();
+    });
     hear(&EngineWorker::startingAgain, [this](quint64 generation) {
         if (generation != m_generation)
             return;
@@ -372,6 +382,11 @@ void LabController::play()
 void LabController::tryStepAgain()
 {
     callLater(m_worker, [this] { m_worker->tryStepAgain(); });
+}
+
+void LabController::replayFinishedSteps()
+{
+    callLater(m_worker, [this] { m_worker->replayFinishedSteps(); });
 }
 
 void LabController::solveStep()

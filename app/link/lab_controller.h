@@ -78,8 +78,11 @@ public:
     void noteOpened(const QString& what) override;
     void answer(const QString& questionId, const QString& value);
     void showHint(int index);
-    /// The current step begins again, with everything as it was then. Its past comes as with openAgain.
+    /// The current step begins again, with everything as it was then. Its past comes as with openAgain. Where that is
+    /// not possible, or the step could not be passed from there, it is replayFinishedSteps(), or editsAtStake comes.
     void tryStepAgain();
+    /// The current step begins again after the lab's own solutions of the finished ones, whose points stay.
+    void replayFinishedSteps();
     /// The lab does the current step, from its beginning where something was done in it already.
     void solveStep();
     void skipStep(); ///< goes on to the next one
@@ -118,6 +121,8 @@ Q_SIGNALS:
     void opened();
     /// The views are to forget the run that they show: its current step begins again.
     void restarting();
+    /// Nothing has happened: to try the step again would replace files or flags that the student wrote before it.
+    void editsAtStake();
     void repeating(double done); ///< of openAgain and of a step that begins again: 0 to 1
     void failed(const QString& message); ///< the lab could not be opened
     /// A file, a flag or a node is not as the lab gave it any more.

@@ -127,16 +127,20 @@ void LabPage::connectGuide()
     connect(m_guide, &GuidePanel::pictureWanted, m_run, &RunPanes::focusPicture);
     connect(m_guide, &GuidePanel::hintWanted, &m_controller, &LabController::showHint);
     connect(m_guide, &GuidePanel::againWanted, &m_controller, &LabController::tryStepAgain);
+    connect(&m_controller, &LabController::editsAtStake, this, [this] {
+        ask(this, tr("Try this step again?"),
+            tr("The lab has to replay the finished steps with its own solutions. They replace the files and flags "
+               "that you changed. You keep your points."),
+            tr("Replay the steps"), [this] { m_controller.replayFinishedSteps(); });
+    });
     connect(m_guide, &GuidePanel::solveWanted, &m_controller, &LabController::solveStep);
     connect(m_guide, &GuidePanel::playWanted, &m_controller, &LabController::play);
     connect(m_guide, &GuidePanel::resetWanted, this, &LabPage::askToStartAgain);
     connect(m_guide, &GuidePanel::answered, &m_controller, &LabController::answer);
     connect(m_guide, &GuidePanel::placeWanted, this, &LabPage::showLine);
     connect(inspector()->configuration(), &ConfigurationPage::drafted, m_guide, &GuidePanel::showDraft);
-    connect(m_guide, &GuidePanel::cureWanted, &m_controller, [this](const QString& verb, const QString& node) {
-        inspector()->configuration()->performWithEdits(
-            {.fault = verb.toStdString(), .node = node.toStdString(), .other = {}});
-    });
+    connect(m_guide, &GuidePanel::cureWanted, &m_controller,
+        [this](const lab::Deed& deed) { inspector()->configuration()->performWithEdits(deed); });
 }
 
 void LabPage::connectParts()

@@ -135,3 +135,5 @@ texts:
       Ein zweiter Prometheus verhindert es. Starte einen Server nach dem anderen neu und warte dazwischen mindestens so lange wie das längste `for`.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
+  - en: prometheus-1 is not running. Start it, and leave it running.
+    de: prometheus-1 läuft nicht. Starte ihn und lass ihn laufen.

@@ -135,3 +135,5 @@ texts:
       Un second Prometheus l'évite. Redémarrez les serveurs l'un après l'autre et attendez entre les deux au moins le plus long `for`.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
+  - en: prometheus-1 is not running. Start it, and leave it running.
+    fr: prometheus-1 ne tourne pas. Démarrez-le et laissez-le tourner.

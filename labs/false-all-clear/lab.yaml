@@ -168,7 +168,7 @@ steps:
         tolerance: 3s
         pass: The webhook was notified again, {{elapsed}} after the start.
         fail:
-          - when: {not: {event: {kind: notification.received, at: webhook, match: {status: resolved}}}}
+          - when: {all: [{event: {kind: node.started, at: prometheus-1}}, {not: {event: {kind: notification.received, at: webhook, match: {status: resolved}}}}]}
             say: This only counts after a false “resolved”.
           - say: The webhook did not receive “firing” again.
 
@@ -242,6 +242,7 @@ steps:
           - notification: {receiver: webhook, match: {instance: "app:8080"}}
           - not: {prom.alert: {at: prometheus-2, match: {alertname: AppDown}, state: firing}} # then it would prove nothing
           - node: {name: [alertmanager-1, alertmanager-2], state: away}
+          - node: {name: prometheus-1, state: away} # a stop is no restart
         never: {until: {workshop: 130s, classroom: 18s}}
         pass: Nothing came, because prometheus-2 kept sending the alert.
         fail:
@@ -251,6 +252,8 @@ steps:
             say: prometheus-2 is stopped. Start it, wait until its alert is firing, and restart prometheus-1 again.
           - when: {node: {name: app, state: running}}
             say: The app is running, so there is no alert. Stop it, wait until both servers have noticed, and restart prometheus-1 again.
+          - when: {node: {name: prometheus-1, state: away}}
+            say: prometheus-1 is not running. Start it, and leave it running.
           - say: The alert of prometheus-2 has to be firing before you restart prometheus-1. Wait until it is, then restart prometheus-1 again.
 
 finish:

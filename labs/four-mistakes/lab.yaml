@@ -107,7 +107,7 @@ steps:
         count: {min: 0, max: 0, window: {workshop: [0s, 100s], classroom: [0s, 14s]}}
         pass: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert.
         fail:
-          - when: {node: {name: alertmanager-1, state: running}}
+          - when: {all: [{node: {name: alertmanager-1, state: running}}, {notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}}]}
             say: alertmanager-1 is running, so it notified. Try this step again, and stop alertmanager-1 before you stop app.
           - say: An Alertmanager had the alert. Try this step again, and stop alertmanager-1 before you stop app.
       - id: g1
@@ -417,7 +417,7 @@ steps:
         tolerance: 2s
         pass: It came {{elapsed}} after the stop. Now the pair survives the loss of one Alertmanager.
         fail:
-          - when: {node: {name: alertmanager-1, state: running}}
+          - when: {all: [{node: {name: alertmanager-1, state: running}}, {node: {name: app, state: stopped}}]}
             say: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
           - say: "alertmanager-2 sent {{count}} notifications. Check that both Prometheus servers have its address, and a rule for the job app."
 

@@ -222,7 +222,10 @@ steps:
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
-          - when: {not: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, has: job}}}
+          - when:
+              all:
+                - event: {kind: config.reloaded, at: alertmanager-1}
+                - not: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, has: job}}
             say: alertmanager-1 has read its old file again. Write [alertname, job] there, and reload it.
           - say: The webhook was notified again, because one Alertmanager did not find the other's entry. Reload, and do not restart.
 

@@ -203,3 +203,5 @@ texts:
       Ein längerer Peer-Timeout vermeidet Duplikate, wenn ein Empfänger langsam ist, aber er verzögert die Benachrichtigung nach einem Absturz. Ist der Empfänger ganz ausgefallen, hilft kein Timeout. Ein Empfänger sollte also mit Duplikaten rechnen: Sie haben denselben `groupKey`.
   - en: webhook was running and received the notification. Press “Try this step again” and stop webhook first.
     de: Der Webhook lief und hat die Benachrichtigung bekommen. Klick auf „Schritt wiederholen“ und stopp zuerst den Webhook.
+  - en: The webhook received no notification about app-3. Press “Try this step again”, and stop only app-3.
+    de: Der Webhook bekam keine Benachrichtigung zu app-3. Klicke auf „Schritt wiederholen“ und stoppe nur app-3.

@@ -203,3 +203,5 @@ texts:
       Un « peer timeout » plus long évite les doublons quand un destinataire est lent, mais il retarde la notification après un plantage. Aucun délai n'aide quand le destinataire est en panne. Un destinataire doit donc s'attendre à des doublons : ils ont le même `groupKey`.
   - en: webhook was running and received the notification. Press “Try this step again” and stop webhook first.
     fr: Le webhook tournait et a reçu la notification. Cliquez sur « Recommencer cette étape » et arrêtez d'abord le webhook.
+  - en: The webhook received no notification about app-3. Press “Try this step again”, and stop only app-3.
+    fr: Le webhook n'a reçu aucune notification sur app-3. Cliquez sur « Recommencer cette étape » et arrêtez seulement app-3.

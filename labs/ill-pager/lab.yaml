@@ -281,7 +281,12 @@ steps:
         fail:
           - when: {node: {name: webhook, state: stopped}}
             say: webhook is stopped. Press “Try this step again” and leave it running.
-          - say: "The webhook received {{count}} notifications, {{apart}} apart. webhook takes {{slow_time}}, so choose a longer peer timeout and restart both Alertmanagers."
+          - when:
+              all:
+                - notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-1}
+                - notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-2}
+            say: "The webhook received {{count}} notifications, {{apart}} apart. webhook takes {{slow_time}}, so choose a longer peer timeout and restart both Alertmanagers."
+          - say: The webhook received no notification about app-3. Press “Try this step again”, and stop only app-3.
       - id: c6
         title: Both Alertmanagers are running
         points: 0

@@ -295,7 +295,9 @@ steps:
       - id: c8
         title: The alert is silenced
         points: 8
-        am.alert: {at: [alertmanager-1, alertmanager-2], match: {instance: "app-old:8080"}, state: suppressed}
+        all:
+          - am.alert: {at: [alertmanager-1, alertmanager-2], match: {instance: "app-old:8080"}, state: suppressed}
+          - am.silence: {at: any, match: {instance: "app-old:8080"}, state: active} # not by a silence for everything
         eventually: {within: 15m}
         pass: The alert is still firing, but nobody is notified.
         fail:

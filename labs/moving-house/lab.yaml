@@ -259,7 +259,9 @@ steps:
       - id: c7
         title: alertmanager-1 is ready again
         points: 3
-        am.cluster: {at: [alertmanager-1, alertmanager-3], status: ready}
+        all:
+          - am.cluster: {at: [alertmanager-1, alertmanager-3], status: ready}
+          - config: {at: alertmanager-1, flag: cluster.peer, has: "alertmanager-3:9094", in_use: true}
         eventually: {within: 15m}
         pass: It may notify again.
         fail:
@@ -384,7 +386,7 @@ steps:
         tolerance: 3s
         pass: The alert had started before alertmanager-3 joined the cluster. alertmanager-3 still sent “resolved” for it.
         fail:
-          - when: {node: {name: alertmanager-1, state: running}}
+          - when: {node: {name: [alertmanager-1, app], state: running}}
             say: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you start app.
           - when: {notification: {receiver: webhook, status: resolved, from: alertmanager-1}}
             say: alertmanager-1 was still running and sent “resolved”. Try this step again, and stop alertmanager-1 before you start app.

@@ -367,7 +367,9 @@ steps:
       - id: c6
         title: The shop is running again
         points: 5
-        event: {kind: node.started, at: shop}
+        all:
+          - event: {kind: node.started, at: shop}
+          - event: {kind: alert.firing, match: {instance: "shop:8080"}} # a restart is no outage
         eventually: {within: 15m}
         pass: The outage is over.
         fail:

@@ -192,3 +192,7 @@ texts:
       Alertmanager vor 0.30 hat kein `--dispatch.start-delay`. Starte ihn neu, kurz *bevor* Prometheus den langsamen Alarm wieder sendet. Prometheus wiederholt einen Alarm normalerweise höchstens einmal pro Minute.
   - en: Both Alertmanagers are stopped, so nobody can notify. Start both, then restart only alertmanager-2.
     de: Beide Alertmanager sind gestoppt, also kann niemand benachrichtigen. Starte beide und dann nur alertmanager-2 neu.
+  - en: alertmanager-2 is not running, so this proves nothing. Start it, and leave it running.
+    de: alertmanager-2 läuft nicht, also beweist das nichts. Starte ihn und lass ihn laufen.
+  - en: alertmanager-1 is not running, so this proves nothing. Start it, and leave it running.
+    de: alertmanager-1 läuft nicht, also beweist das nichts. Starte ihn und lass ihn laufen.

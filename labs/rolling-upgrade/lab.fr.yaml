@@ -192,3 +192,7 @@ texts:
       Alertmanager avant 0.30 n'a pas `--dispatch.start-delay`. Redémarrez-le juste *avant* que Prometheus renvoie l'alerte lente. Par défaut, Prometheus répète une alerte au plus une fois par minute.
   - en: Both Alertmanagers are stopped, so nobody can notify. Start both, then restart only alertmanager-2.
     fr: Les deux Alertmanagers sont arrêtés, personne ne peut donc notifier. Démarrez les deux, puis redémarrez seulement alertmanager-2.
+  - en: alertmanager-2 is not running, so this proves nothing. Start it, and leave it running.
+    fr: alertmanager-2 ne tourne pas, cela ne prouve donc rien. Démarrez-le et laissez-le tourner.
+  - en: alertmanager-1 is not running, so this proves nothing. Start it, and leave it running.
+    fr: alertmanager-1 ne tourne pas, cela ne prouve donc rien. Démarrez-le et laissez-le tourner.

@@ -275,13 +275,15 @@ steps:
         any:
           - notification: {receiver: webhook}
           - not: {config: {at: alertmanager-2, flag: dispatch.start-delay, at_least: {workshop: 60s, classroom: 10s}}}
-          - node: {name: [alertmanager-1, alertmanager-2], state: away}
+          - node: {name: alertmanager-2, state: away}
         never: {until: {workshop: 150s, classroom: 20s}}
         guard: true
         pass: When alertmanager-2 was allowed to notify, it already had AppDown. So it held back PageSlow.
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”, and restart only alertmanager-2.
+          - when: {node: {name: alertmanager-2, state: away}}
+            say: alertmanager-2 is not running, so this proves nothing. Start it, and leave it running.
           - when: {not: {config: {at: alertmanager-2, flag: dispatch.start-delay, at_least: {workshop: 60s, classroom: 10s}}}}
             say: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-2.
           - when: {notification: {receiver: webhook, status: resolved}}
@@ -324,13 +326,15 @@ steps:
         any:
           - notification: {receiver: webhook}
           - not: {config: {at: alertmanager-1, flag: dispatch.start-delay, at_least: {workshop: 60s, classroom: 10s}}}
-          - node: {name: [alertmanager-1, alertmanager-2], state: away}
+          - node: {name: alertmanager-1, state: away}
         never: {until: {workshop: 150s, classroom: 20s}}
         guard: true
         pass: You restarted both Alertmanagers while two apps were down, and nobody received a false notification.
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”, and restart only alertmanager-1.
+          - when: {node: {name: alertmanager-1, state: away}}
+            say: alertmanager-1 is not running, so this proves nothing. Start it, and leave it running.
           - when: {not: {config: {at: alertmanager-1, flag: dispatch.start-delay, at_least: {workshop: 60s, classroom: 10s}}}}
             say: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-1.
           - when: {notification: {receiver: webhook, status: resolved}}

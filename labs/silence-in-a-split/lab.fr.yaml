@@ -77,8 +77,8 @@ texts:
     fr: Le silence est d'un côté, et l'autre a déjà notifié. Faites un clic droit sur la liaison coupée et choisissez *Rétablir*. Qu'apprend chaque côté de l'autre ?
   - en: Both have the silence
     fr: Les deux ont le silence
-  - en: alertmanager-1 received the silence {{elapsed}} after you restored the link. It has the same ID on both sides.
-    fr: alertmanager-1 a reçu le silence {{elapsed}} après le rétablissement de la liaison. Il a le même ID des deux côtés.
+  - en: alertmanager-1 received the silence {{elapsed}} after you restored the link. On a real network this can take seconds longer, because TCP waits before it tries again. It has the same ID on both sides.
+    fr: alertmanager-1 a reçu le silence {{elapsed}} après le rétablissement de la liaison. Sur un vrai réseau, cela peut prendre quelques secondes de plus, car TCP attend avant de réessayer. Il a le même ID des deux côtés.
   - en: alertmanager-1 has not received the silence. Restore the link in both directions.
     fr: alertmanager-1 n'a pas reçu le silence. Rétablissez la liaison dans les deux sens.
   - en: No further notification
@@ -155,3 +155,5 @@ texts:
     fr: alertmanager-1 n'a pas reçu l'alerte. Cliquez sur « Recommencer cette étape ». Si sa liaison avec prometheus-1 est coupée, rétablissez-la avant d'arrêter app.
   - en: The app is running again, but the next step needs it stopped. Press “Try this step again”, and only restore the link.
     fr: L'app fonctionne de nouveau, mais l'étape suivante exige qu'elle soit arrêtée. Cliquez sur « Recommencer cette étape » et rétablissez seulement la liaison.
+  - en: The app is not running, so its alert is not resolved. Start it, and leave it running.
+    fr: L'app ne tourne pas, son alerte n'est donc pas résolue. Démarrez-la et laissez-la tourner.

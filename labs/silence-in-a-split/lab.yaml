@@ -138,7 +138,10 @@ steps:
         fail:
           - when: {am.silence: {at: alertmanager-1, match: {alertname: AppDown}, state: active}}
             say: alertmanager-1 has a silence for AppDown. Press “Try this step again”, and create the silence on alertmanager-2 only.
-          - when: {not: {am.alert: {at: alertmanager-1, match: {alertname: AppDown}}}}
+          - when: # long after the other one has received it
+              all:
+                - decision: {at: alertmanager-2}
+                - not: {am.alert: {at: alertmanager-1, match: {alertname: AppDown}}}
             say: alertmanager-1 has not received the alert. Press “Try this step again”. If its link to prometheus-1 is cut, restore it before you stop app.
           - say: alertmanager-1 sent no notification about the app.
       - id: c2a
@@ -187,7 +190,7 @@ steps:
         points: 20
         am.silence: {at: alertmanager-1, match: {alertname: AppDown}, state: active, equal_on: [alertmanager-1, alertmanager-2]}
         eventually: {within: {workshop: 20s, classroom: 8s}}
-        pass: alertmanager-1 received the silence {{elapsed}} after you restored the link. It has the same ID on both sides.
+        pass: alertmanager-1 received the silence {{elapsed}} after you restored the link. On a real network this can take seconds longer, because TCP waits before it tries again. It has the same ID on both sides.
         fail:
           - say: alertmanager-1 has not received the silence. Restore the link in both directions.
       - id: c4
@@ -222,11 +225,14 @@ steps:
         any:
           - notification: {receiver: webhook, status: resolved}
           - node: {name: [alertmanager-1, alertmanager-2], state: away}
+          - node: {name: app, state: away} # its alert would not be resolved
         never: {until: {workshop: 2m, classroom: 12s}}
         pass: Nothing came. A silence also holds back the “resolved” notification.
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
+          - when: {all: [{event: {kind: node.started, at: app}}, {node: {name: app, state: away}}]}
+            say: The app is not running, so its alert is not resolved. Start it, and leave it running.
           - say: The webhook received “resolved”, because the silence had already ended. Press “Try this step again”, and leave the silence as it is.
 
   - id: expire

@@ -83,8 +83,8 @@ texts:
     de: Klicke mit rechts auf die getrennte Verbindung und wähle *Verbinden*. Bekommt der Webhook deswegen etwas?
   - en: They see each other again
     de: Sie sehen einander wieder
-  - en: Both Alertmanagers see two members again, {{elapsed}} after you restored the link.
-    de: Beide Alertmanager sehen wieder zwei Mitglieder, {{elapsed}} nachdem du die Verbindung wiederhergestellt hast.
+  - en: Both Alertmanagers see two members again, {{elapsed}} after you restored the link. On a real network this can take seconds longer, because TCP waits before it tries again.
+    de: Beide Alertmanager sehen wieder zwei Mitglieder, {{elapsed}} nachdem du die Verbindung wiederhergestellt hast. In einem echten Netz kann das Sekunden länger dauern, weil TCP vor dem nächsten Versuch wartet.
   - en: The Alertmanagers do not see each other yet. Restore the link in both directions.
     de: Die Alertmanager sehen einander noch nicht. Stelle die Verbindung in beiden Richtungen wieder her.
   - en: No further notification

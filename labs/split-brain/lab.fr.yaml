@@ -83,8 +83,8 @@ texts:
     fr: Faites un clic droit sur la liaison coupée et choisissez *Rétablir*. Le webhook reçoit-il quelque chose à cause de cela ?
   - en: They see each other again
     fr: Ils se voient de nouveau
-  - en: Both Alertmanagers see two members again, {{elapsed}} after you restored the link.
-    fr: Les deux Alertmanagers voient de nouveau deux membres, {{elapsed}} après le rétablissement de la liaison.
+  - en: Both Alertmanagers see two members again, {{elapsed}} after you restored the link. On a real network this can take seconds longer, because TCP waits before it tries again.
+    fr: Les deux Alertmanagers voient de nouveau deux membres, {{elapsed}} après le rétablissement de la liaison. Sur un vrai réseau, cela peut prendre quelques secondes de plus, car TCP attend avant de réessayer.
   - en: The Alertmanagers do not see each other yet. Restore the link in both directions.
     fr: Les Alertmanagers ne se voient pas encore. Rétablissez la liaison dans les deux sens.
   - en: No further notification

@@ -125,9 +125,9 @@ steps:
             say: You cut another link, or only one direction. Press “Try this step again”, and choose “Cut” on the link between the Alertmanagers.
           - when: {all: [{event: {kind: node.stopped, at: app-1}}, {not: {event: {kind: link.changed, match: {state: cut}}}}]}
             say: The link between the Alertmanagers is not cut, so only one of them notifies. Press “Try this step again” and cut the link first.
-          - when: {event: {kind: decision, reason: deduplicated}}
+          - when: {all: [{node: {name: app-1, state: stopped}}, {event: {kind: decision, reason: deduplicated}}]}
             say: One Alertmanager had learned from the other that the webhook was notified. Press “Try this step again”, and cut the link before you stop app-1.
-          - when: {all: [{event: {kind: member.failed}}, {not: {event: {kind: notify.wait}}}]} # neither waited for the other
+          - when: {all: [{event: {kind: link.changed, match: {state: cut}}}, {event: {kind: member.failed}}, {not: {event: {kind: notify.wait}}}]} # neither waited for the other
             say: Both Alertmanagers had already noticed the cut, so neither waited. Press “Try this step again”, and stop app-1 while the lab is paused.
           - say: "2 notifications about app-1 were expected, and the webhook received {{count}}. Check that both Alertmanagers are running."
     hints:
@@ -186,7 +186,7 @@ steps:
         points: 10
         am.cluster: {at: [alertmanager-1, alertmanager-2], members: 2}
         eventually: {within: {workshop: 25s, classroom: 8s}}
-        pass: Both Alertmanagers see two members again, {{elapsed}} after you restored the link.
+        pass: Both Alertmanagers see two members again, {{elapsed}} after you restored the link. On a real network this can take seconds longer, because TCP waits before it tries again.
         fail:
           - say: The Alertmanagers do not see each other yet. Restore the link in both directions.
       - id: c5

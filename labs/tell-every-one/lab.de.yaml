@@ -205,3 +205,5 @@ texts:
       Willst du einen laufenden Prometheus prüfen, öffne `/api/v1/alertmanagers`. Dort steht jeder Alertmanager, der die Alarme bekommt.
   - en: alertmanager-1 is not running, and this lesson compares the two. Press “Try this step again” and stop only app-1.
     de: alertmanager-1 läuft nicht, aber diese Übung vergleicht die beiden. Klick auf „Schritt wiederholen“ und stopp nur app-1.
+  - en: You changed the file, but prometheus-1 has not read it yet. Press “Reload”.
+    de: Du hast die Datei geändert, aber prometheus-1 hat sie noch nicht gelesen. Drücke „Neu laden“.

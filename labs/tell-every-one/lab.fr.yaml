@@ -205,3 +205,5 @@ texts:
       Pour vérifier un Prometheus en marche, ouvrez `/api/v1/alertmanagers`. Chaque Alertmanager qui reçoit les alertes y figure.
   - en: alertmanager-1 is not running, and this lesson compares the two. Press “Try this step again” and stop only app-1.
     fr: alertmanager-1 ne tourne pas, et cet exercice compare les deux. Cliquez sur « Recommencer cette étape » et n’arrêtez que app-1.
+  - en: You changed the file, but prometheus-1 has not read it yet. Press “Reload”.
+    fr: Vous avez changé le fichier, mais prometheus-1 ne l'a pas encore lu. Appuyez sur « Recharger ».

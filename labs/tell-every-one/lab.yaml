@@ -247,6 +247,8 @@ steps:
             say: The balancer is still in the list. Remove it, because nobody can tell which Alertmanager it passes an alert to.
           - when: {metric: {at: prometheus-1, name: prometheus_config_last_reload_successful, op: "==", value: 0}}
             say: prometheus-1 could not read the file and still uses the old one. Its page “Log” names the line.
+          - when: {not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, in_use: true}}}
+            say: You changed the file, but prometheus-1 has not read it yet. Press “Reload”.
           - when:
               all:
                 - metric: {at: prometheus-1, name: prometheus_notifications_alertmanagers_discovered, op: "==", value: 1}

@@ -227,3 +227,5 @@ texts:
       Füge im Betrieb jeder Regel ein `for: 5m` hinzu, damit ein Neustart keine Benachrichtigung auslöst.
   - en: prometheus-1 is stopped, so no rule is evaluated. Start it, and press “Try this step again”.
     de: prometheus-1 ist gestoppt, also wertet niemand die Regeln aus. Starte ihn und klick auf „Schritt wiederholen“.
+  - en: You restored the link before the Alertmanagers had noticed the cut. Cut it again, and leave it cut.
+    de: Du hast die Verbindung wiederhergestellt, bevor die Alertmanager die Trennung bemerkt haben. Trenne sie noch einmal und lass sie getrennt.

@@ -227,3 +227,5 @@ texts:
       En production, ajoutez `for: 5m` à chaque règle, pour qu'un redémarrage ne provoque pas de notification.
   - en: prometheus-1 is stopped, so no rule is evaluated. Start it, and press “Try this step again”.
     fr: prometheus-1 est arrêté, donc aucune règle n’est évaluée. Démarrez-le et cliquez sur « Recommencer cette étape ».
+  - en: You restored the link before the Alertmanagers had noticed the cut. Cut it again, and leave it cut.
+    fr: Vous avez rétabli la liaison avant que les Alertmanagers remarquent la coupure. Coupez-la de nouveau et laissez-la coupée.

@@ -263,6 +263,8 @@ steps:
         fail:
           - when: {all: [{event: {kind: link.changed, match: {state: cut}}}, {not: {any: [{event: {kind: link.changed, from: alertmanager-1, to: alertmanager-2}}, {event: {kind: link.changed, from: alertmanager-2, to: alertmanager-1}}]}}]}
             say: You cut another link. Restore it, and cut the one between the two Alertmanagers.
+          - when: {all: [{event: {kind: link.changed, match: {state: healthy}}}, {am.cluster: {at: [alertmanager-1, alertmanager-2], members: 2}}, {not: {event: {kind: member.failed}}}]}
+            say: You restored the link before the Alertmanagers had noticed the cut. Cut it again, and leave it cut.
           - say: ClusterTooSmall is not firing on both servers. Correct the rule on both, restore the link, and cut it again.
     hints:
       - {after: 45s, say: "`alertmanager_cluster_members` is the number of members that an Alertmanager sees, including itself."}

@@ -177,3 +177,9 @@ texts:
       Rechne mit einer Verzögerung. Das Resend-Delay ist normalerweise eine Minute. Darum geht der Heartbeat noch bis zu vier Minuten weiter, nachdem alle Prometheus-Server ausgefallen sind.
   - en: You stopped an Alertmanager. Start it again, then stop prometheus-1.
     de: Du hast einen Alertmanager gestoppt. Starte ihn wieder und stopp dann prometheus-1.
+  - en: The link between the Alertmanagers was cut, so both sent heartbeats. Press “Try this step again”, and change nothing.
+    de: Die Verbindung zwischen den Alertmanagern war getrennt, also haben beide Heartbeats gesendet. Klicke auf „Schritt wiederholen“ und ändere nichts.
+  - en: Both Prometheus servers are running
+    de: Beide Prometheus-Server laufen
+  - en: Either of them can keep the heartbeat going again.
+    de: Jeder der beiden kann den Heartbeat wieder allein aufrechterhalten.

@@ -177,3 +177,9 @@ texts:
       Attendez-vous à un délai. Par défaut, le délai de renvoi est d'une minute. Le signal de vie continue donc jusqu'à quatre minutes après la panne de tous les serveurs Prometheus.
   - en: You stopped an Alertmanager. Start it again, then stop prometheus-1.
     fr: Vous avez arrêté un Alertmanager. Redémarrez-le, puis arrêtez prometheus-1.
+  - en: The link between the Alertmanagers was cut, so both sent heartbeats. Press “Try this step again”, and change nothing.
+    fr: La liaison entre les Alertmanagers était coupée, les deux ont donc envoyé des heartbeats. Cliquez sur « Recommencer cette étape » et ne changez rien.
+  - en: Both Prometheus servers are running
+    fr: Les deux serveurs Prometheus tournent
+  - en: Either of them can keep the heartbeat going again.
+    fr: Chacun des deux peut de nouveau maintenir le heartbeat.

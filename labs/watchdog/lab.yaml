@@ -89,6 +89,8 @@ steps:
         tolerance: {workshop: 5s, classroom: 1s}
         pass: Three heartbeats have arrived, each {{elapsed}} after the one before.
         fail:
+          - when: {event: {kind: link.changed, from: alertmanager-1, to: alertmanager-2, match: {state: cut}}}
+            say: The link between the Alertmanagers was cut, so both sent heartbeats. Press “Try this step again”, and change nothing.
           - say: "The webhook received {{count}} heartbeats instead of three. Both Prometheus servers and both Alertmanagers have to be running."
     hints:
       - {after: 30s, say: "The interval is set in `config.yml`. Click an Alertmanager and open *Configuration*."}
@@ -139,7 +141,7 @@ steps:
     kind: do
     anchor: {kind: node.stopped, node_kind: prometheus}
     solve:
-      - stop: {node: prometheus-2}
+      - stop: {node: survivor}
       - run_until: {check: c3}
     checks:
       - id: c3
@@ -199,6 +201,11 @@ steps:
         pass: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again.
         fail:
           - say: No heartbeat has arrived. At least one Prometheus and one Alertmanager have to be running.
+      - id: c7
+        title: Both Prometheus servers are running
+        points: 0
+        node: {name: [prometheus-1, prometheus-2], state: running}
+        pass: Either of them can keep the heartbeat going again.
 
   - id: half
     title: Stop one Alertmanager
@@ -231,7 +238,7 @@ steps:
     kind: do
     anchor: {kind: node.stopped, node_kind: alertmanager}
     solve:
-      - stop: {node: alertmanager-2}
+      - stop: {node: survivor}
       - run_until: {check: c6}
     checks:
       - id: c6

@@ -418,6 +418,11 @@
         <source>nothing new</source>
         <translation>nichts Neues</translation>
     </message>
+    <message>
+        <source>sent %1</source>
+        <comment>notifications</comment>
+        <translation>%1 gesendet</translation>
+    </message>
 </context>
 <context>
     <name>Certificate</name>
@@ -4607,6 +4612,23 @@
         <source>The cause is gone. Press “Try this step again”.</source>
         <translation>Die Ursache ist behoben. Klick auf „Schritt wiederholen“.</translation>
     </message>
+    <message>
+        <source>Something from an earlier step was in the way, so the lab has replayed the finished steps. You keep your points.</source>
+        <translation>Etwas aus einem früheren Schritt war im Weg. Darum hat das Lab die erledigten Schritte neu gespielt. Deine Punkte bleiben.</translation>
+    </message>
+    <message>
+        <source>%1, but this step does not ask for that.</source>
+        <comment>app-2 is stopped</comment>
+        <translation>%1, aber dieser Schritt verlangt das nicht.</translation>
+    </message>
+    <message>
+        <source>The link between %1 and %2 is cut</source>
+        <translation>Die Verbindung zwischen %1 und %2 ist getrennt</translation>
+    </message>
+    <message>
+        <source>%1 is running again, so the stop does not count. Leave the node stopped.</source>
+        <translation>%1 läuft wieder, also zählt der Stopp nicht. Lass den Knoten gestoppt.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>
@@ -7269,6 +7291,18 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
         <source>no lab is running</source>
         <translation>es läuft kein Lab</translation>
     </message>
+    <message>
+        <source>Try this step again?</source>
+        <translation>Diesen Schritt wiederholen?</translation>
+    </message>
+    <message>
+        <source>The lab has to replay the finished steps with its own solutions. They replace the files and flags that you changed. You keep your points.</source>
+        <translation>Das Lab muss die erledigten Schritte mit seinen eigenen Lösungen neu spielen. Sie ersetzen die Dateien und Flags, die du geändert hast. Deine Punkte bleiben.</translation>
+    </message>
+    <message>
+        <source>Replay the steps</source>
+        <translation>Schritte neu spielen</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabPanes</name>
@@ -8100,6 +8134,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>The lab is replaying the steps that you have finished. Steps left: %1</source>
         <translation>Das Lab wiederholt die Schritte, die du geschafft hast. Noch übrig: %1</translation>
+    </message>
+    <message>
+        <source>Restore the link</source>
+        <translation>Verbindung wiederherstellen</translation>
     </message>
 </context>
 <context>

@@ -418,6 +418,11 @@
         <source>nothing new</source>
         <translation>rien de nouveau</translation>
     </message>
+    <message>
+        <source>sent %1</source>
+        <comment>notifications</comment>
+        <translation>envoi : %1</translation>
+    </message>
 </context>
 <context>
     <name>Certificate</name>
@@ -4607,6 +4612,23 @@
         <source>The cause is gone. Press “Try this step again”.</source>
         <translation>La cause a disparu. Cliquez sur « Recommencer cette étape ».</translation>
     </message>
+    <message>
+        <source>Something from an earlier step was in the way, so the lab has replayed the finished steps. You keep your points.</source>
+        <translation>Quelque chose d&apos;une étape précédente gênait. Le lab a donc rejoué les étapes terminées. Vous gardez vos points.</translation>
+    </message>
+    <message>
+        <source>%1, but this step does not ask for that.</source>
+        <comment>app-2 is stopped</comment>
+        <translation>%1, mais cette étape ne le demande pas.</translation>
+    </message>
+    <message>
+        <source>The link between %1 and %2 is cut</source>
+        <translation>La liaison entre %1 et %2 est coupée</translation>
+    </message>
+    <message>
+        <source>%1 is running again, so the stop does not count. Leave the node stopped.</source>
+        <translation>%1 tourne de nouveau, l&apos;arrêt ne compte donc pas. Laissez le nœud arrêté.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>
@@ -7269,6 +7291,18 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
         <source>no lab is running</source>
         <translation>aucun lab ne tourne</translation>
     </message>
+    <message>
+        <source>Try this step again?</source>
+        <translation>Recommencer cette étape ?</translation>
+    </message>
+    <message>
+        <source>The lab has to replay the finished steps with its own solutions. They replace the files and flags that you changed. You keep your points.</source>
+        <translation>Le lab doit rejouer les étapes terminées avec ses propres solutions. Elles remplacent les fichiers et les options que vous avez modifiés. Vous gardez vos points.</translation>
+    </message>
+    <message>
+        <source>Replay the steps</source>
+        <translation>Rejouer les étapes</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabPanes</name>
@@ -8100,6 +8134,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>The lab is replaying the steps that you have finished. Steps left: %1</source>
         <translation>Le lab rejoue les étapes que vous avez terminées. Étapes restantes : %1</translation>
+    </message>
+    <message>
+        <source>Restore the link</source>
+        <translation>Rétablir la liaison</translation>
     </message>
 </context>
 <context>

@@ -1,10 +1,12 @@
 // The guide alone, with made-up states: what a finished step shows, where an answer is told what, what asks before it
 // takes points. And pictures of each, for people to look at.
 
+#include "app/painted_texts.h"
 #include "app/sample_snapshot.h"
 #include "app/screenshots.h"
 #include "guide/check_row.h"
 #include "guide/guide_panel.h"
+#include "guide/prediction_view.h"
 #include "guide/step_card.h"
 #include "guide/step_numbers.h"
 #include "guide/step_title.h"
@@ -364,12 +366,48 @@ private Q_SLOTS:
         waiting.waitingFor = "prometheus-2 finds all four targets up";
         waiting.obstacles = {{.text = "You stopped prometheus-2.", .node = "prometheus-2", .cure = "start"}};
         window.show(waiting);
-        QSignalSpy cured(&window.panel, &GuidePanel::cureWanted);
+        std::string cured;
+        connect(&window.panel, &GuidePanel::cureWanted, this,
+            [&](const lab::Deed& deed) { cured = deed.fault + ' ' + deed.node + ' ' + deed.other; });
         auto* button = window.find<QPushButton>("cure:prometheus-2");
         QVERIFY(button);
         window.pictures("obstacle");
         button->click();
-        QCOMPARE(cured.takeFirst(), (QList<QVariant>{QStringLiteral("start"), QStringLiteral("prometheus-2")}));
+        QCOMPARE(cured, std::string("start prometheus-2 "));
+
+        waiting.obstacles = {{.text = "A link is cut.", .node = "app", .cure = "heal", .other = "prometheus-1"},
+            {.text = "It is running again.", .node = "webhook", .cure = {}}};
+        window.show(waiting);
+        QVERIFY(!window.find<QPushButton>("cure:webhook"));
+        window.find<QPushButton>("cureLink")->click();
+        QCOMPARE(cured, std::string("heal app prometheus-1"));
+    }
+
+    /// It stands above the step, of which the student may be reading the end.
+    void anObstacleComesIntoSight()
+    {
+        Panel window({290, 300});
+        auto now = inTheMiddle();
+        window.show(now);
+        auto* bar = window.panel.findChild<QScrollArea*>()->verticalScrollBar();
+        bar->triggerAction(QScrollBar::SliderToMaximum);
+        QVERIFY(bar->value() > 0);
+        now.obstacles = {{.text = "app-2 is stopped.", .node = "app-2", .cure = "start"}};
+        window.show(now);
+        const auto* card = window.find<QFrame>("obstacles");
+        QTRY_COMPARE(card->visibleRegion().boundingRect(), card->rect());
+    }
+
+    void predictionsFitANarrowGuide()
+    {
+        lab::QuestionView question;
+        question.name = "Number of notifications";
+        question.answer = question.truth = "2";
+        PredictionView view({question}, false);
+        view.setFixedWidth(
+            QFontMetrics(view.font()).horizontalAdvance(QStringLiteral("notifications your answer")) + 30);
+        view.show();
+        QCOMPARE(test::badlyPainted(view), QStringList());
     }
 
     void theEndSaysWherePointsWent()

@@ -6,6 +6,8 @@
 #include "runs/branching.h"
 #include "support/registry.h"
 
+#include <QLabel>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QSignalSpy>
 
@@ -59,6 +61,54 @@ private Q_SLOTS:
         student.click(button());
         QVERIFY2(student.waitFor([&] { return !restarted.isEmpty(); }), student.story());
         QVERIFY2(student.reaches(QStringLiteral("first")), student.story());
+    }
+
+    /// The file of the step before makes this one impossible. The student is asked before it is replaced.
+    void anEarlierMistakeIsTakenBack()
+    {
+        QSettings().setValue(QStringLiteral("details"), false);
+        LabWindow lab;
+        QSettings().remove(QStringLiteral("details"));
+        Student student(lab.window());
+        auto& controller = lab.window().controller();
+        lab.openSimulated(QStringLiteral("build-a-pair"));
+        controller.perform({.fault = "config.set",
+            .node = "alertmanager-1",
+            .other = {},
+            .file = "/etc/alertmanager/config.yml",
+            .path = "route.group_wait",
+            .text = "1h"});
+        controller.perform({.fault = "reload", .node = "alertmanager-1", .other = {}});
+        controller.perform({.fault = "partition", .node = "app", .other = "prometheus-2"});
+        controller.answer(QStringLiteral("messages"), QStringLiteral("2"));
+        QVERIFY2(student.reaches(QStringLiteral("today")), student.story());
+        student.click(student.find(QStringLiteral("nextStep")));
+        QVERIFY(student.waitFor([&] { return student.find(QStringLiteral("cureLink")) != nullptr; }));
+        lab.pictures(QStringLiteral("step-again-leftover"));
+        const int score = student.snapshot()->guide.score;
+
+        const QSignalSpy restarted(&controller, &LabController::restarting);
+        const auto answer = [&](QMessageBox::ButtonRole role) {
+            student.click(student.find(QStringLiteral("again")));
+            QMessageBox* question = nullptr;
+            QVERIFY(student.waitFor([&] { return (question = lab.window().findChild<QMessageBox*>()) != nullptr; }));
+            test::saveScreenshot(*question, QStringLiteral("step-again-question"));
+            for (auto* button : question->buttons())
+                if (question->buttonRole(button) == role)
+                    student.click(button);
+            QVERIFY(student.waitFor([&] { return !lab.window().findChild<QMessageBox*>(); }));
+        };
+        answer(QMessageBox::RejectRole);
+        QVERIFY(restarted.isEmpty() && student.find(QStringLiteral("cureLink")));
+        answer(QMessageBox::AcceptRole);
+        QVERIFY(student.waitFor([&] { return student.find<QLabel>(QStringLiteral("message")) != nullptr; }));
+        QVERIFY2(student.reaches(QStringLiteral("today")), student.story());
+        QCOMPARE(student.snapshot()->guide.score, score);
+        QVERIFY(student.snapshot()->guide.obstacles.empty());
+        lab.pictures(QStringLiteral("step-again-replayed"));
+        controller.setSpeed(20);
+        controller.play();
+        QVERIFY2(student.reaches(QStringLiteral("build")), student.story());
     }
 
     void itIsAsItWas_data()

@@ -120,6 +120,49 @@ private Q_SLOTS:
         QVERIFY(run->runner().score() >= score);
     }
 
+    void aMistakeOfAnEarlierStepIsNoDeadEnd_data()
+    {
+        QTest::addColumn<QString>("lab");
+        QTest::addColumn<QString>("deeds"); ///< in the first step, which then passes
+        QTest::addColumn<bool>("isAsItWas");
+        QTest::addColumn<bool>("hasEdits");
+        const auto row = [](const char* name, const char* lab, const char* deeds, bool isAsItWas, bool hasEdits) {
+            QTest::newRow(name) << QString(lab) << QString(deeds) << isAsItWas << hasEdits;
+        };
+        row("no mistake", "split-brain", "wait 1", true, false);
+        row("a harmless one", "split-brain", "restart webhook; wait 2", true, false);
+        row("the app was stopped too early", "split-brain", "stop app-1; wait 15", false, false);
+        row("a server stays stopped", "build-a-pair", "stop prometheus-1; wait 2", false, false);
+        row("a silence", "build-a-pair", "silence alertmanager-1 .+; wait 2", false, false);
+        row("a changed file", "build-a-pair",
+            "write alertmanager-1 /etc/alertmanager/config.yml route.group_wait 1h; reload alertmanager-1", false,
+            true);
+    }
+
+    void aMistakeOfAnEarlierStepIsNoDeadEnd()
+    {
+        QFETCH(QString, lab);
+        QFETCH(QString, deeds);
+        QFETCH(bool, isAsItWas);
+        QFETCH(bool, hasEdits);
+        auto counted = AgainTest::lab(lab.toStdString());
+        counted.solveCounts = true;
+        lt::Run run(counted);
+        act(run, deeds.toStdString());
+        QVERIFY(run.doItRight());
+        const int score = run->runner().score();
+        const auto place = run->place();
+        QCOMPARE(journal::passableBeginning(*run) == journal::Beginning::AsItWas, isAsItWas);
+        QVERIFY2(run->place() == place, "the rehearsal has changed the student's run");
+        QCOMPARE(journal::hasEarlierEdits(*run), hasEdits);
+
+        QCOMPARE(run.tryAgain(), std::string());
+        QCOMPARE(run.step(), 1);
+        QCOMPARE(run->runner().score(), score);
+        QVERIFY2(run.doItRight(), lt::describe(*run).constData());
+        QCOMPARE(run.view(1).earned, run.view(1).points);
+    }
+
     void whatIsKeptAndWhatIsForgotten_data()
     {
         QTest::addColumn<QString>("runtime");

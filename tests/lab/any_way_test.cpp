@@ -30,30 +30,38 @@ class AnyWayTest : public QObject {
         }
     }
 
-    /// Plays an exercise to its end: in each step something wrong, and then the lab's own solution.
+    /// “Try this step again” and the right deeds give all points of the step.
+    static void tryAgain(lt::Run& run, const std::string& story)
+    {
+        const int step = run.step();
+        const auto why = run.tryAgain();
+        QVERIFY2(why.empty() && run.step() == step, (why + story).c_str());
+        QVERIFY2(run.doItRight(), (story + "\n" + lt::describe(*run).toStdString()).c_str());
+        const auto view = run.view(step);
+        QVERIFY2(view.earned == view.points, (story + "\n" + lt::describe(*run).toStdString()).c_str());
+    }
+
+    /// Plays an exercise to its end, with something wrong in each step. Where the right deeds pass the step all the
+    /// same, what was wrong stays for the later ones.
     static void play(lt::Run& run, int seed)
     {
         lt::Mischief mischief{std::uint64_t(seed)};
         std::string story;
-        while (run.step() >= 0) {
+        while (run.step() >= 0 && !QTest::currentTestFailed()) {
             const int step = run.step();
             story += "\n" + run.spec().id + ": ";
             story += mischief.act(run); // the step may be over then
-            if (run.step() != step)
-                continue; // that was right
-            const bool isAgain = mischief.below(2) == 0;
-            if (isAgain) {
-                story += "; again";
-                const auto why = run.again();
-                QVERIFY2(why.empty() && run.step() == step, (why + story).c_str());
+            const auto way = mischief.below(3);
+            if (run.step() != step || (way == 0 && run.doItRight()))
+                continue;
+            story += way == 2 ? "; solve" : "; again";
+            if (way != 2) {
+                tryAgain(run, story);
+                continue;
             }
             const auto why = run.solve();
-            if (run.repeats() > 1)
-                qInfo("%s", ("solved after " + std::to_string(run.repeats()) + " repeats" + story).c_str());
             QVERIFY2(
                 why.empty() && run.step() != step, (why + story + "\n" + lt::describe(*run).toStdString()).c_str());
-            const auto view = run.view(step); // without “again” a wrong answer still counts
-            QVERIFY2(!isAgain || view.earned == view.points, (story + "\n" + lt::describe(*run).toStdString()).c_str());
         }
         QVERIFY2(run.pass([&] { return run->runner().isFinished(); }, 30min),
             (story + lt::describe(*run).toStdString()).c_str());

@@ -116,16 +116,14 @@ private Q_SLOTS:
             "    anchor: {kind: node.stopped, at: spare}\n    solve: [{stop: {node: spare}}]\n"
             "    checks: [{id: spare, points: 20, node: {name: spare, state: stopped}, eventually: {within: 10s}}]\n"
             "finish: {text: The end.}"));
-        for (const char* verb : {"stop", "start", "stop"}) { // the first stop begins the first step
-            QVERIFY(lt::act(*m_session, verb, "spare"));
+        for (const char* node : {"hook", "spare"}) { // the question between the two steps stays open
+            QVERIFY(lt::act(*m_session, "stop", node));
             pass(1s);
         }
         const auto ahead = m_session->runner().view();
         QCOMPARE(ahead.steps.back().checks.front().verdict, Verdict::Pass);
         QCOMPARE(ahead.steps.back().earned, 0);
-        QCOMPARE(ahead.score, 0);
-        QVERIFY(lt::act(*m_session, "stop", "hook"));
-        pass(1s);
+        QCOMPARE(ahead.score, 60);
         m_session->answer("what", "it stopped");
         pass(1s);
         QCOMPARE(m_session->runner().score(), 100);

@@ -6,7 +6,7 @@
 
 #include "base/yaml.h"
 #include "lab/runner/solver.h"
-#include "support.h"
+#include "student.h"
 #include "support/registry.h"
 
 #include <algorithm>
@@ -66,36 +66,6 @@ std::vector<NearMiss> nearMissesOf(const std::string& lab)
     return reading.complaints.empty() ? out : std::vector<NearMiss>{};
 }
 
-/// "{{victim}}", "stopped", "alertmanager-1": the node or value that an action means.
-std::optional<std::string> meant(const Session& session, std::string text)
-{
-    if (text.starts_with("{{") && text.ends_with("}}"))
-        text = text.substr(2, text.size() - 4);
-    if (auto node = session.runner().role(text))
-        return node;
-    const auto value = session.exercise().variable(text, session.exercise().seed);
-    return value.empty() ? text : value;
-}
-
-/// Lets the lab solve all steps before this one.
-bool goTo(Session& session, const std::string& step)
-{
-    const auto& runner = session.runner();
-    int solved = -1;
-    const auto isThere = [&] {
-        if (!runner.isReady() || session.isSolving() || !runner.step())
-            return false;
-        if (runner.step()->id == step)
-            return true;
-        if (runner.currentStep() > solved) {
-            solved = runner.currentStep();
-            (void)session.solveStep();
-        }
-        return false;
-    };
-    return session.world().runUntil(isThere, 60min);
-}
-
 /// The first of the checks that has ticked; empty = none.
 std::string tickedOf(const Session& session, const NearMiss& miss)
 {
@@ -105,13 +75,6 @@ std::string tickedOf(const Session& session, const NearMiss& miss)
     };
     const auto found = std::ranges::find_if(miss.open, hasTicked);
     return found == miss.open.end() ? std::string() : *found;
-}
-
-/// It passes when nothing has come until the end of its window.
-bool waitsForSilence(const halab::lab::Check& check)
-{
-    using Kind = halab::lab::Temporal::Kind;
-    return check.temporal.kind == Kind::Never || (check.temporal.kind == Kind::Count && check.temporal.max == 0);
 }
 
 /// One that has failed keeps its step open, and says that everything else has to run.
@@ -163,7 +126,7 @@ class NearMissesTest : public QObject {
             {.labFolder = lab.toStdString(), .runtime = "simulated", .timing = "classroom", .headless = true});
         QVERIFY2(session, session ? "" : session.error().toString().c_str());
         auto& run = **session;
-        QVERIFY2(goTo(run, step), lt::describe(run).constData());
+        QVERIFY2(lt::goTo(run, step), lt::describe(run).constData());
         const auto* judge = run.runner().judge(check);
         if (judge->isSettled()) // it was decided while the step before was under way
             return;
@@ -196,10 +159,10 @@ private Q_SLOTS:
                 {.labFolder = lab.toStdString(), .runtime = "simulated", .timing = "classroom", .headless = true});
             QVERIFY2(session, session ? "" : session.error().toString().c_str());
             auto& run = **session;
-            QVERIFY2(goTo(run, miss.step), (miss.name + "\n" + lt::describe(run).toStdString()).c_str());
+            QVERIFY2(lt::goTo(run, miss.step), (miss.name + "\n" + lt::describe(run).toStdString()).c_str());
             halab::lab::Solver student(
                 run, run.runner(), run.world().host("student")->clock(),
-                [&](const std::string& text) { return meant(run, text); }, halab::lab::Actor::Student);
+                [&](const std::string& text) { return lt::meant(run, text); }, halab::lab::Actor::Student);
             student.begin(miss.deeds);
             std::string ticked;
             const auto hasTicked = [&] {
@@ -224,7 +187,7 @@ private Q_SLOTS:
         for (const auto& step : exercise->steps) {
             for (const auto& check : step.checks) {
                 const auto names = check.predicate->names();
-                if (!waitsForSilence(check) || std::ranges::find(names, "webhook") == names.end())
+                if (!check.temporal.waitsForSilence() || std::ranges::find(names, "webhook") == names.end())
                     continue;
                 for (const auto& way : hushes) {
                     const bool isLesson = exercise->id == "watchdog" && way.kind == halab::lab::NodeKind::Alertmanager;

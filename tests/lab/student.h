@@ -4,6 +4,7 @@
 
 #include "host/random.h"
 #include "lab/exercise/question.h"
+#include "lab/journal/rehearsal.h"
 #include "lab/journal/solving.h"
 #include "support.h"
 
@@ -24,6 +25,39 @@ inline http::Request silenceOf(const std::string& alert)
         R"(","isRegex":true,"isEqual":true}],"startsAt":"2020-01-01T00:00:00Z","endsAt":"2099-01-01T00:00:00Z",)"
         R"("createdBy":"me","comment":"by mistake"})";
     return request;
+}
+
+/// "{{victim}}", "stopped", "alertmanager-1": the node or value that an action means.
+inline std::string meant(const halab::lab::Session& session, std::string text)
+{
+    if (text.starts_with("{{") && text.ends_with("}}"))
+        text = text.substr(2, text.size() - 4);
+    if (auto node = session.runner().role(text))
+        return *node;
+    const auto& exercise = session.exercise();
+    if (const auto found = exercise.values.find(text); found != exercise.values.end())
+        return found->second;
+    const auto value = exercise.variable(text, exercise.seed);
+    return value.empty() ? text : value;
+}
+
+/// Lets the lab solve all steps before this one.
+inline bool goTo(halab::lab::Session& session, const std::string& step)
+{
+    const auto& runner = session.runner();
+    int solved = -1;
+    const auto isThere = [&] {
+        if (!runner.isReady() || session.isSolving() || !runner.step())
+            return false;
+        if (runner.step()->id == step)
+            return true;
+        if (runner.currentStep() > solved) {
+            solved = runner.currentStep();
+            (void)session.solveStep();
+        }
+        return false;
+    };
+    return session.world().runUntil(isThere, std::chrono::hours{1});
 }
 
 class Run {
@@ -60,6 +94,25 @@ public:
         const bool isBack =
             pass([this] { return m_run->runner().isReady() && !m_run->isResuming(); }, std::chrono::minutes{30});
         return isBack ? std::string() : "the step did not begin again: " + m_run->solveError();
+    }
+
+    /// The button “Try this step again”.
+    std::string tryAgain() { return again(journal::passableBeginning(*m_run)); }
+
+    /// The right deeds, from wherever the step is now. Whether it has passed.
+    bool doItRight() const
+    {
+        const int asked = step();
+        (void)pass([&] { return !m_run->isSolving(); }, std::chrono::minutes{10}); // still with the step before
+        if (step() != asked)
+            return true;
+        (void)m_run->solveStep();
+        const auto hasFailed = [&] {
+            return !m_run->isSolving() && (!m_run->solveError().empty() || m_run->runner().hasFailed());
+        };
+        const auto limit = spec().rounds.empty() ? std::chrono::minutes{1} : std::chrono::minutes{5}; // in a classroom
+        (void)pass([&] { return step() != asked || hasFailed(); }, limit);
+        return step() != asked;
     }
 
     /// Has the lab do the current step. Why it could not, else empty.

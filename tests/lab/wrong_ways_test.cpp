@@ -2,7 +2,7 @@
 // labs/; the deeds are a table.
 
 #include "lab/exercise/question.h"
-#include "support.h"
+#include "student.h"
 #include "support/registry.h"
 
 #include <set>
@@ -157,6 +157,43 @@ private Q_SLOTS:
             }
         }
         QVERIFY2(messages.size() >= 3, "fewer than three wrong ways have a message of their own");
+    }
+
+    void whatNoStepAsksForIsNamed_data()
+    {
+        QTest::addColumn<QString>("step"); ///< of split-brain
+        QTest::addColumn<QString>("deeds");
+        QTest::addColumn<QString>("told"); ///< each with its cure
+        const auto row = [](const char* step, const char* deeds, const char* told) {
+            QTest::addRow("%s: %s", step, deeds) << QString(step) << QString(deeds) << QString(told);
+        };
+        row("predict", "stop app-2; wait 1", "app-2 is stopped, but this step does not ask for that. (start)");
+        row("predict", "pause app-1", "app-1 is paused, but this step does not ask for that. (resume)");
+        row("predict", "kill webhook", "webhook was killed, but this step does not ask for that. (start)");
+        row("predict", "partition webhook alertmanager-1",
+            "The link between alertmanager-1 and webhook is cut, but this step does not ask for that. (heal)");
+        row("predict", "partition webhook alertmanager-1; heal alertmanager-1 webhook", "");
+        row("predict", "stop app-2; wait 1; start app-2", "");
+        row("predict", "partition alertmanager-2 alertmanager-1; kill app-1", ""); // a step ahead
+        row("predict", "restart app-1; wait 1", "");
+        row("cut", "restart app-1; wait 1",
+            "app-1 is running again, so the stop does not count. Leave the node stopped. ()");
+        row("cut", "restart app-1; wait 1; stop app-1; wait 1", "");
+        row("heal", "wait 1", ""); // the apps and the link are as earlier steps have asked
+    }
+
+    void whatNoStepAsksForIsNamed()
+    {
+        QFETCH(QString, step);
+        QFETCH(QString, deeds);
+        QFETCH(QString, told);
+        const auto session = open(lt::sourceFolder() + "/labs/split-brain");
+        QVERIFY(session && lt::goTo(*session, step.toStdString()));
+        QCOMPARE(act(*session, deeds.toStdString()), std::string());
+        std::string all;
+        for (const auto& one : session->runner().view().obstacles)
+            all += one.text + " (" + one.cure + ")";
+        QCOMPARE(QString::fromStdString(all), told);
     }
 
     void eachWrongDeedIsTold_data()

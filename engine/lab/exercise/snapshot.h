@@ -187,11 +187,12 @@ struct WrongWay {
     std::string said;
 };
 
-/// A node that is away although it is needed now.
+/// What stands in the way: a node that is away although it is needed, a link that nobody was asked to cut.
 struct Obstacle {
     std::string text; ///< "prometheus-2 is stopped."
     std::string node;
-    std::string cure; ///< the verb that helps: start | resume
+    std::string cure; ///< the verb that helps: start | resume | heal; empty: the step says what to do
+    std::string other = {}; ///< the other end of a link
 };
 
 /// Something else that can be tried in another run, once the exercise is finished.

@@ -67,4 +67,18 @@ bool asksFor(const Step& step, EventId deed, const Evidence& evidence)
     });
 }
 
+bool accepts(const Step& step, const Event& deed, const Evidence& evidence)
+{
+    const auto isPartOfIt = [&](const Event& event) {
+        const auto leadsTo = [&](const Action& action) { return asked_for_detail::leadsTo(action, event, evidence); };
+        return std::ranges::any_of(step.solve, leadsTo) || std::ranges::any_of(step.play, leadsTo) ||
+            (step.anchor && fits(event, *step.anchor, evidence));
+    };
+    if (deed.kind != kind::nodeStopped && deed.kind != kind::nodeKilled)
+        return isPartOfIt(deed);
+    auto twin = deed;
+    twin.kind = deed.kind == kind::nodeStopped ? kind::nodeKilled : kind::nodeStopped;
+    return isPartOfIt(deed) || isPartOfIt(twin);
+}
+
 } // namespace halab::lab

@@ -150,9 +150,10 @@ void Runner::updateAnchors()
         const bool isPlayed = awaitsPlay(progress);
         if (!progress.anchor.set || again || isPlayed) {
             const auto since = isPlayed ? progress.playedFrom : again ? progress.failedAt + 1 : floor;
-            if (const auto* event = firstFit(*progress.step->anchor, since, m_evidence))
+            if (const auto* event = firstFit(*progress.step->anchor, std::max(since, progress.takenBackAt), m_evidence))
                 setAnchor(i, *event);
         }
+        forgetStopTakenBack(i);
         if (!progress.anchor.set)
             return; // later steps build on this one
         floor = progress.anchor.event + 1;
@@ -169,7 +170,8 @@ void Runner::updateJudges(Progress& progress)
     for (auto& judge : progress.judges) {
         const auto before = judge.verdict();
         const auto& round = judge.check().round;
-        judge.update(round.empty() ? progress.anchor : progress.rounds.anchor(round), since, m_evidence);
+        const auto anchor = round.empty() ? progress.anchor : progress.rounds.anchor(round);
+        judge.update(provesNothing(progress, judge) ? Judge::Anchor{} : anchor, since, m_evidence);
         if (isWaiting && judge.verdict() == Verdict::Fail) { // no window ends before somebody has begun
             judge.reset();
             isOver = true;

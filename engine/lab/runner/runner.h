@@ -90,6 +90,8 @@ private:
         bool solved = false;
         int attempts = 0; ///< failed ones
         Judge::Anchor anchor;
+        std::string anchorNode; ///< where that event happened
+        EventId takenBackAt = 0; ///< the start of `anchorNode` that has ended the last attempt; 0 = none has
         EventId seenSince = 0; ///< when it became current
         Time currentSince = zeroTime;
         EventId failedAt = 0;  ///< the newest event when a check failed
@@ -109,12 +111,16 @@ private:
     void updateTruths();
     void hear(std::size_t step, const Judge& judge);
     std::vector<Obstacle> obstacles() const;
+    std::vector<Obstacle> missedNodes() const;
+    bool isWanted(const Event& deed) const;
     std::optional<std::string> holder() const;
     std::string whoStarts() const; ///< of a cluster; empty = all have
     void updateReady();
     void updateAnchors();
     bool awaitsPlay(const Progress& progress) const;
     void setAnchor(std::size_t index, const Event& event);
+    void forgetAnchors(std::size_t from);
+    void forgetStopTakenBack(std::size_t index);
     void updateJudges(Progress& progress);
     void updateRounds(Progress& progress);
     void noteSum(Progress& progress, const Judge& judge);
@@ -123,6 +129,9 @@ private:
     bool canBeginAgain(const Progress& progress, bool failed) const;
     void beginAgain(Progress& progress);
     void forgetEarlyFailure(Progress& progress) const;
+    static void forgetAttempt(Progress& progress);
+    /// What it waits for cannot come, because a guard of its step has failed.
+    static bool provesNothing(const Progress& progress, const Judge& judge);
     void updateInvariants();
     bool isLasting(std::size_t invariant) const;
     void advance();

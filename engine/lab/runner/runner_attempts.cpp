@@ -1,6 +1,7 @@
 // When a step of a Runner begins anew: with an event that fits its anchor, with a new trial, or by itself.
 
 #include "host/vocabulary.h"
+#include "lab/runner/asked_for.h"
 #include "lab/runner/runner.h"
 #include "lab/runner/time_sum.h"
 
@@ -35,21 +36,32 @@ bool Runner::awaitsPlay(const Progress& progress) const
     return progress.state == StepState::Current && progress.playedFrom > progress.anchor.event;
 }
 
+void Runner::forgetAttempt(Progress& progress)
+{
+    progress.anchor = {};
+    progress.failedAt = 0;
+    progress.isCounted = false;
+    progress.sums.clear();
+    for (auto& judge : progress.judges) {
+        if (!judge.check().predicate->question())
+            judge.reset();
+    }
+}
+
+/// Of this step, and of the later ones that build on it.
+void Runner::forgetAnchors(std::size_t from)
+{
+    for (auto i = from; i < m_steps.size(); ++i) {
+        if (i == from || m_steps[i].step->anchor)
+            forgetAttempt(m_steps[i]);
+    }
+}
+
 void Runner::setAnchor(std::size_t index, const Event& event)
 {
-    for (auto i = index; i < m_steps.size(); ++i) {
-        auto& progress = m_steps[i];
-        if (i > index && !progress.step->anchor)
-            continue;
-        progress.anchor = {};
-        progress.failedAt = 0;
-        progress.isCounted = false;
-        progress.sums.clear();
-        for (auto& judge : progress.judges) {
-            if (!judge.check().predicate->question())
-                judge.reset();
-        }
-    }
+    forgetAnchors(index);
+    m_steps[index].anchorNode = event.node;
+    m_steps[index].takenBackAt = 0;
     m_steps[index].anchor = {.set = true, .event = event.id, .at = event.at};
     if (event.kind == kind::nodeStopped || event.kind == kind::nodeKilled) {
         m_stopped = event.node;
@@ -69,15 +81,37 @@ void Runner::forgetEarlyFailure(Progress& progress) const
     const bool isUndone = start && runner_attempts_detail::isDownAgain(*start, events);
     if (!progress.anchor.set || stepPassed(progress) || !(isUndone || (isRepeatable && progress.failedAt != 0)))
         return;
-    progress.anchor = {};
+    forgetAttempt(progress);
     progress.failedAt = progress.seenSince; // only what comes from now on is another attempt
-    progress.isCounted = false;
     progress.attempts = 0;
-    progress.sums.clear();
-    for (auto& judge : progress.judges) {
-        if (!judge.check().predicate->question())
-            judge.reset();
-    }
+}
+
+/// A restart is no stop, and neither is a stop that ends before anything came of it. The step waits for the next one.
+void Runner::forgetStopTakenBack(std::size_t index)
+{
+    auto& progress = m_steps[index];
+    const auto& kind = progress.step->anchor->kind;
+    const bool isStop = kind == kind::nodeStopping || kind == kind::nodeStopped || kind == kind::nodeKilled;
+    const bool isOpen = progress.state == StepState::Waiting || progress.state == StepState::Current;
+    if (!isStop || !isOpen || !progress.anchor.set || progress.failedAt != 0)
+        return;
+    const auto* start = m_evidence.events().first(kind::nodeStarted, progress.anchor.event,
+        [&](const Event& event) { return event.node == progress.anchorNode; });
+    const auto hasResult = [](const Judge& judge) {
+        return !judge.check().guard && (judge.verdict() == Verdict::Pass || judge.isRightSoFar());
+    };
+    if (!start || asksFor(*progress.step, start->id, m_evidence) || std::ranges::any_of(progress.judges, hasResult))
+        return;
+    forgetAnchors(index);
+    progress.takenBackAt = start->id;
+}
+
+bool Runner::provesNothing(const Progress& progress, const Judge& judge)
+{
+    const auto isBroken = [](const Judge& other) { return other.check().guard && other.verdict() == Verdict::Fail; };
+    const auto& check = judge.check();
+    return !check.guard && check.round.empty() && check.temporal.waitsForSilence() &&
+        std::ranges::any_of(progress.judges, isBroken);
 }
 
 /// A new trial is judged as a whole: what has passed before it did so with another configuration.

@@ -5,7 +5,6 @@
 #include "base/hash.h"
 #include "base/words.h"
 #include "host/vocabulary.h"
-#include "lab/evidence/absence.h"
 #include "lab/evidence/given_answers.h"
 #include "lab/nodes/linter.h"
 
@@ -201,37 +200,6 @@ std::string Runner::finishText() const
 {
     const auto text = fillText(m_exercise.finishText, {}, m_evidence), secrets = m_diary.secrets();
     return text + (text.empty() || secrets.empty() ? "" : "\n\n") + secrets;
-}
-
-std::vector<Obstacle> Runner::obstacles() const
-{
-    std::vector<std::string> away;
-    const auto add = [&](const std::vector<std::string>& names) { std::ranges::copy(awayOf(names, m_evidence), std::back_inserter(away)); };
-    if (!m_isSettled && !m_exercise.isCluster()) {
-        for (const auto& node : m_exercise.nodes) {
-            if (node.start && isAway(m_evidence.state(node.name)))
-                away.push_back(node.name);
-        }
-    }
-    for (std::size_t i = 0; i < m_invariants.size(); ++i) {
-        if (isLasting(i))
-            add(m_invariants[i].check().predicate->wantsUp());
-    }
-    if (m_current >= 0) {
-        for (const auto& judge : m_steps[static_cast<std::size_t>(m_current)].judges) {
-            const bool isWaiting = judge.verdict() != Verdict::Pass && (judge.isRunning() || judge.isSettled());
-            if (isWaiting && judge.check().temporal.kind != Temporal::Kind::Never)
-                add(judge.check().predicate->needs());
-        }
-    }
-    std::vector<Obstacle> out;
-    for (const auto& node : away) {
-        if (std::ranges::any_of(out, [&](const Obstacle& one) { return one.node == node; }))
-            continue;
-        const bool isAsleep = m_evidence.state(node) == NodeState::Paused;
-        out.push_back({.text = absenceInWords(node, m_evidence) + ".", .node = node, .cure = isAsleep ? "resume" : "start"});
-    }
-    return out;
 }
 
 } // namespace halab::lab

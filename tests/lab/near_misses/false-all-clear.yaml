@@ -26,3 +26,8 @@
   do: [{restart: {node: prometheus-1}}, {stop: {node: alertmanager-1}}, {stop: {node: alertmanager-2}}]
   for: 25s
   not: [c5]
+- step: again
+  name: it is stopped again at once
+  do: [{restart: prometheus-1}, {wait: 1s}, {stop: prometheus-1}]
+  for: 25s
+  not: [c5]

@@ -30,3 +30,13 @@
   name: both Alertmanagers are running
   do: [{stop: {node: app}}]
   not: [c8]
+- step: test
+  name: the app is only restarted, and alertmanager-1 keeps running
+  do: [{restart: app}]
+  for: 20s
+  not: [c1]
+- step: test
+  name: the app is back at once
+  do: [{stop: alertmanager-1}, {wait: 1s}, {restart: app}]
+  for: 20s
+  not: [c1]

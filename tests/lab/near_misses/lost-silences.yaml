@@ -44,3 +44,8 @@
   do: [{start: {node: alertmanager-2}}, {stop: {node: alertmanager-1}}, {stop: {node: alertmanager-2}}]
   for: 15s
   not: [c4]
+- step: restore
+  name: a silence for everything
+  do: [{silence.create: {at: alertmanager-1, matchers: '{alertname=~".+"}', for: 2h}}]
+  for: 10s
+  not: [c7, c8]

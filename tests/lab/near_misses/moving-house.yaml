@@ -54,3 +54,8 @@
   do: [{stop: {node: alertmanager-2}}, {stop: {node: alertmanager-1}}, {stop: {node: alertmanager-3}}]
   for: 20s
   not: [c9]
+- step: names
+  name: it is restarted with the old flag
+  do: [{restart: alertmanager-1}]
+  for: 15s
+  not: [c6, c7]

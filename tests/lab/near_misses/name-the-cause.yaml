@@ -13,3 +13,8 @@
   name: nothing was repaired
   do: [{stop: {node: shop}}, {wait: 15s}, {start: {node: shop}}]
   not: [c5]
+- step: mend
+  name: the shop is only restarted
+  do: [{restart: shop}]
+  for: 20s
+  not: [c5, c6]

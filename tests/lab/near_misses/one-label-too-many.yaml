@@ -24,3 +24,8 @@
   do: [{wait: 3s}, {stop: {node: app}}, {stop: {node: alertmanager-1}}, {stop: {node: alertmanager-2}}]
   for: 20s
   not: [c6]
+- step: again
+  name: the app is only restarted
+  do: [{restart: app}]
+  for: 15s
+  not: [c6, c7]

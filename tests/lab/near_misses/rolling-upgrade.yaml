@@ -47,3 +47,8 @@
   do: [{args.set: {node: alertmanager-2, args: {dispatch.start-delay: 10s}}}, {restart: {node: alertmanager-2}}, {wait: 3s}, {stop: {node: alertmanager-1}}, {stop: {node: alertmanager-2}}]
   for: 30s
   not: [c7]
+- step: upgrade-1
+  name: it is stopped again at once
+  do: [{args.set: {node: alertmanager-2, args: {dispatch.start-delay: 12s}}}, {restart: alertmanager-2}, {wait: 1s}, {stop: alertmanager-2}]
+  for: 25s
+  not: [c7]

@@ -44,3 +44,8 @@
   do: [{start: {node: app}}, {wait: 8s}, {heal: {a: alertmanager-1, b: alertmanager-2}}]
   for: 15s
   not: [c4]
+- step: repair
+  name: the app is stopped again at once
+  do: [{start: app}, {wait: 500ms}, {stop: app}]
+  for: 15s
+  not: [c5]

@@ -23,3 +23,7 @@
   do: [{start: holder}, {wait: 5s}, {stop: alertmanager-1}, {stop: app-3}]
   for: 16s
   not: [c5, c6]
+- step: crash
+  name: it is restarted
+  do: [{restart: holder}]
+  not: [c3]

@@ -29,3 +29,18 @@
   do: [{start: alertmanager-1}, {wait: 3s}, {stop: alertmanager-1}]
   for: 16s
   not: [c6]
+- step: one
+  name: a Prometheus is restarted
+  do: [{restart: prometheus-1}]
+  for: 15s
+  not: [c2]
+- step: back
+  name: only one Prometheus is started
+  do: [{start: prometheus-1}]
+  for: 15s
+  not: [c7]
+- step: half
+  name: an Alertmanager is restarted
+  do: [{restart: alertmanager-1}]
+  for: 15s
+  not: [c5]

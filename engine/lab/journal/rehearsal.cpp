@@ -1,0 +1,62 @@
+#include "lab/journal/rehearsal.h"
+
+#include "base/words.h"
+#include "lab/exercise/exercise.h"
+#include "lab/journal/solving.h"
+#include "lab/runner/runner.h"
+
+#include <algorithm>
+#include <span>
+
+namespace halab::lab::journal {
+
+namespace rehearsal_detail {
+
+constexpr auto slice = std::chrono::seconds{1}; ///< of the lab's time, between two looks at the solution
+
+/// Solving ends by itself: the step passes, or it asks for another beginning.
+bool solves(Keeper& run, const GoOn& goOn)
+{
+    Solving solving;
+    solving.begin();
+    while (!solving.look(run)) {
+        if (!solving.isBusy())
+            return true;
+        if (goOn && !goOn(1))
+            return false;
+        run.run(1, RunUntil::Nothing);
+        run.world().runUntil([] { return false; }, slice);
+    }
+    return false;
+}
+
+} // namespace rehearsal_detail
+
+Beginning passableBeginning(Keeper& run, const GoOn& goOn)
+{
+    const auto way = wayBack(run);
+    if (!way || !way->until)
+        return Beginning::AsSolved;
+    if (run.runner().currentStep() == 0) // nothing was before it
+        return Beginning::AsItWas;
+    const auto unseen = repeat(way->journal, *way->until, {.labFolder = run.exercise().folder}, goOn);
+    return unseen && rehearsal_detail::solves(**unseen, goOn) ? Beginning::AsItWas : Beginning::AsSolved;
+}
+
+std::string whyNotAsItWas()
+{
+    return Words::tr("Something from an earlier step was in the way, so the lab has replayed the finished steps. "
+                     "You keep your points.");
+}
+
+bool hasEarlierEdits(const Keeper& run)
+{
+    const std::span entries(run.journal().entries);
+    return std::ranges::any_of(
+        entries.first(std::min(run.stepStart().entries, entries.size())), [](const Entry& entry) {
+            const auto* done = std::get_if<Perform>(&entry.input);
+            return done && changesConfiguration(done->deed);
+        });
+}
+
+} // namespace halab::lab::journal

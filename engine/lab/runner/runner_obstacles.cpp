@@ -1,0 +1,81 @@
+// What a Runner finds in the student's way.
+
+#include "base/words.h"
+#include "lab/evidence/absence.h"
+#include "lab/runner/asked_for.h"
+#include "lab/runner/leftovers.h"
+#include "lab/runner/runner.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace halab::lab {
+
+/// Those that are away although the lab, an invariant or a check waits for them.
+std::vector<Obstacle> Runner::missedNodes() const
+{
+    std::vector<std::string> away;
+    const auto add = [&](const std::vector<std::string>& names) {
+        std::ranges::copy(awayOf(names, m_evidence), std::back_inserter(away));
+    };
+    if (!m_isSettled && !m_exercise.isCluster()) {
+        for (const auto& node : m_exercise.nodes) {
+            if (node.start && isAway(m_evidence.state(node.name)))
+                away.push_back(node.name);
+        }
+    }
+    for (std::size_t i = 0; i < m_invariants.size(); ++i) {
+        if (isLasting(i))
+            add(m_invariants[i].check().predicate->wantsUp());
+    }
+    if (m_current >= 0) {
+        for (const auto& judge : m_steps[static_cast<std::size_t>(m_current)].judges) {
+            const bool isWaiting = judge.verdict() != Verdict::Pass && (judge.isRunning() || judge.isSettled());
+            if (isWaiting && judge.check().temporal.kind != Temporal::Kind::Never)
+                add(judge.check().predicate->needs());
+        }
+    }
+    std::vector<Obstacle> out;
+    for (const auto& node : away) {
+        if (std::ranges::any_of(out, [&](const Obstacle& one) { return one.node == node; }))
+            continue;
+        const bool isAsleep = m_evidence.state(node) == NodeState::Paused;
+        out.push_back(
+            {.text = absenceInWords(node, m_evidence) + ".", .node = node, .cure = isAsleep ? "resume" : "start"});
+    }
+    return out;
+}
+
+/// By a step from the one in which it was done up to the next one: a student may act a step ahead.
+bool Runner::isWanted(const Event& deed) const
+{
+    const auto current = static_cast<std::size_t>(m_current);
+    auto first = current;
+    while (first > 0 && m_steps[first].seenSince > deed.id)
+        --first;
+    for (auto i = first; i <= current + 1 && i < m_steps.size(); ++i) {
+        if (accepts(*m_steps[i].step, deed, m_evidence))
+            return true;
+    }
+    return false;
+}
+
+std::vector<Obstacle> Runner::obstacles() const
+{
+    auto out = missedNodes();
+    if (m_current < 0)
+        return out;
+    for (auto& one : leftovers(m_evidence, [this](const Event& deed) { return isWanted(deed); })) {
+        if (!one.other.empty() || std::ranges::find(out, one.node, &Obstacle::node) == out.end())
+            out.push_back(std::move(one));
+    }
+    const auto& progress = m_steps[static_cast<std::size_t>(m_current)];
+    if (progress.takenBackAt > progress.seenSince && !isAway(m_evidence.state(progress.anchorNode))) {
+        const auto text = Words::tr("%1 is running again, so the stop does not count. Leave the node stopped.");
+        out.push_back({.text = filled(text, {progress.anchorNode}), .node = progress.anchorNode, .cure = {}});
+    }
+    return out;
+}
+
+} // namespace halab::lab

@@ -1,0 +1,199 @@
+// Each click that a student can make on a node or a link, in each step of each exercise: only the right ones tick a
+// check. A seed chooses a few for each exercise; HALAB_CASES=1000 tries all of them, HALAB_SEED chooses others. And a
+// student who does the right things is never sent back.
+
+#include "lab/nodes/faults.h"
+#include "lab/runner/solver.h"
+#include "student.h"
+#include "support/registry.h"
+
+#include <algorithm>
+#include <set>
+
+using namespace std::chrono_literals;
+namespace lt = halab::test::lab;
+
+namespace every_deed_detail {
+
+using halab::lab::Deed;
+using halab::lab::Session;
+using halab::lab::Step;
+
+struct Click {
+    const Step* step = nullptr;
+    Deed deed;
+
+    std::string name() const { return step->id + ": " + deed.fault + " " + deed.node + " " + deed.other; }
+};
+
+std::unique_ptr<Session> openAt(const QString& lab, const std::string& step)
+{
+    auto session = Session::open(
+        {.labFolder = lab.toStdString(), .runtime = "simulated", .timing = "classroom", .headless = true});
+    return session && lt::goTo(**session, step) ? std::move(*session) : nullptr;
+}
+
+/// What the menus of the picture offer now.
+std::vector<Deed> deedsIn(const halab::lab::Snapshot& snapshot)
+{
+    std::vector<Deed> out;
+    for (const auto& node : snapshot.nodes) {
+        for (const auto& fault : halab::lab::faults()) {
+            if (fault.target == halab::lab::Fault::Target::Node && fault.possible(node.state))
+                out.push_back({.fault = std::string(fault.word), .node = node.name, .other = {}});
+        }
+    }
+    std::set<std::pair<std::string, std::string>> known;
+    for (const auto& link : snapshot.links) {
+        if (known.insert(std::minmax(link.from, link.to)).second)
+            out.push_back({.fault = link.cut ? "heal" : "partition", .node = link.from, .other = link.to});
+    }
+    return out;
+}
+
+/// It is in the step's solution. A kill may stand for a stop, and a node for its twin where the anchor names neither.
+bool isRight(const Session& session, const Step& step, const Deed& deed)
+{
+    const auto verbOf = [](const Deed& one) { return one.fault == "kill" ? "stop" : one.fault; };
+    const auto kindOf = [&](const std::string& node) { return session.exercise().node(node)->kind; };
+    const bool isAnyOfKind = step.anchor && step.anchor->at.empty() && step.anchor->fields.contains("node_kind");
+    return std::ranges::any_of(step.solve, [&](const halab::lab::Action& action) {
+        const auto node = lt::meant(session, action.deed.node);
+        if (action.kind != halab::lab::Action::Kind::Fault || !session.exercise().node(node))
+            return false;
+        if (!deed.other.empty())
+            return action.deed.fault == deed.fault &&
+                std::minmax(node, action.deed.other) == std::minmax(deed.node, deed.other);
+        const bool isRestart = deed.fault == "restart" && action.deed.fault == "start";
+        return (verbOf(action.deed) == verbOf(deed) ||
+                   (isRestart && step.anchor && step.anchor->kind == "node.started")) &&
+            (node == deed.node || (isAnyOfKind && kindOf(node) == kindOf(deed.node)));
+    });
+}
+
+/// The lesson is about a second app that fails, in whichever way.
+bool isAsGood(const QString& lab, const Click& click)
+{
+    return lab.endsWith(u"when-will-it-ring") && click.step->id == "second" &&
+        (click.deed.node == "app-2" || click.deed.other == "app-2");
+}
+
+/// The checks of a step that give points within the next 40 s.
+std::set<std::string> ticksOf(Session& session, const Step& step)
+{
+    const int current = session.runner().currentStep();
+    session.world().runUntil([&] { return session.runner().currentStep() != current; }, 40s);
+    std::set<std::string> out;
+    for (const auto& check : step.checks) {
+        const auto* judge = session.runner().judge(check.id);
+        if (judge && !check.guard && judge->verdict() == halab::lab::Verdict::Pass)
+            out.insert(check.id);
+    }
+    return out;
+}
+
+/// What the guide has against the student now; empty = nothing.
+std::string reproachOf(const Session& session)
+{
+    const auto guide = session.runner().view();
+    if (guide.currentStep < 0)
+        return {};
+    for (const auto& check : guide.steps.at(std::size_t(guide.currentStep)).checks) {
+        if (check.verdict == halab::lab::Verdict::Fail || check.text.find("this step again") != std::string::npos)
+            return check.id + ": " + check.text;
+    }
+    const auto isReproach = [](const auto& one) { return one.cure.empty() || one.text.ends_with("ask for that."); };
+    const auto found = std::ranges::find_if(guide.obstacles, isReproach);
+    return found == guide.obstacles.end() ? std::string() : found->text;
+}
+
+} // namespace every_deed_detail
+
+class EveryDeedTest : public QObject {
+    Q_OBJECT
+
+    using Click = every_deed_detail::Click;
+
+    static void labs()
+    {
+        QTest::addColumn<QString>("lab");
+        const auto machine = halab::makeMachineHost();
+        for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs"))
+            QTest::newRow(lab.folder.substr(lab.folder.rfind('/') + 1).c_str()) << QString::fromStdString(lab.folder);
+    }
+
+    /// Of all steps in which something is to be done. `run` goes through them, and owns the steps.
+    static std::vector<Click> wrongClicks(const QString& lab, lt::Run& run)
+    {
+        namespace detail = every_deed_detail;
+        std::vector<Click> out;
+        for (const auto& step : run->exercise().steps) {
+            const auto isAsked = [](const auto& check) { return !check.predicate->questions().empty(); };
+            if (std::ranges::all_of(step.checks, isAsked) || !lt::goTo(*run, step.id))
+                continue;
+            for (auto& deed : detail::deedsIn(run->snapshot())) {
+                const Click click{.step = &step, .deed = std::move(deed)};
+                if (!detail::isRight(*run, step, click.deed) && !detail::isAsGood(lab, click))
+                    out.push_back(click);
+            }
+        }
+        return out;
+    }
+
+    static halab::lab::SessionOptions options(const QString& lab)
+    {
+        return {.labFolder = lab.toStdString(), .runtime = "simulated", .timing = "classroom", .headless = true};
+    }
+
+private Q_SLOTS:
+    void wrongOnesTickNothing_data() { labs(); }
+    void wrongOnesTickNothing()
+    {
+        namespace detail = every_deed_detail;
+        QFETCH(QString, lab);
+        lt::Run run(options(lab));
+        auto clicks = wrongClicks(lab, run);
+        QVERIFY(!clicks.empty());
+        const int asked = qEnvironmentVariableIntValue("HALAB_CASES");
+        halab::Random random(std::uint64_t(std::max(1, qEnvironmentVariableIntValue("HALAB_SEED"))));
+        for (int left = asked > 0 ? asked : 4; left > 0 && !clicks.empty(); --left) {
+            const auto chosen = clicks.begin() + std::ptrdiff_t(random.below(clicks.size()));
+            const auto click = *chosen;
+            clicks.erase(chosen);
+            const auto session = detail::openAt(lab, click.step->id);
+            QVERIFY(session);
+            (void)session->perform(click.deed, halab::lab::Actor::Student);
+            const auto ticks = detail::ticksOf(*session, *click.step);
+            if (ticks.empty())
+                continue;
+            const auto anyway = detail::ticksOf(*detail::openAt(lab, click.step->id), *click.step);
+            QVERIFY2(std::ranges::includes(anyway, ticks),
+                (click.name() + "\n" + lt::describe(*session).toStdString()).c_str());
+        }
+    }
+
+    void rightOnesAreNotBlamed_data() { labs(); }
+    void rightOnesAreNotBlamed()
+    {
+        QFETCH(QString, lab);
+        const lt::Run run(options(lab));
+        halab::lab::Solver student(
+            *run, run->runner(), run->world().host("student")->clock(),
+            [&](const std::string& text) { return lt::meant(*run, text); }, halab::lab::Actor::Student);
+        const auto end = run->world().now() + 30min;
+        for (int begun = -1; run.step() >= 0; student.tick()) {
+            QVERIFY2(student.error().empty() && run->world().now() < end,
+                (student.error() + lt::describe(*run).toStdString()).c_str());
+            if (!student.isBusy() && run.step() > begun) {
+                begun = run.step();
+                run.spec().rounds.empty() ? student.begin(run.spec().solve) : (void)run->play();
+            }
+            run.pass(40ms); // less than lies between two deeds
+            const auto reproach = every_deed_detail::reproachOf(*run);
+            QVERIFY2(reproach.empty(), reproach.c_str());
+        }
+    }
+};
+
+HALAB_TEST(EveryDeedTest, "every_deed")
+#include "every_deed_test.moc"
