@@ -111,7 +111,7 @@ void EngineWorker::openPlayed(const lab::SessionOptions& options, quint64 genera
         const auto tellPast = [&](double done) {
             auto snapshot = (*session)->snapshot();
             snapshot.speed = pastSpeed;
-            snapshot.guide.isOnWayBack = snapshot.guide.resuming == 0;
+            snapshot.guide.isOnWayBack = true; // it may lead beyond the steps that the run itself began with
             snapshot.guide.resuming = std::max(1, snapshot.guide.resuming); // not yet how far the student is
             Q_EMIT pastMade(std::make_shared<const std::vector<Event>>(std::exchange(m_events, {})),
                 std::make_shared<const lab::Snapshot>(std::move(snapshot)), done, generation);

@@ -203,7 +203,7 @@ steps:
           - any: [{lint: {rules: [flush-before-last-in-line], in_use: true}}]
           - not: {event: {kind: config.reloaded}}
           - not: {event: {kind: node.started}}
-        eventually: {within: {workshop: 18s, classroom: 9s}}
+        eventually: {within: {workshop: 16s, classroom: 7s}} # after a ghost would have come, and before c3 ends
         guard: true
         pass: No Alertmanager can send a ghost any more.
         fail:

@@ -174,3 +174,5 @@ texts:
       Betreibe deine Alertmanager an verschiedenen Orten, und bewahre lange Silences auch in einer Datei auf.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
+  - en: This silence is not the one that the step asks for. Create one for instance="app-old:8080".
+    de: Diese Silence verlangt der Schritt nicht. Lege eine für instance="app-old:8080" an.

@@ -174,3 +174,5 @@ texts:
       Faites tourner vos Alertmanagers à des endroits différents, et gardez une copie des longs silences dans un fichier.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
+  - en: This silence is not the one that the step asks for. Create one for instance="app-old:8080".
+    fr: Ce n'est pas le silence que l'étape demande. Créez-en un pour instance="app-old:8080".

@@ -97,6 +97,8 @@ steps:
             say: The instance label includes the port. Create a silence for app-old:8080.
           - when: {am.silence: {at: any, match: {alertname: AppDown}}}
             say: This silence hides AppDown of every machine. Create one for instance="app-old:8080" only.
+          - when: {all: [{am.silence: {at: any, state: active}}, {not: {am.silence: {at: any, match: {instance: "app-old:8080"}}}}]}
+            say: This silence is not the one that the step asks for. Create one for instance="app-old:8080".
           - say: No Alertmanager has an active silence for the instance app-old:8080.
 
   - id: predict

@@ -206,3 +206,5 @@ texts:
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
   - en: There is a silence, but not for alertname="Backup". The name has a capital B.
     de: Es gibt eine Silence, aber nicht für alertname="Backup". Der Name hat ein großes B.
+  - en: alertmanager-1 started without the new address. Change the flag, then restart it once more.
+    de: alertmanager-1 ist ohne die neue Adresse gestartet. Ändere das Flag und starte ihn noch einmal neu.

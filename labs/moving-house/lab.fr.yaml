@@ -206,3 +206,5 @@ texts:
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
   - en: There is a silence, but not for alertname="Backup". The name has a capital B.
     fr: Il y a un silence, mais pas pour alertname="Backup". Le nom a un B majuscule.
+  - en: alertmanager-1 started without the new address. Change the flag, then restart it once more.
+    fr: alertmanager-1 a démarré sans la nouvelle adresse. Changez l'option, puis redémarrez-le encore une fois.

@@ -255,6 +255,8 @@ steps:
             say: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
           - when: {node: {name: alertmanager-2, state: stopped}}
             say: alertmanager-2 is stopped already, and alertmanager-1 still has its address. It may be alone after its next start. Change the flag.
+          - when: {event: {kind: node.started, at: alertmanager-1}}
+            say: alertmanager-1 started without the new address. Change the flag, then restart it once more.
           - say: alertmanager-1 still has the address of alertmanager-2.
       - id: c7
         title: alertmanager-1 is ready again

@@ -79,8 +79,8 @@ texts:
     de: Jeder ist ein Cluster für sich
   - en: Both are ready, and each sees 1 member, itself.
     de: 'Beide sind bereit, und jeder sieht 1 Mitglied: sich selbst.'
-  - en: alertmanager-1 is running, so the other two found each other there. Stop it, kill the other two, and start them again.
-    de: alertmanager-1 läuft, und dort haben sich die anderen zwei gefunden. Stoppe ihn, schieß die anderen ab und starte sie wieder.
+  - en: alertmanager-1 is running, so the other two find each other there. Stop it, kill the other two, and start them again.
+    de: alertmanager-1 läuft, und dort finden sich die anderen zwei. Stoppe ihn, schieß die anderen ab und starte sie wieder.
   - en: They found each other, because one of them was still running. Kill both before you start one of them again.
     de: Sie haben einander gefunden, weil einer noch lief. Schieß beide ab, bevor du einen wieder startest.
   - en: alertmanager-1 must be stopped while the other two start.
@@ -188,3 +188,5 @@ texts:
       Gib jedem Alertmanager die Adressen aller anderen. Dann finden sie zusammen, egal in welcher Reihenfolge sie starten.
 
       In Kubernetes leistet das ein DNS-Name, der zu allen führt. Teste deine Konfiguration, indem du alle Alertmanager gleichzeitig stoppst. Ein Neustart nacheinander verdeckt den Fehler.
+  - en: You started an Alertmanager with its old flags. Add the addresses, then kill both and start them again.
+    de: Du hast einen Alertmanager mit seinen alten Flags gestartet. Trage die Adressen ein, schieß dann beide ab und starte sie wieder.

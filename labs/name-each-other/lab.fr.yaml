@@ -79,8 +79,8 @@ texts:
     fr: Chacun est un cluster à lui seul
   - en: Both are ready, and each sees 1 member, itself.
     fr: Les deux sont prêts, et chacun ne voit que 1 membre, lui-même.
-  - en: alertmanager-1 is running, so the other two found each other there. Stop it, kill the other two, and start them again.
-    fr: alertmanager-1 tourne, et les deux autres se sont retrouvés chez lui. Arrêtez-le, tuez les deux autres et redémarrez-les.
+  - en: alertmanager-1 is running, so the other two find each other there. Stop it, kill the other two, and start them again.
+    fr: alertmanager-1 tourne, et les deux autres se retrouvent chez lui. Arrêtez-le, tuez les deux autres et redémarrez-les.
   - en: They found each other, because one of them was still running. Kill both before you start one of them again.
     fr: Ils se sont retrouvés, car l'un tournait encore. Tuez les deux avant d'en redémarrer un.
   - en: alertmanager-1 must be stopped while the other two start.
@@ -188,3 +188,5 @@ texts:
       Donnez à chaque Alertmanager les adresses de tous les autres. Ils se trouvent alors dans n'importe quel ordre de démarrage.
 
       Dans Kubernetes, un nom DNS qui mène à tous fait la même chose. Pour tester votre configuration, arrêtez tous les Alertmanagers en même temps. Des redémarrages l'un après l'autre cachent l'erreur.
+  - en: You started an Alertmanager with its old flags. Add the addresses, then kill both and start them again.
+    fr: Vous avez démarré un Alertmanager avec ses anciennes options. Ajoutez les adresses, puis tuez les deux et redémarrez-les.

@@ -188,7 +188,7 @@ steps:
         pass: Both are ready, and each sees 1 member, itself.
         fail:
           - when: {node: {name: alertmanager-1, state: running}}
-            say: alertmanager-1 is running, so the other two found each other there. Stop it, kill the other two, and start them again.
+            say: alertmanager-1 is running, so the other two find each other there. Stop it, kill the other two, and start them again.
           - when: {am.cluster: {at: [alertmanager-2, alertmanager-3], members: 2}}
             say: They found each other, because one of them was still running. Kill both before you start one of them again.
           - say: They are not both running yet. Start the other one, too.
@@ -288,6 +288,8 @@ steps:
             say: The flags are right, but they are not in use yet. Kill both Alertmanagers if they are running, then start both.
           - when: {any: [{config: {at: alertmanager-2, flag: cluster.peer, has: "alertmanager-3:9094"}}, {config: {at: alertmanager-3, flag: cluster.peer, has: "alertmanager-2:9094"}}]}
             say: Only one of them knows the other's address. That fails as soon as the other one has to ask first. Add the missing address.
+          - when: {event: {kind: node.started, node_kind: alertmanager}}
+            say: You started an Alertmanager with its old flags. Add the addresses, then kill both and start them again.
           - say: Neither of them knows the other's address yet.
       - id: c9
         title: They are one cluster

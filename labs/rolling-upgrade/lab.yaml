@@ -282,7 +282,7 @@ steps:
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”, and restart only alertmanager-2.
-          - when: {node: {name: alertmanager-2, state: away}}
+          - when: {any: [{node: {name: alertmanager-2, state: stopped}}, {node: {name: alertmanager-2, state: paused}}]} # not while it restarts
             say: alertmanager-2 is not running, so this proves nothing. Start it, and leave it running.
           - when: {not: {config: {at: alertmanager-2, flag: dispatch.start-delay, at_least: {workshop: 60s, classroom: 10s}}}}
             say: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-2.
@@ -333,7 +333,7 @@ steps:
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”, and restart only alertmanager-1.
-          - when: {node: {name: alertmanager-1, state: away}}
+          - when: {any: [{node: {name: alertmanager-1, state: stopped}}, {node: {name: alertmanager-1, state: paused}}]} # not while it restarts
             say: alertmanager-1 is not running, so this proves nothing. Start it, and leave it running.
           - when: {not: {config: {at: alertmanager-1, flag: dispatch.start-delay, at_least: {workshop: 60s, classroom: 10s}}}}
             say: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-1.

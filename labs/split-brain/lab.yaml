@@ -125,7 +125,7 @@ steps:
             say: You cut another link, or only one direction. Press “Try this step again”, and choose “Cut” on the link between the Alertmanagers.
           - when: {all: [{event: {kind: node.stopped, at: app-1}}, {not: {event: {kind: link.changed, match: {state: cut}}}}]}
             say: The link between the Alertmanagers is not cut, so only one of them notifies. Press “Try this step again” and cut the link first.
-          - when: {all: [{node: {name: app-1, state: stopped}}, {event: {kind: decision, reason: deduplicated}}]}
+          - when: {all: [{node: {name: app-1, state: stopped}}, {decision: {at: any, reason: deduplicated, group: "app-1:8080"}}]}
             say: One Alertmanager had learned from the other that the webhook was notified. Press “Try this step again”, and cut the link before you stop app-1.
           - when: {all: [{event: {kind: link.changed, match: {state: cut}}}, {event: {kind: member.failed}}, {not: {event: {kind: notify.wait}}}]} # neither waited for the other
             say: Both Alertmanagers had already noticed the cut, so neither waited. Press “Try this step again”, and stop app-1 while the lab is paused.

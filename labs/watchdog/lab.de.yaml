@@ -183,3 +183,5 @@ texts:
     de: Beide Prometheus-Server laufen
   - en: Either of them can keep the heartbeat going again.
     de: Jeder der beiden kann den Heartbeat wieder allein aufrechterhalten.
+  - en: One Prometheus is still stopped. Start it, too.
+    de: Ein Prometheus ist noch gestoppt. Starte auch ihn.

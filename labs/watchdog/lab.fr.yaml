@@ -183,3 +183,5 @@ texts:
     fr: Les deux serveurs Prometheus tournent
   - en: Either of them can keep the heartbeat going again.
     fr: Chacun des deux peut de nouveau maintenir le heartbeat.
+  - en: One Prometheus is still stopped. Start it, too.
+    fr: Un Prometheus est encore arrêté. Démarrez-le aussi.

@@ -206,6 +206,9 @@ steps:
         points: 0
         node: {name: [prometheus-1, prometheus-2], state: running}
         pass: Either of them can keep the heartbeat going again.
+        fail:
+          - when: {all: [{event: {kind: node.started, node_kind: prometheus}}, {any: [{node: {name: prometheus-1, state: stopped}}, {node: {name: prometheus-2, state: stopped}}]}]}
+            say: One Prometheus is still stopped. Start it, too.
 
   - id: half
     title: Stop one Alertmanager

@@ -7,7 +7,7 @@
 //     wait 8                    seconds of the lab, or until it stands still
 //     until cut                 until this step has begun
 //     stop app-1                Stop, Kill, Pause, Resume, Restart, Reload, Start: in the node's menu
-//     cut alertmanager-1 alertmanager-2      also heal
+//     cut alertmanager-1 alertmanager-2      also restore
 //     page alertmanager-1 silences           a click on the node, and on the tab of its panel
 //     click again               any control, by its object's name, or by its text
 //     number 2 10               into the fields of a question, one after the other
@@ -51,8 +51,7 @@ public:
             complain(QStringLiteral("no exercise is open"));
         else
             perform(verb, rest);
-        if (m_student) {
-            settle();
+        if (m_student && settle()) {
             tellWhatIsNew();
         }
         return std::exchange(m_said, {});
@@ -115,27 +114,36 @@ private:
     {
         constexpr double fast = 20;
         auto& controller = m_lab->window().controller();
-        const auto end = m_student->snapshot()->now + limit;
-        controller.setSpeed(fast);
+        const auto now = [&] { return m_student->snapshot() ? m_student->snapshot()->now : zeroTime; };
+        const auto end = now() + limit;
+        if (limit > std::chrono::seconds{5}) // a short wait would be missed by far
+            controller.setSpeed(fast);
         const auto isOver = [&] {
-            return done() || controller.isPaused() || m_student->step() == u"finished" ||
-                m_student->snapshot()->now >= end;
+            return done() || controller.isPaused() || m_student->step() == u"finished" || now() >= end;
         };
         if (!m_student->waitFor(isOver))
             complain(QStringLiteral("time does not pass"));
-        controller.setSpeed(1);
+        if (controller.options().speed != 1)
+            controller.setSpeed(1);
     }
 
-    void settle()
+    /// False where there is no lab to look at.
+    bool settle()
     {
         constexpr int shownMs = 700; // a request's effect waits until the picture has shown it
         QTest::qWait(shownMs);
+        const auto isThere = [&] { return m_student->snapshot() && m_student->snapshot()->guide.resuming == 0; };
+        if (m_student->waitFor(isThere)) // a step may be beginning again
+            return true;
+        complain(QStringLiteral("the lab does not come back"));
+        return false;
     }
 
     void choose(QMenu& menu, const QString& verb)
     {
         for (auto* action : menu.actions()) {
-            const bool isIt = action->objectName() == verb || action->text().section(u'\t', 0, 0).remove(u'&') == verb;
+            const bool isIt = action->objectName() == verb ||
+                action->text().remove(u'&').section(QRegularExpression(QStringLiteral("\\s")), 0, 0) == verb;
             if (isIt && action->isEnabled())
                 return QTest::mouseClick(&menu, Qt::LeftButton, {}, menu.actionGeometry(action).center());
         }
@@ -168,7 +176,14 @@ private:
     void chooseOnLink(const QString& one, const QString& other, const QString& verb)
     {
         const auto* picture = m_lab->page().topology();
-        chooseAt(((picture->cardOf(one).center() + picture->cardOf(other).center()) / 2).toPoint(), verb);
+        const auto shown = m_student->snapshot();
+        const auto link = std::ranges::find_if(shown->links, [&](const halab::lab::LinkView& view) {
+            const QStringList ends{QString::fromStdString(view.from), QString::fromStdString(view.to)};
+            return ends.contains(one) && ends.contains(other);
+        });
+        if (link == shown->links.end())
+            return complain(QStringLiteral("there is no such link"));
+        chooseAt(picture->wayOf(*link).pointAtPercent(0.5).toPoint(), verb);
     }
 
     void showPage(const QString& node, const QString& page)
@@ -193,14 +208,20 @@ private:
         m_student->click(button);
     }
 
+    /// It may appear when the picture has shown what leads to it.
     void click(const QString& what)
     {
-        for (auto* button : m_lab->window().findChildren<QAbstractButton*>()) {
-            const bool isIt = button->objectName() == what || button->text().remove(u'&') == what;
-            if (isIt && button->isVisible())
-                return press(button);
-        }
-        complain(QStringLiteral("it is not there"));
+        QAbstractButton* found = nullptr;
+        const auto isThere = [&] {
+            for (auto* button : m_lab->window().findChildren<QAbstractButton*>()) {
+                if (!found && button->isVisible() &&
+                    (button->objectName() == what || button->text().remove(u'&') == what))
+                    found = button;
+            }
+            return found != nullptr;
+        };
+        m_student->waitFor(isThere, 2000);
+        press(found);
     }
 
     void answer(const QStringList& numbers)
@@ -283,6 +304,9 @@ private:
 
     void setFlag(const QString& name, const QString& value)
     {
+        if (!configuration().isVisible())
+            return complain(QStringLiteral("the page Configuration is not open"));
+        m_student->comeBack();
         if (configuration().flags()->rows().isEmpty() || !configuration().flags()->rows().first()->isVisible())
             click(QStringLiteral("configurationFlags"));
         for (auto* row : configuration().flags()->rows()) {

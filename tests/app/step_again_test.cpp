@@ -109,6 +109,13 @@ private Q_SLOTS:
         controller.setSpeed(20);
         controller.play();
         QVERIFY2(student.reaches(QStringLiteral("build")), student.story());
+
+        // This run began with a replay. It comes back to its own step, not to the one that was replayed to.
+        student.click(student.find(QStringLiteral("nextStep")));
+        student.click(student.find(QStringLiteral("again")));
+        QVERIFY(student.waitFor([&] { return restarted.size() == 2; }));
+        QVERIFY(student.waitFor([&] { return student.step() == u"build" && student.snapshot()->guide.resuming == 0; }));
+        QVERIFY(student.find(QStringLiteral("step:build")) && !student.find(QStringLiteral("nextStep")));
     }
 
     void itIsAsItWas_data()

@@ -77,6 +77,13 @@ std::string tickedOf(const Session& session, const NearMiss& miss)
     return found == miss.open.end() ? std::string() : *found;
 }
 
+/// It passes when nothing has come until the end of its window.
+bool waitsForSilence(const halab::lab::Check& check)
+{
+    using Kind = halab::lab::Temporal::Kind;
+    return check.temporal.kind == Kind::Never || (check.temporal.kind == Kind::Count && check.temporal.max == 0);
+}
+
 /// One that has failed keeps its step open, and says that everything else has to run.
 bool hasFailedGuard(const Session& session)
 {
@@ -187,7 +194,7 @@ private Q_SLOTS:
         for (const auto& step : exercise->steps) {
             for (const auto& check : step.checks) {
                 const auto names = check.predicate->names();
-                if (!check.temporal.waitsForSilence() || std::ranges::find(names, "webhook") == names.end())
+                if (!waitsForSilence(check) || std::ranges::find(names, "webhook") == names.end())
                     continue;
                 for (const auto& way : hushes) {
                     const bool isLesson = exercise->id == "watchdog" && way.kind == halab::lab::NodeKind::Alertmanager;

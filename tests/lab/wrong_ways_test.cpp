@@ -214,6 +214,10 @@ private Q_SLOTS:
         row("three-ways-to-leave", "stop", "kill alertmanager-1; wait 15", "this step needs a proper stop");
         row("when-will-it-ring", "first", "stop prometheus-1; stop app-1; wait 12", "prometheus-1 is stopped");
         row("watchdog", "one", "stop prometheus-1; stop prometheus-2; wait 15", "You stopped both Prometheus servers");
+        row("watchdog", "back", "start prometheus-1; wait 12", "One Prometheus is still stopped");
+        row("watchdog", "count", "partition alertmanager-1 alertmanager-2; wait 14", "so both sent heartbeats");
+        row("moving-house", "names", "restart alertmanager-1; wait 6", "started without the new address");
+        row("name-each-other", "repair", "start alertmanager-2; start alertmanager-3; wait 4", "with its old flags");
         row("two-histories", "away", "stop prometheus-2; wait 2", "You stopped prometheus-2");
         row("two-histories", "gap", "stop prometheus-2; stop app; wait 6", "prometheus-2 is stopped too");
         row("false-all-clear", "restart", "start prometheus-2; wait 22; restart prometheus-1; wait 25",

@@ -51,9 +51,6 @@ struct Temporal {
     int min = 1, max = 1;
     Duration apartMin{}, apartMax{}; ///< of Count: between the first and the last of them; 0 = whatever
     Duration tolerance{}; ///< added at both ends
-
-    /// It passes when nothing has come until the end of its window.
-    bool waitsForSilence() const { return kind == Kind::Never || (kind == Kind::Count && max == 0); }
 };
 
 /// What is said while a check has not passed: the first whose condition holds.

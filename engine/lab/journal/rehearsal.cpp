@@ -13,16 +13,19 @@ namespace halab::lab::journal {
 namespace rehearsal_detail {
 
 constexpr auto slice = std::chrono::seconds{1}; ///< of the lab's time, between two looks at the solution
+constexpr double usualSeconds = 30; ///< of a solution, whose progress nobody knows
 
 /// Solving ends by itself: the step passes, or it asks for another beginning.
 bool solves(Keeper& run, const GoOn& goOn)
 {
     Solving solving;
     solving.begin();
+    const auto begun = run.world().now();
     while (!solving.look(run)) {
         if (!solving.isBusy())
             return true;
-        if (goOn && !goOn(1))
+        const double took = seconds(run.world().now() - begun);
+        if (goOn && !goOn(0.5 + 0.5 * took / (took + usualSeconds)))
             return false;
         run.run(1, RunUntil::Nothing);
         run.world().runUntil([] { return false; }, slice);
@@ -39,7 +42,8 @@ Beginning passableBeginning(Keeper& run, const GoOn& goOn)
         return Beginning::AsSolved;
     if (run.runner().currentStep() == 0) // nothing was before it
         return Beginning::AsItWas;
-    const auto unseen = repeat(way->journal, *way->until, {.labFolder = run.exercise().folder}, goOn);
+    const auto firstHalf = [&](double done) { return !goOn || goOn(done / 2); };
+    const auto unseen = repeat(way->journal, *way->until, {.labFolder = run.exercise().folder}, firstHalf);
     return unseen && rehearsal_detail::solves(**unseen, goOn) ? Beginning::AsItWas : Beginning::AsSolved;
 }
 

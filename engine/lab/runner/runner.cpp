@@ -171,7 +171,10 @@ void Runner::updateJudges(Progress& progress)
         const auto before = judge.verdict();
         const auto& round = judge.check().round;
         const auto anchor = round.empty() ? progress.anchor : progress.rounds.anchor(round);
-        judge.update(provesNothing(progress, judge) ? Judge::Anchor{} : anchor, since, m_evidence);
+        const bool isVoid = provesNothing(progress, judge);
+        if (isVoid)
+            judge.reset();
+        judge.update(isVoid ? Judge::Anchor{} : anchor, since, m_evidence);
         if (isWaiting && judge.verdict() == Verdict::Fail) { // no window ends before somebody has begun
             judge.reset();
             isOver = true;

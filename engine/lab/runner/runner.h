@@ -130,7 +130,7 @@ private:
     void beginAgain(Progress& progress);
     void forgetEarlyFailure(Progress& progress) const;
     static void forgetAttempt(Progress& progress);
-    /// What it waits for cannot come, because a guard of its step has failed.
+    /// It would pass because nothing more came, but a guard of its step has failed.
     static bool provesNothing(const Progress& progress, const Judge& judge);
     void updateInvariants();
     bool isLasting(std::size_t invariant) const;

@@ -110,7 +110,9 @@ bool Runner::provesNothing(const Progress& progress, const Judge& judge)
 {
     const auto isBroken = [](const Judge& other) { return other.check().guard && other.verdict() == Verdict::Fail; };
     const auto& check = judge.check();
-    return !check.guard && check.round.empty() && check.temporal.waitsForSilence() &&
+    const bool waitsForNoMore =
+        check.temporal.kind == Temporal::Kind::Never || check.temporal.kind == Temporal::Kind::Count;
+    return waitsForNoMore && !judge.isSettled() && !check.guard && check.round.empty() &&
         std::ranges::any_of(progress.judges, isBroken);
 }
 

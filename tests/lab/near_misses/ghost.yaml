@@ -21,3 +21,11 @@
     - alert.post: {at: [alertmanager-1, alertmanager-2, alertmanager-3], labels: {alertname: SecondGhost}, lasts: 2500ms}
   for: 20s
   not: [c3, c4]
+- step: repair
+  name: only one Alertmanager has the new setting, and by luck no ghost comes
+  do:
+    - config.set: {node: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_interval, value: 13s}
+    - reload: {node: alertmanager-1}
+    - alert.post: {at: [alertmanager-1, alertmanager-2, alertmanager-3], labels: {alertname: SecondGhost}, lasts: 2500ms}
+  for: 20s
+  not: [c3, c4]
