@@ -96,7 +96,11 @@ protected:
 private:
     /// The style sheet's least height is that of one line, and counts for more than minimumSizeHint(). It comes back
     /// with each change of the theme: at once, or when a hidden button is shown.
-    void fit() { setMinimumHeight(std::max(Theme::target(0), textHeight() + 2 * above)); }
+    void fit()
+    {
+        setMinimumHeight(std::max(Theme::target(0), textHeight() + 2 * above));
+        updateGeometry(); // also where the least height is the same: the layout remembers the hint for another width
+    }
 
     static constexpr int beside = 12, above = 7;
 

@@ -1,7 +1,8 @@
 // For an author who wants to see a lab as students do: HALAB_PICTURES="rolling-upgrade ghost" has these solved in the
 // window, step by step, with pictures of each step and of the debrief in both sizes and themes. HALAB_PICTURES=all
 // takes each exercise, but only its first view, its main moment and its end. HALAB_DETAILS=1 is for the view with all
-// details. Texts that are cut are named.
+// details. Cut texts of the guide are named. All exercises take longer than QtTest allows: set
+// QTEST_FUNCTION_TIMEOUT=900000.
 
 #include "app/lab_window.h"
 #include "app/painted_texts.h"
@@ -24,7 +25,7 @@ class LabPicturesTest : public QObject {
         for (const QSize size : {QSize(1440, 900), QSize(1024, 640)}) {
             lab.window().resize(size);
             lab.pictures(name + QStringLiteral("-%1").arg(size.width()));
-            for (const auto& line : test::badlyPainted(lab.window()))
+            for (const auto& line : test::badlyPainted(*lab.page().guide()))
                 qWarning().noquote() << name << size.width() << line;
         }
         lab.window().resize(1440, 900);
@@ -40,7 +41,6 @@ class LabPicturesTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    /// Each lab is a test of its own, with time of its own.
     void stepByStep_data()
     {
         QTest::addColumn<bool>("isEach");

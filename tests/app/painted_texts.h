@@ -92,6 +92,8 @@ protected:
         case PdmPhysicalDpiX:
         case PdmPhysicalDpiY:
             return m_window.logicalDpiX();
+        case PdmDevicePixelRatio:
+            return 1;
         case PdmDepth:
             return 32;
         default:
