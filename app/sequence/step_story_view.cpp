@@ -280,7 +280,8 @@ void StepStoryView::paintLine(QPainter& painter, const Line& line) const
     const qreal wide = line.row ? namesWidth() - storyEdge - m_sizes.padding : viewport()->width() - 2 * storyEdge;
     const QRectF box(storyEdge, top, wide, line.height);
     const auto text = line.row ? rowName(*line.row) : line.title;
-    if (line.isNamed)
+    const bool isTopmost = top > -line.height / 4 && top <= line.height * 3 / 4; // its node's first row is out of sight
+    if (line.isNamed || isTopmost)
         painter.drawText(box, Qt::AlignVCenter | Qt::AlignLeft,
             QFontMetricsF(m_sizes.names).elidedText(text, Qt::ElideRight, box.width()));
 }
@@ -302,10 +303,10 @@ void StepStoryView::paintBlock(QPainter& painter, const Shown& one) const
     const auto onFull = Theme::contrast(Qt::white, color) > Theme::contrast(Qt::black, color) ? Qt::white : Qt::black;
     painter.setPen(isFull ? QColor(onFull) : theme.readable(color, ground));
     // What reaches into the view from the left says there what it is.
-    const qreal wide = painter.fontMetrics().horizontalAdvance(one.text) + 2 * m_sizes.padding;
-    const qreal left = std::clamp(namesWidth(), box.left(), std::max(box.left(), box.right() - wide));
-    painter.drawText(
-        QRectF(left + m_sizes.padding, box.top(), wide, box.height()), Qt::AlignVCenter | Qt::AlignLeft, one.text);
+    const qreal left = std::max(namesWidth(), box.left()) + m_sizes.padding;
+    const QRectF words(left, box.top(), std::max(0.0, box.right() - left), box.height());
+    painter.drawText(words, Qt::AlignVCenter | Qt::AlignLeft,
+        QFontMetricsF(m_sizes.font).elidedText(one.text, Qt::ElideRight, words.width()));
     if (one.block->event != m_chosen || !hasFocus())
         return;
     painter.setBrush(Qt::NoBrush);

@@ -77,8 +77,8 @@ texts:
     de: Die Silence ist auf der einen Seite, und die andere hat schon benachrichtigt. Klicke mit rechts auf die getrennte Verbindung und wähle *Verbinden*. Was erfährt jede Seite von der anderen?
   - en: Both have the silence
     de: Beide haben die Silence
-  - en: alertmanager-1 received the silence {{elapsed}} after you restored the link. On a real network this can take seconds longer, because TCP waits before it tries again. It has the same ID on both sides.
-    de: alertmanager-1 bekam die Silence {{elapsed}} nach dem Wiederherstellen der Verbindung. In einem echten Netz kann das Sekunden länger dauern, weil TCP vor dem nächsten Versuch wartet. Sie hat auf beiden Seiten dieselbe ID.
+  - en: alertmanager-1 received the silence {{elapsed}} after you restored the link. It has the same ID on both sides. On a real network it can arrive seconds later, because TCP waits before it tries again.
+    de: alertmanager-1 bekam die Silence {{elapsed}} nach dem Wiederherstellen der Verbindung. Sie hat auf beiden Seiten dieselbe ID. In einem echten Netz kann sie Sekunden später ankommen, weil TCP vor dem nächsten Versuch wartet.
   - en: alertmanager-1 has not received the silence. Restore the link in both directions.
     de: alertmanager-1 hat die Silence nicht bekommen. Stelle die Verbindung in beiden Richtungen wieder her.
   - en: No further notification

@@ -77,8 +77,8 @@ texts:
     fr: Le silence est d'un côté, et l'autre a déjà notifié. Faites un clic droit sur la liaison coupée et choisissez *Rétablir*. Qu'apprend chaque côté de l'autre ?
   - en: Both have the silence
     fr: Les deux ont le silence
-  - en: alertmanager-1 received the silence {{elapsed}} after you restored the link. On a real network this can take seconds longer, because TCP waits before it tries again. It has the same ID on both sides.
-    fr: alertmanager-1 a reçu le silence {{elapsed}} après le rétablissement de la liaison. Sur un vrai réseau, cela peut prendre quelques secondes de plus, car TCP attend avant de réessayer. Il a le même ID des deux côtés.
+  - en: alertmanager-1 received the silence {{elapsed}} after you restored the link. It has the same ID on both sides. On a real network it can arrive seconds later, because TCP waits before it tries again.
+    fr: alertmanager-1 a reçu le silence {{elapsed}} après le rétablissement de la liaison. Il a le même ID des deux côtés. Sur un vrai réseau, il peut arriver quelques secondes plus tard, car TCP attend avant de réessayer.
   - en: alertmanager-1 has not received the silence. Restore the link in both directions.
     fr: alertmanager-1 n'a pas reçu le silence. Rétablissez la liaison dans les deux sens.
   - en: No further notification

@@ -190,7 +190,7 @@ steps:
         points: 20
         am.silence: {at: alertmanager-1, match: {alertname: AppDown}, state: active, equal_on: [alertmanager-1, alertmanager-2]}
         eventually: {within: {workshop: 20s, classroom: 8s}}
-        pass: alertmanager-1 received the silence {{elapsed}} after you restored the link. On a real network this can take seconds longer, because TCP waits before it tries again. It has the same ID on both sides.
+        pass: alertmanager-1 received the silence {{elapsed}} after you restored the link. It has the same ID on both sides. On a real network it can arrive seconds later, because TCP waits before it tries again.
         fail:
           - say: alertmanager-1 has not received the silence. Restore the link in both directions.
       - id: c4

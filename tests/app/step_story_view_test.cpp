@@ -242,6 +242,31 @@ private Q_SLOTS:
         QVERIFY2(view.verticalScrollBar()->value() == 0, "who has scrolled stays there");
     }
 
+    /// A node with two groups has two rows, and the first may be scrolled away.
+    void theTopmostRowHasAName()
+    {
+        StepStoryView view;
+        view.resize(600, 40);
+        const lab::StoryRow first{.node = "alertmanager-1", .peer = {}, .group = "app-1", .blocks = {}};
+        auto second = first;
+        second.group = "app-2";
+        view.showSections({{.title = {}, .rows = {first, second, second, second}}}, zeroTime);
+        view.show();
+        view.verticalScrollBar()->setValue(2 * view.verticalScrollBar()->singleStep());
+        test::SpiedWindow spied(view);
+        view.render(&spied);
+        QCOMPARE(spied.texts().size(), 1);
+        QCOMPARE(spied.texts().front().text, QStringLiteral("alertmanager-1"));
+    }
+
+    void noWordsHideBehindTheNames()
+    {
+        const ShownStory shown(520);
+        auto& view = *shown.story.view();
+        QVERIFY(view.horizontalScrollBar()->value() > 0);
+        QCOMPARE(test::badlyPainted(view), QStringList());
+    }
+
     /// A wide step that is over takes no room from the one that is told.
     void onlyStepsInSightAreScrolled()
     {
