@@ -9,7 +9,6 @@
 #include "deploy/sources/running_lab.h"
 #include "host/world.h"
 #include "lab/exercise/exercise.h"
-#include "lab/journal/rehearsal.h"
 #include "lab/nodes/kinds.h"
 #include "lab/runner/runner.h"
 
@@ -222,14 +221,10 @@ bool LabConsole::attend(lab::journal::Keeper& run)
     }
     if (m_typed.size() >= typedMax)
         m_typed.clear(); // no line is that long
-    if (m_beginning) {
+    if (m_beginning)
         m_solving = {}; // the student wants to do it
-        m_beginning = lab::journal::passableBeginning(run);
-        if (m_beginning == lab::journal::Beginning::AsSolved && run.journal().runtime == "simulated")
-            terminal::lines("", lab::journal::whyNotAsItWas());
-    } else {
+    else
         m_beginning = m_solving.look(run);
-    }
     if (const auto error = m_solving.takeError(); !error.empty())
         terminal::lines("", error);
     return !m_left && !m_beginning;

@@ -347,10 +347,11 @@ QComboBox { padding-right: @arrow; combobox-popup: 0; }
 QComboBox:focus { padding-right: @arrow; }
 QComboBox::drop-down { border: none; width: 0; }
 QComboBox::down-arrow { image: none; }
-QComboBox QAbstractItemView { background: @panel; border: 1px solid @muted; border-radius: 7px; padding: 3px; selection-background-color: @soft;
+QComboBox QAbstractItemView { background: @panel; border: 1px solid @muted; padding: 3px; selection-background-color: @soft;
     selection-color: @text; }
 QComboBox QAbstractItemView:focus { border: 1px solid @muted; }
 QComboBox QAbstractItemView::item { min-height: @row; padding: 0 6px; border-radius: 5px; }
+QComboBox QAbstractItemView::item:selected { background: @soft; color: @text; }
 QMenu { background: @panel; border: 1px solid @line; padding: 5px; }
 QMenu::icon { padding-left: 8px; }
 QMenu::item { padding: 6px 24px 6px 14px; border-radius: 5px; }

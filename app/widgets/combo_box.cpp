@@ -6,7 +6,6 @@
 
 #include <QAbstractItemView>
 #include <QPainter>
-#include <QPainterPath>
 #include <QScreen>
 #include <QStyledItemDelegate>
 
@@ -31,9 +30,11 @@ ComboBox::ComboBox(QWidget* parent)
     setItemDelegate(new QStyledItemDelegate(this)); // the one of its own knows nothing of the style sheet's rows
 }
 
-/// The list is made as high as its rows alone; its frame would cost the last of them.
+/// The list is made as wide as the button, and as high as its rows alone; its frame would cost the last of them.
 void ComboBox::showPopup()
 {
+    const int beside = 3 * Theme::letter(); // of the frame, the rows and a scroll bar
+    view()->setMinimumWidth(std::min(longestText() + beside, screen()->availableGeometry().width()));
     QComboBox::showPopup();
     auto* box = view()->window();
     int rows = 0;
@@ -43,10 +44,6 @@ void ComboBox::showPopup()
     const int lowest = box->screen()->availableGeometry().bottom();
     if (const int needed = rows + frame; count() <= maxVisibleItems() && needed > box->height() && box->y() + needed <= lowest)
         box->resize(box->width(), needed);
-    constexpr qreal radius = 7;
-    QPainterPath shape;
-    shape.addRoundedRect(QRectF(box->rect()), radius, radius);
-    box->setMask(QRegion(shape.toFillPolygon().toPolygon()));
 }
 
 void ComboBox::paintEvent(QPaintEvent* event)
