@@ -71,7 +71,7 @@ Q_SIGNALS:
     void pictureWanted(); ///< the next step is worked on there
     void answered(const QString& questionId, const QString& value);
     void placeWanted(const QString& node, const QString& file, int line); ///< of a choice, among what a node is given
-    /// Something that is away has to come back; `verb`: start | resume
+    /// A node that is away has to come back, or a cut link.
     void cureWanted(const halab::lab::Deed& deed);
     void eventWanted(quint64 event); ///< somebody wants to see when this happened
 

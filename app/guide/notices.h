@@ -27,7 +27,6 @@ public:
     void showProblem(const QString& text); ///< instead of all else
 
 Q_SIGNALS:
-    /// `verb`: start | resume
     void obstacleAppeared(); ///< it says something new
     void cureWanted(const halab::lab::Deed& deed);
 
