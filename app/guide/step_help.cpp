@@ -86,9 +86,10 @@ void StepHelp::ask()
 {
     if (!isVisible() || !m_question->isHidden())
         return;
-    m_questionText->setText(m_step.points > 0
-            ? tr("The lab does this step while you watch. This costs %1 points.").arg(m_step.points)
-            : tr("The lab does this step while you watch."));
+    const auto what = m_step.points > 0
+        ? tr("The lab does this step while you watch. This costs %1 points.").arg(m_step.points)
+        : tr("The lab does this step while you watch.");
+    m_questionText->setText(what + ' ' + tr("You may lose your changes to files and flags."));
     m_question->show();
     m_notYet->setFocus(Qt::OtherFocusReason);
     showButtons();

@@ -4626,8 +4626,8 @@
         <translation>Die Verbindung zwischen %1 und %2 ist getrennt</translation>
     </message>
     <message>
-        <source>%1 is running again, so the stop does not count. Leave the node stopped.</source>
-        <translation>%1 läuft wieder, also zählt der Stopp nicht. Lass den Knoten gestoppt.</translation>
+        <source>%1 is running again, so the stop does not count. Stop it and leave it stopped.</source>
+        <translation>%1 läuft wieder, also zählt der Stopp nicht. Stoppe ihn und lass ihn gestoppt.</translation>
     </message>
 </context>
 <context>
@@ -9733,6 +9733,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>The lab could not do this step: %1</source>
         <translation>Das Lab konnte diesen Schritt nicht ausführen: %1</translation>
+    </message>
+    <message>
+        <source>You may lose your changes to files and flags.</source>
+        <translation>Deine Änderungen an Dateien und Flags können verloren gehen.</translation>
     </message>
 </context>
 <context>

@@ -4626,8 +4626,8 @@
         <translation>La liaison entre %1 et %2 est coupée</translation>
     </message>
     <message>
-        <source>%1 is running again, so the stop does not count. Leave the node stopped.</source>
-        <translation>%1 tourne de nouveau, l&apos;arrêt ne compte donc pas. Laissez le nœud arrêté.</translation>
+        <source>%1 is running again, so the stop does not count. Stop it and leave it stopped.</source>
+        <translation>%1 tourne de nouveau, l&apos;arrêt ne compte donc pas. Arrêtez-le et laissez-le arrêté.</translation>
     </message>
 </context>
 <context>
@@ -9733,6 +9733,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>The lab could not do this step: %1</source>
         <translation>Le lab n&apos;a pas pu faire cette étape : %1</translation>
+    </message>
+    <message>
+        <source>You may lose your changes to files and flags.</source>
+        <translation>Vous pouvez perdre vos modifications des fichiers et des options.</translation>
     </message>
 </context>
 <context>

@@ -72,7 +72,7 @@ std::vector<Obstacle> Runner::obstacles() const
     }
     const auto& progress = m_steps[static_cast<std::size_t>(m_current)];
     if (progress.takenBackAt > progress.seenSince && !isAway(m_evidence.state(progress.anchorNode))) {
-        const auto text = Words::tr("%1 is running again, so the stop does not count. Leave the node stopped.");
+        const auto text = Words::tr("%1 is running again, so the stop does not count. Stop it and leave it stopped.");
         out.push_back({.text = filled(text, {progress.anchorNode}), .node = progress.anchorNode, .cure = {}});
     }
     return out;
