@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(halab VERSION 1.0.0 LANGUAGES CXX
+project(halab VERSION 1.1.0 LANGUAGES CXX
     DESCRIPTION "Learn how Prometheus and Alertmanager stay available")
 
 set(CMAKE_CXX_STANDARD 20)
@@ -10,13 +10,17 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/cmake)
 
 option(HALAB_WARNINGS_AS_ERRORS "Stop at the first compiler warning" OFF)
+option(HALAB_QUICK_BUILD "Compile as quickly as two cores can: ccache, mold, thin archives, 1 GB for each compiler" OFF)
 option(HALAB_FUZZ "Build the fuzz targets for libFuzzer, and nothing else" OFF)
 option(HALAB_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 
+include(CTest) # the option BUILD_TESTING
 include(HalabTools)
 include(HalabMoc)
 include(HalabModule)
 include(HalabEmbed)
+include(HalabCommit)
+include(GNUInstallDirs)
 
 include(HalabSources)
 if(EMSCRIPTEN)
@@ -26,7 +30,7 @@ else()
 endif()
 include(HalabTranslations)
 qt_standard_project_setup()
-set(CMAKE_AUTOMOC OFF) # HalabMoc.cmake is quicker
+set(CMAKE_AUTOMOC OFF) # HalabMoc.cmake says which targets need it
 set(CMAKE_AUTOUIC OFF)
 
 if(HALAB_FUZZ) # of the engine only what the targets need
@@ -44,7 +48,6 @@ endif()
 include(HalabInstall)
 include(HalabPackage)
 
-include(CTest)
 if(BUILD_TESTING)
     add_subdirectory(tests)
 endif()

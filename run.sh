@@ -15,9 +15,9 @@ elif [ -z "${DISPLAY:-}" ] && [ -z "${WAYLAND_DISPLAY:-}" ]; then
 fi
 
 install_packages "${build_packages[@]}"
-build_preset release halab halab-window
+build_preset quick halab halab-window
 
-halab=build/release/bin/halab
+halab=build/quick/bin/halab
 if $headless; then
     "$halab" run silence-sync --timing classroom --solve "$@"
     exec "$halab" run lose-one-prometheus --timing classroom --solve "$@"

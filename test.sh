@@ -11,7 +11,7 @@ install_originals prometheus prometheus-alertmanager
 unpack_originals trixie sid || echo "Later releases cannot be fetched: the tests against them will be skipped."
 install_packages chromium || echo "Chromium cannot be installed: the test of Alertmanager's page will be skipped."
 command -v prometheus-alertmanager >/dev/null || echo "The real programs are missing: tests against them will be skipped."
-build_preset release
+build_preset quick
 
 # Eight places: four tests that compute, or eight that wait for real programs (cmake/HalabModule.cmake).
-exec ctest --preset release --parallel 8 "$@"
+exec ctest --preset quick --parallel 8 "$@"

@@ -17,7 +17,7 @@ halab_choose_sources(app_sources)
 halab_moc(app_sources ${CMAKE_CURRENT_BINARY_DIR}/moc)
 add_library(halab_app STATIC ${app_sources})
 set_target_properties(halab_app PROPERTIES LINKER_LANGUAGE CXX)
-if(CMAKE_UNITY_BUILD) # four pieces, since two cores are done with them at the same time; where others are smaller, these are, too
+if(HALAB_QUICK_BUILD AND CMAKE_UNITY_BUILD) # four pieces, since two cores are done with them at the same time; where others are smaller, these are, too
     set(compiled ${app_sources})
     list(FILTER compiled INCLUDE REGEX "\\.cpp$")
     list(LENGTH compiled count)
@@ -40,6 +40,7 @@ file(CREATE_LINK ${CMAKE_SOURCE_DIR}/build/web/page ${CMAKE_BINARY_DIR}/share/ha
 # Two programs: a node that runs on its own must not carry the window's libraries.
 add_executable(halab main.cpp)
 target_link_libraries(halab PRIVATE halab_commands)
+halab_name_commit(halab)
 add_executable(halab-window window_main.cpp)
 target_link_libraries(halab-window PRIVATE halab_app)
 qt_add_resources(halab-window icons BASE ${CMAKE_SOURCE_DIR}/resources/desktop PREFIX /

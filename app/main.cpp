@@ -3,6 +3,7 @@
 #include "commands/asking.h"
 #include "commands/commands.h"
 #include "commands/lab_play.h"
+#include "commit.h"
 #include "program/data_folder.h"
 #include "program/terminal.h"
 #include "deploy/rules/lab_linter.h"
@@ -126,7 +127,7 @@ int dispatch(int argc, char** argv)
         return 0;
     }
     if (first == "--version") {
-        halab::app::terminal::line("halab " HALAB_VERSION);
+        halab::app::terminal::line("halab " HALAB_VERSION " (commit " HALAB_COMMIT ")");
         return 0;
     }
     for (const auto& subcommand : subcommands) {

@@ -1,5 +1,5 @@
 # The libraries of a desktop; a browser has those of HalabBrowser.cmake.
-find_package(Qt6 6.4 REQUIRED COMPONENTS Core Network Gui Widgets Charts Test)
+find_package(Qt6 6.4 REQUIRED COMPONENTS Core Network Gui Widgets Charts)
 find_package(yaml-cpp 0.7 REQUIRED)
 if(NOT TARGET yaml-cpp::yaml-cpp) # its name since 0.8
     add_library(yaml-cpp::yaml-cpp ALIAS yaml-cpp)

@@ -1,11 +1,16 @@
-# halab_moc(VARIABLE FOLDER): puts what Qt's moc makes of the files that VARIABLE lists behind each of them.
+# halab_moc(VARIABLE FOLDER): the next target of the caller has Qt's classes in the files that VARIABLE lists. CMake's
+# AUTOMOC reads them, except in the quick build. That puts what moc makes of each file behind it in the list:
 #
 #   x.h          moc_x.cpp; empty for a header without Q_OBJECT
 #   x_test.cpp   x_test.moc, which that file includes itself, from FOLDER
 #
-# Instead of CMake's AUTOMOC: here moc reads no other header, which takes a tenth of the time, and a unity build compiles
+# Here moc reads no other header, which takes a tenth of the time, and a unity build compiles
 # what it makes of a class beside that class, whose headers are there already. Other builds compile it as one piece.
 function(halab_moc variable folder)
+    if(NOT HALAB_QUICK_BUILD)
+        set(CMAKE_AUTOMOC ON PARENT_SCOPE)
+        return()
+    endif()
     file(MAKE_DIRECTORY ${folder})
     foreach(file ${${variable}})
         list(APPEND all ${file})

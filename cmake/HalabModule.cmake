@@ -7,7 +7,7 @@ endfunction()
 
 # halab_module(NAME [HOT] [DEPENDS target...]): the folder engine/NAME as the static library halab_NAME.
 #
-# What is HOT works for every sample or message, and is optimised more than the rest.
+# What is HOT works for every sample or message, and is optimised in the quick build, too.
 # The libraries follow the floors of ARCHITECTURE.md: a module links only what stands below it.
 function(halab_module name)
     cmake_parse_arguments(ARG "HOT" "" "DEPENDS" ${ARGN})
@@ -25,7 +25,7 @@ function(halab_module name)
     set_target_properties(halab_${name} PROPERTIES LINKER_LANGUAGE CXX)
     target_include_directories(halab_${name} PUBLIC ${CMAKE_SOURCE_DIR}/engine)
     target_link_libraries(halab_${name} PUBLIC halab_options ${ARG_DEPENDS})
-    if(ARG_HOT)
+    if(ARG_HOT AND HALAB_QUICK_BUILD)
         target_compile_options(halab_${name} PRIVATE $<$<CONFIG:Release>:-O2>)
     endif()
 endfunction()

@@ -1,23 +1,8 @@
-# What every target is compiled with, and the tools that only make the build faster.
-
-find_program(HALAB_CCACHE ccache)
-if(HALAB_CCACHE AND NOT EMSCRIPTEN) # emscripten calls it by itself (web/build.sh)
-    # By what the compiler says it has read: asking the preprocessor first takes as long as reading Qt's headers again.
-    set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 ${HALAB_CCACHE})
-endif()
-if(NOT EMSCRIPTEN) # archives that name their pieces, and hold no copy
-    set(CMAKE_CXX_ARCHIVE_CREATE "<CMAKE_AR> qcs --thin <TARGET> <OBJECTS>")
-    set(CMAKE_CXX_ARCHIVE_FINISH "")
-endif()
-
-find_program(HALAB_MOLD mold)
-if(HALAB_MOLD AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12.1)
-    add_link_options(-fuse-ld=mold)
-endif()
+# What every target is compiled with.
 
 add_library(halab_options INTERFACE)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU") # less looking for garbage in memory that everybody has: a twentieth of the time
-    target_compile_options(halab_options INTERFACE $<$<CONFIG:Release>:--param=ggc-min-heapsize=1000000>)
+if(HALAB_QUICK_BUILD AND NOT EMSCRIPTEN) # emscripten calls ccache by itself (web/build.sh)
+    include(HalabQuick)
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
     # It takes each reference that a function returns for one to the function's temporary arguments, and an optional that

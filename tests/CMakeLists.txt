@@ -1,3 +1,5 @@
+find_package(Qt6 REQUIRED COMPONENTS Test)
+
 # One folder, one executable, named as the part of the house that it tests.
 halab_tests(architecture DEPENDS halab::base)
 halab_tests(base DEPENDS halab::base)

@@ -1,12 +1,17 @@
 #!/usr/bin/env bash
 # Makes HA Lab as a web page: a folder of static files for any web server.
 #
-#   web/build.sh [FOLDER]    by default build/web/page
+#   web/build.sh [--quick] [FOLDER]
+#
+#   FOLDER     by default build/web/page
+#   --quick    links in seconds and leaves the page large: for tests, not for a server
 #
 # Runs on Debian 13, and installs the packages that it needs. The first time it also compiles Qt and a few libraries for
 # WebAssembly, which takes half an hour on two cores, and keeps them below ~/.cache/halab/web. HALAB_QT_WASM=FOLDER names a
 # Qt that is there already: Debian's 6.8.2, with one thread and -fwasm-exceptions.
 set -euo pipefail
+link=-Os
+[ "${1:-}" != --quick ] || { link=-O1 && shift; }
 page=$(realpath -m "${1:-$(dirname "${BASH_SOURCE[0]}")/../build/web/page}")
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 source cmake/setup.sh
@@ -100,10 +105,11 @@ make_qt() {
 
 make_program() {
     "$qt/bin/qt-cmake" -G Ninja -S . -B build/web -D HALAB_LIBRARIES="$libraries" -D CMAKE_BUILD_TYPE=Release \
-        -D CMAKE_CXX_FLAGS_RELEASE="-Os -DNDEBUG" -D CMAKE_UNITY_BUILD=ON -D CMAKE_UNITY_BUILD_BATCH_SIZE=32 >/dev/null
+        -D CMAKE_CXX_FLAGS_RELEASE="-Os -DNDEBUG" -D HALAB_PAGE_LINK=$link -D HALAB_QUICK_BUILD=ON \
+        -D CMAKE_UNITY_BUILD=ON -D CMAKE_UNITY_BUILD_BATCH_SIZE=32 >/dev/null
     echo "Compiling HA Lab"
     compile build/web halab_app grade
-    echo "Making it small, which takes some minutes"
+    [ $link != -Os ] || echo "Making it small, which takes some minutes"
     ninja -C build/web --quiet halab
 }
 

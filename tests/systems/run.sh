@@ -1,12 +1,15 @@
 #!/usr/bin/env bash
 # The README's commands on another Debian release that has only git and apt, with their times:
 #
-#   tests/systems/run.sh RELEASE [--run|--test|--compile|--web] [--fresh] [--folder=FOLDER] [CTEST ARGUMENT...]
+#   tests/systems/run.sh RELEASE [--run|--test|--compile|--web] [--quick] [--qt=FILE] [--fresh] [--folder=FOLDER]
+#                        [CTEST ARGUMENT...]
 #
 #   RELEASE    bookworm, trixie, sid...
 #   --run      only `./run.sh --headless`; --test: only `./test.sh`; both if none is given
 #   --compile  only reads the product's sources, with that release's compiler and libraries: some minutes
 #   --web      only the page for browsers: web/build.sh, whose build/web/{page,bin} are then here, too
+#   --quick    with --web: as `web/build.sh --quick`
+#   --qt       with --web: a .tar.zst of Qt for WebAssembly, which saves compiling it (web/build.sh says which Qt)
 #   --fresh    in a new system; otherwise the one of the last time serves again, with its packages and its build
 #   --folder   where systems and their compiler caches stay; by default below $TMPDIR or /var/tmp
 #
@@ -34,10 +37,12 @@ if [ -z "${HALAB_SYSTEMS_INSIDE:-}" ]; then
     exit
 fi
 
-release='' parts='' fresh=false folder=${TMPDIR:-/var/tmp}/halab-systems
+release='' parts='' fresh=false quick='' qt='' folder=${TMPDIR:-/var/tmp}/halab-systems
 while [ $# -gt 0 ]; do
     case $1 in
     --run | --test | --compile | --web) parts+=$1 ;;
+    --quick) quick=$1 ;;
+    --qt=?*) qt=${1#*=} ;;
     --fresh) fresh=true ;;
     --folder=?*) folder=${1#*=} ;;
     --help) usage 0 ;;
@@ -85,7 +90,7 @@ timed() {
 
 summary=()
 trap 'printf "%s\n" "== $release" "${summary[@]}"' EXIT
-install_packages mmdebstrap iproute2 git
+install_packages mmdebstrap iproute2 git zstd
 if $fresh || [ ! -d "$system" ]; then
     timed "a system with git and apt" make_system
 fi
@@ -114,18 +119,26 @@ compile() {
         install_packages "${build_packages[@]}"
         rm -rf build/compile
         # cmake 3.31 was seen to wait for a child that had ended
-        UV_USE_IO_URING=0 cmake --preset release -B build/compile -D CMAKE_CXX_FLAGS_RELEASE="-fsyntax-only -w" \
+        UV_USE_IO_URING=0 cmake --preset quick -B build/compile -D CMAKE_CXX_FLAGS_RELEASE="-fsyntax-only -w" \
             -D CMAKE_AR=/bin/true -D CMAKE_RANLIB=/bin/true >/dev/null
         cd build/compile
         pieces=$(ninja -t targets all | sed -n "s/^\(\(app\|engine\)\/.*\.o\): .*/\1/p")
         ninja --quiet -k 0 $pieces'
 }
 
+build_page() {
+    if [ -n "$qt" ]; then
+        mkdir -p "$system/root/qt-wasm"
+        tar --zstd -xf "$qt" --strip-components=1 -C "$system/root/qt-wasm"
+    fi
+    "${inside[@]}" env ${qt:+HALAB_QT_WASM=/root/qt-wasm} web/build.sh ${quick:+"$quick"}
+}
+
 if [[ $parts = *--compile* ]]; then
     timed "all sources of the product" compile
 fi
 if [[ $parts = *--web* ]]; then
-    timed "web/build.sh" "${inside[@]}" web/build.sh
+    timed "web/build.sh" build_page
     mkdir -p "$project/build/web"
     "${inside[@]}" tar -c -C build/web page bin | tar -x -C "$project/build/web"
 fi

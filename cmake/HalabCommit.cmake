@@ -1,0 +1,10 @@
+# halab_name_commit(TARGET): TARGET can include "commit.h", which defines HALAB_COMMIT. Each build looks at the commit
+# again, and compiles only the files that include it.
+function(halab_name_commit target)
+    set(folder ${CMAKE_BINARY_DIR}/commit)
+    add_custom_target(commit
+        COMMAND ${CMAKE_COMMAND} -DSOURCES=${CMAKE_SOURCE_DIR} -DFOLDER=${folder} -P ${CMAKE_SOURCE_DIR}/cmake/name_commit.cmake
+        BYPRODUCTS ${folder}/commit.h ${folder}/commit.txt COMMENT "Naming the commit" VERBATIM)
+    add_dependencies(${target} commit)
+    target_include_directories(${target} PRIVATE ${folder})
+endfunction()
