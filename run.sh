@@ -4,6 +4,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 source cmake/setup.sh
+require_supported_system
 
 headless=false
 if [ "${1:-}" = "--headless" ]; then
@@ -15,7 +16,7 @@ elif [ -z "${DISPLAY:-}" ] && [ -z "${WAYLAND_DISPLAY:-}" ]; then
 fi
 
 install_packages "${build_packages[@]}"
-build_preset quick halab halab-window
+build_quickly halab halab-window
 
 halab=build/quick/bin/halab
 if $headless; then

@@ -1,17 +1,16 @@
 #!/usr/bin/env bash
-# Installs what is missing, builds everything, and runs all tests. The real programs
-# (prometheus, alertmanager, promtool, amtool) are installed to compare with, their services not
-# started; without them the tests that need them are skipped, visibly.
+# Installs what is missing, builds everything, and runs all tests. Arguments go to ctest: ./test.sh -R '^lab\.'
+# The real programs (prometheus, alertmanager, promtool, amtool) are installed to compare with, their services not
+# started. The run ends with a list of what was skipped, and the command that would supply it.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 source cmake/setup.sh
+source tests/support/run_tests.sh
 
-install_packages "${build_packages[@]}" curl
+require_supported_system
+install_packages "${build_packages[@]}" "${test_packages[@]}"
 install_originals prometheus prometheus-alertmanager
 unpack_originals trixie sid || echo "Later releases cannot be fetched: the tests against them will be skipped."
-install_packages chromium || echo "Chromium cannot be installed: the test of Alertmanager's page will be skipped."
-command -v prometheus-alertmanager >/dev/null || echo "The real programs are missing: tests against them will be skipped."
-build_preset quick
-
-# Eight places: four tests that compute, or eight that wait for real programs (cmake/HalabModule.cmake).
-exec ctest --preset quick --parallel 8 "$@"
+install_packages chromium || echo "Chromium cannot be installed: the tests in a browser will be skipped."
+build_quickly all
+run_tests build/quick "$@"

@@ -3,8 +3,9 @@
 function(halab_name_commit target)
     set(folder ${CMAKE_BINARY_DIR}/commit)
     add_custom_target(commit
-        COMMAND ${CMAKE_COMMAND} -DSOURCES=${CMAKE_SOURCE_DIR} -DFOLDER=${folder} -P ${CMAKE_SOURCE_DIR}/cmake/name_commit.cmake
-        BYPRODUCTS ${folder}/commit.h ${folder}/commit.txt COMMENT "Naming the commit" VERBATIM)
+        COMMAND ${CMAKE_COMMAND} -DSOURCES=${CMAKE_SOURCE_DIR} -DHEADER=${folder}/commit.h
+            -P ${CMAKE_SOURCE_DIR}/cmake/name_commit.cmake
+        BYPRODUCTS ${folder}/commit.h COMMENT "Naming the commit" VERBATIM)
     add_dependencies(${target} commit)
     target_include_directories(${target} PRIVATE ${folder})
 endfunction()

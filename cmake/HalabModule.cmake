@@ -45,37 +45,3 @@ function(halab_protobuf target)
         endif()
     endforeach()
 endfunction()
-
-# halab_tests(NAME [DEPENDS target...] [GUI]): tests/NAME as one executable test_NAME, whose
-# every *_test.cpp holds one QtTest class, registered with HALAB_TEST, and becomes one ctest
-# NAME.FILE (without _test). LABELS are the folder's name. Tests that mostly WAIT for real programs and their timers take
-# one of the places that test.sh gives, others two.
-function(halab_tests name)
-    cmake_parse_arguments(ARG "WAIT" "TIMEOUT" "DEPENDS" ${ARGN})
-    set(places 2)
-    if(ARG_WAIT)
-        set(places 1)
-    endif()
-    if(NOT ARG_TIMEOUT)
-        set(ARG_TIMEOUT 120)
-    endif()
-    file(GLOB_RECURSE sources CONFIGURE_DEPENDS
-        ${CMAKE_CURRENT_SOURCE_DIR}/${name}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/${name}/*.h)
-    if(NOT sources)
-        return()
-    endif()
-    set(classes ${CMAKE_CURRENT_BINARY_DIR}/moc/${name})
-    halab_moc(sources ${classes})
-    add_executable(test_${name} ${sources} ${CMAKE_CURRENT_SOURCE_DIR}/support/main.cpp)
-    target_include_directories(test_${name} PRIVATE ${CMAKE_SOURCE_DIR}/engine ${CMAKE_SOURCE_DIR}/tests ${classes})
-    target_link_libraries(test_${name} PRIVATE halab_options Qt6::Test ${ARG_DEPENDS})
-    foreach(source ${sources})
-        if(source MATCHES "/([^/]+)_test\\.cpp$")
-            set(case ${CMAKE_MATCH_1})
-            add_test(NAME ${name}.${case} COMMAND test_${name} ${case})
-            set_tests_properties(${name}.${case} PROPERTIES
-                TIMEOUT ${ARG_TIMEOUT} PROCESSORS ${places} LABELS ${name} SKIP_RETURN_CODE 77
-                ENVIRONMENT "QT_QPA_PLATFORM=offscreen;HALAB_SOURCE_DIR=${CMAKE_SOURCE_DIR};HALAB_BIN_DIR=${CMAKE_BINARY_DIR}/bin;HALAB_SCREENSHOTS=${CMAKE_BINARY_DIR}/screenshots")
-        endif()
-    endforeach()
-endfunction()

@@ -1,6 +1,7 @@
 # Sourced by run.sh and test.sh: installs what is missing with apt, then builds.
 # Works as root or through sudo, on a Debian 12 or later that has only git and apt.
 # shellcheck shell=bash disable=SC2034
+# shellcheck source=cmake/progress.sh
 source "$(dirname "${BASH_SOURCE[0]}")/progress.sh"
 
 build_packages=(
@@ -12,6 +13,49 @@ build_packages=(
     fonts-inter fonts-dejavu-core tzdata
     ca-certificates openssl # the system's authorities; the certificates of the tests
 )
+
+# The small programs that tests ask for their verdict.
+test_packages=(
+    curl iproute2 nftables unzip poppler-utils locales shellcheck
+    zsh fish groff-base mandoc desktop-file-utils appstream
+)
+
+# unsupported REASON: ends the script.
+unsupported() {
+    cat >&2 <<END
+$1
+This script builds HA Lab on Debian 12 and 13. Other systems with apt and Qt 6.4 or later should work, too.
+You can use HA Lab without building it:
+  - on Linux: unpack a release's archive, halab-VERSION-linux-x86_64.tar.gz. It brings its own Qt and needs no root.
+  - on any system: open the web page, which a release has as halab-VERSION-web.tar.gz.
+docs/install.md says how, and how to build by hand.
+END
+    exit 1
+}
+
+# The version of Qt 6 that is installed, or else the one that apt would install. Nothing if apt knows none.
+qt_version() {
+    LC_ALL=C apt-cache policy qt6-base-dev 2>/dev/null | sed -n 's/^ *\(Installed\|Candidate\): \([0-9]\)/\2/p' | sed -n 1p
+}
+
+require_supported_system() {
+    local version
+    if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
+        unsupported "This system has no apt, so this script cannot install what HA Lab needs."
+    fi
+    version=$(qt_version)
+    if [ -z "$version" ]; then # a new system has no lists of packages yet
+        as_root apt-get update -qq
+        version=$(qt_version)
+    fi
+    [ -n "$version" ] || unsupported "This system's apt offers no Qt 6 (package qt6-base-dev)."
+    dpkg --compare-versions "$version" ge 6.4 || unsupported "This system has Qt ${version%%[+-]*}, which is too old."
+}
+
+# The name of this system's release, such as bookworm or trixie.
+system_release() {
+    sed -n 's/^VERSION_CODENAME=//p' /etc/os-release
+}
 
 as_root() {
     if [ "$(id -u)" -eq 0 ]; then
@@ -106,9 +150,11 @@ build_preset() {
     local preset=$1 strict=OFF folder=build/$1 pieces
     shift
     [ "${CI:-}" != true ] || strict=ON
-    if [ ! -e "$folder/build.ninja" ] || ! grep -q "^HALAB_WARNINGS_AS_ERRORS:BOOL=$strict$" "$folder/CMakeCache.txt"; then
+    if [ ! -e "$folder/build.ninja" ] || [ CMakePresets.json -nt "$folder/CMakeCache.txt" ] ||
+        ! grep -q "^HALAB_WARNINGS_AS_ERRORS:BOOL=$strict$" "$folder/CMakeCache.txt"; then
         echo "Preparing $folder"
         cmake --preset "$preset" -D HALAB_WARNINGS_AS_ERRORS=$strict >/dev/null
+        touch "$folder/CMakeCache.txt" "$folder/build.ninja"
     fi
     ninja -C "$folder" --quiet build.ninja >"$folder/prepared.txt" || {
         cat "$folder/prepared.txt"
@@ -119,4 +165,17 @@ build_preset() {
     pieces=$(ninja -C "$folder" -f pieces.ninja -n "$@" | grep -c ' Building CXX object ' || true)
     [ "$pieces" -eq 0 ] || echo "Building HA Lab"
     NINJA_STATUS='@ ' cmake --build --preset "$preset" ${1:+--target "$@"} | follow_ninja "$pieces"
+}
+
+# build_quickly TARGET...: the preset `quick`. Release 1.0.0 had this build in build/release, and people's scripts name
+# build/release/bin/halab. So that leads here, until the preset `release` takes the folder.
+build_quickly() {
+    build_preset quick "$@"
+    if grep -qsx 'CMAKE_CXX_FLAGS_RELEASE:STRING=-Og' build/release/CMakeCache.txt; then
+        rm -rf build/release
+    fi
+    if [ ! -e build/release ]; then
+        mkdir build/release
+        ln -s ../quick/bin build/release/bin
+    fi
 }

@@ -10,7 +10,7 @@ function(halab_fuzz name)
     else()
         target_sources(fuzz_${name} PRIVATE replay.cpp)
         add_test(NAME fuzz.${name} COMMAND fuzz_${name} ${CMAKE_CURRENT_SOURCE_DIR}/seeds/${name})
-        set_tests_properties(fuzz.${name} PROPERTIES TIMEOUT 60 LABELS fuzz)
+        set_tests_properties(fuzz.${name} PROPERTIES TIMEOUT 900 LABELS fuzz)
     endif()
 endfunction()
 

@@ -12,7 +12,7 @@
 set -euo pipefail
 
 project=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-halab=${HALAB_BIN_DIR:-$project/build/release/bin}/halab
+halab=${HALAB_BIN_DIR:-$project/build/quick/bin}/halab
 answers=$project/build/real_programs
 originals=${HALAB_ORIGINALS:-${XDG_CACHE_HOME:-$HOME/.cache}/halab/originals}
 

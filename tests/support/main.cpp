@@ -6,6 +6,9 @@
 #include <QCoreApplication>
 #endif
 
+#include <QRegularExpression>
+#include <QTemporaryFile>
+
 #include <cstdio>
 
 namespace halab::test {
@@ -17,6 +20,34 @@ std::map<std::string, Factory>& registry()
 }
 
 } // namespace halab::test
+
+namespace {
+
+constexpr int skippedCode = 77; ///< ctest then says "Skipped" (cmake/HalabTests.cmake)
+
+/// Whether QtTest's report shows a skip, and no test function that passed. QtTest itself calls that a success.
+bool ranNothing(const QString& report)
+{
+    static const QRegularExpression passed(
+        R"(^(PASS |XFAIL)  : \S+::(?!initTestCase\(|cleanupTestCase\())", QRegularExpression::MultilineOption);
+    return report.contains("\nSKIP   : ") && !report.contains(passed);
+}
+
+/// QtTest takes a second report only beside those that are asked for as `-o FILE,FORMAT`.
+QStringList withReport(QStringList arguments, const QString& file)
+{
+    static const QRegularExpression format("^-(txt|csv|xml|lightxml|junitxml|teamcity|tap)$");
+    QString output = "-", kind = "txt";
+    if (const auto at = arguments.indexOf(format); at > 0)
+        kind = arguments.takeAt(at).mid(1);
+    if (const auto at = arguments.indexOf("-o"); at > 0 && at + 1 < arguments.size()) {
+        arguments.removeAt(at);
+        output = arguments.takeAt(at);
+    }
+    return arguments << "-o" << (output.contains(',') ? output : output + "," + kind) << "-o" << file + ",txt";
+}
+
+} // namespace
 
 int main(int argc, char** argv)
 {
@@ -32,6 +63,7 @@ int main(int argc, char** argv)
         return 2;
     }
     int failures = 0;
+    bool hasRun = false;
     for (const auto& [name, make] : classes) {
         if (!wanted.empty() && name != wanted)
             continue;
@@ -39,7 +71,11 @@ int main(int argc, char** argv)
         for (int i = wanted.empty() ? 1 : 2; i < argc; ++i)
             arguments << QString::fromLocal8Bit(argv[i]);
         const auto test = make();
-        failures += QTest::qExec(test.get(), arguments) != 0;
+        QTemporaryFile report;
+        if (!report.open())
+            qFatal("cannot write %s", qPrintable(report.fileTemplate()));
+        failures += QTest::qExec(test.get(), withReport(arguments, report.fileName())) != 0;
+        hasRun = hasRun || !ranNothing(QString::fromUtf8(report.readAll()));
     }
-    return failures == 0 ? 0 : 1;
+    return failures > 0 ? 1 : hasRun ? 0 : skippedCode;
 }

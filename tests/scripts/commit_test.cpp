@@ -1,0 +1,49 @@
+// Which commit a build says that it is, in a clone and in an archive of the sources.
+
+#include "scripts/shell.h"
+#include "support/registry.h"
+
+using namespace halab::test;
+
+class ScriptsCommitTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aBuildNamesItsCommit_data()
+    {
+        QTest::addColumn<QString>("made"); // makes the folder `sources` of the folder `clone`
+        QTest::addColumn<QString>("named");
+        QTest::newRow("a clone") << "cp -a clone sources"
+                                 << "$commit";
+        QTest::newRow("a clone with a tag") << "cp -a clone sources; git -C sources tag -m v1 v1"
+                                            << "$commit";
+        QTest::newRow("a changed clone") << "cp -a clone sources; echo >>sources/.gitattributes"
+                                         << "$commit-changed";
+        QTest::newRow("an archive, unpacked in another repository")
+            << "git init -q; git commit -qm other --allow-empty; git -C clone archive --prefix=sources/ @ | tar -x"
+            << "$commit";
+        QTest::newRow("a copy without git") << "cp -a clone sources; rm -rf sources/.git"
+                                            << "unknown";
+    }
+    void aBuildNamesItsCommit()
+    {
+        QFETCH(QString, made);
+        QFETCH(QString, named);
+        if (installed("git").isEmpty())
+            QSKIP("git is not installed");
+        const auto ran = inBash("export HOME=$PWD XDG_CONFIG_HOME=$PWD\n"
+                                "git config --global user.name a; git config --global user.email a@example.org\n"
+                                "mkdir -p clone/cmake; cp \"$SOURCES/.gitattributes\" clone\n"
+                                "printf '$%s$\\n' Format:%H >clone/cmake/commit.txt\n"
+                                "git -C clone init -q; git -C clone add .; git -C clone commit -qm first\n"
+                                "commit=$(git -C clone rev-parse --short=8 @)\n" +
+            made +
+            "\ncmake -DSOURCES=$PWD/sources -DHEADER=$PWD/commit.h -P \"$SOURCES/cmake/name_commit.cmake\"\n"
+            "cat commit.h; grep -qx \"#define HALAB_COMMIT \\\"" +
+            named + "\\\"\" commit.h");
+        QVERIFY2(ran.code == 0, ran.out.constData());
+    }
+};
+
+HALAB_TEST(ScriptsCommitTest, "commit")
+#include "commit_test.moc"

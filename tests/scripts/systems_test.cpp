@@ -1,0 +1,47 @@
+// The README's commands on systems that they do not support: made-up ones, with a PATH of a few tools.
+
+#include "scripts/shell.h"
+#include "support/registry.h"
+
+using namespace halab::test;
+
+class ScriptsSystemsTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void anotherSystemGetsAClearWord_data()
+    {
+        QTest::addColumn<QString>("script");
+        QTest::addColumn<QString>("qt"); // what apt offers; empty without apt
+        QTest::addColumn<QByteArray>("reason");
+        for (const char* script : {"run.sh", "test.sh", "install.sh", "web/build.sh"}) {
+            QTest::addRow("%s without apt", script) << script << "" << QByteArray("This system has no apt");
+            QTest::addRow("%s without Qt 6", script) << script << "(none)" << QByteArray("offers no Qt 6");
+            QTest::addRow("%s on Ubuntu 22.04", script)
+                << script << "6.2.4+dfsg-2ubuntu1" << QByteArray("This system has Qt 6.2.4, which is too old.");
+        }
+    }
+    void anotherSystemGetsAClearWord()
+    {
+        QFETCH(QString, script);
+        QFETCH(QString, qt);
+        QFETCH(QByteArray, reason);
+        if (!qt.isEmpty() && installed("dpkg").isEmpty())
+            QSKIP("dpkg is not installed");
+        const QString tools = "mkdir bin; for tool in bash cat dirname realpath sed; do "
+                              "ln -s $(command -v $tool) bin; done\n";
+        const QString apt = "fake() { printf '#!/bin/sh\\n%s\\n' \"$2\" >bin/$1; chmod +x bin/$1; }\n"
+                            "fake id 'echo 0'; fake dpkg-query true; fake apt-get 'echo apt-get $1'\n"
+                            "fake apt-cache 'echo \"  Installed: (none)\"; echo \"  Candidate: " +
+            qt + "\"'; ln -s $(command -v dpkg) bin\n";
+        const auto ran = inBash(tools + (qt.isEmpty() ? "" : apt) + "PATH=$PWD/bin \"$SOURCES/" + script + "\"");
+        QCOMPARE(ran.code, 1);
+        for (const auto& words : QByteArrayList{reason, "Debian 12 and 13", "archive", "web page", "docs/install.md"})
+            QVERIFY2(ran.out.contains(words), ran.out.constData());
+        for (const char* words : {"not found", "apt-get install"})
+            QVERIFY2(!ran.out.contains(words), ran.out.constData());
+    }
+};
+
+HALAB_TEST(ScriptsSystemsTest, "systems")
+#include "systems_test.moc"
