@@ -6,33 +6,43 @@
 #   FOLDER     by default build/web/page
 #   --quick    links in seconds and leaves the page large: for tests, not for a server
 #
-# Runs on Debian 13, and installs the packages that it needs. The first time it also compiles Qt and a few libraries for
-# WebAssembly, which takes half an hour on two cores, and keeps them below ~/.cache/halab/web. HALAB_QT_WASM=FOLDER names a
-# Qt that is there already: Debian's 6.8.2, with one thread and -fwasm-exceptions.
+# Installs the packages that it needs. The compiler is Debian 13's: on another release this script makes a Debian 13
+# system below /var/tmp and builds in it, which needs root or sudo. The first time it also compiles Qt and a few libraries
+# for WebAssembly, which takes half an hour on two cores, and keeps them. HALAB_QT_WASM names a Qt that is built already,
+# as a folder or as a .tar.zst of one: Debian's 6.8.2, with one thread and -fwasm-exceptions.
 set -euo pipefail
-link=-Os
-[ "${1:-}" != --quick ] || { link=-O1 && shift; }
-page=$(realpath -m "${1:-$(dirname "${BASH_SOURCE[0]}")/../build/web/page}")
-cd "$(dirname "${BASH_SOURCE[0]}")/.."
-source cmake/setup.sh
-
+link=-Os quick=()
+[ "${1:-}" != --quick ] || { link=-O1 quick=(--quick) && shift; }
 case ${1:-} in -*)
-    sed -n '2,/^set /s/^# \{0,1\}//p' web/build.sh
+    sed -n '2,/^set /s/^# \{0,1\}//p' "${BASH_SOURCE[0]}"
     exit "$([ "$1" = --help ] && echo 0 || echo 2)"
     ;;
 esac
-if [ "$(. /etc/os-release && echo "${VERSION_CODENAME:-}")" != trixie ]; then
-    echo "The page needs the compiler of Debian 13 (emscripten 3.1.69)." >&2
-    echo "Elsewhere this makes such a system below /var/tmp and builds the page in it, as root:" >&2
-    echo "  tests/systems/run.sh trixie --web" >&2
-    exit 1
+page=$(realpath -m "${1:-$(dirname "${BASH_SOURCE[0]}")/../build/web/page}")
+built_qt=${HALAB_QT_WASM:+$(realpath -e "$HALAB_QT_WASM")}
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+source cmake/setup.sh
+require_supported_system
+
+say_where() {
+    echo "The page is in $page ($(du -sh "$page" | cut -f1)). To look at it:"
+    echo "  python3 -m http.server --bind 127.0.0.1 --directory $page 8000"
+}
+
+if [ "$(system_release)" != trixie ]; then
+    mkdir -p build/web "$page"
+    as_root env HALAB_QT_WASM="$built_qt" CI="${CI:-}" tests/systems/run.sh trixie --web "${quick[@]}"
+    [ "$page" -ef build/web/page ] || cp build/web/page/* "$page"
+    say_where
+    exit
 fi
 
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/halab/web
 libraries=$cache/libraries
-qt=${HALAB_QT_WASM:-$cache/qt}
+qt=$cache/qt
+[ ! -d "$built_qt" ] || qt=$built_qt
 packages=(emscripten cmake ninja-build ccache g++ qt6-base-dev qt6-base-dev-tools qt6-l10n-tools qt6-translations-l10n
-    protobuf-compiler libexpected-dev dpkg-dev python3-six unicode-data tzdata fonts-inter)
+    protobuf-compiler libexpected-dev dpkg-dev python3-six unicode-data tzdata fonts-inter zstd)
 export EMSDK=/usr/share/emscripten EM_COMPILER_WRAPPER=/usr/bin/ccache # what Qt and emscripten ask for
 
 # fetch_source PACKAGE [RELEASE]: Debian's source, unpacked into sources/PACKAGE.
@@ -86,6 +96,11 @@ make_libraries() {
 
 make_qt() {
     [ ! -x "$qt/bin/qt-cmake" ] || return 0
+    if [ -f "$built_qt" ]; then
+        mkdir -p "$qt"
+        tar --zstd -xf "$built_qt" --strip-components=1 -C "$qt"
+        return
+    fi
     fetch_source qt6-base
     echo "Compiling Qt for WebAssembly"
     local build=$cache/build/qt
@@ -123,9 +138,18 @@ make_page() {
     done
     cp web/page/start.js build/web/bin/{halab,qtloader}.js "$page"
     cp resources/desktop/icons/256.png "$page/icon.png"
+    notices >"$page/copyright.txt"
     sed "s/@BYTES@/$bytes/" web/page/index.html >"$page/index.html"
-    echo "The page is in $page ($(du -sh "$page" | cut -f1)). To look at it:"
-    echo "  python3 -m http.server --bind 127.0.0.1 --directory $page 8000"
+}
+
+# Ours, and those of all that is compiled into the page or lies in its data.
+notices() {
+    local file
+    cat resources/copyright LICENSE
+    for file in /usr/share/doc/{qt6-base-dev,emscripten,libexpected-dev,fonts-inter,tzdata}/copyright \
+        "$cache"/sources/*/{LICENSE,License,COPYING}; do
+        [ ! -f "$file" ] || { printf '\n==== %s\n\n' "$(basename "$(dirname "$file")")" && cat "$file"; }
+    done
 }
 
 install_packages "${packages[@]}"
@@ -133,3 +157,4 @@ make_libraries
 make_qt
 make_program
 make_page
+[ -n "${HALAB_SYSTEMS_INSIDE:-}" ] || say_where

@@ -1,19 +1,17 @@
 #!/usr/bin/env bash
 # The README's commands on another Debian release that has only git and apt, with their times:
 #
-#   tests/systems/run.sh RELEASE [--run|--test|--compile|--web] [--quick] [--qt=FILE] [--fresh] [--folder=FOLDER]
-#                        [CTEST ARGUMENT...]
+#   tests/systems/run.sh RELEASE [--run|--test|--compile|--web] [--quick] [--fresh] [--folder=FOLDER] [CTEST ARGUMENT...]
 #
 #   RELEASE    bookworm, trixie, sid...
 #   --run      only `./run.sh --headless`; --test: only `./test.sh`; both if none is given
 #   --compile  only reads the product's sources, with that release's compiler and libraries: some minutes
 #   --web      only the page for browsers: web/build.sh, whose build/web/{page,bin} are then here, too
 #   --quick    with --web: as `web/build.sh --quick`
-#   --qt       with --web: a .tar.zst of Qt for WebAssembly, which saves compiling it (web/build.sh says which Qt)
 #   --fresh    in a new system; otherwise the one of the last time serves again, with its packages and its build
 #   --folder   where systems and their compiler caches stay; by default below $TMPDIR or /var/tmp
 #
-# Takes the commit that is checked out. Runs as root, also in a container without systemd. The new system gets its
+# Takes the files as they are, committed or not. Runs as root, also in a container without systemd. The new system gets its
 # packages from where this machine does. With CI=true warnings are errors.
 set -euo pipefail
 
@@ -37,12 +35,11 @@ if [ -z "${HALAB_SYSTEMS_INSIDE:-}" ]; then
     exit
 fi
 
-release='' parts='' fresh=false quick='' qt='' folder=${TMPDIR:-/var/tmp}/halab-systems
+release='' parts='' fresh=false quick='' folder=${TMPDIR:-/var/tmp}/halab-systems
 while [ $# -gt 0 ]; do
     case $1 in
     --run | --test | --compile | --web) parts+=$1 ;;
     --quick) quick=$1 ;;
-    --qt=?*) qt=${1#*=} ;;
     --fresh) fresh=true ;;
     --folder=?*) folder=${1#*=} ;;
     --help) usage 0 ;;
@@ -90,7 +87,7 @@ timed() {
 
 summary=()
 trap 'printf "%s\n" "== $release" "${summary[@]}"' EXIT
-install_packages mmdebstrap iproute2 git zstd
+install_packages mmdebstrap iproute2 rsync debian-archive-keyring
 if $fresh || [ ! -d "$system" ]; then
     timed "a system with git and apt" make_system
 fi
@@ -103,13 +100,10 @@ cp -L /etc/resolv.conf /etc/hosts "$system/etc/"
 
 inside=(chroot "$system" env --ignore-environment --chdir=/root/halab HOME=/root LANG=C.UTF-8
     PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin ${CI:+CI="$CI"})
-own_network=(unshare --net sh -c 'ip link set lo up && exec "$@"' own-network)
 
-git -c safe.directory='*' -C "$project" bundle create --quiet "$system/root/halab.bundle" HEAD
-"${inside[@]}" git init --quiet --initial-branch=main
-"${inside[@]}" git fetch --quiet ../halab.bundle HEAD
-"${inside[@]}" git reset --quiet --hard FETCH_HEAD
-"${inside[@]}" git log --oneline -1
+# By their contents, so that the build of the last time only renews what has changed.
+rsync --recursive --links --perms --checksum --delete --exclude=/build --exclude=/data --exclude=/.cache \
+    "$project/" "$system/root/halab/"
 
 # In few large pieces, and without making any: that is the quickest way to hear what a compiler has to say.
 compile() {
@@ -127,11 +121,9 @@ compile() {
 }
 
 build_page() {
-    if [ -n "$qt" ]; then
-        mkdir -p "$system/root/qt-wasm"
-        tar --zstd -xf "$qt" --strip-components=1 -C "$system/root/qt-wasm"
-    fi
-    "${inside[@]}" env ${qt:+HALAB_QT_WASM=/root/qt-wasm} web/build.sh ${quick:+"$quick"}
+    local qt=${HALAB_QT_WASM:+/root/built-qt}
+    [ -z "$qt" ] || { rm -rf "${system:?}$qt" && cp -a "$HALAB_QT_WASM" "$system$qt"; }
+    "${inside[@]}" env HALAB_SYSTEMS_INSIDE=1 HALAB_QT_WASM="$qt" web/build.sh ${quick:+"$quick"}
 }
 
 if [[ $parts = *--compile* ]]; then
@@ -140,12 +132,13 @@ fi
 if [[ $parts = *--web* ]]; then
     timed "web/build.sh" build_page
     mkdir -p "$project/build/web"
-    "${inside[@]}" tar -c -C build/web page bin | tar -x -C "$project/build/web"
+    "${inside[@]}" tar -c -C build/web page bin | tar -x --no-same-owner -C "$project/build/web"
+    chown -R --reference="$project" "$project/build/web"
 fi
 if [[ ${parts:---run} = *--run* ]]; then
     timed "./run.sh --headless" "${inside[@]}" ./run.sh --headless
 fi
 if [[ ${parts:---test} = *--test* ]]; then # packages come from the network; the tests need none and get one where only loopback is
     timed "./test.sh: packages, build" "${inside[@]}" ./test.sh -N
-    timed "./test.sh: tests" "${own_network[@]}" "${inside[@]}" ./test.sh "$@"
+    timed "./test.sh: tests" "$project/tests/support/own_network.sh" "${inside[@]}" ./test.sh "$@"
 fi

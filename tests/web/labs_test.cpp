@@ -27,8 +27,8 @@ private Q_SLOTS:
     {
         if (installed("node").isEmpty())
             QSKIP("node.js is not installed");
-        if (builtForBrowsers("bin/grade.js").isEmpty())
-            QSKIP("there is no page for browsers: web/build.sh makes it");
+        if (const auto* lack = whatThePageLacks())
+            QSKIP(lack);
     }
 
     void aLabEndsAsOnTheDesktop_data()

@@ -1,7 +1,7 @@
 // The page in a real browser, from a server that only sends files: exercises 1 and 2 by mouse, to 100 points each.
 
 #include "oracle/browser.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 #include "web/built_page.h"
 #include "web/page_server.h"
 
@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <utility>
 
 using namespace halab::test;
 
@@ -20,10 +21,9 @@ private Q_SLOTS:
     {
         if (installedBrowser().isEmpty())
             QSKIP("chromium is not installed");
-        const auto page = builtForBrowsers("page/index.html");
-        if (page.isEmpty())
-            QSKIP("there is no page for browsers: web/build.sh makes it");
-        m_server = std::make_unique<PageServer>(QFileInfo(page).path());
+        if (const auto* lack = whatThePageLacks())
+            QSKIP(lack);
+        m_server = std::make_unique<PageServer>(builtForBrowsers("page"));
     }
     void cleanup() { m_browser.reset(); }
 
@@ -105,7 +105,11 @@ private:
     /// What can be seen and begins with `name` (web/places.cpp); empty if there is nothing.
     QJsonObject find(const QString& name, const QList<int>& roles = {})
     {
-        const auto text = m_browser->evaluate("window.halab ? halab.places() : '[]'").toString();
+        // Two frames later: the page has drawn, and has moved what it is moving.
+        const auto text = m_browser
+                              ->evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))"
+                                         ".then(() => window.halab ? halab.places() : '[]')")
+                              .toString();
         const auto places = QJsonDocument::fromJson(text.toUtf8()).array();
         const auto found = std::find_if(places.begin(), places.end(), [&](const QJsonValue& place) {
             return place["name"].toString().startsWith(name) && !place["disabled"].toBool() &&
@@ -118,15 +122,17 @@ private:
         return eventually([&] { return !find(name).isEmpty(); }, patience);
     }
 
-    /// Clicks one after the other, each as soon as it is there.
+    /// Clicks one after the other, each as soon as it is there and stands still.
     void play(const QStringList& names)
     {
         for (const auto& name : names) {
             const QList<int> roles{QAccessible::Button, QAccessible::RadioButton, QAccessible::ListItem};
-            QVERIFY2(
-                eventually([&] { return !find(name, roles).isEmpty(); }, patience), qPrintable("there is no " + name));
-            QTest::qWait(300); // as a person; what is new may still move
-            const auto place = find(name, roles);
+            QJsonObject place;
+            const auto standsStill = [&] {
+                const auto before = std::exchange(place, find(name, roles));
+                return !place.isEmpty() && place["x"] == before["x"] && place["y"] == before["y"];
+            };
+            QVERIFY2(eventually(standsStill, patience), qPrintable("there is no " + name));
             m_browser->clickAt(place["x"].toDouble(), place["y"].toDouble());
         }
     }
@@ -144,6 +150,6 @@ private:
     std::unique_ptr<Browser> m_browser;
 };
 
-HALAB_TEST(WebPageFilesTest, "page")
+HALAB_REAL_TIME_TEST(WebPageFilesTest, "page")
 
 #include "page_test.moc"
