@@ -1,36 +1,48 @@
 #!/usr/bin/env bash
 # Builds HA Lab and installs it. The sources are not needed any more afterwards:
 #
-#     git clone --depth 1 ADDRESS halab && halab/install.sh
+#     ./install.sh [--with-page] [--prefix DIR]
 #
 # makes a Debian package of it and installs that, as root or through sudo; `apt-get remove halab` takes it away again.
 # With `--prefix DIR` it is put into a folder of yours, such as ~/.local, without root if what it is built with is there.
+# `--with-page` also builds the page for browsers (web/build.sh), so that students can join a class with a browser.
 set -euo pipefail
 
 usage() {
-    echo "usage: install.sh [--prefix DIR]"
+    echo "usage: install.sh [--with-page] [--prefix DIR]"
 }
-prefix=
-case "${1:-}" in
-    "") ;;
+prefix='' with_page=false
+while [ $# -gt 0 ]; do
+    case $1 in
     -h | --help)
         usage
         exit 0
         ;;
-    --prefix=?*) prefix=${1#*=} && shift ;;
-    --prefix) [ -n "${2:-}" ] && prefix=$2 && shift 2 ;;
-esac
-if [ $# -gt 0 ]; then
-    usage >&2
-    exit 2
-fi
+    --with-page) with_page=true ;;
+    --prefix=?*) prefix=${1#*=} ;;
+    --prefix)
+        [ -n "${2:-}" ] || { usage >&2 && exit 2; }
+        prefix=$2
+        shift
+        ;;
+    *) usage >&2 && exit 2 ;;
+    esac
+    shift
+done
 [ -z "$prefix" ] || prefix=$(realpath -m -- "$prefix")
 
 cd "$(dirname "${BASH_SOURCE[0]}")"
 source cmake/setup.sh
+[ -n "$prefix" ] || require_supported_system # a folder of one's own can be built with any system's packages
+
+if $with_page; then
+    web/build.sh
+elif [ ! -e build/web/page/index.html ]; then
+    echo "Installing without the page for browsers, so students will need HA Lab to join a class. --with-page adds it."
+fi
 
 if [ -n "$prefix" ]; then
-    (install_packages "${build_packages[@]}") || echo "Trying with the packages that are there." >&2
+    (require_supported_system && install_packages "${build_packages[@]}") || echo "Trying with the packages that are there." >&2
     build_preset release product
     cmake --install build/release --strip --prefix "$prefix" >/dev/null
     echo "Installed: $prefix/bin/halab"

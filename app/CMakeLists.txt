@@ -7,6 +7,8 @@ add_library(halab_commands STATIC ${command_sources})
 set_target_properties(halab_commands PROPERTIES LINKER_LANGUAGE CXX)
 target_include_directories(halab_commands PUBLIC ${CMAKE_SOURCE_DIR}/app)
 target_link_libraries(halab_commands PUBLIC halab::running)
+file(RELATIVE_PATH data_from_programs ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_DATADIR})
+target_compile_definitions(halab_commands PRIVATE HALAB_DATA_FROM_PROGRAMS="${data_from_programs}") # usually ../share
 halab_add_translations(halab_commands)
 halab_embed(halab_commands resources/glossary.yaml)
 
@@ -29,8 +31,8 @@ if(EMSCRIPTEN)
     return() # its program is in web/
 endif()
 
-# A build folder has the shape of an installation (programs in bin, labs in share/halab), so that a program has one way
-# to find its labs and knows nothing of the place where it was built.
+# A build folder has the shape of a usual installation (programs in bin, labs in share/halab), so that a program knows
+# nothing of the place where it was built.
 file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/share/halab)
 foreach(folder labs conf)
     file(CREATE_LINK ${CMAKE_SOURCE_DIR}/${folder} ${CMAKE_BINARY_DIR}/share/halab/${folder} SYMBOLIC)

@@ -1,11 +1,12 @@
-# cpack --config build/release/CPackConfig.cmake: a Debian package and an archive to unpack anywhere.
+# cpack --config build/release/CPackConfig.cmake: a Debian package, and an archive of the same files.
 # cpack --config build/release/CPackSourceConfig.cmake: the sources, from which run.sh and install.sh work.
 #
-# Build the target `product` first.
+# Build the target `product` first. release.sh does all of it, and gives the archive its own libraries.
 
 set(CPACK_PACKAGE_NAME halab)
 set(CPACK_PACKAGE_VENDOR "HA Lab maintainers")
-set(CPACK_PACKAGE_CONTACT "HA Lab maintainers <maintainers@halab.example>")
+set(HALAB_MAINTAINER "HA Lab maintainers <root@localhost>" CACHE STRING "Name and address that the package gives as its contact")
+set(CPACK_PACKAGE_CONTACT "${HALAB_MAINTAINER}")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "learn how Prometheus and Alertmanager stay available")
 set(CPACK_PACKAGE_DESCRIPTION "HA Lab runs Prometheus servers and a cluster of Alertmanagers inside its
 own process, over real sockets on this machine, and lets you stop them, cut
@@ -27,7 +28,7 @@ set(CPACK_DEBIAN_PACKAGE_DEPENDS "fonts-inter, fonts-dejavu-core, tzdata, ca-cer
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "qt6-wayland, qt6-translations-l10n")
 configure_file(resources/changelog.in ${CMAKE_BINARY_DIR}/changelog @ONLY)
 execute_process(COMMAND gzip -9nkf ${CMAKE_BINARY_DIR}/changelog COMMAND_ERROR_IS_FATAL ANY)
-install(FILES ${CMAKE_BINARY_DIR}/changelog.gz DESTINATION share/doc/halab)
+install(FILES ${CMAKE_BINARY_DIR}/changelog.gz DESTINATION ${CMAKE_INSTALL_DOCDIR})
 
 set(CPACK_SOURCE_GENERATOR TGZ)
 set(CPACK_SOURCE_PACKAGE_FILE_NAME halab-${PROJECT_VERSION})
@@ -36,4 +37,6 @@ foreach(folder build data) # at the top only
     string(REGEX REPLACE "([][+.*()^$?|\\\\])" "\\\\\\1" top "${CMAKE_SOURCE_DIR}")
     list(APPEND CPACK_SOURCE_IGNORE_FILES "^${top}/${folder}/")
 endforeach()
+set(CPACK_HALAB_SOURCES ${CMAKE_SOURCE_DIR})
+set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_SOURCE_DIR}/cmake/name_commit.cmake)
 include(CPack)

@@ -24,4 +24,8 @@ if(HALAB_PORTABLE)
     halab_link_statically(xxhash PkgConfig::XXHASH)
     halab_link_statically(snappy Snappy::snappy)
     halab_link_statically(protobuf-lite protobuf::libprotobuf-lite)
+    foreach(package libyaml-cpp-dev libre2-dev libxxhash-dev libsnappy-dev libprotobuf-dev) # their notices go with them
+        install(FILES /usr/share/doc/${package}/copyright DESTINATION ${CMAKE_INSTALL_DOCDIR}/linked
+            RENAME ${package}.copyright OPTIONAL)
+    endforeach()
 endif()

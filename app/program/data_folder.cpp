@@ -17,7 +17,8 @@ namespace {
 /// Beside this program, or else in the system's data folders; empty if nowhere.
 std::string dataFolder(const QString& name)
 {
-    QStringList candidates{QString::fromStdString(programFolder()) + QStringLiteral("/../share")};
+    const auto programs = QString::fromStdString(programFolder());
+    QStringList candidates{programs + QStringLiteral("/" HALAB_DATA_FROM_PROGRAMS), programs + QStringLiteral("/../share")};
     candidates << QStandardPaths::standardLocations(QStandardPaths::GenericDataLocation);
     for (const auto& candidate : candidates)
         if (const QFileInfo folder(candidate + QStringLiteral("/halab/") + name); folder.isDir())
@@ -30,6 +31,8 @@ std::string dataFolder(const QString& name)
 std::string labsFolder() { return dataFolder(QStringLiteral("labs")); }
 
 std::string webFolder() { return dataFolder(QStringLiteral("web")); }
+
+std::string fontsFolder() { return dataFolder(QStringLiteral("fonts")); }
 
 Result<std::string> findLab(const std::string& name)
 {

@@ -16,6 +16,9 @@ std::string labsFolder();
 /// HA Lab as a web page, in the same places. Empty if nowhere: web/build.sh makes it.
 std::string webFolder();
 
+/// The fonts that HA Lab brings where it cannot count on the system's, in the same places. Usually empty.
+std::string fontsFolder();
+
 /// Finds a lab by its id, its folder or its lab.yaml. The error names what was tried.
 Result<std::string> findLab(const std::string& name);
 

@@ -3,6 +3,7 @@
 #include "commands/lab_play.h"
 #include "commands/report_options.h"
 #include "deploy/rules/lab_linter.h"
+#include "platform/running.h"
 #include "program/language.h"
 #include "program/recording_file.h"
 #include "program/report_file.h"
@@ -84,10 +85,7 @@ int writeReports(const Arguments& arguments)
     if (!options)
         return code;
     qputenv("QT_SCALE_FACTOR", sharpness);
-    int argc = 1;
-    char name[] = "halab";
-    char* argv[] = {name, nullptr};
-    const QApplication application(argc, argv);
+    const auto application = makeApplication();
     std::setlocale(LC_NUMERIC, "C"); // Qt took the user's
     takeTextsAsTheyAre();
     deploy::lintLabs();

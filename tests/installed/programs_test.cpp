@@ -1,6 +1,8 @@
 #include "installed/installation.h"
 #include "support/registry.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 using namespace halab::test;
@@ -66,6 +68,13 @@ private Q_SLOTS:
         const auto bytes = file.readAll();
         const auto place = bytes.indexOf(Installation::sources().toUtf8() + "/");
         QVERIFY2(place < 0, bytes.mid(place, 200).constData());
+    }
+
+    void namesItsVersionAndCommit()
+    {
+        const auto answer = QString::fromUtf8(m_installed.play("halab", {"--version"}).out);
+        static const QRegularExpression line("^halab " HALAB_VERSION " [(]commit ([0-9a-f]{8}(-changed)?|unknown)[)]$");
+        QVERIFY2(answer.contains(line), qPrintable(answer));
     }
 
     void playsEveryLab()

@@ -1,6 +1,10 @@
 #include "platform/running.h"
 
+#include "program/data_folder.h"
+
 #include <QApplication>
+#include <QDirIterator>
+#include <QFontDatabase>
 #include <QWidget>
 
 namespace halab::app {
@@ -16,7 +20,11 @@ std::unique_ptr<QApplication> makeApplication()
     static int argc = 1;
     static char name[] = "halab";
     static char* argv[] = {name, nullptr};
-    return std::make_unique<QApplication>(argc, argv);
+    auto application = std::make_unique<QApplication>(argc, argv);
+    if (const auto folder = QString::fromStdString(fontsFolder()); !folder.isEmpty())
+        for (QDirIterator fonts(folder, QDir::Files); fonts.hasNext();)
+            QFontDatabase::addApplicationFont(fonts.next());
+    return application;
 }
 
 void askBeforeLeaving(const std::function<bool()>& /*hasWork*/) { } // the window asks when it is closed

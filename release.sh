@@ -1,0 +1,71 @@
+#!/usr/bin/env bash
+# Makes the files of a release from a clean clone, on Debian 12, as root or through sudo:
+#
+#   ./release.sh [FOLDER]    by default build/dist
+#
+#   halab_VERSION_ARCH.deb             the package for Debian 12 and later
+#   halab-VERSION-linux-ARCH.tar.gz    the same with its own Qt, libraries and fonts, to unpack anywhere
+#   halab-VERSION-web.tar.gz           the page for browsers, which the other two contain as well
+#   halab-VERSION.tar.gz               the sources
+#   SHA256SUMS
+#
+# HALAB_MAINTAINER='Name <address>' is the contact in the package; by default who made the commit.
+set -euo pipefail
+case ${1:-} in -*)
+    sed -n '2,/^set /s/^# \{0,1\}//p' "${BASH_SOURCE[0]}"
+    exit "$([ "$1" = --help ] && echo 0 || echo 2)"
+    ;;
+esac
+out=$(realpath -m "${1:-$(dirname "${BASH_SOURCE[0]}")/build/dist}")
+cd "$(dirname "${BASH_SOURCE[0]}")"
+source cmake/setup.sh
+source cmake/bundle.sh
+umask 022
+
+refuse() {
+    echo "$1" >&2
+    exit 1
+}
+[ "$(system_release)" = bookworm ] ||
+    refuse "Make a release on Debian 12. Programs from a later system would not start on that one."
+[ -e .git ] || refuse "Make a release from a clone, so that it can name its commit."
+changed=$(git status --porcelain)
+[ -z "$changed" ] || refuse "Commit or remove these changes first:"$'\n'"$changed"
+
+# pack FOLDER: FOLDER of the stage, as FOLDER.tar.gz.
+pack() {
+    tar -c -C "$stage" --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$(git log -1 --format=%ct)" "$1" |
+        gzip -9n >"$stage/files/$1.tar.gz"
+}
+
+install_packages "${build_packages[@]}" "${bundle_packages[@]}" dpkg-dev file
+web/build.sh
+mkdir -p build/release
+cmake --preset release -D HALAB_PORTABLE=ON -D HALAB_PAGE="$PWD/build/web/page" \
+    -D HALAB_MAINTAINER="${HALAB_MAINTAINER:-$(git log -1 --format='%cn <%ce>')}" >/dev/null
+build_preset release product
+version=$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' build/release/CMakeCache.txt)
+stage=$(mktemp -d)
+trap 'rm -rf "$stage"' EXIT
+mkdir "$stage/files"
+
+echo "Packing"
+cpack --config build/release/CPackConfig.cmake -G DEB -B "$stage/package" >/dev/null
+mv "$stage"/package/*.deb "$stage/files"
+
+linux=halab-$version-linux-$(uname -m)
+cmake --install build/release --strip --prefix "$stage/$linux" >/dev/null
+bundle "$stage/$linux"
+pack "$linux"
+
+cp -r build/web/page "$stage/halab-$version-web"
+pack "halab-$version-web"
+
+git archive --prefix="halab-$version/" -o "$stage/files/halab-$version.tar.gz" HEAD
+
+sums=$(cd "$stage/files" && sha256sum -- *)
+echo "$sums" >"$stage/files/SHA256SUMS"
+mkdir -p "$out"
+cp "$stage"/files/* "$out"
+echo "$(build/release/bin/halab --version) is in $out:"
+(cd "$stage/files" && du -h --apparent-size -- *)
