@@ -94,6 +94,15 @@ bool isWindowFlag(const std::string& word)
     return std::any_of(std::begin(flags), std::end(flags), [&](std::string_view flag) { return word.starts_with(flag); });
 }
 
+/// Every command's help offers --version. Single nodes answer it themselves, as the originals do.
+bool asksForVersion(const Arguments& arguments)
+{
+    static constexpr std::string_view nodes[] = {"prometheus", "alertmanager", "receiver"};
+    const auto flagsEnd = std::ranges::find_if(arguments, [](const auto& word) { return word == "--" || word == "--complete"; });
+    return std::ranges::find(nodes, arguments.front()) == std::end(nodes) &&
+        std::find(arguments.begin(), flagsEnd, "--version") != flagsEnd;
+}
+
 /// A shell completes the first word: a subcommand, or what the window takes.
 int completeFirstWord(const Arguments& arguments)
 {
@@ -126,7 +135,7 @@ int dispatch(int argc, char** argv)
         halab::app::terminal::page(helpPage());
         return 0;
     }
-    if (first == "--version") {
+    if (asksForVersion(arguments)) {
         halab::app::terminal::line("halab " HALAB_VERSION " (commit " HALAB_COMMIT ")");
         return 0;
     }

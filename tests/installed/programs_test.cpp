@@ -72,9 +72,11 @@ private Q_SLOTS:
 
     void namesItsVersionAndCommit()
     {
-        const auto answer = QString::fromUtf8(m_installed.play("halab", {"--version"}).out);
         static const QRegularExpression line("^halab " HALAB_VERSION " [(]commit ([0-9a-f]{8}(-changed)?|unknown)[)]$");
-        QVERIFY2(answer.contains(line), qPrintable(answer));
+        for (const QString command : {"--version", "run --version", "check . --version", "silence-sync --version"}) {
+            const auto answer = said(m_installed.play("halab", command.split(' ')));
+            QVERIFY2(answer.contains(line), qPrintable(command + ": " + answer));
+        }
     }
 
     void playsEveryLab()

@@ -17,23 +17,14 @@ set -euo pipefail
 
 project=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 source "$project/cmake/setup.sh"
+source "$project/tests/systems/new_system.sh"
 
 usage() {
     sed -n '2,/^set /s/^# \{0,1\}//p' "${BASH_SOURCE[0]}" >&2
     exit "$1"
 }
 
-if [ "$(id -u)" -ne 0 ]; then
-    echo "Only root can make a system of its own: run this as root." >&2
-    exit 1
-fi
-# In namespaces of its own: however this ends, its mounts and its processes end with it.
-if [ -z "${HALAB_SYSTEMS_INSIDE:-}" ]; then
-    HALAB_SYSTEMS_INSIDE=1 unshare --mount --pid --fork --kill-child --mount-proc "${BASH_SOURCE[0]}" "$@" &
-    trap 'kill -KILL $!' INT TERM HUP
-    wait $!
-    exit
-fi
+own_namespaces "${BASH_SOURCE[0]}" "$@"
 
 release='' parts='' fresh=false quick='' folder=${TMPDIR:-/var/tmp}/halab-systems
 while [ $# -gt 0 ]; do
@@ -58,18 +49,6 @@ folder=$(cd "$folder/$release" && pwd)
 [ -O "$folder" ] || { echo "$folder belongs to somebody else." >&2; exit 1; }
 system=$folder/system
 
-make_system() {
-    local settings=$folder/apt.conf
-    apt-config dump | grep -E '^Acquire::(http|https|Retries|Check-)' >"$settings" || true # proxies, old mirrors
-    rm -rf "$system" "$system.new"
-    mmdebstrap --quiet --mode=root --variant=apt --include=git,ca-certificates --aptopt="$settings" \
-        --dpkgopt=force-unsafe-io "$release" "$system.new" "$(debian_mirror)"
-    # Where no systemd is, packages would start their services by themselves.
-    printf '#!/bin/sh\nexit 101\n' >"$system.new/usr/sbin/policy-rc.d"
-    chmod +x "$system.new/usr/sbin/policy-rc.d"
-    mv "$system.new" "$system"
-}
-
 # timed NAME COMMAND...: ends the script when the command fails.
 timed() {
     local name=$1 from=$SECONDS code took
@@ -87,16 +66,13 @@ timed() {
 
 summary=()
 trap 'printf "%s\n" "== $release" "${summary[@]}"' EXIT
-install_packages mmdebstrap iproute2 rsync debian-archive-keyring
+install_packages iproute2 rsync
 if $fresh || [ ! -d "$system" ]; then
-    timed "a system with git and apt" make_system
+    timed "a system with git and apt" make_system "$release" "$system" git,ca-certificates
 fi
 mkdir -p "$system/root/halab" "$system/root/.cache/ccache"
-mount --bind "$system" "$system" # some programs want / to be a mount
-mount -t proc proc "$system/proc"
-mount --rbind /dev "$system/dev"
+mount_system "$system"
 mount --bind "$folder/ccache" "$system/root/.cache/ccache"
-cp -L /etc/resolv.conf /etc/hosts "$system/etc/"
 
 inside=(chroot "$system" env --ignore-environment --chdir=/root/halab HOME=/root LANG=C.UTF-8
     PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin ${CI:+CI="$CI"})

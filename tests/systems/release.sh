@@ -1,0 +1,62 @@
+#!/usr/bin/env bash
+# Tries the files of ./release.sh in a bare Debian without Qt, as a user without root: the archive, then the package.
+#
+#   tests/systems/release.sh RELEASE [FOLDER]
+#
+#   RELEASE    bookworm, trixie, sid...
+#   FOLDER     where the files are; by default build/dist
+#
+# Each has to play exercise 2, write a report, open its window, and open a class that serves the page. The display is an
+# Xvfb of this machine. Pictures of the window stay in build/systems: look at them. Runs as root.
+set -euo pipefail
+
+project=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+source "$project/cmake/setup.sh"
+source "$project/tests/systems/new_system.sh"
+
+if [[ ! ${1:-} =~ ^[a-z][a-z0-9-]*$ ]]; then
+    sed -n '2,/^set /s/^# \{0,1\}//p' "${BASH_SOURCE[0]}" >&2
+    exit 2
+fi
+own_namespaces "${BASH_SOURCE[0]}" "$@"
+release=$1 files=${2:-$project/build/dist}
+system=${TMPDIR:-/var/tmp}/halab-systems/$release/bare
+(cd "$files" && sha256sum --quiet -c SHA256SUMS)
+
+as_user() {
+    chroot --userspec=1000:1000 --groups= "$system" env --ignore-environment --chdir=/home/user HOME=/home/user \
+        LANG=C.UTF-8 PATH=/usr/bin:/bin DISPLAY="${DISPLAY:-}" "$@"
+}
+
+# try NAME PROGRAM, in a network of its own.
+try() {
+    local name=$1 halab=$2 window page
+    read -r DISPLAY < <(Xvfb -displayfd 1 -screen 0 1440x900x24 2>/dev/null) # ends with this script's namespace
+    export DISPLAY=:$DISPLAY
+    as_user "$halab" --version
+    as_user "$halab" run lose-one-prometheus --timing classroom --solve --record "$name.halab" | tail -n 2
+    as_user "$halab" report "$name.halab" --output "$name.pdf"
+    as_user "$halab" lose-one-prometheus --timing classroom --language en &
+    window=$(timeout 120 xdotool search --sync --onlyvisible --name '.+HA Lab')
+    xdotool windowfocus --sync "$window" key alt+l o
+    xdotool windowfocus --sync "$(timeout 120 xdotool search --sync --onlyvisible --name 'Open a class')" key Return
+    page=$(curl -sf --retry 60 --retry-delay 1 --retry-connrefused http://127.0.0.1:7410/halab.wasm.gz | gzip -d | wc -c)
+    import -window root "$project/build/systems/$release-$name.png"
+    echo "== $release, $name: passed; its class serves a program of $page bytes"
+}
+
+install_packages iproute2 curl xvfb xdotool imagemagick
+mkdir -p "${system%/*}" "$project/build/systems"
+make_system "$release" "$system"
+mount_system "$system"
+install -d -o 1000 -g 1000 "$system/home/user"
+cp "$files"/halab_*.deb "$files"/halab-*-linux-*.tar.gz "$system/home/user"
+export project release system
+export -f as_user try
+
+as_user sh -c 'tar -xf halab-*-linux-*.tar.gz && ln -s halab-*/bin/halab .'
+"$project/tests/support/own_network.sh" bash -euo pipefail -c 'try archive ./halab'
+
+chroot "$system" sh -c 'apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq /home/user/*.deb' >/dev/null
+as_user sh -c 'rm -rf halab halab-* .config .local'
+"$project/tests/support/own_network.sh" bash -euo pipefail -c 'try package halab'
