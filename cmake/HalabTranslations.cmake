@@ -1,8 +1,8 @@
 # The program's texts in other languages: the files of resources/translations, which people and models fill in, become part
 # of the program. docs/translating.md says how.
 #
-# A language has two of them. halab_de.ts holds the window and what happens in a lab; reasons_de.ts why: decisions, findings
-# and stories. Debian has Qt's tools for them in qt6-l10n-tools. Without these the program is built, and speaks English.
+# Each language has one file, such as halab_de.ts. Debian has Qt's tools for them in qt6-l10n-tools. Without these the program
+# is built, and speaks English.
 
 set(halab_qt_tools /usr/lib/qt6/bin ${Qt6_DIR}/../../../libexec ${Qt6_DIR}/../../../bin)
 find_program(HALAB_LRELEASE NAMES lrelease lrelease-qt6 HINTS ${halab_qt_tools})
@@ -20,10 +20,9 @@ function(halab_add_translations target)
     file(GLOB sources CONFIGURE_DEPENDS ${halab_translations}/halab_*.ts)
     foreach(source ${sources})
         string(REGEX REPLACE ".*/halab_(.*)\\.ts" "\\1" language ${source})
-        file(GLOB parts CONFIGURE_DEPENDS ${halab_translations}/*_${language}.ts)
         set(result ${folder}/halab_${language}.qm)
-        add_custom_command(OUTPUT ${result} COMMAND ${HALAB_LRELEASE} -silent ${parts} -qm ${result}
-            DEPENDS ${parts} COMMENT "Translations: ${language}" VERBATIM)
+        add_custom_command(OUTPUT ${result} COMMAND ${HALAB_LRELEASE} -silent ${source} -qm ${result}
+            DEPENDS ${source} COMMENT "Translations: ${language}" VERBATIM)
         list(APPEND compiled ${result})
     endforeach()
     qt_add_resources(${target} translations BASE ${folder} PREFIX /translations FILES ${compiled})
@@ -32,13 +31,18 @@ endfunction()
 # `translations`: takes the texts of the program into all files again. What was translated stays, what is new is
 # unfinished, what is gone leaves. English has a file for plurals alone.
 if(HALAB_LUPDATE)
-    set(update ${HALAB_LUPDATE} -silent -extensions cpp,h -tr-function-alias tr+=marked -locations none -no-obsolete)
-    file(GLOB window CONFIGURE_DEPENDS ${halab_translations}/halab_*.ts)
-    list(FILTER window EXCLUDE REGEX "halab_en")
-    file(GLOB reasons CONFIGURE_DEPENDS ${halab_translations}/reasons_*.ts)
+    # All of app/ and engine/. lupdate follows includes into the folders that it is given. If it found base/words.h that way,
+    # it would put the engine's texts into the context "halab::Words", and the program asks for "Words". So engine/base is
+    # given file by file.
+    file(GLOB engine RELATIVE ${CMAKE_SOURCE_DIR} CONFIGURE_DEPENDS
+        ${CMAKE_SOURCE_DIR}/engine/* ${CMAKE_SOURCE_DIR}/engine/base/*)
+    list(REMOVE_ITEM engine engine/base engine/CMakeLists.txt)
+    set(update ${HALAB_LUPDATE} -silent -extensions cpp,h -tr-function-alias tr+=marked -locations none -no-obsolete
+        app ${engine} -I app)
+    file(GLOB languages CONFIGURE_DEPENDS ${halab_translations}/halab_*.ts)
+    list(REMOVE_ITEM languages ${halab_translations}/halab_en.ts)
     add_custom_target(translations
-        COMMAND ${update} app engine/host engine/lab -I app -ts ${window}
-        COMMAND ${update} app engine/host engine/lab -I app -pluralonly -ts ${halab_translations}/halab_en.ts
-        COMMAND ${update} engine/alertmanager/notify engine/deploy engine/explain -ts ${reasons}
+        COMMAND ${update} -ts ${languages}
+        COMMAND ${update} -pluralonly -ts ${halab_translations}/halab_en.ts
         WORKING_DIRECTORY ${CMAKE_SOURCE_DIR} COMMENT "Reading the program's texts" VERBATIM)
 endif()

@@ -1,6 +1,7 @@
 #include "running/address.h"
 
 #include "base/ascii.h"
+#include "base/words.h"
 
 #include <algorithm>
 
@@ -35,13 +36,14 @@ Result<Address> readAddress(std::string_view text)
         return fail(ErrorKind::InvalidInput, address_detail::shown(text) + ": " + why);
     };
     if (!isAddress(text))
-        return refuse("an address starts with http:// or https://");
+        return refuse(Words::tr("an address starts with http:// or https://"));
     auto url = parseUrl(text);
     if (!url || url->host.empty())
-        return refuse("this is not an address. Write it as http://HOST:PORT, or http://HOST/PATH behind a proxy");
+        return refuse(
+            Words::tr("this is not an address. Write it as http://HOST:PORT, or http://HOST/PATH behind a proxy"));
     if (!url->query.empty())
-        return refuse("leave out the question mark and what follows. A token belongs into the file of "
-                      "--http.config.file");
+        return refuse(Words::tr(
+            "leave out the question mark and what follows. A token belongs into the file of --http.config.file"));
     url->fragment.clear();
     while (url->path.ends_with('/'))
         url->path.pop_back();

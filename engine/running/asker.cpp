@@ -1,6 +1,7 @@
 #include "running/asker.h"
 
 #include "base/durations.h"
+#include "base/words.h"
 #include "host/http/reference.h"
 
 #include <algorithm>
@@ -56,8 +57,9 @@ outbound::ClientConfig withoutRedirects(outbound::ClientConfig client)
 std::string redirectOf(const Url& asked, const http::Response& response)
 {
     const auto target = http::resolveReference(asked, response.headers.value("Location"));
-    return target ? "it redirects to " + target->scheme + "://" + target->authority() + target->path
-                  : "it redirects to another address";
+    return target
+        ? filled(Words::tr("it redirects to %1"), {target->scheme + "://" + target->authority() + target->path})
+        : Words::tr("it redirects to another address");
 }
 
 } // namespace asker_detail
@@ -80,7 +82,7 @@ void Asker::get(const Address& address, const std::string& path, Callback done)
 {
     const auto line = m_lines.find(address.text());
     if (line == m_lines.end()) {
-        done({.trouble = "nobody has allowed this address"});
+        done({.trouble = Words::tr("nobody has allowed this address")});
         return;
     }
     line->second.waiting.push_back({.path = path, .done = std::move(done)});
@@ -113,7 +115,7 @@ void Asker::answered(Line& line, Time asked, Duration began, Result<http::Respon
     Answer answer{.asked = asked, .took = m_host.clock().elapsed() - began};
     if (!response) {
         answer.trouble = response.error().kind == ErrorKind::Timeout
-            ? "no answer within " + formatDuration(m_options.timeout)
+            ? filled(Words::tr("no answer within %1"), {formatDuration(m_options.timeout)})
             : asker_detail::reasonOf(response.error().message);
     } else {
         answer.status = response->status;

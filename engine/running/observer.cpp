@@ -1,5 +1,7 @@
 #include "running/observer.h"
 
+#include "base/words.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -15,35 +17,38 @@ std::string strangerText(const Answer& answer)
 {
     if (!answer.trouble.empty())
         return answer.trouble;
-    const auto status = " (status " + std::to_string(answer.status) + ")";
+    const auto status = std::to_string(answer.status);
     switch (answer.status) {
     case 401:
     case 403:
-        return "it wants a password or a token, or does not accept yours" + status +
-            ". Name a file that has it: --http.config.file";
+        return filled(Words::tr("it wants a password or a token, or does not accept yours (status %1). Name a file "
+                                "that has it: --http.config.file"),
+            {status});
     case 502:
     case 503:
     case 504:
-        return "a proxy answers that it cannot reach the server" + status;
+        return filled(Words::tr("a proxy answers that it cannot reach the server (status %1)"), {status});
     case 400:
         if (answer.body.find("HTTPS server") != std::string::npos)
-            return "it answers over TLS alone. Write https:// in place of http://";
+            return Words::tr("it answers over TLS alone. Write https:// in place of http://");
         break;
     case 200:
-        return "a web page answers, and neither a Prometheus nor an Alertmanager. It may be a proxy that wants you to "
-               "log in";
+        return Words::tr("a web page answers, and neither a Prometheus nor an Alertmanager. It may be a proxy that "
+                         "wants you to log in");
     default:
         break;
     }
-    return "neither a Prometheus nor an Alertmanager answers below this address" + status +
-        ". If it has a path, name it, too: http://HOST/PATH";
+    return filled(Words::tr("neither a Prometheus nor an Alertmanager answers below this address (status %1). If it "
+                            "has a path, name it, too: http://HOST/PATH"),
+        {status});
 }
 
 /// For what people meet most when they first name a server.
 std::string withAdvice(std::string trouble)
 {
     if (trouble.find("unknown authority") != std::string::npos)
-        trouble += ". Name its certificate in a file for --http.config.file, as tls_config: {ca_file: …}";
+        trouble +=
+            ". " + Words::tr("Name its certificate in a file for --http.config.file, as tls_config: {ca_file: …}");
     return trouble;
 }
 

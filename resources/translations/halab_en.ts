@@ -82,6 +82,140 @@
             <numerusform>received %n</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The alert is %1|All %n alerts are %1</source>
+        <comment>silenced by …</comment>
+        <translation>
+            <numerusform>The alert is %1</numerusform>
+            <numerusform>All %n alerts are %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>silenced by %n silence: %1|silenced by %n silences: %1</source>
+        <translation>
+            <numerusform>silenced by %n silence: %1</numerusform>
+            <numerusform>silenced by %n silences: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The notification failed after %n attempt, and Alertmanager does not retry after this error. The next flush tries again, after group_interval (%1). The error was: %2|The notification failed after %n attempts, and Alertmanager does not retry after this error. The next flush tries again, after group_interval (%1). The error was: %2</source>
+        <translation>
+            <numerusform>The notification failed after %n attempt, and Alertmanager does not retry after this error. The next flush tries again, after group_interval (%1). The error was: %2</numerusform>
+            <numerusform>The notification failed after %n attempts, and Alertmanager does not retry after this error. The next flush tries again, after group_interval (%1). The error was: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A reload or a shutdown stopped the flush after %n attempt. The last error was: %1|A reload or a shutdown stopped the flush after %n attempts. The last error was: %1</source>
+        <translation>
+            <numerusform>A reload or a shutdown stopped the flush after %n attempt. The last error was: %1</numerusform>
+            <numerusform>A reload or a shutdown stopped the flush after %n attempts. The last error was: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The flush reached its time limit after %n attempt. The next flush tries again. The last error was: %1|The flush reached its time limit after %n attempts. The next flush tries again. The last error was: %1</source>
+        <translation>
+            <numerusform>The flush reached its time limit after %n attempt. The next flush tries again. The last error was: %1</numerusform>
+            <numerusform>The flush reached its time limit after %n attempts. The next flush tries again. The last error was: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Sent %n firing alert and %1 resolved: %2|Sent %n firing alerts and %1 resolved: %2</source>
+        <translation>
+            <numerusform>Sent %n firing alert and %1 resolved: %2</numerusform>
+            <numerusform>Sent %n firing alerts and %1 resolved: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Sent %n firing alert: %2|Sent %n firing alerts: %2</source>
+        <translation>
+            <numerusform>Sent %n firing alert: %2</numerusform>
+            <numerusform>Sent %n firing alerts: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more alert|%n more alerts</source>
+        <translation>
+            <numerusform>%n more alert</numerusform>
+            <numerusform>%n more alerts</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n sample|%n samples</source>
+        <translation>
+            <numerusform>%n sample</numerusform>
+            <numerusform>%n samples</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Alertmanager|%n Alertmanagers</source>
+        <translation>
+            <numerusform>%n Alertmanager</numerusform>
+            <numerusform>%n Alertmanagers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n notification|%n notifications</source>
+        <translation>
+            <numerusform>%n notification</numerusform>
+            <numerusform>%n notifications</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n message|%n messages</source>
+        <translation>
+            <numerusform>%n message</numerusform>
+            <numerusform>%n messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more notification|%n more notifications</source>
+        <translation>
+            <numerusform>%n more notification</numerusform>
+            <numerusform>%n more notifications</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n log line|%n log lines</source>
+        <translation>
+            <numerusform>%n log line</numerusform>
+            <numerusform>%n log lines</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n attempt|%n attempts</source>
+        <translation>
+            <numerusform>%n attempt</numerusform>
+            <numerusform>%n attempts</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n event|%n events</source>
+        <translation>
+            <numerusform>%n event</numerusform>
+            <numerusform>%n events</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n conclusion|%n conclusions</source>
+        <translation>
+            <numerusform>%n conclusion</numerusform>
+            <numerusform>%n conclusions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more event|%n more events</source>
+        <translation>
+            <numerusform>%n more event</numerusform>
+            <numerusform>%n more events</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more group|%n more groups</source>
+        <translation>
+            <numerusform>%n more group</numerusform>
+            <numerusform>%n more groups</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

@@ -1,0 +1,157 @@
+// Every text that the sources mark for translators is in every file of resources/translations. The test reads the
+// sources itself, so it does not depend on the folders that `lupdate` is given.
+
+#include "support/registry.h"
+
+#include <QDir>
+#include <QDirIterator>
+#include <QFile>
+#include <QFileInfo>
+#include <QMap>
+#include <QRegularExpression>
+#include <QSet>
+#include <QXmlStreamReader>
+
+namespace marked_texts {
+
+struct Marked {
+    QString context; ///< empty where it is that of the surrounding class
+    QString text;
+};
+
+/// The value of string literals that stand side by side.
+QString valueOf(const QString& literals)
+{
+    QString out;
+    bool isInside = false;
+    for (qsizetype at = 0; at < literals.size(); ++at) {
+        if (literals[at] == u'"') {
+            isInside = !isInside;
+        } else if (isInside && literals[at] == u'\\') {
+            const QChar escaped = literals[++at];
+            out += escaped == u'n' ? QChar(u'\n') : (escaped == u't' ? QChar(u'\t') : escaped);
+        } else if (isInside) {
+            out += literals[at];
+        }
+    }
+    return out;
+}
+
+QList<Marked> markedIn(const QString& source)
+{
+    static const QRegularExpression call(
+        "\\b(?:(Words)::(?:tr|marked)\\(|(?:tr|QT_TR_NOOP)\\(|(?:translate|QT_TRANSLATE_NOOP)\\(\\s*\"([^\"]+)\",)"
+        "((?:\\s*\"(?:[^\"\\\\]++|\\\\.)*+\")+)");
+    QList<Marked> out;
+    for (auto matches = call.globalMatch(source); matches.hasNext();) {
+        const auto match = matches.next();
+        out << Marked{match.captured(1) + match.captured(2), valueOf(match.captured(3))};
+    }
+    return out;
+}
+
+/// The contexts in which a file of translations has each text.
+QMap<QString, QSet<QString>> contextsByText(const QByteArray& translations)
+{
+    QMap<QString, QSet<QString>> out;
+    QString context;
+    for (QXmlStreamReader xml(translations); !xml.atEnd();) {
+        if (xml.readNext() != QXmlStreamReader::StartElement)
+            continue;
+        if (xml.name() == u"name")
+            context = xml.readElementText();
+        else if (xml.name() == u"source")
+            out[xml.readElementText()] << context;
+    }
+    return out;
+}
+
+QByteArray contentOf(const QString& path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+} // namespace marked_texts
+
+class MarkedTextsTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        for (const auto* top : {"app", "engine"}) {
+            QDirIterator walk(m_root.filePath(top), {"*.h", "*.cpp"}, QDir::Files, QDirIterator::Subdirectories);
+            while (walk.hasNext()) {
+                const auto path = walk.next();
+                m_marked[m_root.relativeFilePath(QFileInfo(path).path())]
+                    << marked_texts::markedIn(QString::fromUtf8(marked_texts::contentOf(path)));
+            }
+        }
+        QVERIFY(!m_marked.value("app/window").isEmpty() && !m_marked.value("engine/running").isEmpty());
+    }
+
+    void noFolderIsLeftOut_data()
+    {
+        QTest::addColumn<QString>("path");
+        const QDir folder(m_root.filePath("resources/translations"));
+        auto names = folder.entryList({"*.ts"});
+        names.removeAll("halab_en.ts"); // it has only the plurals
+        QVERIFY(!names.isEmpty());
+        for (const auto& name : names)
+            QTest::newRow(qPrintable(name)) << folder.filePath(name);
+    }
+
+    void noFolderIsLeftOut()
+    {
+        QFETCH(QString, path);
+        const auto known = marked_texts::contextsByText(marked_texts::contentOf(path));
+        QStringList complaints;
+        for (auto folder = m_marked.cbegin(); folder != m_marked.cend(); ++folder) {
+            QStringList missing;
+            for (const auto& one : *folder) {
+                const auto contexts = known.value(one.text);
+                if (one.context.isEmpty() ? contexts.isEmpty() : !contexts.contains(one.context))
+                    missing << one.text;
+            }
+            if (!missing.isEmpty())
+                complaints << QString("%1: %2 of %3 texts are missing, such as “%4”")
+                                  .arg(folder.key())
+                                  .arg(missing.size())
+                                  .arg(folder->size())
+                                  .arg(missing.first());
+        }
+        QVERIFY2(complaints.isEmpty(), qPrintable("Build the target `translations`.\n" + complaints.join('\n')));
+    }
+
+    void eachWayToMarkIsFound_data()
+    {
+        QTest::addColumn<QString>("source");
+        QTest::addColumn<QString>("found");
+        const auto row = [](const char* source, const char* found) { QTest::newRow(source) << source << found; };
+        row("setText(tr(\"Stop\"));", "|Stop");
+        row("Words::tr(\"one \"\n    \"text\", \"a note\")", "Words|one text");
+        row("Words::marked(\n    \"say \\\"so\\\"\\n\")", "Words|say \"so\"\n");
+        row("QT_TR_NOOP(\"Stop\")", "|Stop");
+        row("QT_TRANSLATE_NOOP(\"Menu\", \"Stop\")", "Menu|Stop");
+        row("QCoreApplication::translate(\"Menu\",\n    \"Stop\")", "Menu|Stop");
+        row("substr(\"no\"); Words::tr(text); rectangle.translate(1, 2);", "");
+    }
+
+    void eachWayToMarkIsFound()
+    {
+        QFETCH(QString, source);
+        QFETCH(QString, found);
+        QString texts;
+        for (const auto& one : marked_texts::markedIn(source))
+            texts += one.context + '|' + one.text;
+        QCOMPARE(texts, found);
+    }
+
+private:
+    QDir m_root{qEnvironmentVariable("HALAB_SOURCE_DIR")};
+    QMap<QString, QList<marked_texts::Marked>> m_marked; ///< by folder
+};
+
+HALAB_TEST(MarkedTextsTest, "marked_texts")
+#include "marked_texts_test.moc"
