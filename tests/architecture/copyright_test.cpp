@@ -1,0 +1,150 @@
+// resources/copyright names the holder of every notice in the sources, for the file that carries it.
+
+#include "support/registry.h"
+
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace copyright_notices {
+
+/// A paragraph "Files" of Debian's format.
+struct Claim {
+    QStringList patterns;
+    QStringList holders; ///< without their years
+};
+
+/// With the lines that continue it.
+QString fieldOf(const QString& paragraph, const QString& name)
+{
+    const QRegularExpression field("^" + name + ":(.*(?:\\n .*)*)", QRegularExpression::MultilineOption);
+    return field.match(paragraph).captured(1);
+}
+
+QList<Claim> claimsIn(const QString& text)
+{
+    static const QRegularExpression years("^[0-9, -]*");
+    QList<Claim> out;
+    for (const auto& paragraph : text.split("\n\n")) {
+        auto holders = fieldOf(paragraph, "Copyright").split('\n').replaceInStrings(years, QString());
+        holders.removeAll(QString());
+        out << Claim{fieldOf(paragraph, "Files").simplified().split(' ', Qt::SkipEmptyParts), holders};
+    }
+    return out;
+}
+
+/// The last paragraph that matches counts, and a star also stands for slashes.
+QStringList holdersOf(const QString& path, const QList<Claim>& claims)
+{
+    const auto fits = [&](const QString& pattern) {
+        const auto expression = QRegularExpression::escape(pattern).replace("\\*", ".*").replace("\\?", ".");
+        return QRegularExpression(QRegularExpression::anchoredPattern(expression)).match(path).hasMatch();
+    };
+    QStringList out;
+    for (const auto& claim : claims)
+        if (std::ranges::any_of(claim.patterns, fits))
+            out = claim.holders;
+    return out;
+}
+
+QStringList unnamedNotices(const QString& path, const QString& text, const QList<Claim>& claims)
+{
+    // A sign and a year, or the word and a sign, a year or a name. "<year>" in a licence's own example is none.
+    static const QRegularExpression notice("(?:(?i:copyright:?|\\(c\\)|©) *(?:19|20)[0-9]{2}|"
+                                           "(?i:copyright +(?:\\(c\\)|©)) *\\w|Copyright +[A-Z]|CopyrightText[:]).*");
+    QStringList out;
+    for (auto matches = notice.globalMatch(text); matches.hasNext();) {
+        const auto line = matches.next().captured();
+        if (std::ranges::none_of(holdersOf(path, claims), [&](const QString& name) { return line.contains(name); }))
+            out << path + ": " + line;
+    }
+    return out;
+}
+
+QString textOf(const QString& path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+}
+
+/// All files but those of git, of builds and of editors. An archive of the sources has no git that could list them.
+QStringList sourcesIn(const QDir& root)
+{
+    const QStringList others{".git", ".cache", ".idea", ".vscode", "build", "data"};
+    QStringList out;
+    for (QStringList folders{root.path()}; !folders.isEmpty();) {
+        const QDir folder(folders.takeLast());
+        for (const auto& entry :
+            folder.entryInfoList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot | QDir::NoSymLinks)) {
+            const auto path = root.relativeFilePath(entry.absoluteFilePath());
+            if (others.contains(path) || QFile::exists(entry.filePath() + "/CMakeCache.txt"))
+                continue;
+            if (entry.isDir())
+                folders << entry.absoluteFilePath();
+            else
+                out << path;
+        }
+    }
+    return out;
+}
+
+} // namespace copyright_notices
+
+class CopyrightTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void everyNoticeIsNamed()
+    {
+        using namespace copyright_notices;
+        const QDir root(qEnvironmentVariable("HALAB_SOURCE_DIR"));
+        const auto claims = claimsIn(textOf(root.filePath("resources/copyright")));
+        auto paths = sourcesIn(root);
+        QVERIFY(paths.removeOne("resources/copyright"));
+        QStringList unnamed;
+        for (const auto& path : paths)
+            unnamed << unnamedNotices(path, textOf(root.filePath(path)), claims);
+        QVERIFY2(unnamed.isEmpty(), qPrintable("resources/copyright does not name:\n" + unnamed.join('\n')));
+    }
+
+    // The rows write @ for the word, so that this file carries no notice itself.
+    void plantedNoticesAreFound_data()
+    {
+        QTest::addColumn<QString>("path");
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<bool>("isUnnamed");
+        QTest::newRow("a year") << "app/x.cpp"
+                                << "// @ 2015 Somebody" << true;
+        QTest::newRow("a sign") << "app/x.cpp"
+                                << "/* @ (c) somebody */" << true;
+        QTest::newRow("a name") << "app/x.cpp"
+                                << "// @ The Authors" << true;
+        QTest::newRow("SPDX") << "app/x.cpp"
+                              << "# SPDX-File@Text: Somebody" << true;
+        QTest::newRow("named for other files") << "app/x.cpp"
+                                               << "@ (c) 2014 Guest" << true;
+        QTest::newRow("named") << "lent/deep/x.js"
+                               << "@ (c) 2014 Guest, all rights reserved" << false;
+        QTest::newRow("our own") << "app/x.cpp"
+                                 << "@ 2026 We" << false;
+        QTest::newRow("no notice") << "app/x.cpp"
+                                   << "f(c) + 2000; // see resources/copyright" << false;
+    }
+
+    void plantedNoticesAreFound()
+    {
+        using namespace copyright_notices;
+        QFETCH(QString, path);
+        QFETCH(QString, text);
+        QFETCH(bool, isUnnamed);
+        const auto spelt = [](QString written) { return written.replace('@', "Copyright"); };
+        const auto claims = claimsIn(spelt("Files: *\n@: 2026 We\n\nFiles: a lent/*\n@: 2026 We\n 2010-2014 Guest\n"));
+        QCOMPARE(!unnamedNotices(path, spelt(text), claims).isEmpty(), isUnnamed);
+    }
+};
+
+HALAB_TEST(CopyrightTest, "copyright")
+#include "copyright_test.moc"
