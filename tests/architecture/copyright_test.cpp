@@ -125,9 +125,9 @@ private Q_SLOTS:
         QTest::newRow("SPDX") << "app/x.cpp"
                               << "# SPDX-File@Text: Somebody" << true;
         QTest::newRow("named for other files") << "app/x.cpp"
-                                               << "@ (c) 2014 Guest" << true;
+                                               << "@ 2014 Guest" << true;
         QTest::newRow("named") << "lent/deep/x.js"
-                               << "@ (c) 2014 Guest, all rights reserved" << false;
+                               << "@ 2014 Guest, all rights reserved" << false;
         QTest::newRow("our own") << "app/x.cpp"
                                  << "@ 2026 We" << false;
         QTest::newRow("no notice") << "app/x.cpp"

@@ -128,7 +128,9 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("source");
         QTest::addColumn<QString>("found");
-        const auto row = [](const char* source, const char* found) { QTest::newRow(source) << source << found; };
+        const auto row = [](const char* source, const char* found) {
+            QTest::newRow(QByteArray(source).simplified().constData()) << source << found;
+        };
         row("setText(tr(\"Stop\"));", "|Stop");
         row("Words::tr(\"one \"\n    \"text\", \"a note\")", "Words|one text");
         row("Words::marked(\n    \"say \\\"so\\\"\\n\")", "Words|say \"so\"\n");
