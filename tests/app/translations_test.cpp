@@ -4,12 +4,14 @@
 #include "host/world.h"
 #include "lab/loading/translation_check.h"
 #include "program/language.h"
+#include "running/watched_server.h"
 #include "support/registry.h"
 
 #include <QDir>
 #include <QFile>
 #include <QHash>
 #include <QRegularExpression>
+#include <QScopeGuard>
 #include <QSet>
 #include <QTest>
 #include <QXmlStreamReader>
@@ -131,6 +133,20 @@ private Q_SLOTS:
                                  .arg(missing.size())
                                  .arg(messages.size())
                                  .arg(missing.first())));
+    }
+
+    /// The whole way: from the file into the program, and out of the engine in the context that it asks for.
+    void theEngineSpeaksTheLanguage()
+    {
+        if (app::languages().size() == 1)
+            QSKIP("the program was built without lrelease");
+        const auto english = qScopeGuard([] { app::speak(QStringLiteral("en")); });
+        running::WatchedServer server;
+        server.trouble = "connection refused";
+        app::speak(QStringLiteral("de"));
+        QCOMPARE(server.troubleText(), std::string("antwortet nicht: connection refused"));
+        app::speak(QStringLiteral("fr"));
+        QCOMPARE(server.troubleText(), std::string("ne répond pas : connection refused"));
     }
 
     void theLabs_data()
