@@ -28,7 +28,7 @@ private Q_SLOTS:
         QVERIFY2(m_real->isReady(m_realPort), m_real->why());
         m_ours = start(ourProgram(), {"alertmanager"}, "ours", m_oursPort, m_oursGossip, m_realGossip);
         QVERIFY2(m_ours->isReady(m_oursPort), m_ours->why());
-        QVERIFY2(eventually([&] { return peers(m_realPort) == 2 && peers(m_oursPort) == 2; }, 10'000), m_ours->why());
+        QVERIFY2(eventually([&] { return peers(m_realPort) == 2 && peers(m_oursPort) == 2; }), m_ours->why());
     }
 
     void aSilenceTravels_data()
@@ -65,13 +65,13 @@ private Q_SLOTS:
 
     void anAlertGivenToBothIsNotifiedOnce()
     {
-        QVERIFY2(eventually([&] { return isSettled(m_realPort) && isSettled(m_oursPort); }, 30'000), m_ours->why());
+        QVERIFY2(eventually([&] { return isSettled(m_realPort) && isSettled(m_oursPort); }), m_ours->why());
         const QByteArray alert = "[{\"labels\":{\"alertname\":\"Once\",\"instance\":\"i1\"}}]";
         QCOMPARE(post(m_realPort, "/api/v2/alerts", alert).status, 200);
         QCOMPARE(post(m_oursPort, "/api/v2/alerts", alert).status, 200);
-        QVERIFY2(eventually([&] { return notifications("Once") >= 1; }, 15'000), m_ours->why());
+        QVERIFY2(eventually([&] { return notifications("Once") >= 1; }), m_ours->why());
         // The second one has its turn after peer-timeout (2 s), and then finds the entry of the first.
-        QVERIFY2(eventually([&] { return metric(m_oursPort, "alertmanager_nflog_queries_total") >= 1; }, 10'000),
+        QVERIFY2(eventually([&] { return metric(m_oursPort, "alertmanager_nflog_queries_total") >= 1; }),
             "ours never looked into the log");
         QTest::qWait(1500);
         QCOMPARE(notifications("Once"), 1);
@@ -85,14 +85,14 @@ private Q_SLOTS:
         QVERIFY(eventually([&] { return peers(m_oursPort) == 1; }));
         const QByteArray alert = "[{\"labels\":{\"alertname\":\"Alone\",\"instance\":\"i1\"}}]";
         QCOMPARE(post(m_oursPort, "/api/v2/alerts", alert).status, 200);
-        QVERIFY2(eventually([&] { return notifications("Alone") == 1; }, 15'000), m_ours->why());
+        QVERIFY2(eventually([&] { return notifications("Alone") == 1; }), m_ours->why());
         // A new real one takes the log over by push/pull, and is silent about the same alert.
         m_real.reset();
         m_real = start(installed("prometheus-alertmanager"), {}, "real2", m_realPort, m_realGossip, m_oursGossip);
         QVERIFY2(m_real->isReady(m_realPort), m_real->why());
         QVERIFY(eventually([&] { return peers(m_oursPort) == 2; }));
         QCOMPARE(post(m_realPort, "/api/v2/alerts", alert).status, 200);
-        QVERIFY2(eventually([&] { return metric(m_realPort, "alertmanager_nflog_queries_total") >= 1; }, 30'000),
+        QVERIFY2(eventually([&] { return metric(m_realPort, "alertmanager_nflog_queries_total") >= 1; }),
             m_real->why());
         QTest::qWait(1000);
         QCOMPARE(notifications("Alone"), 1);

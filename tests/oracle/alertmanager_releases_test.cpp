@@ -176,7 +176,7 @@ private Q_SLOTS:
         QStringList keys;
         for (const auto* side : {&m_real, &m_ours}) {
             QCOMPARE(post(side->port, "/api/v2/alerts", alerts).status, 200);
-            QVERIFY(eventually([&] { return !side->told("\"K\"").isEmpty(); }, 20'000));
+            QVERIFY(eventually([&] { return !side->told("\"K\"").isEmpty(); }));
             for (const auto& one : http(side->hook, "GET", "/api/notifications").json().array())
                 if (const auto body = QJsonDocument(one.toObject()).toJson(); body.contains("\"K\""))
                     keys << one.toObject()["groupKey"].toString();
@@ -196,12 +196,12 @@ private Q_SLOTS:
         };
         for (const auto* side : {&m_real, &m_ours}) {
             post(side->port, "/api/v2/alerts", firing);
-            QVERIFY(eventually([&] { return side->told("Again").size() == 1; }, 30'000));
+            QVERIFY(eventually([&] { return side->told("Again").size() == 1; }));
             post(side->port, "/api/v2/alerts", resolved());
-            QVERIFY(eventually([&] { return side->told("Again").size() == 2; }, 30'000));
+            QVERIFY(eventually([&] { return side->told("Again").size() == 2; }));
             QTest::qWait(300);
             post(side->port, "/api/v2/alerts", firing);
-            QVERIFY(eventually([&] { return side->told("Again").size() == 3; }, 30'000));
+            QVERIFY(eventually([&] { return side->told("Again").size() == 3; }));
             const auto times = side->told("Again");
             waitsForTheTick << (times[2] - times[1] > 6);
         }

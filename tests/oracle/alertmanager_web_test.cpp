@@ -203,10 +203,10 @@ public:
     {
         m_socket.setReadBufferSize(1);
         m_socket.connectToHost(QHostAddress::LocalHost, static_cast<quint16>(port));
-        m_socket.waitForConnected(5000);
+        m_socket.waitForConnected(hangLimit);
         m_socket.setSocketOption(QAbstractSocket::ReceiveBufferSizeSocketOption, 4096);
         m_socket.write("GET " + target + " HTTP/1.1\r\nHost: x\r\n\r\n");
-        m_socket.waitForBytesWritten(5000);
+        m_socket.waitForBytesWritten(hangLimit);
     }
 
 private:

@@ -179,8 +179,7 @@ private Q_SLOTS:
                                 error.match(QString::fromUtf8(line)).captured(1).toUtf8();
                     }
                     return found.size() == static_cast<qsizetype>(cases.size());
-                },
-                30'000);
+                });
             for (auto& outcome : found)
                 outcome.replace(":" + QByteArray::number(server.port()), ":PORT");
             for (auto at = followed.begin(); at != followed.end(); ++at)

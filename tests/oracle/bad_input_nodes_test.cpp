@@ -61,7 +61,7 @@ private Q_SLOTS:
         QFETCH(bool, chunked);
         QTcpSocket socket;
         socket.connectToHost(QHostAddress::LocalHost, static_cast<quint16>(m_ports[kind]));
-        QVERIFY(socket.waitForConnected(2000));
+        QVERIFY(socket.waitForConnected(hangLimit));
         socket.write("POST " + target + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n" +
             (chunked ? "Transfer-Encoding: chunked\r\n\r\n" : "Content-Length: 100000000\r\n\r\n"));
         // In chunks of 1 MB until it answers: nobody has to say how much is to come.
@@ -74,7 +74,7 @@ private Q_SLOTS:
                     socket.state() != QAbstractSocket::ConnectedState; }));
             answer += socket.readAll();
         }
-        eventually([&] { return !(answer += socket.readAll()).isEmpty(); }, 3000);
+        eventually([&] { return !(answer += socket.readAll()).isEmpty(); });
         QVERIFY2(answer.startsWith("HTTP/1.1 413"), answer.left(200).constData());
     }
 
@@ -88,7 +88,7 @@ private Q_SLOTS:
         for (int i = 0; i < 100; ++i) {
             clients.push_back(std::make_unique<QTcpSocket>());
             clients.back()->connectToHost(QHostAddress::LocalHost, static_cast<quint16>(m_ports[kind]));
-            QVERIFY(clients.back()->waitForConnected(2000));
+            QVERIFY(clients.back()->waitForConnected(hangLimit));
             clients.back()->write(beginnings[i % 4]);
             clients.back()->flush();
         }
@@ -103,7 +103,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, kind);
         Program program(ourProgram(), flags(kind, m_ports[kind]), m_folder.path());
-        QVERIFY(program.waitForEnd(5000));
+        QVERIFY(program.waitForEnd());
         QCOMPARE(program.exitCode(), 1);
         const QByteArray wanted = "listen tcp " + local(m_ports[kind]).toUtf8() + ": bind: address already in use";
         QVERIFY2(program.log().contains(wanted), program.why());
@@ -114,7 +114,7 @@ private Q_SLOTS:
         writeFile(m_folder.filePath("typo.yml"), "scrape_configs:\n- job_nam: a\n");
         Program program(ourProgram(),
             {"prometheus", "--config.file=typo.yml", "--web.listen-address=" + local(freePort())}, m_folder.path());
-        QVERIFY(program.waitForEnd(5000));
+        QVERIFY(program.waitForEnd());
         QCOMPARE(program.exitCode(), 2);
         QVERIFY2(program.log().contains("field job_nam not found in type config"), program.why());
         QVERIFY2(program.log().contains("typo.yml:2"), program.why());

@@ -31,7 +31,7 @@ private Q_SLOTS:
     {
         writeFile(m_folder.filePath("typo.yml"), "route: {receiver: hook}\nreceivers: [{name: hook}]\nrecievers: []\n");
         Program program(ourProgram(), arguments("typo.yml", freePort(), freePort()), m_folder.path());
-        QVERIFY(program.waitForEnd(5000));
+        QVERIFY(program.waitForEnd());
         QCOMPARE(program.exitCode(), 1);
         const auto log = program.log();
         QVERIFY2(log.contains("field recievers not found in type config.plain"), log.constData());
@@ -41,7 +41,7 @@ private Q_SLOTS:
     void aConfigurationThatIsNotThere()
     {
         Program program(ourProgram(), arguments("nowhere.yml", freePort(), freePort()), m_folder.path());
-        QVERIFY(program.waitForEnd(5000));
+        QVERIFY(program.waitForEnd());
         QCOMPARE(program.exitCode(), 1);
         QVERIFY2(program.log().contains("open nowhere.yml: no such file or directory"), program.why());
     }
@@ -57,7 +57,7 @@ private Q_SLOTS:
         QFETCH(bool, web);
         Program program(
             ourProgram(), arguments("am.yml", web ? m_port : freePort(), web ? freePort() : m_gossip), m_folder.path());
-        QVERIFY(program.waitForEnd(5000));
+        QVERIFY(program.waitForEnd());
         QCOMPARE(program.exitCode(), 1);
         QVERIFY2(program.log().contains("bind: address already in use"), program.why());
     }
@@ -88,10 +88,10 @@ private Q_SLOTS:
     {
         QTcpSocket socket;
         socket.connectToHost(QHostAddress::LocalHost, static_cast<quint16>(m_port));
-        QVERIFY(socket.waitForConnected(2000));
+        QVERIFY(socket.waitForConnected(hangLimit));
         socket.write("POST /api/v2/alerts HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
                      "Content-Length: 100000000\r\n\r\n[");
-        QVERIFY(socket.waitForReadyRead(5000));
+        QVERIFY(socket.waitForReadyRead(hangLimit));
         QVERIFY(socket.readAll().startsWith("HTTP/1.1 413"));
     }
 
@@ -101,7 +101,7 @@ private Q_SLOTS:
         for (int i = 0; i < 50; ++i) {
             clients.push_back(std::make_unique<QTcpSocket>());
             clients.back()->connectToHost(QHostAddress::LocalHost, static_cast<quint16>(m_port));
-            QVERIFY(clients.back()->waitForConnected(2000));
+            QVERIFY(clients.back()->waitForConnected(hangLimit));
             clients.back()->write(i % 2 ? "POST /api/v2/alerts HTTP/1.1\r\nContent-Length: 10\r\n\r\n[" : "GET /");
             clients.back()->flush();
         }
@@ -121,10 +121,10 @@ private Q_SLOTS:
     {
         QTcpSocket socket;
         socket.connectToHost(QHostAddress::LocalHost, static_cast<quint16>(m_port));
-        QVERIFY(socket.waitForConnected(2000));
+        QVERIFY(socket.waitForConnected(hangLimit));
         constexpr char hello[] = "\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03 hello\r\n\r\n"; // with zeros in it
         socket.write(hello, sizeof hello - 1);
-        QVERIFY(eventually([&] { return socket.state() == QAbstractSocket::UnconnectedState; }, 5000));
+        QVERIFY(eventually([&] { return socket.state() == QAbstractSocket::UnconnectedState; }));
     }
 
     void randomGossip()
@@ -141,13 +141,13 @@ private Q_SLOTS:
         for (int i = 0; i < 50; ++i) {
             QTcpSocket tcp;
             tcp.connectToHost(QHostAddress::LocalHost, static_cast<quint16>(m_gossip));
-            QVERIFY(tcp.waitForConnected(2000));
+            QVERIFY(tcp.waitForConnected(hangLimit));
             QByteArray bytes(100, '\0');
             for (auto& byte : bytes)
                 byte = static_cast<char>(random.bounded(256));
             bytes[0] = static_cast<char>(i % 16);
             tcp.write(bytes);
-            tcp.waitForBytesWritten(1000);
+            tcp.waitForBytesWritten(hangLimit);
         }
         QVERIFY(m_node->isRunning());
         QCOMPARE(http(m_port, "GET", "/api/v2/status").json()["cluster"]["peers"].toArray().size(), 1);

@@ -22,14 +22,14 @@ inline QString installedBrowser()
 
 class Browser {
 public:
-    /// Opens `url`. Not ready if the browser does not come up within 30 seconds.
+    /// Opens `url`. Not ready if the browser does not come up in time.
     explicit Browser(const QString& url)
     {
         m_process.setProcessChannelMode(QProcess::MergedChannels);
         m_process.start(installedBrowser(),
             {"--headless", "--no-sandbox", "--disable-gpu", "--hide-scrollbars", "--no-first-run",
                 "--disable-dev-shm-usage", "--remote-debugging-port=0", "--user-data-dir=" + m_profile.path(), url});
-        if (!m_process.waitForStarted(5000) || !eventually([&] { return findPage(); }, 30'000))
+        if (!m_process.waitForStarted(hangLimit) || !eventually([&] { return findPage(); }))
             return;
         connectTo();
     }
@@ -143,7 +143,7 @@ private:
     void connectTo()
     {
         m_socket.connectToHost(QHostAddress::LocalHost, static_cast<quint16>(m_port));
-        if (!m_socket.waitForConnected(5000))
+        if (!m_socket.waitForConnected(hangLimit))
             return;
         m_socket.write("GET " + m_path + " HTTP/1.1\r\nHost: 127.0.0.1:" + QByteArray::number(m_port) +
             "\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: "
@@ -177,8 +177,7 @@ private:
                     remember(object);
                 }
                 return false;
-            },
-            15'000);
+            });
         if (!came || answer.contains("error"))
             qWarning("%s: %s", qPrintable(method), QJsonDocument(answer).toJson(QJsonDocument::Compact).constData());
         return answer["result"].toObject();

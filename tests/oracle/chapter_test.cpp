@@ -108,9 +108,9 @@ private Q_SLOTS:
             m_prom[i] = startPrometheus(i);
         for (int i : {0, 1}) {
             QVERIFY2(m_prom[i]->isReady(m_prometheus[i]), m_prom[i]->why());
-            QVERIFY2(eventually([&] { return query(i, "count(up==1)") == "4" && alertmanagersOf(i) == 2; }, 20'000),
+            QVERIFY2(eventually([&] { return query(i, "count(up==1)") == "4" && alertmanagersOf(i) == 2; }),
                 m_prom[i]->why());
-            QVERIFY2(eventually([&] { return status(i) == "ready"; }, 20'000), m_am[i]->why());
+            QVERIFY2(eventually([&] { return status(i) == "ready"; }), m_am[i]->why());
         }
         QCOMPARE(notifications(), QStringList());
     }
@@ -121,7 +121,7 @@ private Q_SLOTS:
         QCOMPARE(m_prom[1]->exitCode(), 0);
         QElapsedTimer timer;
         timer.start();
-        QVERIFY2(eventually([&] { return !notifications().isEmpty(); }, 20'000), m_prom[0]->why());
+        QVERIFY2(eventually([&] { return !notifications().isEmpty(); }), m_prom[0]->why());
         qInfo("the notification came %lld ms after the stop (1 s scrape, 1 s evaluation, 2 s hold, 1 s group wait)",
             static_cast<long long>(timer.elapsed()));
         // The second in line waits for its turn (2 s) and asks the log; a second message would come by then.
@@ -137,7 +137,7 @@ private Q_SLOTS:
         QVERIFY2(m_prom[1]->isReady(m_prometheus[1]), m_prom[1]->why());
         QElapsedTimer timer;
         timer.start();
-        QVERIFY2(eventually([&] { return notifications().size() > 1; }, 20'000), m_prom[0]->why());
+        QVERIFY2(eventually([&] { return notifications().size() > 1; }), m_prom[0]->why());
         qInfo("the resolved one came %lld ms after it was ready again (3 s group interval)",
             static_cast<long long>(timer.elapsed()));
         QTest::qWait(4500);

@@ -50,7 +50,7 @@ inline QStringList realVerdicts(const QStringList& paths)
     QStringList verdicts;
     while (verdicts.size() < paths.size()) {
         const auto some = paths.mid(verdicts.size(), filesPerCall);
-        const auto out = withoutLog(run(installed("amtool"), QStringList{"check-config"} + some, 60'000).out);
+        const auto out = withoutLog(run(installed("amtool"), QStringList{"check-config"} + some).out);
         qsizetype at = 0;
         for (qsizetype i = 0; i < some.size(); ++i) {
             const auto head = QStringLiteral("Checking '%1'").arg(some[i]);

@@ -48,16 +48,16 @@ private Q_SLOTS:
                         "--cluster.settle-timeout=5s", "--log.level=debug", "--log.format=" + format});
         for (const std::size_t i : {0, 1})
             QVERIFY2(members.at(i)->isReady(web.at(i)), members.at(i)->why());
-        QVERIFY(eventually([&] { return isSettled(*members[0]) && isSettled(*members[1]); }, 60'000));
+        QVERIFY(eventually([&] { return isSettled(*members[0]) && isSettled(*members[1]); }));
 
         for (const int port : web)
             QCOMPARE(
                 post(port, "/api/v2/alerts", R"([{"labels":{"alertname":"InstanceDown","job":"app"}}])").status, 200);
         const auto hasSent = [](Program& member) { return member.log().contains("Notify success"); };
-        QVERIFY2(eventually([&] { return hasSent(*members[0]) && hasSent(*members[1]); }, 60'000), members[1]->why());
+        QVERIFY2(eventually([&] { return hasSent(*members[0]) && hasSent(*members[1]); }), members[1]->why());
 
         for (const std::size_t i : {0, 1}) {
-            QVERIFY(members.at(i)->stop(30'000));
+            QVERIFY(members.at(i)->stop());
             writeFile(folder.filePath(QStringLiteral("am-%1.log").arg(i + 1)), members.at(i)->log());
         }
         const auto text = run(ourProgram(), {"explain", folder.path()});
@@ -107,9 +107,9 @@ private Q_SLOTS:
         QVERIFY2(member.isReady(web), member.why());
         QCOMPARE(post(web, "/api/v2/alerts", R"([{"labels":{"alertname":"InstanceDown","job":"app"}}])").status, 200);
         const char* end = isAnswered ? "Notify success" : "Notify for alerts failed";
-        QVERIFY2(eventually([&] { return member.log().contains(end); }, 60'000), member.why());
+        QVERIFY2(eventually([&] { return member.log().contains(end); }), member.why());
         const int received = pager.received();
-        QVERIFY(member.stop(30'000));
+        QVERIFY(member.stop());
         writeFile(folder.filePath("am-1.log"), member.log());
         const auto json = run(ourProgram(), {"explain", "--format=json", folder.filePath("am-1.log")});
         const auto story = QJsonDocument::fromJson(json.out)[u"stories"][0];

@@ -48,7 +48,7 @@ public:
             if (!process)
                 return;
             signal(SIGKILL);
-            process->waitForEnd(5000);
+            process->waitForEnd();
             before += process->log();
             process.reset();
         }

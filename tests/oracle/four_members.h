@@ -57,7 +57,7 @@ public:
         }
         for (auto& member : m_members)
             launch(member);
-        return eventually([&] { return allSeeEachOther() && allSettled(); }, 30'000);
+        return eventually([&] { return allSeeEachOther() && allSettled(); });
     }
 
     void launch(Member& member)
@@ -80,7 +80,7 @@ public:
     void kill(Member& member)
     {
         ::kill(static_cast<pid_t>(member.process->pid()), SIGKILL);
-        member.process->waitForEnd(5000);
+        member.process->waitForEnd();
         member.process.reset();
     }
     void pause(Member& member)
@@ -201,7 +201,7 @@ public:
     QByteArray notifiedOnce(const QByteArray& alertname) const
     {
         alert(alertname);
-        if (!eventually([&] { return notifications(alertname) >= 1; }, 15'000))
+        if (!eventually([&] { return notifications(alertname) >= 1; }))
             return "no notification about " + alertname;
         QTest::qWait(3500);
         const auto count = notifications(alertname);

@@ -63,10 +63,10 @@ struct Probed {
     {
         QTcpSocket socket;
         socket.connectToHost(QHostAddress::LocalHost, static_cast<quint16>(gossip));
-        if (!socket.waitForConnected(2000))
+        if (!socket.waitForConnected(hangLimit))
             return "refused";
         socket.write(bytes.data(), static_cast<qint64>(bytes.size()));
-        socket.waitForBytesWritten(1000);
+        socket.waitForBytesWritten(hangLimit);
         if (halfClose)
             ::shutdown(static_cast<int>(socket.socketDescriptor()), SHUT_WR);
         QElapsedTimer timer;
@@ -266,7 +266,7 @@ private Q_SLOTS:
                 .sourceNode = "requester"});
             requester.writeDatagram(request.data(), static_cast<qint64>(request.size()), QHostAddress::LocalHost,
                 static_cast<quint16>(helper->gossip));
-            QVERIFY(target.waitForReadyRead(1000));
+            QVERIFY(target.waitForReadyRead(hangLimit));
             const auto pinged = receive(target);
             const auto ping = gossip_wire::decode<gossip_wire::Ping>(std::string_view(pinged).substr(1));
             QVERIFY(pinged[0] == 0 && ping);

@@ -15,7 +15,7 @@ class ListenTest : public QObject {
         for (const char* address : {"127.0.0.1", "127.0.0.2", "::1"}) {
             QTcpSocket socket;
             socket.connectToHost(QHostAddress(address), static_cast<quint16>(port));
-            if (socket.waitForConnected(2000))
+            if (socket.waitForConnected(hangLimit))
                 reached << address;
         }
         return reached.join(' ');
@@ -76,16 +76,16 @@ private Q_SLOTS:
             const auto members = [&] {
                 QTcpSocket socket;
                 socket.connectToHost(QHostAddress::LocalHostIPv6, static_cast<quint16>(ports[i]));
-                if (!socket.waitForConnected(1000))
+                if (!socket.waitForConnected(hangLimit))
                     return qsizetype{0};
                 socket.write("GET /api/v2/status HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n");
-                while (socket.waitForReadyRead(1000)) { }
+                while (socket.waitForReadyRead(hangLimit)) { }
                 const auto answer = socket.readAll();
                 return QJsonDocument::fromJson(answer.mid(answer.indexOf("\r\n\r\n") + 4))["cluster"]["peers"]
                     .toArray()
                     .size();
             };
-            QVERIFY2(eventually([&] { return members() == 2; }, 20'000), programs[static_cast<std::size_t>(i)]->why());
+            QVERIFY2(eventually([&] { return members() == 2; }), programs[static_cast<std::size_t>(i)]->why());
         }
     }
 

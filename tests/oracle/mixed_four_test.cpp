@@ -21,7 +21,7 @@ private Q_SLOTS:
     {
         const auto id = FourMembers::createSilence(m_four["ours-1"], "Nothing");
         const auto theirs = FourMembers::createSilence(m_four["real-2"], "Nothing");
-        QVERIFY2(eventually([&] { return m_four.allHaveSilence(id) && m_four.allHaveSilence(theirs); }, 5000), m_four.why());
+        QVERIFY2(eventually([&] { return m_four.allHaveSilence(id) && m_four.allHaveSilence(theirs); }), m_four.why());
         QCOMPARE(m_four.notifiedOnce("AllFour"), QByteArray());
     }
 
@@ -39,7 +39,7 @@ private Q_SLOTS:
         QFETCH(QString, who);
         QFETCH(bool, isKill);
         auto& member = m_four[who];
-        QVERIFY2(eventually([&] { return m_four.allSeeEachOther(); }, 20'000), m_four.why());
+        QVERIFY2(eventually([&] { return m_four.allSeeEachOther(); }), m_four.why());
         QElapsedTimer since;
         since.start();
         if (isKill) {
@@ -62,12 +62,12 @@ private Q_SLOTS:
 
         const QByteArray label = who.toUtf8() + (isKill ? "Killed" : "Stopped");
         const auto id = FourMembers::createSilence(m_four.another(member), "Away" + label);
-        QVERIFY2(eventually([&] { return m_four.allHaveSilence(id); }, 5000), m_four.why());
+        QVERIFY2(eventually([&] { return m_four.allHaveSilence(id); }), m_four.why());
         QCOMPARE(m_four.notifiedOnce("Three" + label), QByteArray());
 
         m_four.launch(member);
-        QVERIFY2(eventually([&] { return m_four.allSeeEachOther() && m_four.allSettled(); }, 20'000), m_four.why());
-        QVERIFY2(eventually([&] { return m_four.allHaveSilence(id); }, 5000), "made while it was away");
+        QVERIFY2(eventually([&] { return m_four.allSeeEachOther() && m_four.allSettled(); }), m_four.why());
+        QVERIFY2(eventually([&] { return m_four.allHaveSilence(id); }), "made while it was away");
         QCOMPARE(m_four.notifiedOnce("Four" + label), QByteArray());
     }
 

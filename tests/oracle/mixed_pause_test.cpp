@@ -38,12 +38,12 @@ private Q_SLOTS:
         QVERIFY(took >= least && took <= most);
 
         const auto id = FourMembers::createSilence(m_four.another(member), "Away" + who.toUtf8());
-        QVERIFY2(eventually([&] { return m_four.allHaveSilence(id); }, 5000), m_four.why());
+        QVERIFY2(eventually([&] { return m_four.allHaveSilence(id); }), m_four.why());
         QCOMPARE(m_four.notifiedOnce("Three" + who.toUtf8()), QByteArray());
 
         m_four.resume(member);
-        QVERIFY2(eventually([&] { return m_four.allSeeEachOther(); }, 20'000), m_four.why());
-        QVERIFY2(eventually([&] { return m_four.allHaveSilence(id); }, 12'000), "by gossip, or the next push/pull");
+        QVERIFY2(eventually([&] { return m_four.allSeeEachOther(); }), m_four.why());
+        QVERIFY2(eventually([&] { return m_four.allHaveSilence(id); }), "by gossip, or the next push/pull");
         QCOMPARE(m_four.notifiedOnce("Four" + who.toUtf8()), QByteArray());
     }
 

@@ -59,10 +59,10 @@ private Q_SLOTS:
                         "--web.listen-address=" + local(ports[i])},
                 folder.path());
         for (std::size_t i = 0; i < 2; ++i)
-            QVERIFY2(eventually([&] { return health(ports[i]) == "up"; }, 30'000), programs[i]->why());
+            QVERIFY2(eventually([&] { return health(ports[i]) == "up"; }), programs[i]->why());
         server.reset();
         for (std::size_t i = 0; i < 2; ++i)
-            QVERIFY(eventually([&] { return health(ports[i]) == "down"; }, 30'000));
+            QVERIFY(eventually([&] { return health(ports[i]) == "down"; }));
 
         writeFile(hosts, "127.0.0.12 exporter.test\n"); // the same file, as the mount needs it
         server = std::make_unique<RawServer>(answer, QHostAddress("127.0.0.12"), place);
@@ -76,8 +76,7 @@ private Q_SLOTS:
                     if (upAfter[i] < 0 && health(ports[i]) == "up")
                         upAfter[i] = timer.elapsed();
                 return upAfter[0] >= 0 && upAfter[1] >= 0;
-            },
-            30'000);
+            });
         qInfo("up again after: real %lld ms, ours %lld ms", upAfter[0], upAfter[1]);
         QVERIFY(upAfter[0] >= 0);
         QVERIFY(upAfter[1] >= 0);
@@ -110,7 +109,7 @@ private Q_SLOTS:
             QVERIFY2(program->isReady(port), program->why());
             post(port, "/api/v2/alerts", R"([{"labels":{"alertname":"Down"}}])");
             const auto came = [&] { return !sink.dialogues().empty() && !sink.dialogues()[0]->messages.isEmpty(); };
-            QVERIFY2(eventually(came, 15'000), program->why());
+            QVERIFY2(eventually(came), program->why());
             QVERIFY2(!program->log().contains("Notify attempt failed"), program->why()); // the first attempt did it
         }
     }

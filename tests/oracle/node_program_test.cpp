@@ -130,7 +130,7 @@ private Q_SLOTS:
         Program node(ourProgram(), flags(port, freePort()), m_folder.path());
         QVERIFY2(node.isReady(port), node.why());
         ::kill(static_cast<pid_t>(node.pid()), SIGINT);
-        QVERIFY(node.waitForEnd(12'000));
+        QVERIFY(node.waitForEnd());
         QCOMPARE(node.exitCode(), 0);
     }
 

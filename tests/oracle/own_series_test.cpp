@@ -38,7 +38,7 @@ class OwnSeriesTest : public QObject {
             ours = series(m_pair.ourPort);
             return real == ours && real.contains(watched) == isThere;
         };
-        if (eventually(areEqual, 60'000))
+        if (eventually(areEqual))
             return;
         for (const auto& name : real)
             if (!ours.contains(name))

@@ -7,6 +7,7 @@
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
+#include <QEventLoop>
 #include <QFile>
 #include <QFileInfo>
 #include <QHostAddress>
@@ -19,12 +20,17 @@
 #include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTimer>
 #include <QUdpSocket>
 
+#include <algorithm>
 #include <functional>
 #include <set>
 
 namespace halab::test {
+
+/// In milliseconds. What takes longer hangs: no test depends on anything being quicker.
+inline constexpr int hangLimit = 60'000;
 
 /// Our own program.
 inline QString ourProgram()
@@ -54,10 +60,24 @@ inline int freePort()
 
 inline QString local(int port) { return QStringLiteral("127.0.0.1:%1").arg(port); }
 
-/// Asks until it is true, at most `milliseconds`. Keeps this process's own sockets and timers running.
-inline bool eventually(const std::function<bool()>& condition, int milliseconds = 10'000)
+/// Asks until it is true, at most `milliseconds`. In between, this process's own servers answer at once.
+/// A question costs both sides processor time, so a long wait asks less often, and so does a slow question.
+inline bool eventually(const std::function<bool()>& condition, int milliseconds = hangLimit)
 {
-    return QTest::qWaitFor(condition, milliseconds);
+    constexpr qint64 pauseMin = 5, pauseMax = 200, partOfTheWait = 8;
+    QElapsedTimer waited;
+    waited.start();
+    while (true) {
+        const auto before = waited.elapsed();
+        if (condition())
+            return true;
+        if (before >= milliseconds)
+            return false;
+        const auto pause = std::max(before / partOfTheWait, waited.elapsed() - before);
+        QEventLoop loop;
+        QTimer::singleShot(static_cast<int>(std::clamp(pause, pauseMin, pauseMax)), &loop, &QEventLoop::quit);
+        loop.exec();
+    }
 }
 
 struct HttpAnswer {
@@ -91,7 +111,7 @@ inline QByteArray unchunked(QByteArray bytes)
 }
 
 inline HttpAnswer http(int port, const QByteArray& method, const QByteArray& target, const QByteArray& body = {},
-    QList<QPair<QByteArray, QByteArray>> headers = {}, int milliseconds = 10'000)
+    QList<QPair<QByteArray, QByteArray>> headers = {}, int milliseconds = hangLimit)
 {
     QTcpSocket socket;
     socket.connectToHost(QHostAddress::LocalHost, static_cast<quint16>(port));
@@ -147,28 +167,32 @@ public:
         // A file, not a pipe: nobody reads while a test waits, and a program must not wait for its log.
         m_process.setStandardErrorFile(m_logFile.filePath("log"));
         m_process.start(program, arguments);
-        m_process.waitForStarted(5000);
+        m_process.waitForStarted(hangLimit);
     }
     ~Program()
     {
-        if (!stop(5000)) {
-            m_process.kill();
-            m_process.waitForFinished(5000);
-        }
+        if (!stop(5000))
+            kill();
     }
 
     /// SIGTERM; whether it was gone in time.
-    bool stop(int milliseconds = 15'000)
+    bool stop(int milliseconds = hangLimit)
     {
         if (m_process.state() == QProcess::NotRunning)
             return true;
         m_process.terminate();
         return m_process.waitForFinished(milliseconds);
     }
+    /// SIGKILL, and waits until it is gone.
+    void kill()
+    {
+        m_process.kill();
+        waitForEnd();
+    }
     /// SIGTERM, without waiting.
     void terminate() { m_process.terminate(); }
     bool isRunning() const { return m_process.state() != QProcess::NotRunning; }
-    bool waitForEnd(int milliseconds)
+    bool waitForEnd(int milliseconds = hangLimit)
     {
         return m_process.state() == QProcess::NotRunning || m_process.waitForFinished(milliseconds);
     }
@@ -189,9 +213,9 @@ public:
     QByteArray output() { return m_process.readAllStandardOutput(); }
 
     /// Whether its HTTP answers in time.
-    bool isReady(int port, int milliseconds = 60'000) // a busy machine takes its time
+    bool isReady(int port, int milliseconds = hangLimit)
     {
-        return eventually([&] { return !isRunning() || http(port, "GET", "/-/ready", {}, {}, 500).status == 200; },
+        return eventually([&] { return !isRunning() || http(port, "GET", "/-/ready", {}, {}, 5000).status == 200; },
                    milliseconds) &&
             isRunning();
     }
@@ -207,7 +231,7 @@ struct Ran {
     int code = -1;
     QByteArray out, err;
 };
-inline Ran run(const QString& program, const QStringList& arguments, int milliseconds = 20'000)
+inline Ran run(const QString& program, const QStringList& arguments, int milliseconds = hangLimit)
 {
     QProcess process;
     process.start(program, arguments);

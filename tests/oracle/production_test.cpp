@@ -138,7 +138,7 @@ class ProductionTest : public QObject {
         shell.setProcessEnvironment(environment);
         shell.setWorkingDirectory(path("etc"));
         shell.start("bash", {"-c", here(command)});
-        if (!shell.waitForFinished(20'000)) {
+        if (!shell.waitForFinished(hangLimit)) {
             shell.kill();
             shell.waitForFinished(1000);
             return {};
@@ -173,7 +173,7 @@ class ProductionTest : public QObject {
     bool hasMembers(int port, int count) const
     {
         const auto line = "\nalertmanager_cluster_members " + QByteArray::number(count) + "\n";
-        return eventually([&] { return http(port, "GET", "/metrics").body.contains(line); }, 30'000);
+        return eventually([&] { return http(port, "GET", "/metrics").body.contains(line); });
     }
 
     void addsASilence(const QString& command)
@@ -325,14 +325,14 @@ class ProductionTest : public QObject {
                 [](const auto& one) { return one.toObject()["labels"].toObject()["alertname"] == "Ghost"; });
         };
         QVERIFY(hasGhost(0) && hasGhost(1) && hasGhost(2));
-        QVERIFY(eventually([&] { return !hasGhost(0) && !hasGhost(1) && !hasGhost(2); }, 15'000));
+        QVERIFY(eventually([&] { return !hasGhost(0) && !hasGhost(1) && !hasGhost(2); }));
     }
 
     void restartsOnlyAPair(const QString& command)
     {
         QVERIFY(hasMembers(m_alertmanagers[1], 2));
         Typed ready;
-        QVERIFY2(eventually([&] { return (ready = type(command)).code == 0; }, 60'000), ready.err.constData());
+        QVERIFY2(eventually([&] { return (ready = type(command)).code == 0; }), ready.err.constData());
         QCOMPARE(ready.calls, QStringList("systemctl restart prometheus-alertmanager"));
         QCOMPARE(type(QString(command).replace(":9094", ":9095")).calls, QStringList()); // that one is alone
     }
@@ -341,14 +341,14 @@ class ProductionTest : public QObject {
     {
         Typed asked;
         QVERIFY2(
-            eventually([&] { return (asked = type(command)).out.contains("=> 1 @"); }, 30'000), asked.err.constData());
+            eventually([&] { return (asked = type(command)).out.contains("=> 1 @"); }), asked.err.constData());
     }
 
     void asksBothServers(const QString& command)
     {
         Typed asked;
         const auto answers = [&] { return (asked = type(command)).out.count(",\"1\"]}]}}"); };
-        QVERIFY2(eventually([&] { return answers() == 2; }, 30'000), (asked.out + asked.err).constData());
+        QVERIFY2(eventually([&] { return answers() == 2; }), (asked.out + asked.err).constData());
     }
 
     /// Both servers send the same series, so the store refuses some.
@@ -356,7 +356,7 @@ class ProductionTest : public QObject {
     {
         static const QRegularExpression some("samples_failed_total\\{.*\\} [1-9]");
         Typed asked;
-        QVERIFY2(eventually([&] { return some.match((asked = type(command)).out).hasMatch(); }, 60'000),
+        QVERIFY2(eventually([&] { return some.match((asked = type(command)).out).hasMatch(); }),
             asked.out.constData());
     }
 

@@ -85,14 +85,14 @@ private Q_SLOTS:
         QCOMPARE(get("/federate?match[]=up").status, 500);
         QCOMPARE(get("/api/v1/targets").status, 200);
         QCOMPARE(get("/metrics").status, 200);
-        QVERIFY2(eventually([&] { return stored(who) >= 2; }, 60'000), running->why());
+        QVERIFY2(eventually([&] { return stored(who) >= 2; }), running->why());
 
         // After a restart on the same folder it goes on.
         QVERIFY2(running->stop(), running->why());
         const double before = stored(who);
         running = agent(who, port);
         QVERIFY2(running->isReady(port), running->why());
-        QVERIFY2(eventually([&] { return stored(who) >= before + 2; }, 60'000), running->why());
+        QVERIFY2(eventually([&] { return stored(who) >= before + 2; }), running->why());
     }
 
     void refuses_data()

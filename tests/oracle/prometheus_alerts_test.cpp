@@ -56,7 +56,7 @@ class PrometheusAlertsTest : public QObject {
 
     static void checkAlert(int alertmanager)
     {
-        QVERIFY(eventually([&] { return !alertAt(alertmanager).isEmpty(); }, 25'000));
+        QVERIFY(eventually([&] { return !alertAt(alertmanager).isEmpty(); }));
         const QJsonObject alert = alertAt(alertmanager);
         QCOMPARE(alert["labels"].toObject(), (QJsonObject{{"alertname", "Always"}, {"severity", "page"}}));
         QCOMPARE(alert["annotations"].toObject(), (QJsonObject{{"summary", "the value is 3"}}));
@@ -105,7 +105,7 @@ private Q_SLOTS:
             m_folder.path());
         QVERIFY2(ours.isReady(alertmanager), ours.log().constData());
         Program real(installed("prometheus"), prometheusFlags(prometheus), m_folder.path());
-        QVERIFY2(real.isReady(prometheus, 20'000), real.log().constData());
+        QVERIFY2(real.isReady(prometheus), real.log().constData());
         checkAlert(alertmanager);
     }
 
@@ -124,14 +124,14 @@ private Q_SLOTS:
         Program ours(ourProgram(), QStringList{"prometheus"} + prometheusFlags(first), m_folder.path());
         Program real(installed("prometheus"), prometheusFlags(second), m_folder.path());
         QVERIFY2(ours.isReady(first), ours.log().constData());
-        QVERIFY2(real.isReady(second, 20'000), real.log().constData());
+        QVERIFY2(real.isReady(second), real.log().constData());
         const auto posts = [&](int port) {
             for (const QByteArray& line : http(port, "GET", "/metrics").body.split('\n'))
                 if (line.startsWith("prometheus_notifications_sent_total{"))
                     return line.split(' ').last().toDouble();
             return 0.0;
         };
-        QVERIFY(eventually([&] { return posts(first) > 0 && posts(second) > 0; }, 25'000));
+        QVERIFY(eventually([&] { return posts(first) > 0 && posts(second) > 0; }));
         QCOMPARE(http(alertmanager, "GET", "/api/v2/alerts").json().array().size(), 1);
     }
 };

@@ -101,10 +101,10 @@ private Q_SLOTS:
         QVERIFY2(mine.isReady(ours), mine.why());
         QVERIFY2(theirs.isReady(real), theirs.why());
         QVERIFY(eventually(
-            [&] { return errors(ours).size() == jobRows.size() && errors(real).size() == jobRows.size(); }, 60'000));
+            [&] { return errors(ours).size() == jobRows.size() && errors(real).size() == jobRows.size(); }));
         // The first scrapes may come before the target serves.
         const auto isSettled = [&] { return errors(ours) == errors(real); };
-        if (!eventually(isSettled, 15'000)) {
+        if (!eventually(isSettled)) {
             const auto expected = errors(real);
             for (const auto& [job, error] : errors(ours))
                 if (error != expected.at(job))
@@ -134,7 +134,7 @@ private Q_SLOTS:
                     "--cluster.listen-address=", "--web.config.file=web.yml",
                     "--web.listen-address=" + local(alertmanager)},
             m_folder.path());
-        QVERIFY2(eventually([&] { return told.log().contains("TLS is "); }, 60'000), told.why());
+        QVERIFY2(eventually([&] { return told.log().contains("TLS is "); }), told.why());
         writeFile(file("alerts.yml"), "groups: [{name: g, rules: [{alert: Always, expr: vector(1)}]}]\n");
         writeFile(file("alerting.yml"),
             "global: {evaluation_interval: 1s}\nrule_files: [alerts.yml]\n"
@@ -152,7 +152,7 @@ private Q_SLOTS:
             const auto at = page.indexOf("\n" + name + "{");
             return at < 0 ? -1 : page.mid(at + 1).split('\n')[0].split(' ').last().toInt();
         };
-        QVERIFY2(eventually([&] { return metric("prometheus_notifications_sent_total") > 2; }, 30'000), mine.why());
+        QVERIFY2(eventually([&] { return metric("prometheus_notifications_sent_total") > 2; }), mine.why());
         QCOMPARE(metric("prometheus_notifications_errors_total"), 0);
     }
 };

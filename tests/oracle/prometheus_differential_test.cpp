@@ -118,10 +118,10 @@ private Q_SLOTS:
                 "--storage.tsdb.path=realdata"},
             m_folder.path());
         QVERIFY2(m_ours->isReady(m_ourPort), m_ours->log().constData());
-        QVERIFY2(m_real->isReady(m_realPort, 20'000), m_real->log().constData());
+        QVERIFY2(m_real->isReady(m_realPort), m_real->log().constData());
         // Until both have scraped everything, and the alert fires on both.
         for (const int port : {m_ourPort, m_realPort})
-            QVERIFY(eventually([&] { return answer(port, "/api/v1/alerts").contains("\"firing\""); }, 25'000));
+            QVERIFY(eventually([&] { return answer(port, "/api/v1/alerts").contains("\"firing\""); }));
     }
 
     void answersAlike_data()

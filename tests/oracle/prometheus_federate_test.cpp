@@ -121,7 +121,7 @@ private Q_SLOTS:
         message += wire::series({{"nameless", "1"}}, {{now, 1}});
         const auto refused = m_pair.write(message);
         QVERIFY2(refused.isEmpty(), refused.constData());
-        QVERIFY(eventually([&] { return m_target.leastAsked("real") >= 2 && m_target.leastAsked("ours") >= 2; }, 20'000));
+        QVERIFY(eventually([&] { return m_target.leastAsked("real") >= 2 && m_target.leastAsked("ours") >= 2; }));
     }
 
     void federation()

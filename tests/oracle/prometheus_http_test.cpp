@@ -15,14 +15,14 @@ QByteArray exchanged(int port, const QByteArray& bytes, bool endsSending)
 {
     QTcpSocket socket;
     socket.connectToHost(QHostAddress::LocalHost, static_cast<quint16>(port));
-    if (!socket.waitForConnected(5000))
+    if (!socket.waitForConnected(hangLimit))
         return "not connected";
     socket.write(bytes);
     socket.flush();
     if (endsSending)
         ::shutdown(static_cast<int>(socket.socketDescriptor()), SHUT_WR);
     QByteArray got;
-    while (socket.state() == QAbstractSocket::ConnectedState && socket.waitForReadyRead(5000))
+    while (socket.state() == QAbstractSocket::ConnectedState && socket.waitForReadyRead(hangLimit))
         got += socket.readAll();
     got += socket.readAll();
     const auto split = got.indexOf("\r\n\r\n");

@@ -57,7 +57,7 @@ private Q_SLOTS:
             QVERIFY2(ours[i]->isReady(web[i]), ours[i]->why());
         }
         for (int i : {0, 1})
-            QVERIFY2(eventually([&] { return clusterIsReady(web[i]); }, 20'000), ours[i]->why());
+            QVERIFY2(eventually([&] { return clusterIsReady(web[i]); }), ours[i]->why());
 
         std::unique_ptr<Program> real[2];
         for (int i : {0, 1})
@@ -67,11 +67,11 @@ private Q_SLOTS:
                     "--storage.tsdb.path=prom" + QString::number(i), "--rules.alert.resend-delay=1s"},
                 m_folder.path());
         for (int i : {0, 1})
-            QVERIFY2(real[i]->isReady(prometheus[i], 20'000), real[i]->why());
+            QVERIFY2(real[i]->isReady(prometheus[i]), real[i]->why());
 
-        QVERIFY2(eventually([&] { return arrived(webhook).size() > 0; }, 25'000), ours[0]->why());
+        QVERIFY2(eventually([&] { return arrived(webhook).size() > 0; }), ours[0]->why());
         for (int i : {0, 1})
-            QVERIFY2(eventually([&] { return sent(prometheus[i], web[0]) && sent(prometheus[i], web[1]); }, 20'000),
+            QVERIFY2(eventually([&] { return sent(prometheus[i], web[0]) && sent(prometheus[i], web[1]); }),
                 real[i]->why());
         // Both Alertmanagers have it from both servers; by now the second has had its turn at least once.
         QTest::qWait(5000);

@@ -40,9 +40,9 @@ public:
         };
         real = run("real", installed("prometheus"), {});
         ours = run("ours", ourProgram(), {"prometheus"});
-        if (!real->isReady(realPort, 30'000))
+        if (!real->isReady(realPort))
             return real->log();
-        return ours->isReady(ourPort, 30'000) ? QByteArray() : ours->log();
+        return ours->isReady(ourPort) ? QByteArray() : ours->log();
     }
 
     /// What both read at their next reload.

@@ -132,7 +132,7 @@ private Q_SLOTS:
                     phase(*half.second, "then", 5000) >= 0 && phase(*half.second, "up{job=\"self\"}", 5000) >= 0;
             });
         };
-        QVERIFY(eventually(isThere, 60'000));
+        QVERIFY(eventually(isThere));
         for (const QString release : releases) {
             const Half &real = *halves[release + "real"], &ours = *halves[release + "ours"];
             QCOMPARE(requests[release.toUtf8() + "ours"], requests[release.toUtf8() + "real"]);
@@ -189,7 +189,7 @@ private Q_SLOTS:
             const auto at = metrics.indexOf("\nprometheus_notifications_sent_total{");
             return at < 0 ? 0 : metrics.mid(at + 1).split('\n')[0].split(' ').last().toInt();
         };
-        QVERIFY(eventually([&] { return sent(*old) > 5 && sent(*late) > 5 && !notifications.isEmpty(); }, 60'000));
+        QVERIFY(eventually([&] { return sent(*old) > 5 && sent(*late) > 5 && !notifications.isEmpty(); }));
         QCOMPARE(notifications.size(), 1);
         QCOMPARE(notifications[0]["alerts"].toArray().size(), 1);
         QCOMPARE(notifications[0]["commonLabels"].toObject(), (QJsonObject{{"alertname", "Always"}}));
@@ -223,9 +223,9 @@ private Q_SLOTS:
                     "scrape_configs: [{job_name: page, static_configs: [{targets: ['" +
                     local(page.port()).toUtf8() + "']}]}]\n",
                 "groups: [{name: g, rules: [{alert: Many, expr: s > 0}]}]\n");
-            QVERIFY2(eventually([&] { return !slow.alerts().isEmpty(); }, 60'000), half->program->why());
+            QVERIFY2(eventually([&] { return !slow.alerts().isEmpty(); }), half->program->why());
             half->program->terminate();
-            QVERIFY(eventually([&] { return !half->program->isRunning(); }, 30'000));
+            QVERIFY(eventually([&] { return !half->program->isRunning(); }));
             QVERIFY2(slow.sum() == arrive, qPrintable(QString("%1 of %2 arrived").arg(slow.sum()).arg(arrive)));
             const auto head = [&] { // but for the port and the lengths
                 QByteArrayList lines = slow.firstHead().split('\n');

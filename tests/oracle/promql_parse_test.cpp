@@ -55,7 +55,7 @@ class PromqlParseTest : public QObject {
         QByteArray bytes;
         while (out.size() < texts.size()) {
             if (!takeAnswer(bytes, out)) {
-                if (!m_socket->waitForReadyRead(10'000))
+                if (!m_socket->waitForReadyRead(hangLimit))
                     return out;
                 bytes += m_socket->readAll();
             }
@@ -107,7 +107,7 @@ private Q_SLOTS:
         QVERIFY2(m_real->isReady(m_port), m_real->why());
         m_socket = std::make_unique<QTcpSocket>();
         m_socket->connectToHost(QHostAddress::LocalHost, static_cast<quint16>(m_port));
-        QVERIFY(m_socket->waitForConnected(5000));
+        QVERIFY(m_socket->waitForConnected(hangLimit));
     }
 
     void formatsAndRefusesAlike()

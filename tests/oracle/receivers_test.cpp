@@ -443,20 +443,20 @@ public:
         QElapsedTimer sincePost;
         sincePost.start();
         const auto isOver = [this] { return !m_real->isRunning() || !m_ours->isRunning(); };
-        if (!eventually([&] { return isOver() || (missing(*m_real).isEmpty() && missing(*m_ours).isEmpty()); }, 60'000))
+        if (!eventually([&] { return isOver() || (missing(*m_real).isEmpty() && missing(*m_ours).isEmpty()); }))
             return "nothing came of: " + missing(*m_real) + " | " + missing(*m_ours);
-        (void)eventually([this] { return areEven(); }, 10'000);
+        (void)eventually([this] { return areEven(); });
         for (const auto& one : m_cases)
             m_first[one.name] = {m_real->sink.requests(one.name), m_ours->sink.requests(one.name)};
         // All three at once, for a group is told of every 2 s from 3 s after it began: between two times.
-        (void)eventually([&] { return sincePost.elapsed() % 2000 < 300; }, 3'000);
+        (void)eventually([&] { return sincePost.elapsed() % 2000 < 300; });
         if (!post("resolved"))
             return "alerts were refused";
         const auto hasCome = [](const Side& side) { return side.sink.requests("webhook").size() > 1; };
-        if (!eventually([&] { return hasCome(*m_real) && hasCome(*m_ours); }, 60'000))
+        if (!eventually([&] { return hasCome(*m_real) && hasCome(*m_ours); }))
             return "nobody was told that it is over";
         QTest::qWait(500); // the others come in the same flush
-        (void)eventually([this] { return areEven(); }, 10'000);
+        (void)eventually([this] { return areEven(); });
         m_real->readLog();
         m_ours->readLog();
         if (isOver())

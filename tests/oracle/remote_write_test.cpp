@@ -139,7 +139,7 @@ private Q_SLOTS:
         }
         for (auto& sender : senders)
             QVERIFY2(sender.program->isReady(sender.port), sender.program->why());
-        QVERIFY(eventually([&] { return !store.samples("up").isEmpty(); }, 30'000));
+        QVERIFY(eventually([&] { return !store.samples("up").isEmpty(); }));
 
         store.program.reset(); // a stop and a start again
         QTest::qWait(3000);
@@ -164,7 +164,7 @@ private Q_SLOTS:
                     return got.value(series).startsWith(wanted[series].chopped(1)); // it goes on meanwhile
                 });
             };
-            const bool isComplete = eventually(isThere, 30'000);
+            const bool isComplete = eventually(isThere);
             if (!isComplete)
                 for (const auto& series : wanted.keys())
                     qWarning().noquote() << series << "\n  sent  " << wanted[series] << "\n  stored"

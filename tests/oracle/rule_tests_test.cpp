@@ -23,7 +23,7 @@ class RuleTestsTest : public QObject {
         QProcess process;
         process.setWorkingDirectory(folder());
         process.start(program, QStringList{"test", "rules"} + words);
-        if (!process.waitForFinished(60'000)) {
+        if (!process.waitForFinished(hangLimit)) {
             process.kill();
             process.waitForFinished(1000);
             return {};

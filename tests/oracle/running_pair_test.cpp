@@ -168,7 +168,7 @@ private Q_SLOTS:
     {
         const auto first = run(ourProgram(), {"check", "--fail-on=hint", address(m_p1)});
         QVERIFY2(first.err.contains("http://" + local(m_am2).toLatin1() + ", named by"), first.err.constData());
-        const auto all = run(ourProgram(), {"check", "--fail-on=hint", "--follow", address(m_p1)}, 60'000);
+        const auto all = run(ourProgram(), {"check", "--fail-on=hint", "--follow", address(m_p1)});
         QVERIFY2(all.out.contains("1 Prometheus and 2 Alertmanagers") ||
                 all.err.contains("1 Prometheus and 2 Alertmanagers"),
             (all.out + all.err).constData());
@@ -185,7 +185,7 @@ private Q_SLOTS:
         connect(&twin, &QProcess::readyRead, this, [&] { said += twin.readAll(); });
         twin.setProcessChannelMode(QProcess::MergedChannels);
         twin.start(ourProgram(), {"run", "--speed=4", address(m_p1), address(m_p2), address(m_am1), address(m_am2)});
-        QVERIFY2(eventually([&] { return said.count("has settled") == 2; }, 60'000), said.constData());
+        QVERIFY2(eventually([&] { return said.count("has settled") == 2; }), said.constData());
         twin.write("stop prometheus-1\n");
         m_third.reset();
         const auto isOfPair = [](const QByteArray& one) { return one.contains("PeerDown"); };
@@ -197,12 +197,12 @@ private Q_SLOTS:
             });
         };
         const auto inPair = [&] { return std::ranges::count_if(m_hook.received, isOfPair); };
-        QVERIFY2(eventually([&] { return inTwin() > 0 && inPair() > 0; }, 60'000), said.constData());
+        QVERIFY2(eventually([&] { return inTwin() > 0 && inPair() > 0; }), said.constData());
         constexpr int turn = 16'000; // until the other Alertmanager would send
         eventually([&] { return inTwin() > 1 || inPair() > 1; }, turn);
         QVERIFY2(inTwin() == 1 && inPair() == 1, said.constData());
         twin.write("quit\n");
-        QVERIFY(eventually([&] { return twin.state() == QProcess::NotRunning; }, 30'000));
+        QVERIFY(eventually([&] { return twin.state() == QProcess::NotRunning; }));
     }
 
 private:
@@ -314,7 +314,7 @@ private:
     {
         QProcess process;
         process.start(ourProgram(), QStringList{"check", "--format=json"} + m_asked);
-        eventually([&] { return process.state() == QProcess::NotRunning; }, 60'000);
+        eventually([&] { return process.state() == QProcess::NotRunning; });
         const auto out = process.readAllStandardOutput();
         m_said = out + process.readAllStandardError();
         QByteArrayList findings;

@@ -83,8 +83,7 @@ private Q_SLOTS:
                         valuesOf(m_pair.ourPort, "count_over_time(ALERTS{alertname=\"TooWarm\"}[1m]) > 2").size() ==
                         1 &&
                         valuesOf(m_pair.realPort, "count_over_time(ALERTS{alertname=\"TooWarm\"}[1m]) > 2").size() == 1;
-                },
-                60'000),
+                }),
             m_pair.ours->why());
     }
 

@@ -139,7 +139,7 @@ private:
         auto program = start(real, data.path(), port);
         if (program->isReady(port))
             program->stop();
-        program->waitForEnd(5'000);
+        program->waitForEnd();
         Outcome outcome{program->exitCode(), {}, {}};
         for (const auto& line : program->log().split('\n'))
             if (line.contains("err=") && outcome.complaint.isEmpty())

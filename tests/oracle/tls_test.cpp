@@ -209,7 +209,7 @@ private Q_SLOTS:
             m_folder.path());
         QVERIFY2(ours.isReady(ourWeb), ours.log().constData());
         const auto members = [](int web) { return http(web, "GET", "/api/v2/status").json()["cluster"]["peers"].toArray().size(); };
-        QVERIFY2(eventually([&] { return members(theirWeb) == 2 && members(ourWeb) == 2; }, 20'000), theirs.log().constData());
+        QVERIFY2(eventually([&] { return members(theirWeb) == 2 && members(ourWeb) == 2; }), theirs.log().constData());
         const auto silence = [](int web, const QByteArray& comment) {
             return http(web, "POST", "/api/v2/silences",
                 "{\"matchers\":[{\"name\":\"a\",\"value\":\"b\",\"isRegex\":false}],\"startsAt\":\"2020-01-01T00:00:00Z\","
@@ -221,8 +221,8 @@ private Q_SLOTS:
         QCOMPARE(silence(theirWeb, "from-theirs"), 200);
         QCOMPARE(silence(ourWeb, "long-" + QByteArray(5000, 'x')), 200); // too large for a packet: by stream
         QCOMPARE(silence(theirWeb, "large-" + QByteArray(5000, 'x')), 200);
-        QVERIFY(eventually([&] { return has(theirWeb, "from-ours") && has(ourWeb, "from-theirs"); }, 30'000));
-        QVERIFY(eventually([&] { return has(theirWeb, "long-xxxx") && has(ourWeb, "large-xxxx"); }, 30'000));
+        QVERIFY(eventually([&] { return has(theirWeb, "from-ours") && has(ourWeb, "from-theirs"); }));
+        QVERIFY(eventually([&] { return has(theirWeb, "long-xxxx") && has(ourWeb, "large-xxxx"); }));
         QTest::qWait(4000); // of probes in both directions
         QCOMPARE(members(theirWeb), 2);
         QCOMPARE(members(ourWeb), 2);
@@ -239,7 +239,7 @@ private Q_SLOTS:
         const auto log = theirs.log();
         QVERIFY2(!log.contains("tls: "), log.constData()); // a busy machine may be suspected, and that is no fault here
         QVERIFY(ours.stop());
-        QVERIFY2(eventually([&] { return members(theirWeb) == 1; }, 20'000), "the goodbye did not arrive");
+        QVERIFY2(eventually([&] { return members(theirWeb) == 1; }), "the goodbye did not arrive");
     }
 };
 

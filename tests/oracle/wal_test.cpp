@@ -37,14 +37,14 @@ class WalOracleTest : public QObject {
         const auto real = m_later.isEmpty() ? installed("prometheus") : m_later;
         node.program = std::make_unique<Program>(
             isReal ? real : ourProgram(), isReal ? flags : QStringList{"prometheus"} + flags, m_folder.path());
-        if (!node.program->isReady(node.port, 20'000))
+        if (!node.program->isReady(node.port))
             node.program.reset();
         return node;
     }
     static void kill(Node& node)
     {
         ::kill(static_cast<pid_t>(node.program->pid()), SIGKILL);
-        node.program->waitForEnd(10'000);
+        node.program->waitForEnd();
         node.program.reset();
     }
 
@@ -214,7 +214,7 @@ private Q_SLOTS:
                 "--storage.tsdb.path=locked", "--storage.tsdb.use-lockfile"};
             Program second(isReal ? installed("prometheus") : ourProgram(),
                 isReal ? flags : QStringList{"prometheus"} + flags, m_folder.path());
-            QVERIFY(second.waitForEnd(10'000));
+            QVERIFY(second.waitForEnd());
             QCOMPARE(second.exitCode(), 1);
             QVERIFY2(second.log().contains("opening storage failed: lock DB directory: resource temporarily unavailable"),
                 second.why());

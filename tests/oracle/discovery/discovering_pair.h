@@ -59,8 +59,7 @@ public:
                 theirs = targetsAt(m_realPort);
                 mine = targetsAt(m_ourPort);
                 return theirs.size() == count && mine == theirs;
-            },
-            45'000);
+            });
         if (agree)
             return {};
         QString out = QString("%1 targets, %2 of ours, expected %3\n").arg(theirs.size()).arg(mine.size()).arg(count);

@@ -225,7 +225,7 @@ private Q_SLOTS:
             ourProgram(), QStringList{"prometheus"} + arguments(m_ourPort, "ours"), m_folder.path());
         m_real = std::make_unique<Program>(installed("prometheus"), arguments(m_realPort, "real"), m_folder.path());
         QVERIFY2(m_ours->isReady(m_ourPort), m_ours->why());
-        QVERIFY2(m_real->isReady(m_realPort, 20'000), m_real->why());
+        QVERIFY2(m_real->isReady(m_realPort), m_real->why());
     }
 
     void answersAreEqual_data()
