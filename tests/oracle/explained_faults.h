@@ -9,7 +9,7 @@ namespace halab::test {
 
 struct Fault {
     const char* name;
-    const char* causes; ///< with | between those that are right
+    const char* cause;
     int until; ///< the first notification is answered when so many have come
     void (*play)(Scene& scene);
 };
@@ -18,17 +18,9 @@ namespace faults_detail {
 
 inline QByteArray theAlert() { return "[" + alertOf("app") + "]"; }
 
-/// Both run as a cluster; then `act`.
-inline void start(Scene& scene, std::function<void()> act)
-{
-    scene.pair.launch(0);
-    scene.pair.launch(1);
-    scene.when(
-        "both are a cluster", [&scene] { return scene.pair.isCluster(); }, std::move(act));
-}
 inline void startAndAlert(Scene& scene)
 {
-    start(scene, [&scene] { scene.pair.alertBoth(theAlert()); });
+    scene.startCluster([&scene] { scene.pair.alertBoth(theAlert()); });
 }
 inline void whenCame(Scene& scene, int number, std::function<void()> act = {})
 {
@@ -74,18 +66,21 @@ inline std::vector<Fault> faults()
 {
     using namespace faults_detail;
     return {
-        {"a cut", "gossip-lost|not-connected", 0,
+        {"a cut", "gossip-lost", 0,
             [](Scene& scene) {
-                start(scene, [&scene] {
+                scene.startCluster([&scene] {
                     scene.pair[0].relay->cut();
                     scene.pair[1].relay->cut();
                     scene.pair.alertBoth(theAlert());
                 });
                 whenBothNotified(scene);
             }},
-        {"blocked UDP", "udp-blocked|not-connected", 0, // the second where a busy machine misses the calls by TCP, too
+        {"blocked UDP", "udp-blocked", 0,
             [](Scene& scene) {
-                start(scene, [&scene] {
+                // The probe over TCP has the rest of the interval. A member that misses it cannot protest without UDP.
+                for (const std::size_t i : {0, 1})
+                    scene.pair[i].probes = QStringList{"--cluster.probe-interval=5s"};
+                scene.startCluster([&scene] {
                     scene.pair[0].relay->blockUdp();
                     scene.pair[1].relay->blockUdp();
                 });
@@ -96,6 +91,7 @@ inline std::vector<Fault> faults()
             }},
         {"killed while the receiver works", "interrupted", 2,
             [](Scene& scene) {
+                scene.pair.second().probes.clear(); // it misses the first one
                 startAndAlert(scene);
                 whenCame(scene, 1, [&scene] { scene.pair.first().end(); });
                 whenCame(scene, 2);
@@ -118,6 +114,7 @@ inline std::vector<Fault> faults()
             }},
         {"a pause", "slept", 2,
             [](Scene& scene) {
+                scene.pair.second().probes.clear(); // it misses the first one
                 startAndAlert(scene);
                 whenCame(scene, 1, [&scene] { scene.pair.first().signal(SIGSTOP); });
                 whenCame(scene, 2);
@@ -131,6 +128,10 @@ inline std::vector<Fault> faults()
             [](Scene& scene) {
                 startAndAlert(scene);
                 whenBothNotified(scene);
+                // Up to 0.27 only these lines say which group a notification was about.
+                scene.when("each has the entry of the other one", [&scene] {
+                    return scene.pair[0].has("gossiping new entry") && scene.pair[1].has("gossiping new entry");
+                });
             }},
         {"no cluster", "not-connected", 0,
             [](Scene& scene) {

@@ -1,6 +1,6 @@
 #pragma once
 
-// Alerts about many jobs that one pair handles at the same time, each with a receiver of its own. All groups are
+// Alerts about many jobs that one pair handles at the same time, each with a receiver of its own. Most groups are
 // flushed in one moment: that is what early logs are hard to read for.
 
 #include "oracle/scene.h"
@@ -11,28 +11,24 @@ namespace halab::test {
 
 struct Matter {
     const char* job;
-    const char* causes; ///< with | between those that are right
+    const char* causes; ///< sorted, with blanks between them
     int came; ///< notifications; -1 = as many as may have come by the logs
     int accepted; ///< by the logs of both, before the end
-    bool isUnnamed = false; ///< early logs do not say which group it was
 };
 
-/// Later releases log what is silenced and inhibited.
-inline const char* muted() { return comparedAlertmanager() == "0.25" ? "unknown" : "muted"; }
+/// The log of 0.25 names neither what is muted nor the group of a failure. So it cannot tell such groups apart, where
+/// they are flushed together.
+inline const char* ifNamed(const char* cause) { return comparedAlertmanager() == "0.25" ? "group-not-named" : cause; }
 
-/// A flush of 0.33 names its alerts without their fingerprints, so it may stay open whether one has ended in between.
-inline const char* missed()
-{
-    return comparedAlertmanager() == "0.33" ? "news resolved-missed|news|news unknown" : "news resolved-missed|news";
-}
+/// A flush of 0.33 names its alerts without their fingerprints, so its log cannot show that one of them had ended.
+inline const char* missed() { return comparedAlertmanager() == "0.33" ? "news" : "news resolved-missed"; }
 
 inline std::vector<Matter> matters()
 {
-    return {{"fine", "", 1, 1}, {"slow", "short-turn", 2, 2}, {"busy", "retries", 2, 1},
-        {"never", "no-answer", -1, 0, true}, {"gone", "refused", 0, 0, true}, {"rejected", "refused", -1, 0, true},
-        {"twice", "two-routes", 2, 2}, {"pair", "two-alerts", 2, 2}, {"balanced", missed(), 3, 3},
-        {"resolved", "news", 2, 2}, {"grown", "news", 2, 2}, {"long", "reminder", -1, 2},
-        {"silenced", muted(), 0, 0, true}, {"inhibited", muted(), 0, 0, true}};
+    return {{"fine", "", 1, 1}, {"slow", "short-turn", 2, 2}, {"busy", "retries", 2, 1}, {"never", "no-answer", -1, 0},
+        {"gone", "refused", 0, 0}, {"rejected", ifNamed("refused"), -1, 0}, {"twice", "two-routes", 2, 2},
+        {"pair", "two-alerts", 2, 2}, {"balanced", missed(), 3, 3}, {"resolved", "news", 2, 2}, {"grown", "news", 2, 2},
+        {"long", "reminder", -1, 2}, {"silenced", ifNamed("muted"), 0, 0}, {"inhibited", ifNamed("muted"), 0, 0}};
 }
 
 namespace matters_detail {
@@ -51,15 +47,14 @@ inline QByteArray configuration(int pager)
 {
     const auto url = "http://" + local(pager).toUtf8() + "/";
     const auto nobody = "http://" + local(freePort()).toUtf8() + "/";
+    // Two that time out have moments of their own. Otherwise the order of two lines in a log would decide whether it
+    // tells their groups.
+    const QHash<QByteArray, QByteArray> options{{"twice", ", continue: true"}, {"pair", ", group_by: [job, replica]"},
+        {"long", ", repeat_interval: 9s"}, {"never", ", group_wait: 3s"}, {"gone", ", group_wait: 7s"}};
     QByteArray routes, receivers;
     for (const auto& matter : matters()) {
         const QByteArray job = matter.job;
-        routes += "  - {receiver: " + job + ", matchers: [job=" + job + "]" +
-            (job == "twice"         ? ", continue: true"
-                    : job == "pair" ? ", group_by: [job, replica]"
-                    : job == "long" ? ", repeat_interval: 9s"
-                                    : "") +
-            "}\n";
+        routes += "  - {receiver: " + job + ", matchers: [job=" + job + "]" + options.value(job) + "}\n";
         receivers +=
             "- {name: " + job + ", webhook_configs: [{url: '" + (job == "gone" ? nobody : url) + job + "'}]}\n";
     }
@@ -104,11 +99,7 @@ inline std::unique_ptr<Scene> sceneOfMatters()
     using namespace matters_detail;
     auto out = std::make_unique<Scene>("all at once", moodOf, configuration);
     auto& scene = *out;
-    scene.pair.launch(0);
-    scene.pair.launch(1);
-    scene.when(
-        "both are a cluster", [&scene] { return scene.pair.isCluster(); },
-        [&scene] { silence(scene.pair[0], "silenced"); });
+    scene.startCluster([&scene] { silence(scene.pair[0], "silenced"); });
     scene.when(
         "both have the silence",
         [&scene] { return http(scene.pair[1].web, "GET", "/api/v2/silences").json().array().size() == 1; },
@@ -125,6 +116,10 @@ inline std::unique_ptr<Scene> sceneOfMatters()
         return haveGivenUp(scene) && std::all_of(all.begin(), all.end(), [&](const Matter& matter) {
             return accepted(scene, matter.job) >= matter.accepted;
         });
+    });
+    // The entry says what the last notification held.
+    scene.when("the first one has the entry of the second one", [&scene] {
+        return scene.pair.first().count({"gossiping new entry", "balanced"}) > 0;
     });
     return out;
 }

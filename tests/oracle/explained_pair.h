@@ -3,6 +3,7 @@
 // Two real Alertmanagers with relays between them. Nothing here waits: many pairs run side by side, and their test asks
 // each of them how far it is.
 
+#include "oracle/cluster_signs.h"
 #include "oracle/gossip_relay.h"
 
 #include <QDateTime>
@@ -23,6 +24,7 @@ public:
     struct Member {
         int web = freePort(), gossip = freePort();
         std::unique_ptr<GossipRelay> relay = std::make_unique<GossipRelay>(gossip);
+        QStringList probes = patientProbes(); ///< flags for its next start
         std::unique_ptr<Program> process = {};
         QByteArray before = {}; ///< the log of processes that have ended
 
@@ -47,8 +49,7 @@ public:
         {
             if (!process)
                 return;
-            signal(SIGKILL);
-            process->waitForEnd();
+            process->kill();
             before += process->log();
             process.reset();
         }
@@ -59,23 +60,14 @@ public:
         : m_configurations{configuration, other.isEmpty() ? configuration : other}
     {
     }
-    ~ExplainedPair()
-    {
-        for (auto& member : m_members)
-            member.end(); // a farewell to peers that are gone takes ten seconds
-    }
+    ~ExplainedPair() { end(); }
     ExplainedPair(const ExplainedPair&) = delete;
     ExplainedPair& operator=(const ExplainedPair&) = delete;
 
     Member& operator[](std::size_t i) { return m_members.at(i); }
-    /// The one that notifies without waiting: the names sort them. For a pair that runs.
-    Member& first()
-    {
-        if (!m_first)
-            m_first = m_members.data() + (nameOf(m_members[0]) < nameOf(m_members[1]) ? 0 : 1);
-        return *m_first;
-    }
-    Member& second() { return &first() == m_members.data() ? m_members[1] : m_members[0]; }
+    /// The one that notifies without waiting. Names sort by the time of the start, and this one is started first.
+    Member& first() { return m_members[0]; }
+    Member& second() { return m_members[1]; }
 
     void launch(std::size_t i, bool isAlone = false)
     {
@@ -89,7 +81,8 @@ public:
                 "--cluster.advertise-address=" + local(member.relay->port()),
                 "--cluster.peer=" + local(m_members.at(1 - i).relay->port()),
                 QStringLiteral("--cluster.peer-timeout=%1s").arg(turn), "--cluster.gossip-interval=50ms",
-                "--cluster.pushpull-interval=1h", "--cluster.settle-timeout=20s", "--log.level=debug"});
+                "--cluster.pushpull-interval=1h", "--log.level=debug"} +
+                member.probes);
     }
     void wipe(std::size_t i) const { QDir(m_folder.filePath(nameOf(i))).removeRecursively(); }
 
@@ -97,11 +90,11 @@ public:
     bool isCluster() const
     {
         return std::all_of(m_members.begin(), m_members.end(), [](const Member& member) {
-            const auto cluster = http(member.web, "GET", "/api/v2/status", {}, {}, 500).json()["cluster"];
+            const auto cluster = http(member.web, "GET", "/api/v2/status").json()["cluster"];
             return cluster["status"].toString() == "ready" && cluster["peers"].toArray().size() == 2;
         });
     }
-    static bool isUp(const Member& member) { return http(member.web, "GET", "/-/ready", {}, {}, 500).status == 200; }
+    static bool isUp(const Member& member) { return http(member.web, "GET", "/-/ready").status == 200; }
 
     static void alert(const Member& member, const QByteArray& alerts) { post(member.web, "/api/v2/alerts", alerts); }
     void alertBoth(const QByteArray& alerts) const
@@ -114,7 +107,13 @@ public:
     /// Lines in both logs.
     qsizetype count(const QByteArrayList& words) const { return m_members[0].count(words) + m_members[1].count(words); }
 
-    /// Ends both, and tells the stories of their logs.
+    void end()
+    {
+        for (auto& member : m_members)
+            member.end(); // a farewell to peers that are gone takes ten seconds
+    }
+
+    /// Ends both, and tells the stories of their logs. Relays and receivers of all pairs stand still meanwhile.
     QJsonArray stories()
     {
         QStringList logs;
@@ -135,15 +134,10 @@ public:
 
 private:
     static QString nameOf(std::size_t i) { return QStringLiteral("am-%1").arg(i + 1); }
-    static QString nameOf(const Member& member)
-    {
-        return http(member.web, "GET", "/api/v2/status").json()["cluster"]["name"].toString();
-    }
 
     QTemporaryDir m_folder;
     std::array<QByteArray, 2> m_configurations;
     std::array<Member, 2> m_members;
-    Member* m_first = nullptr;
     QByteArray m_page;
 };
 

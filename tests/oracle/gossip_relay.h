@@ -15,8 +15,11 @@ public:
         : m_member(static_cast<quint16>(member))
         , m_port(freePort())
     {
-        m_udp.bind(QHostAddress::LocalHost, static_cast<quint16>(m_port));
-        m_tcp.listen(QHostAddress::LocalHost, static_cast<quint16>(m_port));
+        const auto port = static_cast<quint16>(m_port);
+        if (!m_udp.bind(QHostAddress::LocalHost, port))
+            qFatal("a relay cannot bind UDP port %d: %s", m_port, qPrintable(m_udp.errorString()));
+        if (!m_tcp.listen(QHostAddress::LocalHost, port))
+            qFatal("a relay cannot listen on TCP port %d: %s", m_port, qPrintable(m_tcp.errorString()));
         QObject::connect(&m_udp, &QUdpSocket::readyRead, &m_udp, [this] {
             while (m_udp.hasPendingDatagrams()) {
                 const auto packet = m_udp.receiveDatagram().data();

@@ -37,6 +37,15 @@ public:
         m_steps.push_back({.what = what, .holds = std::move(holds), .act = std::move(act)});
         return *this;
     }
+    /// Starts one Alertmanager after the other, and waits until both are a cluster.
+    Scene& startCluster(std::function<void()> act)
+    {
+        pair.launch(0);
+        when(
+            "the first one runs", [this] { return ExplainedPair::isUp(pair[0]); }, [this] { pair.launch(1); });
+        return when(
+            "both are a cluster", [this] { return pair.isCluster(); }, std::move(act));
+    }
     bool isOver() const { return m_steps.empty(); }
     /// What it waits for, for a failure's message.
     QByteArray waitsUntil() const { return m_steps.empty() ? QByteArray() : m_steps.front().what; }
@@ -49,10 +58,8 @@ public:
             if (act)
                 act();
         }
-        if (isOver() && !m_isTold) {
-            m_isTold = true; // those that are over leave the machine to the others
-            stories = pair.stories();
-        }
+        if (isOver())
+            pair.end(); // those that are over leave the machine to the others
     }
 
     const char* name;
@@ -68,24 +75,20 @@ private:
     };
 
     std::deque<Step> m_steps;
-    bool m_isTold = false;
 };
 
-/// All at the same time, until each is over.
+/// All at the same time, until each is over. Only then are their logs explained.
 inline void play(const std::vector<std::unique_ptr<Scene>>& scenes, int milliseconds)
 {
-    static constexpr int pause = 250; // milliseconds: each look reads whole logs
-    QElapsedTimer looked;
     eventually(
         [&] {
-            if (looked.isValid() && !looked.hasExpired(pause))
-                return false;
-            looked.start();
             for (const auto& scene : scenes)
                 scene->goOn();
             return std::all_of(scenes.begin(), scenes.end(), [](const auto& scene) { return scene->isOver(); });
         },
         milliseconds);
+    for (const auto& scene : scenes)
+        scene->stories = scene->pair.stories();
 }
 
 /// The causes in stories of a group's job, sorted and each once, and how many notifications they account for.

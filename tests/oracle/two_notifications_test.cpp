@@ -3,7 +3,7 @@
 
 #include "oracle/explained_faults.h"
 #include "oracle/explained_matters.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 using namespace halab::test;
 
@@ -19,15 +19,14 @@ private Q_SLOTS:
         m_scenes.push_back(sceneOfMatters());
         for (const auto& fault : ::faults()) {
             const auto mood = [until = fault.until](const QByteArray&, int) { return Pager::Answer{.until = until}; };
-            const bool areTwo = fault.causes == QByteArray("two-configurations");
+            const bool areTwo = fault.cause == QByteArray("two-configurations");
             const auto other = [](int pager) { return configuration(pager, "job, alertname"); };
             m_scenes.push_back(std::make_unique<Scene>(
                 fault.name, mood, [](int pager) { return configuration(pager, "job"); },
                 areTwo ? Scene::Configuration(other) : Scene::Configuration()));
             fault.play(*m_scenes.back());
         }
-        static constexpr int most = 85'000; // milliseconds
-        play(m_scenes, most);
+        play(m_scenes, 3 * hangLimit);
     }
 
     void matters_data()
@@ -45,9 +44,7 @@ private Q_SLOTS:
         const int received = scene.pager.received(matter.job);
         QVERIFY2(matter.came < 0 || received == matter.came, why(scene, matter.job));
         const Told told(scene.stories, matter.job);
-        if (matter.isUnnamed && comparedAlertmanager() != "0.33" && told.causes == QStringList("group-not-named"))
-            return;
-        QVERIFY2(isRight(told.causes, matter.causes), why(scene, matter.job));
+        QVERIFY2(told.causes.join(' ') == matter.causes, why(scene, matter.job));
         // Two routes or alerts share a notification; more of the last ones are on their way when both end.
         if (const QByteArrayList others{"twice", "pair", "never", "long"}; !others.contains(matter.job))
             QVERIFY2(received >= told.accepted && received <= told.accepted + told.uncertain, why(scene, matter.job));
@@ -66,7 +63,7 @@ private Q_SLOTS:
         auto& scene = *m_scenes.at(static_cast<std::size_t>(number) + 1);
         QVERIFY2(scene.isOver(), why(scene));
         QVERIFY2(scene.pager.received("app") == 2, why(scene));
-        QVERIFY2(isRight(Told(scene.stories, "app").causes, fault.causes), why(scene));
+        QVERIFY2(Told(scene.stories, "app").causes == QStringList(fault.cause), why(scene));
     }
 
 private:
@@ -76,11 +73,6 @@ private:
             "], group_wait: 1s, group_interval: 1m, repeat_interval: 1h}\n"
             "receivers: [{name: app, webhook_configs: [{url: 'http://" +
             local(pager).toUtf8() + "/app'}]}]\n";
-    }
-
-    static bool isRight(const QStringList& told, const char* causes)
-    {
-        return QString(causes).split('|').contains(told.join(' '));
     }
 
     /// What is told of a group's job.
@@ -104,5 +96,5 @@ private:
     QByteArray m_why;
 };
 
-HALAB_TEST(TwoNotificationsTest, "two_notifications")
+HALAB_REAL_TIME_TEST(TwoNotificationsTest, "two_notifications")
 #include "two_notifications_test.moc"
