@@ -50,7 +50,10 @@ inline QStringList realVerdicts(const QStringList& paths)
     QStringList verdicts;
     while (verdicts.size() < paths.size()) {
         const auto some = paths.mid(verdicts.size(), filesPerCall);
-        const auto out = withoutLog(run(installed("amtool"), QStringList{"check-config"} + some).out);
+        const auto ran = run(installed("amtool"), QStringList{"check-config"} + some, 4 * hangLimit);
+        if (ran.code < 0)
+            qFatal("amtool did not end");
+        const auto out = withoutLog(ran.out);
         qsizetype at = 0;
         for (qsizetype i = 0; i < some.size(); ++i) {
             const auto head = QStringLiteral("Checking '%1'").arg(some[i]);

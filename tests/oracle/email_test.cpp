@@ -158,69 +158,83 @@ private:
             : QString();
     }
 
+    /// One of the two programs, with a mail server of its own.
+    struct Side {
+        std::unique_ptr<MailSink> sink;
+        QTemporaryDir folder{};
+        int port = freePort();
+        std::unique_ptr<Program> program{};
+
+        QString place() const { return local(sink->serverPort()); }
+    };
+
     void compare(const MailManners& manners, const QString& settings)
     {
-        const auto real = mailOf(true, manners, settings);
-        const auto ours = mailOf(false, manners, settings);
-        QVERIFY2(real.came && ours.came, "a program did not come");
+        Side realSide{std::make_unique<MailSink>(manners, m_certificate, m_key)};
+        Side ourSide{std::make_unique<MailSink>(manners, m_certificate, m_key)};
+        start(realSide, true, settings);
+        start(ourSide, false, settings);
+        for (auto* side : {&realSide, &ourSide}) {
+            QVERIFY2(side->program->isReady(side->port), side->program->why());
+            const auto answer = post(side->port, "/api/v2/alerts",
+                "[{\"labels\":{\"alertname\":\"Down\",\"job\":\"node <1>\"},\"annotations\":{\"summary\":\"It is gone\"},"
+                "\"startsAt\":\"2026-01-01T00:00:00Z\"}]");
+            QCOMPARE(answer.status, 200);
+        }
+        const auto real = mailOf(realSide);
+        const auto ours = mailOf(ourSide);
+        QVERIFY2(real.came, realSide.program->why());
+        QVERIFY2(ours.came, ourSide.program->why());
         QCOMPARE(ours.failure, real.failure);
         QCOMPARE(ours.lines.join(), real.lines.join());
         QCOMPARE(ours.message, real.message);
         QCOMPARE(ours.triedAgain, real.triedAgain);
     }
 
-    Mailing mailOf(bool real, const MailManners& manners, QString settings)
+    void start(Side& side, bool real, QString settings) const
     {
-        MailSink sink(manners, m_certificate, m_key);
-        const QString place = "127.0.0.1:" + QString::number(sink.serverPort());
         for (const QString usual : {", to: 'to@x'", ", from: 'from@x'"})
             if (!settings.contains(usual.mid(2, usual.indexOf(':') - 1)))
                 settings += usual;
-        QTemporaryDir folder;
-        writeFile(folder.filePath("am.yml"),
+        writeFile(side.folder.filePath("am.yml"),
             QString("global: {smtp_require_tls: false}\n"
                     "route: {receiver: m, group_by: [alertname], group_wait: 1ms, group_interval: 1h}\n"
                     "templates: [%3]\n"
                     "receivers:\n- name: m\n  email_configs:\n  - {smarthost: '%1', %2}\n")
-                .arg(place, settings.replace("CA}", m_authority + "}").replace("CA,", m_authority + ","),
+                .arg(side.place(), settings.replace("CA}", m_authority + "}").replace("CA,", m_authority + ","),
                     real && comparedTraits().name != "0.25" ? "'" + originalTemplates() + "/*.tmpl'" : QString())
                 .toUtf8());
-        const int port = freePort();
-        QStringList arguments{"--config.file=am.yml", "--storage.path=data", "--web.listen-address=" + local(port),
-            "--cluster.listen-address=", "--web.external-url=http://am.example"};
+        QStringList arguments{"--config.file=am.yml", "--storage.path=data", "--web.listen-address=" + local(side.port),
+            "--cluster.listen-address=", "--web.external-url=http://am.example", "--log.level=debug"};
         if (!real)
             arguments.prepend("alertmanager");
-        Program program(real ? installed("prometheus-alertmanager") : ourProgram(), arguments, folder.path());
-        if (!program.isReady(port))
-            return {};
-        post(port, "/api/v2/alerts",
-            "[{\"labels\":{\"alertname\":\"Down\",\"job\":\"node <1>\"},\"annotations\":{\"summary\":\"It is gone\"},"
-            "\"startsAt\":\"2026-01-01T00:00:00Z\"}]");
-
-        Mailing mailing;
-        if (!eventually([&] { return requests(port, "") > 0; }))
-            return {};
-        if (requests(port, "_failed") > 0)
-            eventually([&] { return !firstFailure(program.log()).isEmpty(); });
-        mailing.failure = firstFailure(program.log());
-        // Another attempt comes within a second.
-        mailing.triedAgain = mailing.failure.contains("later") && eventually([&] { return sink.dialogues().size() > 1; });
-        if (!sink.dialogues().empty()) {
-            mailing.came = true;
-            mailing.lines = sink.dialogues()[0]->lines;
-            mailing.message = comparable(sink.dialogues()[0]->messages.join());
-        }
-        mailing.failure.replace(place.toUtf8(), "PLACE");
-        return mailing;
+        side.program = std::make_unique<Program>(
+            real ? installed("prometheus-alertmanager") : ourProgram(), arguments, side.folder.path());
     }
 
-    static double requests(int port, const QByteArray& kind)
+    static Mailing mailOf(Side& side)
     {
-        const QByteArray series = "alertmanager_notification_requests" + kind + "_total{integration=\"email\"} ";
-        for (const auto& line : halab::test::http(port, "GET", "/metrics").body.split('\n'))
-            if (line.startsWith(series))
-                return line.mid(series.size()).toDouble();
-        return -1;
+        // The first attempt is over when the log says how it went.
+        const auto isLogged = [&] {
+            const auto log = side.program->log();
+            return log.endsWith('\n') &&
+                (log.contains("Notify success") || log.contains("Notify attempt failed") ||
+                    log.contains("Notify for alerts failed"));
+        };
+        if (!eventually(isLogged))
+            return {};
+        const auto& dialogues = side.sink->dialogues();
+        Mailing mailing;
+        mailing.failure = firstFailure(side.program->log());
+        mailing.triedAgain = mailing.failure.contains("later") && eventually([&] { return dialogues.size() > 1; });
+        if (!dialogues.empty()) {
+            mailing.came = true;
+            mailing.lines = dialogues[0]->lines;
+            mailing.message = comparable(dialogues[0]->messages.join());
+        }
+        mailing.failure.replace(side.place().toUtf8(), "PLACE");
+        side.program->kill(); // a stop would wait for the next attempt, which nobody answers meanwhile
+        return mailing;
     }
 
     /// The level, the sentence and the error of the first line that complains, in this order.

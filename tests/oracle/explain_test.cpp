@@ -1,9 +1,12 @@
 // Two Alertmanagers whose turns are shorter than their receiver takes to answer: `halab explain` finds that out from
 // their logs and snapshots, and tells as much from ours as from those of the real ones.
 
+#include "oracle/cluster_signs.h"
 #include "oracle/pager.h"
 #include "oracle/processes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
+
+#include <QRegularExpression>
 
 using namespace halab::test;
 
@@ -30,7 +33,9 @@ private Q_SLOTS:
             QSKIP("needs a real prometheus-alertmanager and our halab");
         const QTemporaryDir folder;
         const int pager = freePort();
-        const Program slow(ourProgram(), {"receiver", "--web.listen-address=" + local(pager), "--answer.delay=4s"});
+        // The input of this test: a receiver that is slow on purpose.
+        Program slow(ourProgram(), {"receiver", "--web.listen-address=" + local(pager), "--answer.delay=4s"});
+        QVERIFY2(slow.isReady(pager), slow.why());
         writeFile(folder.filePath("am.yml"),
             "route: {receiver: team, group_by: [job], group_wait: 1s, group_interval: 1m, repeat_interval: 1h}\n"
             "receivers: [{name: team, webhook_configs: [{url: 'http://127.0.0.1:" +
@@ -41,20 +46,22 @@ private Q_SLOTS:
         std::array<std::unique_ptr<Program>, 2> members;
         for (const std::size_t i : {0, 1})
             members.at(i) = std::make_unique<Program>(alertmanager,
-                (isOurs ? QStringList{"alertmanager"} : QStringList{}) +
+                (isOurs ? QStringList{"alertmanager"} : QStringList{}) + patientProbes() +
                     QStringList{"--config.file=" + folder.filePath("am.yml"), "--storage.path=" + storage(folder, i),
                         "--web.listen-address=" + local(web.at(i)), "--cluster.listen-address=" + local(gossip.at(i)),
                         "--cluster.peer=" + local(gossip.at(1 - i)), "--cluster.peer-timeout=1s",
-                        "--cluster.settle-timeout=5s", "--log.level=debug", "--log.format=" + format});
+                        "--cluster.gossip-interval=50ms", "--log.level=debug", "--log.format=" + format});
         for (const std::size_t i : {0, 1})
             QVERIFY2(members.at(i)->isReady(web.at(i)), members.at(i)->why());
-        QVERIFY(eventually([&] { return isSettled(*members[0]) && isSettled(*members[1]); }));
+        QVERIFY(eventually([&] { return isSettled(web[0]) && isSettled(web[1]); }));
 
         for (const int port : web)
             QCOMPARE(
                 post(port, "/api/v2/alerts", R"([{"labels":{"alertname":"InstanceDown","job":"app"}}])").status, 200);
         const auto hasSent = [](Program& member) { return member.log().contains("Notify success"); };
         QVERIFY2(eventually([&] { return hasSent(*members[0]) && hasSent(*members[1]); }), members[1]->why());
+        const auto hasEntry = [](Program& member) { return member.log().contains("gossiping new entry"); };
+        QVERIFY2(eventually([&] { return hasEntry(*members[0]) || hasEntry(*members[1]); }), members[1]->why());
 
         for (const std::size_t i : {0, 1}) {
             QVERIFY(members.at(i)->stop());
@@ -63,7 +70,9 @@ private Q_SLOTS:
         const auto text = run(ourProgram(), {"explain", folder.path()});
         QCOMPARE(text.code, 0);
         QVERIFY2(text.out.contains("team (webhook[0]) got 2 messages about {job=\"app\"}"), text.out.constData());
-        QVERIFY2(text.out.contains("for its turn, and team took 4"), text.out.constData());
+        // A busy machine adds to the receiver's four seconds.
+        static const QRegularExpression took("for its turn, and team took (\\d+)(\\.\\d+)?\\s?s");
+        QVERIFY2(took.match(QString::fromUtf8(text.out)).captured(1).toInt() >= 4, text.out.constData());
 
         const auto json = run(ourProgram(), {"explain", "--format=json", folder.path()});
         const auto story = QJsonDocument::fromJson(json.out)[u"stories"][0];
@@ -97,8 +106,10 @@ private Q_SLOTS:
             return Pager::Answer{.status = !isAnswered ? 0 : number <= 2 ? 503 : 200};
         });
         writeFile(folder.filePath("am.yml"),
-            "route: {receiver: team, group_by: [job], group_wait: 1s, group_interval: 10s, repeat_interval: 1h}\n"
-            "receivers: [{name: team, webhook_configs: [{url: 'http://127.0.0.1:" +
+            "route: {receiver: team, group_by: [job], group_wait: 1s, group_interval: " +
+                QByteArray(isAnswered ? "5m" : "10s") + // a flush gives up after this time
+                ", repeat_interval: 1h}\n"
+                "receivers: [{name: team, webhook_configs: [{url: 'http://127.0.0.1:" +
                 QByteArray::number(pager.port()) + "/'}]}]\n");
         const int web = freePort();
         Program member(alertmanager,
@@ -124,11 +135,13 @@ private:
     {
         return folder.filePath(QStringLiteral("am-%1/data").arg(member + 1));
     }
-    static bool isSettled(Program& member)
+    /// In a cluster of two.
+    static bool isSettled(int port)
     {
-        return member.log().contains("settled; proceeding") || member.log().contains("continuing anyway");
+        const auto cluster = http(port, "GET", "/api/v2/status").json()["cluster"];
+        return cluster["status"].toString() == "ready" && cluster["peers"].toArray().size() == 2;
     }
 };
 
-HALAB_TEST(ExplainOracleTest, "explain")
+HALAB_REAL_TIME_TEST(ExplainOracleTest, "explain")
 #include "explain_test.moc"

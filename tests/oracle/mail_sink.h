@@ -6,6 +6,7 @@
 #include "oracle/processes.h"
 
 #include <QSslCertificate>
+#include <QSslConfiguration>
 #include <QSslKey>
 #include <QSslSocket>
 
@@ -34,6 +35,11 @@ public:
         , m_certificate(certificate)
         , m_key(key, QSsl::Ec)
     {
+        // A socket that looks for the machine's authorities takes long to make, and this one asks nobody for a
+        // certificate.
+        auto configuration = QSslConfiguration::defaultConfiguration();
+        configuration.setCaCertificates({});
+        QSslConfiguration::setDefaultConfiguration(configuration);
         listen(address, port);
     }
 

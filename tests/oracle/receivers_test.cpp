@@ -4,11 +4,12 @@
 // Every case is a receiver of its own with one integration. In the YAML, @ is the server ("http://127.0.0.1:PORT/CASE")
 // and %PROXY an http_config that reaches the services with a fixed address through the same server.
 
+#include "oracle/cluster_signs.h"
 #include "oracle/compared_release.h"
 #include "oracle/processes.h"
 #include "oracle/receivers_sink.h"
 #include "support/certificates.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QDateTime>
 #include <QRegularExpression>
@@ -352,8 +353,9 @@ struct Side {
             yaml.replace("%HUGE", all.repeated(350));
             receivers += "- name: '" + one.name + "'\n  " + yaml + "\n";
         }
+        // Two flushes: one of firing alerts, one of resolved ones. The first has group_interval for all its cases.
         writeFile(folder + "/" + name + ".yml",
-            "templates: [" + templates.toUtf8() + "]\nroute:\n  receiver: none\n  group_by: [alertname]\n  group_wait: 3s\n  group_interval: 2s\n  "
+            "templates: [" + templates.toUtf8() + "]\nroute:\n  receiver: none\n  group_by: [alertname]\n  group_wait: 5s\n  group_interval: 25s\n  "
             "repeat_interval: 1h\n  routes:\n" +
                 routes + "receivers:\n- name: none\n" + receivers);
         m_program = std::make_unique<Program>(program,
@@ -371,6 +373,23 @@ struct Side {
     /// "again: ERROR" or "final: ERROR" as the log has it for a case; empty where nothing failed.
     QByteArray failure(const QByteArray& name) const { return m_failures.value(name); }
 
+    /// Whether the log says of a case that it failed, or that so many notifications were accepted.
+    bool isDone(const QByteArray& name, int notifications) const
+    {
+        return m_failures.contains(name) || m_successes.value(name) >= notifications;
+    }
+
+    /// The cases that have send_resolved, by the configuration as the program shows it.
+    QByteArrayList sendersOfResolved() const
+    {
+        const auto shown = http(port, "GET", "/api/v2/status").json()["config"]["original"].toString();
+        QByteArrayList names;
+        for (const auto& receiver : shown.split("\n- name: ").mid(1))
+            if (receiver.contains("send_resolved: true"))
+                names << receiver.section('\n', 0, 0).toUtf8();
+        return names;
+    }
+
     /// Takes in what was logged since the last time.
     void readLog()
     {
@@ -379,6 +398,8 @@ struct Side {
         for (const auto& line : log.mid(m_read, end - m_read).split('\n'))
             if (line.contains("Notify attempt failed") || line.contains("Notify for alerts failed"))
                 takeFailure(line);
+            else if (line.contains("Notify success"))
+                ++m_successes[receiverOf(line)];
         m_read = end;
     }
 
@@ -386,9 +407,14 @@ struct Side {
     int port;
 
 private:
+    static QByteArray receiverOf(const QByteArray& line)
+    {
+        static const QRegularExpression receiver(" receiver=(\\S+)");
+        return receiver.match(QString::fromUtf8(line)).captured(1).toUtf8();
+    }
     void takeFailure(const QByteArray& line)
     {
-        static const QRegularExpression error(" err=(\"((?:[^\"\\\\]|\\\\.)*)\"|\\S+)"), receiver(" receiver=(\\S+)");
+        static const QRegularExpression error(" err=(\"((?:[^\"\\\\]|\\\\.)*)\"|\\S+)");
         const auto text = QString::fromUtf8(line);
         const auto match = error.match(text);
         const auto message = (match.captured(2).isEmpty() ? match.captured(1) : match.captured(2)).toUtf8();
@@ -396,7 +422,7 @@ private:
         const auto at = message.indexOf(final);
         QByteArray name, failure;
         if (line.contains("Notify attempt failed")) {
-            name = receiver.match(text).captured(1).toUtf8();
+            name = receiverOf(line);
             failure = "again: " + message;
         } else if (at >= 0) {
             name = message.left(message.indexOf('/'));
@@ -413,6 +439,7 @@ private:
     std::unique_ptr<Program> m_program;
     qsizetype m_read = 0; ///< of the log
     QMap<QByteArray, QByteArray> m_failures; ///< the first of each case
+    QMap<QByteArray, int> m_successes;
 };
 
 /// Both programs, told of the same alerts.
@@ -440,25 +467,23 @@ public:
         m_start = QDateTime::currentDateTimeUtc().toOffsetFromUtc(7200); // however long the two took to start
         if (!post(""))
             return "alerts were refused";
-        QElapsedTimer sincePost;
-        sincePost.start();
         const auto isOver = [this] { return !m_real->isRunning() || !m_ours->isRunning(); };
-        if (!eventually([&] { return isOver() || (missing(*m_real).isEmpty() && missing(*m_ours).isEmpty()); }))
-            return "nothing came of: " + missing(*m_real) + " | " + missing(*m_ours);
-        (void)eventually([this] { return areEven(); });
+        QByteArrayList names;
         for (const auto& one : m_cases)
-            m_first[one.name] = {m_real->sink.requests(one.name), m_ours->sink.requests(one.name)};
-        // All three at once, for a group is told of every 2 s from 3 s after it began: between two times.
-        (void)eventually([&] { return sincePost.elapsed() % 2000 < 300; });
-        if (!post("resolved"))
-            return "alerts were refused";
-        const auto hasCome = [](const Side& side) { return side.sink.requests("webhook").size() > 1; };
-        if (!eventually([&] { return hasCome(*m_real) && hasCome(*m_ours); }))
-            return "nobody was told that it is over";
-        QTest::qWait(500); // the others come in the same flush
-        (void)eventually([this] { return areEven(); });
-        m_real->readLog();
-        m_ours->readLog();
+            names << one.name;
+        if (!eventually([&] { return isOver() || missing(names, 1).isEmpty(); }))
+            return "nothing came of: " + missing(names, 1);
+        for (const auto& name : names)
+            m_first[name] = {m_real->sink.requests(name), m_ours->sink.requests(name)};
+        const auto senders = m_real->sendersOfResolved();
+        if (!isOver() && (!senders.contains("webhook") || !post("resolved")))
+            return "resolved alerts were refused, or nobody sends them";
+        // Those that send nothing have had their chance when each group has read the notification log twice.
+        const auto hasFlushed = [&](const Side& side) { return logQueries(side.port) >= 2 * names.size(); };
+        if (!eventually([&] {
+                return isOver() || (missing(senders, 2).isEmpty() && hasFlushed(*m_real) && hasFlushed(*m_ours));
+            }))
+            return "no resolved notification came of: " + missing(senders, 2);
         if (isOver())
             return QByteArray("ended: ") + m_real->why() + m_ours->why();
         return {};
@@ -489,22 +514,17 @@ private:
             [&](const auto* side) { return halab::test::post(side->port, "/api/v2/alerts", alerts + "]").status == 200; });
     }
 
-    /// The cases that have not yet shown what they do: a request, or a failure.
-    QByteArray missing(Side& side) const
+    /// Those of these cases that have neither failed nor sent so many notifications yet.
+    QByteArray missing(const QByteArrayList& names, int notifications) const
     {
-        side.readLog();
-        QByteArray names;
-        for (const auto& one : m_cases)
-            if (side.sink.requests(one.name).isEmpty() && side.failure(one.name).isEmpty())
-                names += one.name + " ";
-        return names;
-    }
-    /// Whether both were seen to do as much.
-    bool areEven() const
-    {
-        return std::ranges::all_of(m_cases, [this](const auto& one) {
-            return m_real->sink.requests(one.name).size() == m_ours->sink.requests(one.name).size();
-        });
+        QByteArray out;
+        for (auto* side : {m_real.get(), m_ours.get()}) {
+            side->readLog();
+            for (const auto& name : names)
+                if (!side->isDone(name, notifications))
+                    out += name + (side == m_real.get() ? " (real) " : " (ours) ");
+        }
+        return out;
     }
 
     /// Just now: a group does not wait for the others of an alert that began long ago.
@@ -590,5 +610,5 @@ private:
     std::unique_ptr<receivers_test::Comparison> m_both;
 };
 
-HALAB_TEST(ReceiversTest, "receivers")
+HALAB_REAL_TIME_TEST(ReceiversTest, "receivers")
 #include "receivers_test.moc"
