@@ -1,7 +1,8 @@
 // Our node and a real Alertmanager in one cluster: they share silences and the notification log.
 
+#include "oracle/cluster_signs.h"
 #include "oracle/processes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QDateTime>
 
@@ -20,7 +21,7 @@ private Q_SLOTS:
             ourProgram(), QStringList{"receiver", "--web.listen-address=" + local(m_hook)}, m_folder.path());
         QVERIFY2(m_receiver->isReady(m_hook), m_receiver->why());
         writeFile(m_folder.filePath("am.yml"),
-            "route: {receiver: hook, group_by: [alertname], group_wait: 1s, group_interval: 5s, repeat_interval: 1h}\n"
+            "route: {receiver: hook, group_by: [alertname], group_wait: 1s, group_interval: 1s, repeat_interval: 1h}\n"
             "receivers:\n- name: hook\n  webhook_configs: [{url: 'http://" +
                 local(m_hook).toUtf8() + "/'}]\n");
         // Names sort by start, so that the real one has position 0.
@@ -70,10 +71,8 @@ private Q_SLOTS:
         QCOMPARE(post(m_realPort, "/api/v2/alerts", alert).status, 200);
         QCOMPARE(post(m_oursPort, "/api/v2/alerts", alert).status, 200);
         QVERIFY2(eventually([&] { return notifications("Once") >= 1; }), m_ours->why());
-        // The second one has its turn after peer-timeout (2 s), and then finds the entry of the first.
-        QVERIFY2(eventually([&] { return metric(m_oursPort, "alertmanager_nflog_queries_total") >= 1; }),
-            "ours never looked into the log");
-        QTest::qWait(1500);
+        // The second one has its turn after peer-timeout, and then finds the entry of the first.
+        QVERIFY2(eventually([&] { return logQueries(m_oursPort) >= 2; }), "ours did not read its log");
         QCOMPARE(notifications("Once"), 1);
         QCOMPARE(metric(m_oursPort, "alertmanager_notifications_total{integration=\"webhook\"}"), 0.0);
     }
@@ -92,9 +91,7 @@ private Q_SLOTS:
         QVERIFY2(m_real->isReady(m_realPort), m_real->why());
         QVERIFY(eventually([&] { return peers(m_oursPort) == 2; }));
         QCOMPARE(post(m_realPort, "/api/v2/alerts", alert).status, 200);
-        QVERIFY2(eventually([&] { return metric(m_realPort, "alertmanager_nflog_queries_total") >= 1; }),
-            m_real->why());
-        QTest::qWait(1000);
+        QVERIFY2(eventually([&] { return logQueries(m_realPort) >= 2; }), m_real->why());
         QCOMPARE(notifications("Alone"), 1);
         QCOMPARE(metric(m_realPort, "alertmanager_notifications_total{integration=\"webhook\"}"), 0.0);
     }
@@ -114,9 +111,9 @@ private:
         gossip = freePort();
         arguments << "--config.file=am.yml"
                   << "--storage.path=" + data << "--web.listen-address=" + local(port)
-                  << "--cluster.listen-address=" + local(gossip) << "--cluster.peer-timeout=2s"
+                  << "--cluster.listen-address=" + local(gossip) << "--cluster.peer-timeout=3s"
                   << "--cluster.gossip-interval=100ms"
-                  << "--cluster.pushpull-interval=5s";
+                  << "--cluster.pushpull-interval=5s" << patientProbes();
         if (peer)
             arguments << "--cluster.peer=" + local(peer);
         return std::make_unique<Program>(program, arguments, m_folder.path());
@@ -165,5 +162,5 @@ private:
     std::unique_ptr<Program> m_receiver, m_real, m_ours;
 };
 
-HALAB_TEST(AlertmanagerClusterTest, "alertmanager_cluster")
+HALAB_REAL_TIME_TEST(AlertmanagerClusterTest, "alertmanager_cluster")
 #include "alertmanager_cluster_test.moc"

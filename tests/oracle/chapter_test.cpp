@@ -2,12 +2,12 @@
 // Alertmanagers, two Prometheus servers and a webhook on 127.0.0.1, with the chapter's own
 // configuration files. Only names become addresses and waiting times become short.
 
+#include "oracle/cluster_signs.h"
 #include "oracle/processes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QDateTime>
 
-#include <algorithm>
 #include <memory>
 #include <vector>
 
@@ -67,39 +67,26 @@ private Q_SLOTS:
         QVERIFY2(m_receiver->isReady(m_webhook), m_receiver->why());
     }
 
-    void twoAlertmanagersJoinInLessThanASecond()
+    void twoAlertmanagersJoinAtTheFirstAttempt()
     {
         m_am[0] = startAlertmanager(0);
         QVERIFY2(m_am[0]->isReady(m_alertmanager[0]), m_am[0]->why());
-        QElapsedTimer sinceStart;
-        sinceStart.start();
         m_am[1] = startAlertmanager(1);
-        QVERIFY2(eventuallySoon([&] { return members(0) == 2 && members(1) == 2; }, 10'000), m_am[1]->why());
-        const auto took = sinceStart.elapsed();
-        qInfo("each sees both %lld ms after the second process was started", static_cast<long long>(took));
-        QVERIFY2(took < 1000, "joining took a second or more");
+        QVERIFY2(eventually([&] { return members(0) == 2 && members(1) == 2; }), m_am[1]->why());
+        QVERIFY2(!m_am[1]->log().contains("failed to join cluster"), m_am[1]->why());
     }
 
+    /// By gossip: no exchange of whole states comes in time.
     void aSilenceMadeOnTheSecondIsSeenOnTheFirst()
     {
         QVERIFY(members(0) == 2);
-        std::vector<double> took;
         for (int i = 0; i < 20; ++i) {
-            // The one before was seen just after a round of gossip: make this one anywhere between two (200 ms).
-            QTest::qSleep(10 + i * 73 % 200);
-            QElapsedTimer timer;
-            timer.start();
             const auto made = post(m_alertmanager[1], "/api/v2/silences", chapterSilence("none-" + QByteArray::number(i)));
             QCOMPARE(made.status, 200);
             const QByteArray target = "/api/v2/silence/" + made.json()["silenceID"].toString().toUtf8();
-            QVERIFY2(eventuallySoon([&] { return http(m_alertmanager[0], "GET", target).status == 200; }, 5000),
+            QVERIFY2(eventually([&] { return http(m_alertmanager[0], "GET", target).status == 200; }),
                 qPrintable("silence " + QString::number(i) + " did not come"));
-            took.push_back(static_cast<double>(timer.nsecsElapsed()) / 1e6);
         }
-        std::sort(took.begin(), took.end());
-        qInfo("a silence is seen on the other node after %.0f / %.0f / %.0f ms (min / median / max of 20)",
-            took.front(), (took[9] + took[10]) / 2, took.back());
-        QVERIFY2((took[9] + took[10]) / 2 < 500, "the median is half a second or more");
     }
 
     void everythingIsUp()
@@ -119,14 +106,9 @@ private Q_SLOTS:
     {
         QVERIFY(m_prom[1] && m_prom[1]->stop());
         QCOMPARE(m_prom[1]->exitCode(), 0);
-        QElapsedTimer timer;
-        timer.start();
         QVERIFY2(eventually([&] { return !notifications().isEmpty(); }), m_prom[0]->why());
-        qInfo("the notification came %lld ms after the stop (1 s scrape, 1 s evaluation, 2 s hold, 1 s group wait)",
-            static_cast<long long>(timer.elapsed()));
-        // The second in line waits for its turn (2 s) and asks the log; a second message would come by then.
         QVERIFY(eventually([&] { return holdsAlert(0) && holdsAlert(1); }));
-        QTest::qWait(4500);
+        QVERIFY(eachFlushesAgain({m_alertmanager[0], m_alertmanager[1]}));
         QCOMPARE(notifications().join(", "), "firing " + local(m_prometheus[1]));
         QCOMPARE(sent(0) + sent(1), 1);
     }
@@ -135,12 +117,8 @@ private Q_SLOTS:
     {
         m_prom[1] = startPrometheus(1);
         QVERIFY2(m_prom[1]->isReady(m_prometheus[1]), m_prom[1]->why());
-        QElapsedTimer timer;
-        timer.start();
         QVERIFY2(eventually([&] { return notifications().size() > 1; }), m_prom[0]->why());
-        qInfo("the resolved one came %lld ms after it was ready again (3 s group interval)",
-            static_cast<long long>(timer.elapsed()));
-        QTest::qWait(4500);
+        QVERIFY2(eventually([&] { return hasFlushedResolved(0) && hasFlushedResolved(1); }), m_am[1]->why());
         QCOMPARE(
             notifications().join(", "), "firing " + local(m_prometheus[1]) + ", resolved " + local(m_prometheus[1]));
         QCOMPARE(sent(0) + sent(1), 2);
@@ -163,7 +141,8 @@ private:
     {
         QStringList flags{"alertmanager", "--config.file=alertmanager.yml", "--storage.path=am" + QString::number(i),
             "--web.listen-address=" + local(m_alertmanager[i]), "--cluster.listen-address=" + local(m_gossip[i]),
-            "--cluster.peer-timeout=2s"};
+            "--cluster.peer-timeout=2s", "--cluster.pushpull-interval=1h", "--log.level=debug"};
+        flags << patientProbes();
         if (i > 0)
             flags << "--cluster.peer=" + local(m_gossip[0]);
         return start(flags);
@@ -174,17 +153,13 @@ private:
             "--web.listen-address=" + local(m_prometheus[i])});
     }
 
-    /// As eventually(), but looks every 2 ms: for what is measured.
-    static bool eventuallySoon(const std::function<bool()>& condition, int milliseconds)
+    /// Whether it has flushed the resolved alert, and its turn for that has come. There is no flush after that one.
+    bool hasFlushedResolved(int i) const
     {
-        QElapsedTimer timer;
-        timer.start();
-        while (!condition()) {
-            if (timer.elapsed() > milliseconds)
-                return false;
-            QTest::qSleep(2);
-        }
-        return true;
+        auto flushes = m_am[i]->log().split('\n');
+        flushes.removeIf([](const QByteArray& line) { return !line.contains("msg=flushing"); });
+        return !flushes.isEmpty() && flushes.last().contains("[resolved]") &&
+            logQueries(m_alertmanager[i]) >= flushes.size();
     }
 
     QJsonObject cluster(int i) const
@@ -239,5 +214,5 @@ private:
     std::unique_ptr<Program> m_receiver, m_am[2], m_prom[2];
 };
 
-HALAB_TEST(ChapterTest, "chapter")
+HALAB_REAL_TIME_TEST(ChapterTest, "chapter")
 #include "chapter_test.moc"

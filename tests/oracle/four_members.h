@@ -1,18 +1,16 @@
 #pragma once
 
 // A cluster of two of ours and two real Alertmanagers, as processes, for the tests that take members away and bring
-// them back. Intervals are a third of the usual ones; nothing else differs.
+// them back. They probe as usual; their other intervals are short.
 
+#include "oracle/cluster_signs.h"
 #include "oracle/processes.h"
 
 #include <QDateTime>
-#include <QElapsedTimer>
 
 #include <array>
-#include <cmath>
 #include <csignal>
 #include <memory>
-#include <utility>
 
 namespace halab::test {
 
@@ -30,8 +28,6 @@ struct Member {
 
 class FourMembers {
 public:
-    static constexpr double probeInterval = 0.3; ///< seconds
-
     /// False with a reason in `why` if it could not be set up.
     bool start()
     {
@@ -41,7 +37,7 @@ public:
         if (!m_receiver->isReady(m_hook))
             return false;
         writeFile(m_folder.filePath("am.yml"),
-            "route: {receiver: hook, group_by: [alertname], group_wait: 500ms, group_interval: 5s, repeat_interval: "
+            "route: {receiver: hook, group_by: [alertname], group_wait: 500ms, group_interval: 1h, repeat_interval: "
             "1h}\n"
             "receivers:\n- name: hook\n  webhook_configs: [{url: 'http://" +
                 local(m_hook).toUtf8() + "/', send_resolved: false}]\n");
@@ -65,10 +61,8 @@ public:
         auto arguments = member.firstArguments;
         arguments << "--config.file=am.yml"
                   << "--storage.path=" + member.name << "--web.listen-address=" + local(member.web)
-                  << "--cluster.listen-address=" + local(member.gossip) << "--cluster.peer-timeout=1s"
+                  << "--cluster.listen-address=" + local(member.gossip) << "--cluster.peer-timeout=2s"
                   << "--cluster.gossip-interval=100ms"
-                  << "--cluster.probe-interval=300ms"
-                  << "--cluster.probe-timeout=200ms"
                   << "--cluster.pushpull-interval=10s"
                   << "--cluster.reconnect-interval=2s"
                   << "--log.level=debug";
@@ -79,8 +73,7 @@ public:
     }
     void kill(Member& member)
     {
-        ::kill(static_cast<pid_t>(member.process->pid()), SIGKILL);
-        member.process->waitForEnd();
+        member.process->kill();
         member.process.reset();
     }
     void pause(Member& member)
@@ -123,7 +116,7 @@ public:
     static QStringList view(const Member& member)
     {
         QStringList out;
-        const auto status = http(member.web, "GET", "/api/v2/status", {}, {}, 1000).json()["cluster"];
+        const auto status = http(member.web, "GET", "/api/v2/status").json()["cluster"];
         const auto peers = status["peers"].toArray();
         for (const QJsonValue peer : peers)
             out << peer["name"].toString() + " " + peer["address"].toString();
@@ -197,29 +190,41 @@ public:
             count += one.toObject()["alerts"][0]["labels"]["alertname"].toString() == QString::fromUtf8(alertname);
         return count;
     }
-    /// Exactly one, also after the last one's turn has come (group_wait, then a second a position).
+    /// Exactly one, also after the last one's turn has come. Each group is flushed once, so each reads its log once.
     QByteArray notifiedOnce(const QByteArray& alertname) const
     {
+        QHash<int, int> queries;
+        int begun = 0;
+        for (const auto& member : m_members) {
+            if (member.answers()) {
+                queries[member.web] = logQueries(member.web);
+                begun -= notificationsBegun(member.web);
+            }
+        }
         alert(alertname);
         if (!eventually([&] { return notifications(alertname) >= 1; }))
             return "no notification about " + alertname;
-        QTest::qWait(3500);
-        const auto count = notifications(alertname);
+        for (const int port : queries.keys()) {
+            if (!eventually([&] { return logQueries(port) > queries[port]; }))
+                return "no turn of " + local(port).toUtf8() + " for " + alertname;
+        }
+        for (const int port : queries.keys())
+            begun += notificationsBegun(port);
+        const auto count = std::max(begun, notifications(alertname));
         return count == 1 ? QByteArray() : QByteArray::number(count) + " notifications about " + alertname;
     }
 
-    /// When a silent member is declared dead by the rules of the failure detector, in seconds after it fell silent.
-    /// Four or more entries in the table, so that two confirmations are waited for.
-    static std::pair<double, double> detection(int tableMost)
+    static QByteArray nameOf(const Member& member)
     {
-        const auto least = [](int nodes) {
-            return 4 * std::floor(std::max(1.0, std::log10(nodes)) * 1000) / 1000 * probeInterval;
-        };
-        // At the earliest, a probe that had just begun fails at once and the two others confirm it in no time. At the
-        // latest the member had just been probed and is the last of the next (reshuffled) round, and nobody confirms.
-        // An accuser in doubt about its own health takes up to three times as long for a probe.
-        const double roundsTurn = 2.0 * tableMost * probeInterval;
-        return {least(4), roundsTurn + 3 * probeInterval + 6 * least(tableMost)};
+        return http(member.web, "GET", "/api/v2/status").json()["cluster"]["name"].toString().toUtf8();
+    }
+    /// Whether one of those that run has declared this member dead, because its time as a suspect ran out. How long that
+    /// takes is tested on simulated time, in tests/memberlist.
+    bool wasDeclaredDead(const QByteArray& name) const
+    {
+        const QByteArray words = "Marking " + name + " as failed, suspect timeout reached";
+        return std::ranges::any_of(
+            m_members, [&](const Member& member) { return member.answers() && member.process->log().contains(words); });
     }
 
     const char* why()

@@ -10,7 +10,7 @@
 #include "memberlist/wire/stream_reader.h"
 #include "memberlist/wire/suspect.h"
 #include "oracle/processes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QUdpSocket>
 
@@ -39,14 +39,15 @@ struct Probed {
     int web = 0, gossip = 0;
     std::string name;
 
-    void start(const QString& program, QStringList arguments, const QString& folder, const QString& data)
+    /// `timeout`: for streams and probes.
+    void start(const QString& program, QStringList arguments, const QString& folder, const QString& timeout)
     {
         web = freePort();
         gossip = freePort();
         arguments << "--config.file=am.yml"
-                  << "--storage.path=" + data << "--web.listen-address=" + local(web)
-                  << "--cluster.listen-address=" + local(gossip) << "--cluster.tcp-timeout=1s"
-                  << "--cluster.probe-timeout=300ms"
+                  << "--storage.path=" + QString::number(web) << "--web.listen-address=" + local(web)
+                  << "--cluster.listen-address=" + local(gossip) << "--cluster.tcp-timeout=" + timeout
+                  << "--cluster.probe-timeout=" + timeout
                   << "--log.level=debug";
         process = std::make_unique<Program>(program, arguments, folder);
     }
@@ -58,28 +59,25 @@ struct Probed {
         return !name.empty();
     }
 
-    /// What it says to these bytes, and whether it closes by itself before its timeout.
-    std::string answer(const std::string& bytes, bool halfClose) const
+    std::unique_ptr<QTcpSocket> send(const std::string& bytes, bool halfClose) const
     {
-        QTcpSocket socket;
-        socket.connectToHost(QHostAddress::LocalHost, static_cast<quint16>(gossip));
-        if (!socket.waitForConnected(hangLimit))
-            return "refused";
-        socket.write(bytes.data(), static_cast<qint64>(bytes.size()));
-        socket.waitForBytesWritten(hangLimit);
+        auto socket = std::make_unique<QTcpSocket>();
+        socket->connectToHost(QHostAddress::LocalHost, static_cast<quint16>(gossip));
+        if (!socket->waitForConnected(hangLimit))
+            qFatal("the gossip port refuses connections");
+        socket->write(bytes.data(), static_cast<qint64>(bytes.size()));
+        socket->flush();
         if (halfClose)
-            ::shutdown(static_cast<int>(socket.socketDescriptor()), SHUT_WR);
-        QElapsedTimer timer;
-        timer.start();
-        std::string got;
-        while (socket.state() == QAbstractSocket::ConnectedState && timer.elapsed() < 2500) {
-            socket.waitForReadyRead(50);
-            got += socket.readAll().toStdString();
-        }
-        const auto* how = timer.elapsed() < 700 ? "closed at once"
-            : timer.elapsed() < 2500            ? "closed late"
-                                                : "left open";
-        return read(got) + ", " + how;
+            ::shutdown(static_cast<int>(socket->socketDescriptor()), SHUT_WR);
+        return socket;
+    }
+
+    /// What it says on this connection until it closes it.
+    QString answer(QTcpSocket& socket) const
+    {
+        if (!eventually([&] { return socket.state() == QAbstractSocket::UnconnectedState; }))
+            return "left open";
+        return QString::fromStdString(read(socket.readAll().toStdString()));
     }
 
     /// The bytes, or for a whole state what is in it: it holds addresses, and its two parts come in any order.
@@ -118,12 +116,14 @@ private Q_SLOTS:
         if (installed("prometheus-alertmanager").isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
         writeFile(m_folder.filePath("am.yml"), "route: {receiver: none}\nreceivers: [{name: none}]\n");
-        m_real.start(installed("prometheus-alertmanager"), {}, m_folder.path(), "real");
-        m_ours.start(ourProgram(), {"alertmanager"}, m_folder.path(), "ours");
-        QVERIFY2(m_real.isReady(), m_real.process->why());
-        QVERIFY2(m_ours.isReady(), m_ours.process->why());
+        for (auto* node : {&m_real, &m_hastyReal})
+            node->start(installed("prometheus-alertmanager"), {}, m_folder.path(), node == &m_real ? "1h" : "1s");
+        for (auto* node : {&m_ours, &m_hastyOurs})
+            node->start(ourProgram(), {"alertmanager"}, m_folder.path(), node == &m_ours ? "1h" : "1s");
+        for (auto* node : {&m_real, &m_ours, &m_hastyReal, &m_hastyOurs})
+            QVERIFY2(node->isReady(), node->process->why());
         // Each tells the first four that it talks to of its birth.
-        for (const auto* node : {&m_real, &m_ours})
+        for (const auto* node : {&m_real, &m_ours, &m_hastyReal, &m_hastyOurs})
             for (int i = 0; i < 5; ++i)
                 QVERIFY(!exchange(*node, gossip_wire::encode(gossip_wire::Ping{.seqNo = 1})).isEmpty());
     }
@@ -137,14 +137,12 @@ private Q_SLOTS:
         };
         const gossip_wire::Ping ping{.seqNo = 7, .node = "NAME"};
         row("nothing", "", true);
-        row("nothing, and waits", "");
         row("a ping", gossip_wire::encode(ping));
         row("a packed ping", gossip_wire::compress(gossip_wire::encode(gossip_wire::Ping{.seqNo = 7})));
         row("a ping for nobody in particular", gossip_wire::encode(gossip_wire::Ping{.seqNo = 70000}));
         row("a ping for somebody else", gossip_wire::encode(gossip_wire::Ping{.seqNo = 7, .node = "somebody"}));
         row("two pings: one is answered", gossip_wire::encode(ping) + gossip_wire::encode(ping));
         row("half a ping", gossip_wire::encode(ping).substr(0, 9), true);
-        row("half a ping, and waits", gossip_wire::encode(ping).substr(0, 9));
         row("a ping whose number is a text", bytesOf({0, 0x81, 0xa5, 'S', 'e', 'q', 'N', 'o', 0xa1, 'x'}));
         row("a ping whose number is too large",
             bytesOf({0, 0x81, 0xa5, 'S', 'e', 'q', 'N', 'o', 0xcf, 1, 0, 0, 0, 0, 0, 0, 0}));
@@ -160,7 +158,6 @@ private Q_SLOTS:
         row("LZW that is none", gossip_wire::encode(gossip_wire::Compressed{.algorithm = 0, .buffer = bytesOf({0xff, 0xff, 0xff})}));
         row("LZW without an end", gossip_wire::encode(gossip_wire::Compressed{.algorithm = 0, .buffer = bytesOf({0})}));
         row("half a packed message", gossip_wire::compress(gossip_wire::encode(ping)).substr(0, 20), true);
-        row("half a packed message, and waits", gossip_wire::compress(gossip_wire::encode(ping)).substr(0, 20));
         row("a packed half of a ping", gossip_wire::compress(gossip_wire::encode(ping).substr(0, 9)));
         row("packed twice", gossip_wire::compress(gossip_wire::compress(gossip_wire::encode(ping))));
         row("a state", gossip_wire::encode(gossip_wire::PushPull{.join = false}));
@@ -192,10 +189,33 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, bytes);
         QFETCH(bool, halfClose);
-        const auto real = m_real.answer(addressed(bytes, m_real), halfClose);
-        const auto ours = m_ours.answer(addressed(bytes, m_ours), halfClose);
-        QCOMPARE(QString::fromStdString(ours), QString::fromStdString(real));
+        // These two have no timeout to speak of: they close because of what they have read.
+        const auto real = m_real.answer(*m_real.send(addressed(bytes, m_real), halfClose));
+        const auto ours = m_ours.answer(*m_ours.send(addressed(bytes, m_ours), halfClose));
+        QCOMPARE(ours, real);
+        QVERIFY(real != "left open");
         QVERIFY(m_real.process->isRunning() && m_ours.process->isRunning());
+    }
+
+    void streamsThatOnlyATimeoutEnds_data()
+    {
+        QTest::addColumn<QByteArray>("bytes");
+        const auto ping = gossip_wire::encode(gossip_wire::Ping{.seqNo = 7, .node = "NAME"});
+        QTest::newRow("nothing") << QByteArray();
+        QTest::newRow("half a ping") << QByteArray::fromStdString(ping.substr(0, 9));
+        QTest::newRow("half a packed message") << QByteArray::fromStdString(gossip_wire::compress(ping).substr(0, 20));
+    }
+    void streamsThatOnlyATimeoutEnds()
+    {
+        QFETCH(QByteArray, bytes);
+        const auto send = [&](const Probed& node) { return node.send(addressed(bytes, node), false); };
+        const auto real = send(m_real), ours = send(m_ours), hastyReal = send(m_hastyReal), hastyOurs = send(m_hastyOurs);
+        const auto expected = m_hastyReal.answer(*hastyReal);
+        QCOMPARE(m_hastyOurs.answer(*hastyOurs), expected);
+        QVERIFY(expected != "left open");
+        // The two without a timeout have had the same bytes for longer, and still wait.
+        QCOMPARE(real->state(), QAbstractSocket::ConnectedState);
+        QCOMPARE(ours->state(), QAbstractSocket::ConnectedState);
     }
 
     void packets_data()
@@ -252,20 +272,23 @@ private Q_SLOTS:
     {
         QFETCH(bool, isThere);
         QFETCH(bool, wantsNack);
-        for (const auto* helper : {&m_real, &m_ours}) {
-            QUdpSocket requester, target;
-            requester.bind(QHostAddress::LocalHost);
-            target.bind(QHostAddress::LocalHost);
-            const auto request = gossip_wire::encode(gossip_wire::IndirectPing{.seqNo = 42,
-                .target = loopbackBytes,
-                .port = target.localPort(),
-                .node = "target",
-                .nack = wantsNack,
-                .sourceAddress = loopbackBytes,
-                .sourcePort = requester.localPort(),
-                .sourceNode = "requester"});
-            requester.writeDatagram(request.data(), static_cast<qint64>(request.size()), QHostAddress::LocalHost,
-                static_cast<quint16>(helper->gossip));
+        // A helper gives up after its timeout.
+        for (const auto* helper : {isThere ? &m_real : &m_hastyReal, isThere ? &m_ours : &m_hastyOurs}) {
+            QUdpSocket requester, later, target;
+            for (auto* socket : {&requester, &later, &target})
+                QVERIFY(socket->bind(QHostAddress::LocalHost));
+            const auto ask = [&](QUdpSocket& from, bool nack) {
+                sendTo(*helper, from,
+                    gossip_wire::encode(gossip_wire::IndirectPing{.seqNo = 42,
+                        .target = loopbackBytes,
+                        .port = target.localPort(),
+                        .node = "target",
+                        .nack = nack,
+                        .sourceAddress = loopbackBytes,
+                        .sourcePort = from.localPort(),
+                        .sourceNode = "requester"}));
+            };
+            ask(requester, wantsNack);
             QVERIFY(target.waitForReadyRead(hangLimit));
             const auto pinged = receive(target);
             const auto ping = gossip_wire::decode<gossip_wire::Ping>(std::string_view(pinged).substr(1));
@@ -273,12 +296,15 @@ private Q_SLOTS:
             QCOMPARE(ping->node, std::string("target"));
             QCOMPARE(int(ping->sourcePort), helper->gossip);
             QCOMPARE(ping->sourceNode, helper->name);
-            if (isThere) {
-                const auto ack = gossip_wire::encode(gossip_wire::Ack{ping->seqNo, "payload"});
-                target.writeDatagram(ack.data(), static_cast<qint64>(ack.size()), QHostAddress::LocalHost,
-                    static_cast<quint16>(helper->gossip));
+            if (isThere)
+                sendTo(*helper, target, gossip_wire::encode(gossip_wire::Ack{ping->seqNo, "payload"}));
+            if (isThere || wantsNack) {
+                QVERIFY(requester.waitForReadyRead(hangLimit));
+            } else { // the first request has timed out when a later one has
+                ask(later, true);
+                QVERIFY(later.waitForReadyRead(hangLimit));
             }
-            const bool answered = requester.waitForReadyRead(700);
+            const bool answered = requester.hasPendingDatagrams();
             QCOMPARE(answered, isThere || wantsNack);
             if (answered) {
                 // What the target had to say besides is not passed on.
@@ -290,18 +316,24 @@ private Q_SLOTS:
     }
 
 private:
-    /// The packets that come back, in hex.
+    static void sendTo(const Probed& node, QUdpSocket& from, const std::string& packet)
+    {
+        from.writeDatagram(packet.data(), static_cast<qint64>(packet.size()), QHostAddress::LocalHost,
+            static_cast<quint16>(node.gossip));
+    }
+    /// The packets that come back, in hex. A node answers in order, so all have come when a later ping is answered.
     static QByteArray exchange(const Probed& node, const std::string& packet)
     {
-        QUdpSocket socket;
-        socket.bind(QHostAddress::LocalHost);
-        socket.writeDatagram(packet.data(), static_cast<qint64>(packet.size()), QHostAddress::LocalHost,
-            static_cast<quint16>(node.gossip));
+        QUdpSocket socket, later;
+        if (!socket.bind(QHostAddress::LocalHost) || !later.bind(QHostAddress::LocalHost))
+            qFatal("cannot bind a UDP port");
+        sendTo(node, socket, packet);
+        sendTo(node, later, gossip_wire::encode(gossip_wire::Ping{.seqNo = 1}));
+        if (!later.waitForReadyRead(hangLimit))
+            qFatal("a node answers no pings any more");
         QByteArrayList answers;
-        while (socket.waitForReadyRead(answers.isEmpty() ? 250 : 80)) {
-            while (socket.hasPendingDatagrams())
-                answers << QByteArray::fromStdString(receive(socket)).toHex();
-        }
+        while (socket.hasPendingDatagrams())
+            answers << QByteArray::fromStdString(receive(socket)).toHex();
         std::ranges::sort(answers);
         return answers.join(' ');
     }
@@ -321,7 +353,8 @@ private:
 
     QTemporaryDir m_folder;
     Probed m_real, m_ours;
+    Probed m_hastyReal, m_hastyOurs; ///< with timeouts that run out
 };
 
-HALAB_TEST(GossipProbeTest, "gossip_probe")
+HALAB_REAL_TIME_TEST(GossipProbeTest, "gossip_probe")
 #include "gossip_probe_test.moc"

@@ -6,8 +6,9 @@
 #include "alertmanager/state.pb.h"
 #include "host/vocabulary.h"
 #include "host/world.h"
+#include "oracle/cluster_signs.h"
 #include "oracle/processes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -53,12 +54,10 @@ struct OurPeer {
     std::map<std::string, std::string> comments; ///< → host they came from
     std::unique_ptr<Peer> peer;
 
-    OurPeer(Host& host, int realGossip, std::string initialState = {}, const std::string& label = {})
+    OurPeer(Host& host, PeerOptions options, int realGossip, std::string initialState = {})
         : state(std::move(initialState))
     {
-        PeerOptions options;
         options.peers = {"127.0.0.1:" + std::to_string(realGossip)};
-        options.label = label;
         auto made = Peer::create(host, options, metrics);
         if (!made)
             qFatal("%s", made.error().message.c_str());
@@ -99,13 +98,6 @@ private Q_SLOTS:
 
     void init()
     {
-        m_web = freePort();
-        m_gossip = freePort();
-        m_real = std::make_unique<test::Program>(installed("prometheus-alertmanager"),
-            QStringList{"--config.file=" + m_folder.filePath("am.yml"),
-                "--storage.path=" + m_folder.filePath(QString::number(m_web)), "--web.listen-address=" + local(m_web),
-                "--cluster.listen-address=" + local(m_gossip), "--log.level=debug"});
-        QVERIFY2(m_real->isReady(m_web), m_real->log().constData());
         m_world = makeLoopbackWorld();
         m_host = &m_world->addHost({.name = "alertmanager-1"});
         m_events.clear();
@@ -114,6 +106,8 @@ private Q_SLOTS:
 
     void cleanup()
     {
+        if (m_real)
+            m_real->kill(); // it would say goodbye to a peer that is gone
         m_ours.reset();
         m_world.reset();
         m_real.reset();
@@ -133,29 +127,14 @@ private Q_SLOTS:
 
     void nobodySuspectsAnybody()
     {
+        startReal(3s); // what a probe may take on a busy machine
         join();
-        // Probes in both directions, every second.
-        const auto isQuiet = [this] {
-            m_world->runUntil([] { return false; }, 7s);
-            return !seen(kind::memberSuspected) && !seen(kind::memberRefuted);
-        };
-        constexpr int triesMax = 4; // a busy machine may miss a probe's half second
-        bool wasQuiet = isQuiet();
-        for (int tries = 1; !wasQuiet && tries < triesMax; ++tries) {
-            cleanup();
-            init();
-            join();
-            wasQuiet = isQuiet();
-        }
-        QVERIFY(wasQuiet);
+        const auto pings = "alertmanager_cluster_pings_seconds_count{peer=\"" + m_ours->peer->name() + "\"}";
+        QVERIFY2(eventually([&] { return metric(pings) >= 3 && ourAnsweredProbes() >= 3; }), m_real->why());
+        QVERIFY(!seen(kind::memberSuspected) && !seen(kind::memberRefuted));
         QCOMPARE(realPeers(), 2);
         QVERIFY(metric("alertmanager_cluster_health_score") == 0);
         QVERIFY(ourMetric("\nalertmanager_cluster_health_score 0\n"));
-        const auto pings = "alertmanager_cluster_pings_seconds_count{peer=\"" + m_ours->peer->name() + "\"}";
-        // (Not seven: in a table of two, a tick that begins a new round at itself finds nobody to ask.)
-        QVERIFY2(
-            metric(pings) >= 3, qPrintable(QString("the real one measured %1 answers of ours").arg(metric(pings))));
-        QVERIFY(ourMetric("alertmanager_cluster_pings_seconds_count{peer=\""));
         const auto log = m_real->log();
         QVERIFY2(!log.contains("[ERR]") && !log.contains("[WARN]"), log.constData());
     }
@@ -174,7 +153,7 @@ private Q_SLOTS:
         m_ours->peer->broadcast(
             "sil", silenceRecord(id, std::string(size_t(commentBytes), 'c'), m_host->clock().now()));
         const auto shown = [&] { return silence(id)["status"].toObject()["state"].toString() == "active"; };
-        QVERIFY2(m_world->runUntil(shown, 5s), m_real->log().constData());
+        QVERIFY2(eventually(shown), m_real->why());
         QCOMPARE(silence(id)["createdBy"].toString(), QString("tester"));
         QCOMPARE(silence(id)["comment"].toString().size(), commentBytes);
         const bool byStream = std::ranges::any_of(m_events, [](const Event& event) {
@@ -201,31 +180,37 @@ private Q_SLOTS:
             {"--alertmanager.url=http://" + local(m_web), "silence", "add", "--author=tester",
                 "--comment=" + QString::fromStdString(comment), "alertname=Other"});
         QVERIFY2(made.code == 0, made.err.constData());
-        QVERIFY(m_world->runUntil([&] { return m_ours->comments.contains(comment); }, 5s));
+        QVERIFY(eventually([&] { return m_ours->comments.contains(comment); }));
         // The process is no host of the lab: it is known by its address.
         QVERIFY(QString::fromStdString(m_ours->comments[comment]).startsWith("127.0.0.1"));
     }
 
     void statesMeetWhenJoining()
     {
+        startReal();
         const QByteArray theirs = QByteArray(R"({"matchers":[{"name":"a","value":"b","isRegex":false}],"createdBy":"t",)") +
             R"("comment":"theirs","startsAt":"2020-01-01T00:00:00Z","endsAt":"2099-01-01T00:00:00Z"})";
         QCOMPARE(post(m_web, "/api/v2/silences", theirs).status, 200);
         const std::string id = "aaaaaaaa-2222-4333-8444-555555555555";
         join(silenceRecord(id, "ours", m_host->clock().now()));
         QVERIFY(m_ours->comments.contains("theirs"));
-        QVERIFY(m_world->runUntil([&] { return silence(id)["comment"].toString() == "ours"; }, 2s));
+        QVERIFY(eventually([&] { return silence(id)["comment"].toString() == "ours"; }));
     }
 
     void aLabelKeepsUsApart()
     {
         // 0.25 has no label: it does not understand what has one, and ours drops what has none.
-        m_ours = std::make_unique<OurPeer>(*m_host, m_gossip, std::string(), "blue");
-        m_world->runUntil([] { return false; }, 3s);
+        startReal();
+        auto options = m_options;
+        options.label = "blue";
+        m_ours = std::make_unique<OurPeer>(*m_host, options, m_gossip);
+        // Later ones know labels, and say something else.
+        const char* refusal = comparedAlertmanager() == "0.25" ? "Received invalid msgType (244)" : "unacceptable label";
+        QVERIFY2(eventually([&] { return m_real->log().contains(refusal); }), m_real->why());
+        const auto isGivenUp = [](const Event& event) { return event.fieldText("msg") == "failed to join cluster"; };
+        QVERIFY(eventually([&] { return std::ranges::any_of(m_events, isGivenUp); }));
         QCOMPARE(realPeers(), 1);
         QCOMPARE(m_ours->peer->members().size(), std::size_t(1));
-        if (comparedAlertmanager() == "0.25") // later ones know labels, and say something else
-            QVERIFY2(m_real->log().contains("Received invalid msgType (244)"), m_real->log().constData());
     }
 
     void weLeave()
@@ -233,8 +218,8 @@ private Q_SLOTS:
         join();
         bool left = false;
         m_ours->peer->leave([&] { left = true; });
-        QVERIFY(m_world->runUntil([&] { return left; }, 5s));
-        QVERIFY(m_world->runUntil([&] { return realPeers() == 1; }, 2s));
+        QVERIFY(eventually([&] { return left; }));
+        QVERIFY(eventually([&] { return realPeers() == 1; }));
         QVERIFY2(!m_real->log().contains("has failed"), "a goodbye is no failure");
     }
 
@@ -242,45 +227,71 @@ private Q_SLOTS:
     {
         join();
         ::kill(static_cast<pid_t>(m_real->pid()), SIGTERM); // it goes on gossiping until its goodbye is out
-        QVERIFY(m_world->runUntil([&] { return m_ours->peer->members().size() == 1; }, 10s));
+        QVERIFY(eventually([&] { return m_ours->peer->members().size() == 1; }));
         QVERIFY(seen(kind::memberLeft) && !seen(kind::memberFailed));
     }
 
     void theRealOneIsKilled()
     {
+        startReal(1s);
         join();
         ::kill(static_cast<pid_t>(m_real->pid()), SIGKILL);
-        QVERIFY(m_world->runUntil([&] { return m_ours->peer->members().size() == 1; }, 15s));
+        QVERIFY(eventually([&] { return m_ours->peer->members().size() == 1; }));
         QVERIFY(seen(kind::memberSuspected) && seen(kind::memberFailed));
     }
 
     void weAreKilled()
     {
+        startReal(1s);
         join();
         m_ours.reset();
         m_world->powerOff("alertmanager-1", true);
-        QVERIFY(m_world->runUntil([&] { return realPeers() == 1; }, 15s));
+        QVERIFY(eventually([&] { return realPeers() == 1; }));
         const auto logged = [&] { return m_real->log().contains("suspect timeout reached (0 peer confirmations)"); };
-        QVERIFY2(m_world->runUntil(logged, 2s), m_real->log().constData());
+        QVERIFY2(eventually(logged), m_real->why());
     }
 
     void weAreAccusedAndProtest()
     {
+        startReal(1s);
         join();
         m_world->pause("alertmanager-1");
-        QVERIFY(m_world->runUntil([&] { return m_real->log().contains("has failed, no acks received"); }, 10s));
+        QVERIFY(eventually([&] { return m_real->log().contains("has failed, no acks received"); }));
         m_world->resume("alertmanager-1");
-        QVERIFY2(m_world->runUntil([&] { return seen(kind::memberRefuted); }, 5s), m_real->log().constData());
-        m_world->runUntil([] { return false; }, 6s); // longer than a suspect has
+        QVERIFY2(eventually([&] { return seen(kind::memberRefuted); }), m_real->why());
+        // A suspect has the time of four probes.
+        const int before = answeredProbes(m_web);
+        QVERIFY2(eventually([&] { return answeredProbes(m_web) >= before + 5; }), m_real->why());
         QCOMPARE(realPeers(), 2);
     }
 
 private:
+    /// The interval is for the probes of both sides. The default is for tests that are not about probes.
+    void startReal(std::chrono::milliseconds probeInterval = 10min)
+    {
+        const auto timeout = probeInterval / 2;
+        m_options.probeInterval = probeInterval;
+        m_options.probeTimeout = timeout;
+        m_web = freePort();
+        m_gossip = freePort();
+        m_real = std::make_unique<test::Program>(installed("prometheus-alertmanager"),
+            QStringList{"--config.file=" + m_folder.filePath("am.yml"),
+                "--storage.path=" + m_folder.filePath(QString::number(m_web)), "--web.listen-address=" + local(m_web),
+                "--cluster.listen-address=" + local(m_gossip), "--log.level=debug",
+                QString("--cluster.probe-interval=%1ms").arg(probeInterval.count()),
+                QString("--cluster.probe-timeout=%1ms").arg(timeout.count())});
+        QVERIFY2(m_real->isReady(m_web), m_real->why());
+        // It answers a reload only when it also catches signals.
+        QCOMPARE(post(m_web, "/-/reload", {}).status, 200);
+    }
+
     void join(std::string state = {})
     {
-        m_ours = std::make_unique<OurPeer>(*m_host, m_gossip, std::move(state));
+        if (!m_real)
+            startReal();
+        m_ours = std::make_unique<OurPeer>(*m_host, m_options, m_gossip, std::move(state));
         const auto both = [&] { return m_ours->peer->members().size() == 2 && realPeers() == 2; };
-        QVERIFY2(m_world->runUntil(both, 20s), m_real->log().constData()); // a lost call is made again after 15 s
+        QVERIFY2(eventually(both), m_real->why());
     }
 
     int realPeers() const
@@ -300,6 +311,13 @@ private:
         }
         return -1;
     }
+    int ourAnsweredProbes() const
+    {
+        for (const auto& line : QByteArray::fromStdString(m_ours->metrics.write()).split('\n'))
+            if (line.startsWith("alertmanager_cluster_pings_seconds_count{peer=\""))
+                return line.mid(line.lastIndexOf(' ') + 1).toInt();
+        return 0;
+    }
     bool ourMetric(const std::string& text) const { return m_ours->metrics.write().find(text) != std::string::npos; }
     bool seen(std::string_view kind) const
     {
@@ -308,6 +326,7 @@ private:
 
     QTemporaryDir m_folder;
     int m_web = 0, m_gossip = 0;
+    PeerOptions m_options;
     std::unique_ptr<test::Program> m_real;
     std::unique_ptr<World> m_world;
     Host* m_host = nullptr;
@@ -318,5 +337,5 @@ private:
 } // namespace halab::alertmanager
 
 using halab::alertmanager::MixedClusterTest;
-HALAB_TEST(MixedClusterTest, "mixed_cluster")
+HALAB_REAL_TIME_TEST(MixedClusterTest, "mixed_cluster")
 #include "mixed_cluster_test.moc"

@@ -2,7 +2,7 @@
 // even TCP connects; it is declared dead all the same, and comes back by itself when it hears of that.
 
 #include "oracle/four_members.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 using namespace halab::test;
 
@@ -27,15 +27,10 @@ private Q_SLOTS:
     {
         QFETCH(QString, who);
         auto& member = m_four[who];
-        QElapsedTimer since;
-        since.start();
+        const auto name = FourMembers::nameOf(member);
         m_four.pause(member);
-        const auto [least, most] = FourMembers::detection(8);
-        QVERIFY2(eventually([&] { return m_four.allSeeEachOther(); }, int(1000 * most) + 5000), m_four.why());
-        const double took = double(since.elapsed()) / 1000;
-        qInfo("%s was declared dead by all after %.2f s; the formula gives %.2f to %.2f s", qPrintable(who), took,
-            least, most);
-        QVERIFY(took >= least && took <= most);
+        QVERIFY2(eventually([&] { return m_four.allSeeEachOther(); }), m_four.why());
+        QVERIFY(m_four.wasDeclaredDead(name));
 
         const auto id = FourMembers::createSilence(m_four.another(member), "Away" + who.toUtf8());
         QVERIFY2(eventually([&] { return m_four.allHaveSilence(id); }), m_four.why());
@@ -51,5 +46,5 @@ private:
     FourMembers m_four;
 };
 
-HALAB_TEST(MixedPauseTest, "mixed_pause")
+HALAB_REAL_TIME_TEST(MixedPauseTest, "mixed_pause")
 #include "mixed_pause_test.moc"

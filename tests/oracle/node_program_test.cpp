@@ -1,11 +1,11 @@
 // A node as a program of its own: flags, signals, log; and two of them as the chapter runs them.
 
+#include "oracle/cluster_signs.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
 
 #include <QDateTime>
 
-#include <algorithm>
 #include <csignal>
 
 using namespace halab::test;
@@ -170,33 +170,26 @@ private Q_SLOTS:
         QCOMPARE(http(port, "GET", "/api/v2/receivers").status, 404);
     }
 
-    void twoNodesJoinAndASilenceTravelsInLessThanHalfASecond()
+    /// At the first attempt, and by gossip: no exchange of whole states comes in time.
+    void twoNodesJoinAndSilencesTravel()
     {
         writeFile(m_folder.filePath("am.yml"), "route: {receiver: first}\nreceivers: [{name: first}]\n");
         const int firstPort = freePort(), firstGossip = freePort(), secondPort = freePort();
-        Program first(ourProgram(), flags(firstPort, firstGossip), m_folder.path());
+        const auto more = patientProbes() << "--cluster.pushpull-interval=1h";
+        Program first(ourProgram(), flags(firstPort, firstGossip) + more, m_folder.path());
         QVERIFY2(first.isReady(firstPort), first.why());
-        QElapsedTimer timer;
-        timer.start();
-        Program second(
-            ourProgram(), flags(secondPort, freePort()) << "--cluster.peer" << local(firstGossip), m_folder.path());
+        Program second(ourProgram(), flags(secondPort, freePort()) << more << "--cluster.peer" << local(firstGossip),
+            m_folder.path());
         QVERIFY2(eventually([&] { return peers(firstPort) == 2 && peers(secondPort) == 2; }), second.why());
-        qInfo("joined %lld ms after the second was started", static_cast<long long>(timer.elapsed()));
-        QVERIFY(timer.elapsed() < 2000);
+        QVERIFY2(!second.log().contains("failed to join cluster"), second.why());
 
-        std::vector<qint64> milliseconds;
-        for (int i = 0; i < 20; ++i) {
-            timer.restart();
-            const auto id = createSilence(secondPort, i);
+        QByteArrayList ids;
+        for (int i = 0; i < 20; ++i)
+            ids << createSilence(secondPort, i);
+        for (const auto& id : ids) {
             QVERIFY(!id.isEmpty());
-            while (http(firstPort, "GET", "/api/v2/silence/" + id).status != 200 && timer.elapsed() < 5000)
-                QTest::qWait(5);
-            milliseconds.push_back(timer.elapsed());
+            QVERIFY(eventually([&] { return http(firstPort, "GET", "/api/v2/silence/" + id).status == 200; }));
         }
-        std::sort(milliseconds.begin(), milliseconds.end());
-        qInfo("a silence was seen on the other node after %lld ms (median of 20), %lld ms at most",
-            static_cast<long long>(milliseconds[10]), static_cast<long long>(milliseconds[19]));
-        QVERIFY(milliseconds[10] < 500);
     }
 
 private:

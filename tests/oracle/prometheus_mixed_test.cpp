@@ -1,8 +1,9 @@
 // Two real Prometheus servers, a pair of our Alertmanagers, one notification: the arrangement of
 // the chapter with the side that evaluates being the real program.
 
+#include "oracle/cluster_signs.h"
 #include "oracle/processes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <memory>
 
@@ -50,7 +51,8 @@ private Q_SLOTS:
         for (int i : {0, 1}) {
             QStringList flags{"alertmanager", "--config.file=am.yml", "--storage.path=am" + QString::number(i),
                 "--web.listen-address=" + local(web[i]), "--cluster.listen-address=" + local(gossip[i]),
-                "--cluster.peer-timeout=2s"};
+                "--cluster.peer-timeout=2s", "--cluster.gossip-interval=50ms"};
+            flags << patientProbes();
             if (i > 0)
                 flags << "--cluster.peer=" + local(gossip[0]);
             ours[i] = std::make_unique<Program>(ourProgram(), flags, m_folder.path());
@@ -73,8 +75,8 @@ private Q_SLOTS:
         for (int i : {0, 1})
             QVERIFY2(eventually([&] { return sent(prometheus[i], web[0]) && sent(prometheus[i], web[1]); }),
                 real[i]->why());
-        // Both Alertmanagers have it from both servers; by now the second has had its turn at least once.
-        QTest::qWait(5000);
+        // Both Alertmanagers have it from both servers.
+        QVERIFY(eachFlushesAgain({web[0], web[1]}));
         const auto all = arrived(webhook);
         QCOMPARE(all.size(), 1);
         QCOMPARE(all[0]["status"].toString(), QString("firing"));
@@ -102,5 +104,5 @@ private:
     QTemporaryDir m_folder;
 };
 
-HALAB_TEST(PrometheusMixedTest, "prometheus_mixed")
+HALAB_REAL_TIME_TEST(PrometheusMixedTest, "prometheus_mixed")
 #include "prometheus_mixed_test.moc"

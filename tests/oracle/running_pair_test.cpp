@@ -1,10 +1,10 @@
 // halab check on a pair that runs: real programs, asked through ports that note what is asked. A sound pair gets no
 // finding, and each fault that is planted is found by its own message. The pair's copy in the lab notifies as it does.
 
+#include "oracle/cluster_signs.h"
 #include "oracle/forwarded_port.h"
-#include "oracle/processes.h"
 #include "oracle/running_pair_files.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QtTest>
 
@@ -198,8 +198,21 @@ private Q_SLOTS:
         };
         const auto inPair = [&] { return std::ranges::count_if(m_hook.received, isOfPair); };
         QVERIFY2(eventually([&] { return inTwin() > 0 && inPair() > 0; }), said.constData());
-        constexpr int turn = 16'000; // until the other Alertmanager would send
-        eventually([&] { return inTwin() > 1 || inPair() > 1; }, turn);
+        // An Alertmanager has had its turn for PeerDown when it notifies of an alert that it got later, and alone.
+        for (const int port : {m_am1, m_am2}) {
+            QVERIFY(eventually([&] { return isOfPair(http(port, "GET", "/api/v2/alerts").body); }));
+            QCOMPARE(post(port, "/api/v2/alerts", "[" + alert("Later" + QByteArray::number(port)) + "]").status, 200);
+        }
+        for (const int port : {m_am1, m_am2})
+            QVERIFY(eventually([&] { return m_hook.received.join().contains("Later" + QByteArray::number(port)); }));
+        // The twin says when an Alertmanager begins to wait for its turn, and what it then decides.
+        const auto hasTwinDecided = [&] {
+            const auto waits = said.count("waits for its turn");
+            return said.lastIndexOf("waits for its turn") >
+                said.indexOf("PeerDown for " + local(m_p1).toLatin1() + " fires") &&
+                said.count("does not send") >= waits;
+        };
+        QVERIFY2(eventually([&] { return inTwin() > 1 || hasTwinDecided(); }), said.constData());
         QVERIFY2(inTwin() == 1 && inPair() == 1, said.constData());
         twin.write("quit\n");
         QVERIFY(eventually([&] { return twin.state() == QProcess::NotRunning; }));
@@ -273,6 +286,7 @@ private:
         QStringList flags{"--config.file=" + file, "--storage.path=" + file + ".data",
             "--web.listen-address=" + local(web), "--cluster.listen-address=" + local(gossip),
             "--cluster.gossip-interval=50ms", "--data.maintenance-interval=2s"};
+        flags << patientProbes();
         if (peer != 0)
             flags << "--cluster.peer=" + local(peer);
         return std::make_unique<Program>(program("prometheus-alertmanager", release), flags, m_folder.path());
@@ -373,6 +387,6 @@ private:
     QByteArray m_said;
 };
 
-HALAB_TEST(RunningPairTest, "running_pair")
+HALAB_REAL_TIME_TEST(RunningPairTest, "running_pair")
 
 #include "running_pair_test.moc"

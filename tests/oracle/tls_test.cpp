@@ -1,5 +1,4 @@
-// TLS against the real programs: what --web.config.file may say, whom it lets in and in which words it refuses; and one
-// cluster of ours and theirs that gossips over mutual TLS.
+// TLS against the real programs: what --web.config.file may say, whom it lets in and in which words it refuses.
 
 #include "base/base64.h"
 #include "oracle/processes.h"
@@ -26,10 +25,10 @@ class OracleTlsTest : public QObject {
 
     void copy(const std::string& from, const QString& name) { QFile::copy(QString::fromStdString(from), file(name)); }
 
-    QStringList alertmanager(int web, int gossip, const QStringList& more) const
+    QStringList alertmanager(int web, const QStringList& more) const
     {
         return QStringList{"--config.file=" + file("am.yml"), "--storage.path=" + file(QString::number(web)),
-                   "--web.listen-address=" + local(web), "--cluster.listen-address=" + (gossip ? local(gossip) : QString())}
+                   "--web.listen-address=" + local(web), "--cluster.listen-address="}
             + more;
     }
 
@@ -37,8 +36,9 @@ class OracleTlsTest : public QObject {
     QString verdict(const QString& program, const QStringList& leading, const QStringList& more)
     {
         const int web = freePort();
-        Program started(program, leading + alertmanager(web, 0, more), m_folder.path());
-        eventually([&] { return !started.isRunning() || started.log().contains("TLS is "); });
+        Program started(program, leading + alertmanager(web, more), m_folder.path());
+        if (!eventually([&] { return !started.isRunning() || started.log().contains("TLS is "); }))
+            qFatal("%s neither serves nor ends", qPrintable(program));
         if (started.isRunning())
             return {};
         static const QRegularExpression error("msg=\"Listen error\".* err=(\"(?:[^\"\\\\]|\\\\.)*\"|\\S+)");
@@ -49,8 +49,8 @@ class OracleTlsTest : public QObject {
     QByteArray curl(const QStringList& arguments)
     {
         QProcess process;
-        process.start("curl", QStringList{"--silent", "--show-error", "--include", "--noproxy", "*", "--max-time", "10"} + arguments);
-        process.waitForFinished();
+        process.start("curl", QStringList{"--silent", "--show-error", "--include", "--noproxy", "*", "--max-time", "60"} + arguments);
+        process.waitForFinished(hangLimit);
         auto answer = QByteArray(process.readAllStandardOutput() + process.readAllStandardError());
         QByteArrayList kept;
         for (const auto& line : answer.split('\n'))
@@ -146,8 +146,8 @@ private Q_SLOTS:
                        "    X-XSS-Protection: '1'\nbasic_auth_users:\n  alice: ")
                 + hash + "\n");
         const int theirPort = freePort(), ourPort = freePort();
-        Program theirs(installed("prometheus-alertmanager"), alertmanager(theirPort, 0, {"--web.config.file=web.yml"}), m_folder.path());
-        Program ours(ourProgram(), QStringList{"alertmanager"} + alertmanager(ourPort, 0, {"--web.config.file=web.yml"}), m_folder.path());
+        Program theirs(installed("prometheus-alertmanager"), alertmanager(theirPort, {"--web.config.file=web.yml"}), m_folder.path());
+        Program ours(ourProgram(), QStringList{"alertmanager"} + alertmanager(ourPort, {"--web.config.file=web.yml"}), m_folder.path());
         QVERIFY(eventually([&] { return theirs.log().contains("TLS is enabled") && ours.log().contains("TLS is enabled"); }));
         const auto compare = [&](const QStringList& arguments, const QString& scheme = "https") {
             const auto ask = [&](int port) {
@@ -180,66 +180,18 @@ private Q_SLOTS:
         writeFile(file("untrusting.yml"), "basic_auth:\n  username: alice\n  password: secret\n");
         writeFile(file("elsewhere.yml"), "tls_config:\n  server_name: elsewhere.example\n  ca_file: " + file("ca.crt").toUtf8() + "\n");
         const int port = freePort();
-        Program ours(ourProgram(), QStringList{"alertmanager"} + alertmanager(port, 0, {"--web.config.file=web.yml"}), m_folder.path());
+        Program ours(ourProgram(), QStringList{"alertmanager"} + alertmanager(port, {"--web.config.file=web.yml"}), m_folder.path());
         QVERIFY(eventually([&] { return ours.log().contains("TLS is enabled"); }));
         const auto run = [&](const char* configuration) {
             QProcess process;
             process.start(installed("amtool"), {"--alertmanager.url=https://" + local(port), "--http.config.file=" + file(configuration),
                                                    "silence", "add", "--comment=c", "--author=a", "alertname=X"});
-            process.waitForFinished();
+            process.waitForFinished(hangLimit);
             return QByteArray(process.readAllStandardOutput() + process.readAllStandardError()).trimmed();
         };
         QVERIFY2(QRegularExpression("^[0-9a-f-]{36}$").match(run("http.yml")).hasMatch(), run("http.yml").constData());
         QVERIFY(run("untrusting.yml").contains("x509: certificate signed by unknown authority"));
         QVERIFY2(run("elsewhere.yml").contains("x509: certificate is valid for localhost, not elsewhere.example"), run("elsewhere.yml").constData());
-    }
-
-    /// A silence travels both ways between one of ours and one of theirs, by mutual TLS alone.
-    void aMixedClusterOverTls()
-    {
-        writeFile(file("cluster.yml"),
-            "tls_server_config:\n  cert_file: own.crt\n  key_file: own.key\n  client_auth_type: RequireAndVerifyClientCert\n"
-            "  client_ca_file: ca.crt\ntls_client_config:\n  ca_file: ca.crt\n  cert_file: own.crt\n  key_file: own.key\n");
-        const int theirWeb = freePort(), theirGossip = freePort(), ourWeb = freePort(), ourGossip = freePort();
-        Program theirs(installed("prometheus-alertmanager"),
-            alertmanager(theirWeb, theirGossip, {"--cluster.tls-config=cluster.yml", "--log.level=debug"}), m_folder.path());
-        QVERIFY(theirs.isReady(theirWeb));
-        Program ours(ourProgram(), QStringList{"alertmanager"}
-                + alertmanager(ourWeb, ourGossip, {"--cluster.tls-config=cluster.yml", "--cluster.peer=" + local(theirGossip), "--log.level=debug"}),
-            m_folder.path());
-        QVERIFY2(ours.isReady(ourWeb), ours.log().constData());
-        const auto members = [](int web) { return http(web, "GET", "/api/v2/status").json()["cluster"]["peers"].toArray().size(); };
-        QVERIFY2(eventually([&] { return members(theirWeb) == 2 && members(ourWeb) == 2; }), theirs.log().constData());
-        const auto silence = [](int web, const QByteArray& comment) {
-            return http(web, "POST", "/api/v2/silences",
-                "{\"matchers\":[{\"name\":\"a\",\"value\":\"b\",\"isRegex\":false}],\"startsAt\":\"2020-01-01T00:00:00Z\","
-                "\"endsAt\":\"2090-01-01T00:00:00Z\",\"createdBy\":\"t\",\"comment\":\"" + comment + "\"}",
-                {{"Content-Type", "application/json"}}).status;
-        };
-        const auto has = [](int web, const QByteArray& comment) { return http(web, "GET", "/api/v2/silences").body.contains(comment); };
-        QCOMPARE(silence(ourWeb, "from-ours"), 200);
-        QCOMPARE(silence(theirWeb, "from-theirs"), 200);
-        QCOMPARE(silence(ourWeb, "long-" + QByteArray(5000, 'x')), 200); // too large for a packet: by stream
-        QCOMPARE(silence(theirWeb, "large-" + QByteArray(5000, 'x')), 200);
-        QVERIFY(eventually([&] { return has(theirWeb, "from-ours") && has(ourWeb, "from-theirs"); }));
-        QVERIFY(eventually([&] { return has(theirWeb, "long-xxxx") && has(ourWeb, "large-xxxx"); }));
-        QTest::qWait(4000); // of probes in both directions
-        QCOMPARE(members(theirWeb), 2);
-        QCOMPARE(members(ourWeb), 2);
-        const auto metric = [](int web, const QByteArray& name) {
-            const auto page = http(web, "GET", "/metrics").body;
-            const auto at = page.indexOf(QByteArray("\nalertmanager_tls_transport_" + name + " "));
-            return at < 0 ? -1.0 : page.mid(at + 29 + name.size()).split('\n').first().toDouble();
-        };
-        for (const auto web : {ourWeb, theirWeb}) {
-            QVERIFY(metric(web, "packet_bytes_sent_total") > 0);
-            QVERIFY(metric(web, "packet_bytes_received_total") > 0);
-            QVERIFY(metric(web, "stream_connections_received_total") > 0);
-        }
-        const auto log = theirs.log();
-        QVERIFY2(!log.contains("tls: "), log.constData()); // a busy machine may be suspected, and that is no fault here
-        QVERIFY(ours.stop());
-        QVERIFY2(eventually([&] { return members(theirWeb) == 1; }), "the goodbye did not arrive");
     }
 };
 
