@@ -2,7 +2,7 @@
 // HALAB_LIKE says; ctest runs this class for each.
 
 #include "oracle/processes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QDateTime>
 #include <QRegularExpression>
@@ -23,6 +23,8 @@ route:
     mute_time_intervals: [always]
   - matchers: [team=all]
     group_by: []
+  - matchers: [team=between]
+    group_wait: 6s
 receivers:
 - name: hook
   webhook_configs: [{url: 'http://127.0.0.1:HOOK/'}]
@@ -63,18 +65,16 @@ struct Side {
             folder.path());
         QVERIFY2(program->isReady(port), program->why());
     }
-    /// What its webhook was told about an alert: seconds since 1970.
-    QList<double> told(const QString& alert) const
+    /// The notifications about an alert, as their places among all that its webhook received.
+    QList<int> told(const QString& alert) const
     {
-        QList<double> times;
-        for (const auto& one : http(hook, "GET", "/api/notifications").json().array()) {
-            const auto text = QJsonDocument(one.toObject()).toJson();
-            if (text.contains(alert.toUtf8()))
-                times << double(QDateTime::fromString(one.toObject()["received"].toString(), Qt::ISODateWithMs)
-                                    .toMSecsSinceEpoch()) /
-                        1000;
+        QList<int> places;
+        for (int place = 0; const auto& one : http(hook, "GET", "/api/notifications").json().array()) {
+            if (QJsonDocument(one.toObject()).toJson().contains(alert.toUtf8()))
+                places << place;
+            ++place;
         }
-        return times;
+        return places;
     }
 };
 
@@ -129,7 +129,8 @@ private Q_SLOTS:
         row("POST /api/v2/silences", silence(json("`name`:`a`,`value`:`(`,`isRegex`:true")));
         row("POST /api/v2/silences", silence(json("`name`:`a`,`value`:``,`isRegex`:false")));
         row("POST /api/v2/silences", silence(json("`name`:`a b`,`value`:`x`,`isRegex`:false")));
-        row("GET /api/v1/alerts");
+        if (comparedAlertmanager() != "0.25") // which has API v1: alertmanager_web compares that
+            row("GET /api/v1/alerts");
         row("GET /api/v1/nope");
         row("POST /-/reload");
     }
@@ -143,8 +144,6 @@ private Q_SLOTS:
             return QByteArray::number(answer.status) + " " + answer.header("Cache-Control") + " " +
                 releases_oracle::normalised(answer.body);
         };
-        if (words[1].startsWith("/api/v1/alerts") && comparedAlertmanager() == "0.25")
-            QSKIP("API v1 has a test of its own");
         QCOMPARE(ask(m_ours), ask(m_real));
     }
 
@@ -174,8 +173,9 @@ private Q_SLOTS:
     {
         const QByteArray alerts = json("[{`labels`:{`alertname`:`K`,`team`:`all`}}]");
         QStringList keys;
-        for (const auto* side : {&m_real, &m_ours}) {
+        for (const auto* side : {&m_real, &m_ours})
             QCOMPARE(post(side->port, "/api/v2/alerts", alerts).status, 200);
+        for (const auto* side : {&m_real, &m_ours}) {
             QVERIFY(eventually([&] { return !side->told("\"K\"").isEmpty(); }));
             for (const auto& one : http(side->hook, "GET", "/api/notifications").json().array())
                 if (const auto body = QJsonDocument(one.toObject()).toJson(); body.contains("\"K\""))
@@ -184,34 +184,38 @@ private Q_SLOTS:
         QCOMPARE(keys.value(0), keys.value(1));
     }
 
-    /// An alert that fires again after its end was told: at the old group's next tick, or after group_wait. Of each the
-    /// same, with the middle between both as the border.
+    /// An alert that fires again after its resolved notification: at the old group's next tick, or after group_wait.
+    /// The border between both is another alert, whose group waits for a time in the middle.
     void aNewLifeOfAGroup()
     {
-        QList<bool> waitsForTheTick;
-        const QByteArray firing = json("[{`labels`:{`alertname`:`Again`}}]");
-        const auto resolved = [] {
-            return json("[{`labels`:{`alertname`:`Again`},`endsAt`:`" +
-                QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs).toUtf8() + "`}]");
+        const auto send = [this](const QByteArray& alerts) {
+            for (const auto* side : {&m_real, &m_ours})
+                QCOMPARE(post(side->port, "/api/v2/alerts", json(alerts)).status, 200);
         };
-        for (const auto* side : {&m_real, &m_ours}) {
-            post(side->port, "/api/v2/alerts", firing);
-            QVERIFY(eventually([&] { return side->told("Again").size() == 1; }));
-            post(side->port, "/api/v2/alerts", resolved());
-            QVERIFY(eventually([&] { return side->told("Again").size() == 2; }));
-            QTest::qWait(300);
-            post(side->port, "/api/v2/alerts", firing);
-            QVERIFY(eventually([&] { return side->told("Again").size() == 3; }));
-            const auto times = side->told("Again");
-            waitsForTheTick << (times[2] - times[1] > 6);
-        }
-        QCOMPARE(waitsForTheTick.value(0), waitsForTheTick.value(1));
-        QCOMPARE(waitsForTheTick.value(0), comparedAlertmanager() != "0.33");
+        const auto haveSent = [this](const char* alert, int times) {
+            return eventually([&] { return m_real.told(alert).size() == times && m_ours.told(alert).size() == times; });
+        };
+        // Empty groups are cleared every 30 s from the last reload: not during this test.
+        for (const auto* side : {&m_real, &m_ours})
+            QCOMPARE(post(side->port, "/-/reload", {}).status, 200);
+        send("[{`labels`:{`alertname`:`Again`}}]");
+        QVERIFY(haveSent("Again", 1));
+        send("[{`labels`:{`alertname`:`Again`},`endsAt`:`" +
+            QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs).toUtf8() + "`}]");
+        QVERIFY(haveSent("Again", 2));
+        // An old alert is sent at once. By then the flush before it has ended.
+        send("[{`labels`:{`alertname`:`Afterwards`},`startsAt`:`2020-01-01T00:00:00Z`}]");
+        QVERIFY(haveSent("Afterwards", 1));
+        send("[{`labels`:{`alertname`:`Again`}},{`labels`:{`alertname`:`Border`,`team`:`between`}}]");
+        QVERIFY(haveSent("Again", 3) && haveSent("Border", 1));
+        const auto waitsForTheTick = [](const Side& side) { return side.told("Again")[2] > side.told("Border")[0]; };
+        QCOMPARE(waitsForTheTick(m_ours), waitsForTheTick(m_real));
+        QCOMPARE(waitsForTheTick(m_real), comparedAlertmanager() != "0.33");
     }
 
 private:
     Side m_real, m_ours;
 };
 
-HALAB_TEST(AlertmanagerReleasesTest, "alertmanager_releases")
+HALAB_REAL_TIME_TEST(AlertmanagerReleasesTest, "alertmanager_releases")
 #include "alertmanager_releases_test.moc"

@@ -209,6 +209,9 @@ public:
         m_socket.waitForBytesWritten(hangLimit);
     }
 
+    /// Waits for the first byte of the answer.
+    bool isAnswered() { return m_socket.waitForReadyRead(hangLimit); }
+
 private:
     QTcpSocket m_socket;
 };
@@ -281,7 +284,9 @@ private Q_SLOTS:
         QVERIFY(value("process_virtual_memory_bytes") > value("process_resident_memory_bytes"));
         QVERIFY(value("process_open_fds") > 3 && value("process_open_fds") < value("process_max_fds"));
         QVERIFY(value("process_cpu_seconds_total") > 0);
-        QVERIFY(std::abs(value("process_start_time_seconds") - double(QDateTime::currentSecsSinceEpoch())) < 120);
+        constexpr double rounding = 2; // the system tells the time of its own start in whole seconds
+        const double started = value("process_start_time_seconds");
+        QVERIFY(started > double(m_beforeStart) - rounding && started < double(QDateTime::currentSecsSinceEpoch()) + rounding);
     }
 
     void aSlowReaderHoldsItsPlace_data()
@@ -291,7 +296,7 @@ private Q_SLOTS:
         QTest::newRow("one at a time") << QStringList{"--web.get-concurrency=1"} << 503;
         QTest::newRow("two at a time") << QStringList{"--web.get-concurrency=2"} << 200;
         QTest::newRow("with a timeout the answer is made beforehand")
-            << QStringList{"--web.get-concurrency=1", "--web.timeout=20s"} << 200;
+            << QStringList{"--web.get-concurrency=1", "--web.timeout=10m"} << 200;
     }
     void aSlowReaderHoldsItsPlace()
     {
@@ -301,7 +306,7 @@ private Q_SLOTS:
         for (auto* side : {&m_real, &m_ours}) {
             fill(side->port);
             auto slow = std::make_unique<web_oracle::SlowClient>(side->port, "/api/v2/alerts");
-            QTest::qWait(1500); // until the answer has been made, and the network's buffers are full
+            QVERIFY(slow->isAnswered()); // the rest does not fit into the network's buffers
             if (status != 503) {
                 QVERIFY(eventually([&] { return halab::test::http(side->port, "GET", "/api/v2/receivers").status == status; }));
                 continue;
@@ -358,6 +363,7 @@ private:
                       << "--web.listen-address=" + local(side.port) << "--cluster.listen-address=" + local(freePort());
             side.program = std::make_unique<Program>(program, arguments + more, m_folder.path());
         };
+        m_beforeStart = QDateTime::currentSecsSinceEpoch();
         begin(m_real, installed("prometheus-alertmanager"), {}, "real");
         begin(m_ours, ourProgram(), {"alertmanager"}, "ours");
         for (auto* side : {&m_real, &m_ours})
@@ -426,6 +432,7 @@ private:
 
     QTemporaryDir m_folder;
     Side m_real, m_ours;
+    qint64 m_beforeStart = 0; ///< seconds since 1970
 };
 
 HALAB_TEST(AlertmanagerWebTest, "alertmanager_web")

@@ -4,12 +4,11 @@
 #include "lab/runner/runner.h"
 #include "lab/session.h"
 #include "oracle/processes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 using namespace halab::test;
 using namespace std::chrono_literals;
 using halab::lab::Session;
-using halab::lab::Verdict;
 
 class AmtoolLabTest : public QObject {
     Q_OBJECT
@@ -27,7 +26,7 @@ class AmtoolLabTest : public QObject {
     {
         QProcess process;
         process.start("amtool", QStringList{"--alertmanager.url=" + m_url} + arguments);
-        if (!QTest::qWaitFor([&] { return process.state() == QProcess::NotRunning; }, 20'000))
+        if (!eventually([&] { return process.state() == QProcess::NotRunning; }))
             return {};
         return {process.exitCode(), QString::fromUtf8(process.readAllStandardOutput()).trimmed(),
             QString::fromUtf8(process.readAllStandardError())};
@@ -39,8 +38,9 @@ class AmtoolLabTest : public QObject {
     }
     bool passes(const char* check)
     {
-        return runs(2min, [&] { return m_session->runner().judge(check)->verdict() != Verdict::Unknown; }) &&
-            m_session->runner().judge(check)->verdict() == Verdict::Pass;
+        return runs(
+                   2min, [&] { return m_session->runner().judge(check)->verdict() != halab::lab::Verdict::Unknown; }) &&
+            m_session->runner().judge(check)->verdict() == halab::lab::Verdict::Pass;
     }
 
 private Q_SLOTS:
@@ -54,18 +54,20 @@ private Q_SLOTS:
     {
         QTest::addColumn<double>("before"); // a while at this speed
         QTest::addColumn<double>("then"); // and then the commands at that one
-        QTest::newRow("as it starts") << 1.0 << 1.0;
-        QTest::newRow("after a pause") << 0.0 << 1.0;
-        QTest::newRow("slow") << 0.2 << 0.2;
-        QTest::newRow("after slow") << 0.2 << 1.0;
-        QTest::newRow("fast") << 50.0 << 50.0;
-        QTest::newRow("after fast") << 50.0 << 1.0;
+        QTest::addColumn<int>("behind"); // seconds that the lab's clock has lost by then
+        QTest::newRow("as it starts") << 1.0 << 1.0 << 0;
+        QTest::newRow("after a pause") << 0.0 << 1.0 << 2;
+        QTest::newRow("slow") << 0.2 << 0.2 << 2;
+        QTest::newRow("after slow") << 0.2 << 1.0 << 2;
+        QTest::newRow("fast") << 50.0 << 50.0 << -120;
+        QTest::newRow("after fast") << 50.0 << 1.0 << -120;
     }
 
     void theGuidesCommandsWork()
     {
         QFETCH(double, before);
         QFETCH(double, then);
+        QFETCH(int, behind);
         auto session =
             Session::open({.labFolder = qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/labs/silence-sync",
                 .timing = "classroom",
@@ -73,8 +75,10 @@ private Q_SLOTS:
         QVERIFY2(session.has_value(), session ? "" : session.error().toString().c_str());
         m_session = std::move(*session);
         QVERIFY(runs(1min, [&] { return m_session->runner().isReady(); }));
+        const auto atFirst = m_session->world().pace().behind;
         m_session->world().setSpeed(before);
-        QTest::qWait(2500); // so long the clocks drift apart
+        QVERIFY(eventually(
+            [&] { return behind == 0 || halab::seconds(m_session->world().pace().behind - atFirst) / behind >= 1; }));
         m_session->world().setSpeed(then);
         const auto snapshot = m_session->snapshot();
         m_url = "http://" + QString::fromStdString(snapshot.nodes[1].address);
@@ -96,6 +100,6 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(AmtoolLabTest, "amtool_lab")
+HALAB_REAL_TIME_TEST(AmtoolLabTest, "amtool_lab")
 
 #include "amtool_lab_test.moc"

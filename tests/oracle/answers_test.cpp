@@ -4,7 +4,7 @@
 #include "oracle/prometheus_pair.h"
 #include "oracle/raw_server.h"
 #include "support/raw_answers.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QRegularExpression>
 
@@ -166,20 +166,18 @@ private Q_SLOTS:
             post(port, "/api/v2/alerts", R"([{"labels":{"alertname":"Down"},"startsAt":"2026-01-01T00:00:00Z"}])");
             static const QRegularExpression receiver("receiver=r(\\d+) "),
                 error(" err=(\"(?:[^\"\\\\]|\\\\.)*\"|\\S+)");
-            eventually(
-                [&] {
-                    for (const auto& line : program.log().split('\n')) {
-                        const auto number = receiver.match(QString::fromUtf8(line));
-                        if (!number.hasMatch() || found.contains(number.captured(1).toInt()))
-                            continue;
-                        if (line.contains("Notify success"))
-                            found[number.captured(1).toInt()] = "sent";
-                        else if (line.contains("Notify attempt failed"))
-                            found[number.captured(1).toInt()] =
-                                error.match(QString::fromUtf8(line)).captured(1).toUtf8();
-                    }
-                    return found.size() == static_cast<qsizetype>(cases.size());
-                });
+            eventually([&] {
+                for (const auto& line : program.log().split('\n')) {
+                    const auto number = receiver.match(QString::fromUtf8(line));
+                    if (!number.hasMatch() || found.contains(number.captured(1).toInt()))
+                        continue;
+                    if (line.contains("Notify success"))
+                        found[number.captured(1).toInt()] = "sent";
+                    else if (line.contains("Notify attempt failed"))
+                        found[number.captured(1).toInt()] = error.match(QString::fromUtf8(line)).captured(1).toUtf8();
+                }
+                return found.size() == static_cast<qsizetype>(cases.size());
+            });
             for (auto& outcome : found)
                 outcome.replace(":" + QByteArray::number(server.port()), ":PORT");
             for (auto at = followed.begin(); at != followed.end(); ++at)
@@ -197,5 +195,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(AnswersTest, "answers")
+HALAB_REAL_TIME_TEST(AnswersTest, "answers")
 #include "answers_test.moc"

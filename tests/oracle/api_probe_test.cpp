@@ -317,8 +317,6 @@ private:
         const auto recordedNow = api_probe::recordedNow(exchange);
         if (exchange.body.isEmpty() || m_recordedNow == recordedNow)
             return;
-        // A silence is updated in place only within the second that it started in: begin early in one.
-        QVERIFY(eventually([] { return QTime::currentTime().msec() < 300; }, 2000));
         m_recordedNow = recordedNow;
         m_passed = recordedNow.secsTo(QDateTime::currentDateTimeUtc());
     }
@@ -344,8 +342,16 @@ private:
 
     HttpAnswer ask(Side& side, const Exchange& exchange) const
     {
-        const auto answer = http(side.port, exchange.method, translated(side, exchange.target),
-            translated(side, exchange.body), exchange.headers);
+        auto body = translated(side, exchange.body);
+        if (exchange.name == "update in place") {
+            // That needs the second in which the silence started on this side, as in the recording.
+            const auto silence = QJsonDocument::fromJson(body);
+            const auto stored = http(side.port, "GET", "/api/v2/silence/" + silence["id"].toString().toUtf8()).json();
+            constexpr int toTheSecond = 19;
+            body.replace(silence["startsAt"].toString().left(toTheSecond).toUtf8(),
+                stored["startsAt"].toString().left(toTheSecond).toUtf8());
+        }
+        const auto answer = http(side.port, exchange.method, translated(side, exchange.target), body, exchange.headers);
         side.learnId(answer.body);
         return answer;
     }

@@ -36,7 +36,7 @@ private Q_SLOTS:
     void cleanup()
     {
         for (const auto& [kind, port] : m_ports)
-            QVERIFY2(http(port, "GET", "/-/healthy", {}, {}, 2000).status == 200, m_programs[kind]->why());
+            QVERIFY2(http(port, "GET", "/-/healthy").status == 200, m_programs[kind]->why());
     }
 
     void everyDoorRefusesAHundredMegabytes_data()
@@ -92,10 +92,11 @@ private Q_SLOTS:
             clients.back()->write(beginnings[i % 4]);
             clients.back()->flush();
         }
-        QElapsedTimer timer;
-        timer.start();
         QCOMPARE(http(m_ports[kind], "GET", "/metrics").status, 200);
-        QVERIFY(timer.elapsed() < 2000);
+        // It has answered without waiting for them to give up, or for a timeout to end them.
+        QCoreApplication::processEvents();
+        for (const auto& client : clients)
+            QVERIFY(client->state() == QAbstractSocket::ConnectedState && client->bytesAvailable() == 0);
     }
 
     void aTakenPort_data() { kinds(); }

@@ -5,6 +5,9 @@
 
 #include <QRandomGenerator>
 
+#include <poll.h>
+#include <sys/socket.h>
+
 using namespace halab::test;
 
 namespace {
@@ -78,10 +81,26 @@ private Q_SLOTS:
 
     void aBodyOfAHundredMegabytes()
     {
-        const auto answer = http(m_port, "POST", "/api/v2/alerts", QByteArray(100'000'000, 'x'),
-            {{"Content-Type", "application/json"}}, 20'000);
-        // The answer may be lost where the connection is reset under the rest of the body.
-        QVERIFY(answer.status == 413 || answer.status == 0);
+        QTcpSocket socket;
+        socket.connectToHost(QHostAddress::LocalHost, static_cast<quint16>(m_port));
+        QVERIFY(socket.waitForConnected(hangLimit));
+        const QByteArray request = "POST /api/v2/alerts HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
+                                   "Content-Length: 100000000\r\n\r\n" +
+            QByteArray(100'000'000, 'x');
+        // The connection may be reset under the rest of the body. Qt would then drop the answer, which the system keeps.
+        const int descriptor = static_cast<int>(socket.socketDescriptor());
+        const auto isReadyFor = [descriptor](short event) {
+            pollfd wait{descriptor, event, 0};
+            return ::poll(&wait, 1, hangLimit) == 1;
+        };
+        for (qsizetype at = 0, sent = 0; at < request.size() && sent >= 0; at += sent) {
+            QVERIFY(isReadyFor(POLLOUT));
+            sent = ::send(descriptor, request.constData() + at, size_t(request.size() - at), MSG_NOSIGNAL);
+        }
+        QVERIFY(isReadyFor(POLLIN));
+        QByteArray answer(12, '\0');
+        QVERIFY(::recv(descriptor, answer.data(), size_t(answer.size()), 0) > 0);
+        QCOMPARE(answer, QByteArray("HTTP/1.1 413"));
     }
 
     void aBodyThatClaimsAHundredMegabytes()
@@ -102,13 +121,14 @@ private Q_SLOTS:
             clients.push_back(std::make_unique<QTcpSocket>());
             clients.back()->connectToHost(QHostAddress::LocalHost, static_cast<quint16>(m_port));
             QVERIFY(clients.back()->waitForConnected(hangLimit));
-            clients.back()->write(i % 2 ? "POST /api/v2/alerts HTTP/1.1\r\nContent-Length: 10\r\n\r\n[" : "GET /");
+            clients.back()->write(i % 2 ? "POST /api/v2/alerts HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n[" : "GET /");
             clients.back()->flush();
         }
-        QElapsedTimer timer;
-        timer.start();
         QCOMPARE(http(m_port, "GET", "/api/v2/status").status, 200);
-        QVERIFY(timer.elapsed() < 2000);
+        // It has answered without waiting for them to give up, or for a timeout to end them.
+        QCoreApplication::processEvents();
+        for (const auto& client : clients)
+            QVERIFY(client->state() == QAbstractSocket::ConnectedState && client->bytesAvailable() == 0);
     }
 
     void deeplyNestedJson()

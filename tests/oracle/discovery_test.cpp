@@ -2,9 +2,7 @@
 
 #include "oracle/discovery/discovering_pair.h"
 #include "oracle/discovery/stand_ins.h"
-#include "support/registry.h"
-
-#include <cstdio>
+#include "support/real_time.h"
 
 namespace dns = halab::dns;
 using namespace halab::test;
@@ -30,39 +28,6 @@ class DiscoveryOracleTest : public QObject {
     }
 
 private Q_SLOTS:
-    void files_data() { addReleases(); }
-    void files()
-    {
-        QFETCH(QString, release);
-        if (!DiscoveringPair::hasOriginal(release))
-            QSKIP("needs this release of Prometheus");
-        DiscoveringPair pair(release, R"(
-- job_name: files
-  file_sd_configs: [{files: ['targets/*.json', 'targets/*.yml']}]
-  relabel_configs: [{source_labels: [drop], regex: 'yes', action: drop}]
-)");
-        const auto put = [&pair](const char* name, const QByteArray& text) {
-            writeFile(pair.folder.filePath("new"), text);
-            const auto place = pair.folder.filePath(QString("targets/") + name);
-            // In one step: a file that is gone for a moment has no targets.
-            std::rename(qPrintable(pair.folder.filePath("new")), qPrintable(place));
-        };
-        QVERIFY(QDir(pair.folder.path()).mkdir("targets"));
-        put("a.json",
-            R"([{"targets": ["127.0.0.1:1", "127.0.0.1:2"], "labels": {"env": "lab", "__meta_own": "x"}}, {"targets": ["127.0.0.1:3"], "labels": {"drop": "yes"}}])");
-        QVERIFY2(pair.isReady(), pair.logs().constData());
-        AGREE_ON(pair, 3);
-        put("b.yml", "- targets: ['127.0.0.1:4']\n  labels: {zone: b}\n");
-        AGREE_ON(pair, 4);
-        put("a.json", "[1"); // broken: what it named stays
-        put("b.yml", "- targets: ['127.0.0.1:4', '127.0.0.1:5']\n");
-        AGREE_ON(pair, 5);
-        put("a.json", "[]");
-        AGREE_ON(pair, 2);
-        QVERIFY(QFile::remove(pair.folder.filePath("targets/b.yml")));
-        AGREE_ON(pair, 0);
-    }
-
     void servers_data() { addReleases(); }
     void servers()
     {
@@ -90,7 +55,8 @@ private Q_SLOTS:
         AGREE_ON(pair, 2 + containers);
         status = "500 Internal Server Error";
         list = "[]";
-        QTest::qWait(3000); // both have heard it; nothing may change
+        // Nothing may change. Targets are handed on at every fifth refresh.
+        QVERIFY2(pair.bothCount("prometheus_sd_http_failures_total", 6), pair.logs().constData());
         AGREE_ON(pair, 2 + containers);
         status = "200 OK";
         AGREE_ON(pair, containers);
@@ -170,5 +136,5 @@ private:
     }
 };
 
-HALAB_TEST(DiscoveryOracleTest, "discovery")
+HALAB_REAL_TIME_TEST(DiscoveryOracleTest, "discovery")
 #include "discovery_test.moc"

@@ -3,7 +3,7 @@
 
 #include "oracle/mail_sink.h"
 #include "oracle/raw_server.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <array>
 
@@ -24,6 +24,15 @@ class NamesOracleTest : public QObject {
     static QByteArray health(int port)
     {
         return http(port, "GET", "/api/v1/targets").json()["data"]["activeTargets"][0]["health"].toString().toUtf8();
+    }
+
+    static int failedScrapes(int port)
+    {
+        const auto question = QByteArray("count_over_time(up[1h]) - sum_over_time(up[1h])").toPercentEncoding();
+        return http(port, "GET", "/api/v1/query?query=" + question)
+            .json()["data"]["result"][0]["value"][1]
+            .toString()
+            .toInt();
     }
 
 private Q_SLOTS:
@@ -66,20 +75,12 @@ private Q_SLOTS:
 
         writeFile(hosts, "127.0.0.12 exporter.test\n"); // the same file, as the mount needs it
         server = std::make_unique<RawServer>(answer, QHostAddress("127.0.0.12"), place);
-        QElapsedTimer timer;
-        timer.start();
-        std::array<qint64, 2> upAfter{-1, -1};
-        // Who remembers an answer for a minute does not come in time.
-        eventually(
-            [&] {
-                for (std::size_t i = 0; i < 2; ++i)
-                    if (upAfter[i] < 0 && health(ports[i]) == "up")
-                        upAfter[i] = timer.elapsed();
-                return upAfter[0] >= 0 && upAfter[1] >= 0;
-            });
-        qInfo("up again after: real %lld ms, ours %lld ms", upAfter[0], upAfter[1]);
-        QVERIFY(upAfter[0] >= 0);
-        QVERIFY(upAfter[1] >= 0);
+        const std::array before{failedScrapes(ports[0]), failedScrapes(ports[1])};
+        for (std::size_t i = 0; i < 2; ++i) {
+            QVERIFY2(eventually([&] { return health(ports[i]) == "up"; }), programs[i]->why());
+            // A program that remembers an address for a minute fails sixty times.
+            QVERIFY(failedScrapes(ports[i]) - before[i] < 30);
+        }
     }
 
     void aSmarthostWithTwoAddresses_data()
@@ -115,5 +116,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(NamesOracleTest, "names")
+HALAB_REAL_TIME_TEST(NamesOracleTest, "names")
 #include "names_test.moc"

@@ -2,7 +2,7 @@
 // rules, files and Alertmanagers away.
 
 #include "oracle/prometheus_pair.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 using namespace halab::test;
 
@@ -85,5 +85,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(OwnSeriesTest, "own_series")
+HALAB_REAL_TIME_TEST(OwnSeriesTest, "own_series")
 #include "own_series_test.moc"

@@ -5,7 +5,7 @@
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "oracle/processes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -340,8 +340,7 @@ class ProductionTest : public QObject {
     void asksOneServer(const QString& command)
     {
         Typed asked;
-        QVERIFY2(
-            eventually([&] { return (asked = type(command)).out.contains("=> 1 @"); }), asked.err.constData());
+        QVERIFY2(eventually([&] { return (asked = type(command)).out.contains("=> 1 @"); }), asked.err.constData());
     }
 
     void asksBothServers(const QString& command)
@@ -356,8 +355,7 @@ class ProductionTest : public QObject {
     {
         static const QRegularExpression some("samples_failed_total\\{.*\\} [1-9]");
         Typed asked;
-        QVERIFY2(eventually([&] { return some.match((asked = type(command)).out).hasMatch(); }),
-            asked.out.constData());
+        QVERIFY2(eventually([&] { return some.match((asked = type(command)).out).hasMatch(); }), asked.out.constData());
     }
 
     void readsAFolder(const QString& command)
@@ -485,6 +483,6 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(ProductionTest, "production")
+HALAB_REAL_TIME_TEST(ProductionTest, "production")
 
 #include "production_test.moc"

@@ -2,7 +2,7 @@
 // where it is unpacked, so that both are held to the same.
 
 #include "oracle/processes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 using namespace halab::test;
 
@@ -149,5 +149,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(PrometheusAgentTest, "prometheus_agent")
+HALAB_REAL_TIME_TEST(PrometheusAgentTest, "prometheus_agent")
 #include "prometheus_agent_test.moc"

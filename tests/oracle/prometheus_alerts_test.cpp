@@ -1,7 +1,7 @@
 // Alerts across the border: ours to a real Alertmanager, a real Prometheus' to ours.
 
 #include "oracle/processes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QJsonArray>
 
@@ -136,5 +136,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(PrometheusAlertsTest, "prometheus_alerts")
+HALAB_REAL_TIME_TEST(PrometheusAlertsTest, "prometheus_alerts")
 #include "prometheus_alerts_test.moc"

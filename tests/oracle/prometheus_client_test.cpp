@@ -3,7 +3,7 @@
 
 #include "oracle/processes.h"
 #include "support/certificates.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <array>
 #include <map>
@@ -58,14 +58,14 @@ class PrometheusClientTest : public QObject {
             more;
     }
 
-    static std::map<QString, QString> errors(int port)
+    /// Health and last error, by job.
+    static void addErrors(std::map<QString, QString>& found, int port)
     {
-        std::map<QString, QString> found;
-        for (const QJsonValue target : http(port, "GET", "/api/v1/targets").json()["data"]["activeTargets"].toArray())
-            if (target["health"] != "unknown")
-                found[target["scrapePool"].toString()] =
-                    target["health"].toString() + " " + target["lastError"].toString();
-        return found;
+        for (const QJsonValue target : http(port, "GET", "/api/v1/targets").json()["data"]["activeTargets"].toArray()) {
+            const auto error = target["lastError"].toString();
+            if (target["health"] != "unknown" && !error.endsWith("deadline exceeded") && !error.endsWith("timeout"))
+                found[target["scrapePool"].toString()] = target["health"].toString() + " " + error;
+        }
     }
 
 private Q_SLOTS:
@@ -87,9 +87,10 @@ private Q_SLOTS:
     void targets()
     {
         const int asked = freePort(), real = freePort(), ours = freePort();
-        const Program target(ourProgram(),
+        Program target(ourProgram(),
             QStringList{"prometheus"} + flags(asked, {"--config.file=empty.yml", "--web.config.file=web.yml"}),
             m_folder.path());
+        QVERIFY2(eventually([&] { return target.log().contains("TLS is "); }), target.why());
         QByteArray jobs = "global: {scrape_interval: 1s, scrape_timeout: 1s}\nscrape_configs:\n";
         for (const auto& [name, settings] : jobRows)
             jobs += QByteArray("- {job_name: ") + name + ", " + settings + ", static_configs: [{targets: ['" +
@@ -100,19 +101,17 @@ private Q_SLOTS:
             ourProgram(), QStringList{"prometheus"} + flags(ours, {"--config.file=jobs.yml"}), m_folder.path());
         QVERIFY2(mine.isReady(ours), mine.why());
         QVERIFY2(theirs.isReady(real), theirs.why());
-        QVERIFY(eventually(
-            [&] { return errors(ours).size() == jobRows.size() && errors(real).size() == jobRows.size(); }));
-        // The first scrapes may come before the target serves.
-        const auto isSettled = [&] { return errors(ours) == errors(real); };
-        if (!eventually(isSettled)) {
-            const auto expected = errors(real);
-            for (const auto& [job, error] : errors(ours))
-                if (error != expected.at(job))
-                    qWarning().noquote() << job << "\n  real:" << expected.at(job) << "\n  ours:" << error;
-            QFAIL("errors differ");
-        }
+        // Until each target has had a scrape that did not time out.
+        std::map<QString, QString> expected, got;
+        QVERIFY(eventually([&] {
+            addErrors(expected, real);
+            addErrors(got, ours);
+            return expected.size() == jobRows.size() && got.size() == jobRows.size();
+        }));
+        for (const auto& [job, error] : expected)
+            QCOMPARE(QString(job + ": " + got[job]), QString(job + ": " + error));
         for (const char* job : {"right", "password_file", "unverified", "its_other_name"})
-            QCOMPARE(errors(ours)[job], "up ");
+            QCOMPARE(got[job], "up ");
     }
 
     void alerts_data()
@@ -157,5 +156,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(PrometheusClientTest, "prometheus_client")
+HALAB_REAL_TIME_TEST(PrometheusClientTest, "prometheus_client")
 #include "prometheus_client_test.moc"

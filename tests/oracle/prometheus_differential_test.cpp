@@ -1,7 +1,7 @@
 // Ours and a real Prometheus side by side: the same files, the same target, the same questions.
 
 #include "oracle/processes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -232,5 +232,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(PrometheusDifferentialTest, "prometheus_differential")
+HALAB_REAL_TIME_TEST(PrometheusDifferentialTest, "prometheus_differential")
 #include "prometheus_differential_test.moc"

@@ -3,7 +3,7 @@
 
 #include "oracle/exposition/body_server.h"
 #include "oracle/prometheus_pair.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 using namespace halab::test;
 
@@ -186,5 +186,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(PrometheusFederateTest, "prometheus_federate")
+HALAB_REAL_TIME_TEST(PrometheusFederateTest, "prometheus_federate")
 #include "prometheus_federate_test.moc"

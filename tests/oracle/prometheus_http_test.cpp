@@ -10,17 +10,23 @@ using namespace halab::test;
 
 namespace {
 
-/// What comes back when these bytes are sent, and then nothing more; header fields sorted, without the time.
-QByteArray exchanged(int port, const QByteArray& bytes, bool endsSending)
+/// Sends these bytes, and then nothing more.
+std::unique_ptr<QTcpSocket> sentTo(int port, const QByteArray& bytes, bool endsSending = false)
 {
-    QTcpSocket socket;
-    socket.connectToHost(QHostAddress::LocalHost, static_cast<quint16>(port));
-    if (!socket.waitForConnected(hangLimit))
-        return "not connected";
-    socket.write(bytes);
-    socket.flush();
+    auto socket = std::make_unique<QTcpSocket>();
+    socket->connectToHost(QHostAddress::LocalHost, static_cast<quint16>(port));
+    if (!socket->waitForConnected(hangLimit))
+        qFatal("port %d refuses connections", port);
+    socket->write(bytes);
+    socket->flush();
     if (endsSending)
-        ::shutdown(static_cast<int>(socket.socketDescriptor()), SHUT_WR);
+        ::shutdown(static_cast<int>(socket->socketDescriptor()), SHUT_WR);
+    return socket;
+}
+
+/// What comes back until the connection ends; header fields sorted, without the time.
+QByteArray answerOn(QTcpSocket& socket)
+{
     QByteArray got;
     while (socket.state() == QAbstractSocket::ConnectedState && socket.waitForReadyRead(hangLimit))
         got += socket.readAll();
@@ -56,7 +62,7 @@ private Q_SLOTS:
         if (!PrometheusPair::isInstalled())
             QSKIP("needs prometheus on the PATH, and halab");
         const auto failed = m_pair.start("global: {scrape_interval: 1h}\n",
-            {"--web.enable-remote-write-receiver", "--web.enable-admin-api", "--web.read-timeout=2s"});
+            {"--web.enable-remote-write-receiver", "--web.enable-admin-api"});
         QVERIFY2(failed.isEmpty(), failed.constData());
         const auto refused = m_pair.write(
             wire::series({{"__name__", "a"}, {"x", "1"}}, {{m_pair.time, 1}}) + wire::series({{"__name__", "b"}, {"x", "2"}}, {{m_pair.time, 2}}));
@@ -76,13 +82,31 @@ private Q_SLOTS:
             "GET /a b HTTP/1.1\r\nHost: a\r\n\r\n", "GET a HTTP/1.1\r\nHost: a\r\n\r\n", "GET /\x01 HTTP/1.1\r\nHost: a\r\n\r\n", "GET /%zz HTTP/1.1\r\nHost: a\r\n\r\n",
             "GET /\xe9 HTTP/1.1\r\nHost: a\r\n" + close, "HEAD /-/healthy HTTP/1.1\r\nHost: a\r\n" + close, "OPTIONS /api/v1/x/y HTTP/1.1\r\nHost: a\r\n" + close, "OPTIONS * HTTP/1.1\r\nHost: a\r\n" + close};
         for (const auto& request : requests)
-            m_pair.compare(request.left(200), exchanged(m_pair.realPort, request, false), exchanged(m_pair.ourPort, request, false));
-        // Half of one, and the end; half of one, and silence.
+            m_pair.compare(request.left(200), answerOn(*sentTo(m_pair.realPort, request)), answerOn(*sentTo(m_pair.ourPort, request)));
+        // Half of one, and the end.
         for (const QByteArray& half : {QByteArray("GET / HT"), line, line + "X: b"})
-            m_pair.compare(half + " (end)", exchanged(m_pair.realPort, half, true), exchanged(m_pair.ourPort, half, true));
-        for (const QByteArray& half : {QByteArray(), line, line + "X: b"})
-            m_pair.compare(half + " (silence)", exchanged(m_pair.realPort, half, false), exchanged(m_pair.ourPort, half, false));
+            m_pair.compare(half + " (end)", answerOn(*sentTo(m_pair.realPort, half, true)), answerOn(*sentTo(m_pair.ourPort, half, true)));
         QCOMPARE(m_pair.different(), 0);
+    }
+
+    /// With a pair of its own, because a short timeout would also cut long requests on a busy machine.
+    void halfARequestAndSilence()
+    {
+        PrometheusPair pair;
+        const auto failed = pair.start("global: {scrape_interval: 1h}\n", {"--web.read-timeout=2s"});
+        QVERIFY2(failed.isEmpty(), failed.constData());
+        const QByteArray line = "GET /-/healthy HTTP/1.1\r\nHost: a\r\n";
+        const QByteArrayList halves{"", line, line + "X: b"};
+        std::vector<std::unique_ptr<QTcpSocket>> real, ours;
+        for (const auto& half : halves) {
+            real.push_back(sentTo(pair.realPort, half));
+            ours.push_back(sentTo(pair.ourPort, half));
+        }
+        for (std::size_t i = 0; i < real.size(); ++i) {
+            pair.compare(halves[qsizetype(i)] + " (silence)", answerOn(*real[i]), answerOn(*ours[i]));
+            QCOMPARE(ours[i]->state(), real[i]->state());
+        }
+        QCOMPARE(pair.different(), 0);
     }
 
     void addresses()

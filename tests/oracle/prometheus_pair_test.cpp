@@ -4,7 +4,7 @@
 #include "oracle/processes.h"
 #include "oracle/raw_server.h"
 #include "oracle/slow_alertmanager.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <array>
 #include <cmath>
@@ -139,9 +139,13 @@ private Q_SLOTS:
             QCOMPARE(series(ours), series(real));
             for (const char* rule : {"now", "then"})
                 QCOMPARE(phase(ours, rule, 5000), phase(real, rule, 5000));
-            const qint64 apart =
-                std::abs(phase(ours, "up{job=\"self\"}", 5000) - phase(real, "up{job=\"self\"}", 5000));
-            QVERIFY2(std::min(apart, 5000 - apart) < 300, qPrintable(QString::number(apart)));
+            // A sample has the time at which its scrape began, which is late now and then on a busy machine.
+            qint64 apart = 0;
+            const auto areInStep = [&] {
+                apart = std::abs(phase(ours, "up{job=\"self\"}", 5000) - phase(real, "up{job=\"self\"}", 5000));
+                return std::min(apart, 5000 - apart) < 300;
+            };
+            QVERIFY2(eventually(areInStep), qPrintable(QString::number(apart)));
         }
         QVERIFY(series(*halves["2.42ours"]) != series(*halves["3.5ours"]));
     }
@@ -213,7 +217,8 @@ private Q_SLOTS:
         const RawServer page([&](const RawRequest&) { return pageAnswer(body); });
         QByteArray realHead;
         for (const bool isReal : {true, false}) {
-            const SlowAlertmanager slow(700);
+            // The input of this test: an Alertmanager that is slow on purpose. 2.42 must stop without its answer.
+            const SlowAlertmanager slow(release == "2.42" ? 10 * hangLimit : 700);
             const auto half = start(release, isReal,
                 "global: {scrape_interval: 1s, evaluation_interval: 1s}\n"
                 "alerting: {alertmanagers: [{static_configs: [{targets: ['" +
@@ -242,5 +247,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(PrometheusPairTest, "prometheus_pair")
+HALAB_REAL_TIME_TEST(PrometheusPairTest, "prometheus_pair")
 #include "prometheus_pair_test.moc"

@@ -3,7 +3,7 @@
 
 #include "lab/support.h"
 #include "oracle/processes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QObject>
 
@@ -90,5 +90,5 @@ private:
     std::map<QString, std::unique_ptr<QProcess>> m_played; ///< by exercise
 };
 
-HALAB_TEST(RealProgramsTest, "real_programs")
+HALAB_REAL_TIME_TEST(RealProgramsTest, "real_programs")
 #include "real_programs_test.moc"

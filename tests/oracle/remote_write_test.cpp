@@ -3,7 +3,7 @@
 
 #include "oracle/processes.h"
 #include "oracle/raw_server.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QDateTime>
 #include <QThread>
@@ -24,7 +24,7 @@ public:
 
     int port() const { return m_server.port(); }
     Mood mood = Mood::Fair;
-    int refused = 0;
+    int refused = 0, lost = 0, passed = 0; ///< requests; lost ones found no store
 
 private:
     QByteArray answer(const RawRequest& request)
@@ -35,11 +35,12 @@ private:
             return "HTTP/1.1 " + status + "\r\nRetry-After: 1\r\nContent-Length: 5\r\nConnection: close\r\n\r\nfull\n";
         }
         if (mood == Mood::Slow)
-            QThread::msleep(300);
+            QThread::msleep(300); // the input of this test: a store that is slow on purpose
         QList<QPair<QByteArray, QByteArray>> headers;
         for (const char* name : {"Content-Type", "Content-Encoding", "X-Prometheus-Remote-Write-Version"})
             headers.append({name, request.field(name)});
-        const auto given = http(m_store, "POST", "/api/v1/write", request.body, headers, 5000);
+        const auto given = http(m_store, "POST", "/api/v1/write", request.body, headers);
+        ++(given.status == 0 ? lost : passed);
         if (given.status == 0)
             return {}; // nobody there: the connection ends
         QByteArray head = "HTTP/1.1 " + QByteArray::number(given.status) + " X\r\nConnection: close\r\n";
@@ -141,16 +142,22 @@ private Q_SLOTS:
             QVERIFY2(sender.program->isReady(sender.port), sender.program->why());
         QVERIFY(eventually([&] { return !store.samples("up").isEmpty(); }));
 
-        store.program.reset(); // a stop and a start again
-        QTest::qWait(3000);
+        // Each state lasts for some requests of each sender.
+        const auto grows = [](const int& requests, int by) {
+            const int wanted = requests + by;
+            return eventually([&] { return requests >= wanted; });
+        };
+        QVERIFY2(store.program->stop(), store.program->why());
+        QVERIFY(grows(middleman.lost, 16));
         store.start();
         QVERIFY2(store.program->isReady(store.port), store.program->why());
-        QTest::qWait(1000);
-        for (const auto mood : {Middleman::Mood::Slow, Middleman::Mood::Full, Middleman::Mood::Fair}) {
-            middleman.mood = mood;
-            QTest::qWait(4000);
-        }
-        QVERIFY(middleman.refused > 0);
+        QVERIFY(grows(middleman.passed, 4));
+        middleman.mood = Middleman::Mood::Slow;
+        QVERIFY(grows(middleman.passed, 12));
+        middleman.mood = Middleman::Mood::Full;
+        QVERIFY(grows(middleman.refused, 8));
+        middleman.mood = Middleman::Mood::Fair;
+        QVERIFY(grows(middleman.passed, 8));
 
         for (int i = 0; i < 2; ++i) {
             // What the sender has now, the store will have.
@@ -174,5 +181,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(OracleRemoteWriteTest, "remote_write")
+HALAB_REAL_TIME_TEST(OracleRemoteWriteTest, "remote_write")
 #include "remote_write_test.moc"

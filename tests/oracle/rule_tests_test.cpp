@@ -139,9 +139,14 @@ private Q_SLOTS:
     /// The same XML, but for the second in which it was written.
     void reportsTheSame()
     {
-        if (!isLater(300))
-            QSKIP("This release has no --junit.");
         const QTemporaryDir temporary;
+        if (!isLater(300)) { // this release has no --junit
+            const QStringList words{"--junit=" + temporary.filePath("junit.xml"), "good.yml"};
+            for (const auto& ran : {test(installed("promtool"), words),
+                     test(ourProgram(), QStringList{"--like=" + comparedPrometheus()} + words)})
+                QVERIFY2(ran.code != 0 && ran.err.contains("unknown long flag '--junit'"), ran.err.constData());
+            return;
+        }
         const auto report = [&](const QString& program, const QStringList& like) {
             const auto file = temporary.filePath("junit.xml");
             test(program,

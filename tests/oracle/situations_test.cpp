@@ -4,7 +4,7 @@
 #include "oracle/exposition/body_server.h"
 #include "oracle/prometheus_pair.h"
 #include "oracle/situations/situations.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 using namespace halab::test;
 
@@ -75,15 +75,12 @@ private Q_SLOTS:
         const auto why = m_pair.start(configuration(), {});
         QVERIFY2(why.isEmpty(), why.constData());
         // Targets come five seconds after the start, and rules need two rounds to see them.
-        QVERIFY2(
-            eventually(
-                [&] {
-                    return !alertsOf(m_pair.realPort).isEmpty() &&
-                        alertsOf(m_pair.realPort).size() == alertsOf(m_pair.ourPort).size() &&
-                        valuesOf(m_pair.ourPort, "count_over_time(ALERTS{alertname=\"TooWarm\"}[1m]) > 2").size() ==
-                        1 &&
-                        valuesOf(m_pair.realPort, "count_over_time(ALERTS{alertname=\"TooWarm\"}[1m]) > 2").size() == 1;
-                }),
+        QVERIFY2(eventually([&] {
+            return !alertsOf(m_pair.realPort).isEmpty() &&
+                alertsOf(m_pair.realPort).size() == alertsOf(m_pair.ourPort).size() &&
+                valuesOf(m_pair.ourPort, "count_over_time(ALERTS{alertname=\"TooWarm\"}[1m]) > 2").size() == 1 &&
+                valuesOf(m_pair.realPort, "count_over_time(ALERTS{alertname=\"TooWarm\"}[1m]) > 2").size() == 1;
+        }),
             m_pair.ours->why());
     }
 
@@ -107,5 +104,5 @@ private Q_SLOTS:
     void alertsAndTheirTexts() { QCOMPARE(alertsOf(m_pair.ourPort), alertsOf(m_pair.realPort)); }
 };
 
-HALAB_TEST(SituationsTest, "situations")
+HALAB_REAL_TIME_TEST(SituationsTest, "situations")
 #include "situations_test.moc"

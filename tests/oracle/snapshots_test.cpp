@@ -1,12 +1,11 @@
 // The files that an Alertmanager leaves behind are understood by the other program.
 
+#include "oracle/cluster_signs.h"
 #include "oracle/compared_release.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
 
 #include <QDateTime>
-
-#include <csignal>
 
 using namespace halab::test;
 
@@ -47,7 +46,9 @@ private Q_SLOTS:
             QVERIFY2(first->isReady(port), first->why());
             createSilences(port);
             QCOMPARE(post(port, "/api/v2/alerts", alert).status, 200);
-            QVERIFY2(eventually([&] { return notifications(name) == 1; }), first->why());
+            // The first flush is in the notification log when the second one reads it.
+            QVERIFY2(eventually([&] { return logQueries(port) >= 2; }), first->why());
+            QCOMPARE(notifications(name), 1);
             silences = http(port, "GET", "/api/v2/silences").body;
             QVERIFY(first->stop());
             QCOMPARE(first->exitCode(), 0);
@@ -58,7 +59,7 @@ private Q_SLOTS:
         QCOMPARE(http(port, "GET", "/api/v2/silences").body, silences);
         // The log says that this alert has been notified.
         QCOMPARE(post(port, "/api/v2/alerts", alert).status, 200);
-        QVERIFY2(eventually([&] { return queries(port) >= 2; }), second->why());
+        QVERIFY2(eventually([&] { return logQueries(port) >= 2; }), second->why());
         QCOMPARE(notifications(name), 1);
     }
 
@@ -100,18 +101,12 @@ private Q_SLOTS:
     {
         QFETCH(QString, store);
         QFETCH(QByteArray, bytes);
+        const auto real = outcomeWith(true, store, bytes), ours = outcomeWith(false, store, bytes);
+        QCOMPARE(ours.exitCode, real.exitCode);
         if (comparedTraits().knows(32))
-            QSKIP("since 0.32 another library reads the records, with other words and another order of fields");
-        QList<Outcome> outcomes;
-        for (const bool real : {true, false}) {
-            // A program may be ready before it has learnt to catch a signal.
-            do
-                outcomes << outcomeWith(real, store, bytes);
-            while (outcomes.back().exitCode == SIGTERM && (outcomes.removeLast(), true));
-        }
-        QCOMPARE(outcomes[1].exitCode, outcomes[0].exitCode);
-        QCOMPARE(outcomes[1].complaint, outcomes[0].complaint);
-        QCOMPARE(outcomes[1].fileAfter.toHex(), outcomes[0].fileAfter.toHex());
+            return; // another library reads the records, with other words and another order of fields
+        QCOMPARE(ours.complaint, real.complaint);
+        QCOMPARE(ours.fileAfter.toHex(), real.fileAfter.toHex());
     }
 
 private:
@@ -137,7 +132,8 @@ private:
         writeFile(data.filePath(store), bytes);
         int port = 0;
         auto program = start(real, data.path(), port);
-        if (program->isReady(port))
+        // The real one is ready before it catches signals, but it answers a reload only afterwards.
+        if (program->isReady(port) && post(port, "/-/reload", {}).status == 200)
             program->stop();
         program->waitForEnd();
         Outcome outcome{program->exitCode(), {}, {}};
@@ -205,7 +201,7 @@ private:
                     http(port, "DELETE", "/api/v2/silence/" + answer.json()["silenceID"].toString().toUtf8()).status,
                     200);
         }
-        QTest::qWait(5); // an expired silence is listed as expired after its end
+        QVERIFY(eventually([&] { return http(port, "GET", "/api/v2/silences").body.contains("\"expired\""); }));
     }
     int notifications(const QString& alertname) const
     {
@@ -214,13 +210,6 @@ private:
         for (const auto& one : all)
             count += one.toObject()["alerts"][0]["labels"]["alertname"].toString() == alertname;
         return count;
-    }
-    static double queries(int port)
-    {
-        for (const auto& line : http(port, "GET", "/metrics").body.split('\n'))
-            if (line.startsWith("alertmanager_nflog_queries_total "))
-                return line.mid(33).toDouble();
-        return -1;
     }
 
     QTemporaryDir m_folder;

@@ -2,7 +2,7 @@
 
 // The real Prometheus and ours with the same jobs, and the targets that both have.
 
-#include "oracle/processes.h"
+#include "oracle/cluster_signs.h"
 
 namespace halab::test {
 
@@ -50,16 +50,22 @@ public:
     bool isReady() { return m_real->isReady(m_realPort) && m_ours->isReady(m_ourPort); }
     QByteArray logs() { return m_real->log() + "\n--- ours\n" + m_ours->log(); }
 
+    /// Waits until a counter of each has reached this value.
+    bool bothCount(const QByteArray& series, int value) const
+    {
+        return eventually(
+            [&] { return metricSum(m_realPort, series) >= value && metricSum(m_ourPort, series) >= value; });
+    }
+
     /// Waits until the real one has so many targets and ours agrees; then empty, or the difference.
     QByteArray agreeOn(int count)
     {
         QStringList theirs, mine;
-        const bool agree = eventually(
-            [&] {
-                theirs = targetsAt(m_realPort);
-                mine = targetsAt(m_ourPort);
-                return theirs.size() == count && mine == theirs;
-            });
+        const bool agree = eventually([&] {
+            theirs = targetsAt(m_realPort);
+            mine = targetsAt(m_ourPort);
+            return theirs.size() == count && mine == theirs;
+        });
         if (agree)
             return {};
         QString out = QString("%1 targets, %2 of ours, expected %3\n").arg(theirs.size()).arg(mine.size()).arg(count);

@@ -6,7 +6,7 @@
 #include "oracle/exposition/body_server.h"
 #include "oracle/processes.h"
 #include "support/http_connection.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QDateTime>
 #include <QDirIterator>
@@ -152,7 +152,8 @@ class ExpositionDifferentialTest : public QObject {
 
     QByteArray configuration(const QByteArray& who) const
     {
-        const int interval = std::max<int>(1, static_cast<int>(m_bodies.size()) / 150);
+        // It is also the timeout, and one scrape that misses it is a difference.
+        const int interval = std::max<int>(3, static_cast<int>(m_bodies.size()) / 150);
         QByteArray out = "global: {scrape_interval: " + QByteArray::number(interval) +
             "s, scrape_timeout: " + QByteArray::number(interval) + "s}\nscrape_configs:\n";
         for (std::size_t job = 0; job < m_jobs; ++job) {
@@ -168,11 +169,11 @@ class ExpositionDifferentialTest : public QObject {
         return out;
     }
 
+    /// A scrape is stored when the next one of its target begins.
     bool scraped(int times)
     {
-        return eventually([&] { return m_server.leastAsked("real") >= times && m_server.leastAsked("ours") >= times; },
-                   200'000) &&
-            eventually([] { return false; }, 500) == false; // what was answered last is also stored
+        return eventually(
+            [&] { return m_server.leastAsked("real") > times && m_server.leastAsked("ours") > times; }, 200'000);
     }
 
     /// Until 3.0, series of a page that failed count as repeated in the next one. One that is too long therefore fails
@@ -235,7 +236,7 @@ private Q_SLOTS:
             ourProgram(), QStringList{"prometheus"} + arguments("ours", m_ourPort), m_folder.path());
         m_real = std::make_unique<Program>(installed("prometheus"), arguments("real", m_realPort), m_folder.path());
         QVERIFY2(m_ours->isReady(m_ourPort), m_ours->why());
-        QVERIFY2(m_real->isReady(m_realPort, 20'000), m_real->why());
+        QVERIFY2(m_real->isReady(m_realPort), m_real->why());
     }
 
     void scrapesAreEqual()
@@ -257,5 +258,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(ExpositionDifferentialTest, "exposition_differential")
+HALAB_REAL_TIME_TEST(ExpositionDifferentialTest, "exposition_differential")
 #include "exposition_differential_test.moc"

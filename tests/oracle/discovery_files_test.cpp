@@ -1,0 +1,54 @@
+// The same files of targets for the real Prometheus and for ours: both find the same targets, with the same labels.
+
+#include "oracle/discovery/discovering_pair.h"
+#include "support/real_time.h"
+
+#include <cstdio>
+
+using namespace halab::test;
+
+class DiscoveryFilesTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void files_data()
+    {
+        QTest::addColumn<QString>("release");
+        QTest::newRow("2.42") << "2.42";
+        QTest::newRow("3.5") << "3.5";
+    }
+    void files()
+    {
+        QFETCH(QString, release);
+        if (!DiscoveringPair::hasOriginal(release))
+            QSKIP("needs this release of Prometheus");
+        DiscoveringPair pair(release, R"(
+- job_name: files
+  file_sd_configs: [{files: ['targets/*.json', 'targets/*.yml']}]
+  relabel_configs: [{source_labels: [drop], regex: 'yes', action: drop}]
+)");
+        const auto put = [&pair](const char* name, const QByteArray& text) {
+            writeFile(pair.folder.filePath("new"), text);
+            const auto place = pair.folder.filePath(QString("targets/") + name);
+            // In one step: a file that is gone for a moment has no targets.
+            std::rename(qPrintable(pair.folder.filePath("new")), qPrintable(place));
+        };
+        QVERIFY(QDir(pair.folder.path()).mkdir("targets"));
+        put("a.json",
+            R"([{"targets": ["127.0.0.1:1", "127.0.0.1:2"], "labels": {"env": "lab", "__meta_own": "x"}}, {"targets": ["127.0.0.1:3"], "labels": {"drop": "yes"}}])");
+        QVERIFY2(pair.isReady(), pair.logs().constData());
+        AGREE_ON(pair, 3);
+        put("b.yml", "- targets: ['127.0.0.1:4']\n  labels: {zone: b}\n");
+        AGREE_ON(pair, 4);
+        put("a.json", "[1"); // broken: what it named stays
+        put("b.yml", "- targets: ['127.0.0.1:4', '127.0.0.1:5']\n");
+        AGREE_ON(pair, 5);
+        put("a.json", "[]");
+        AGREE_ON(pair, 2);
+        QVERIFY(QFile::remove(pair.folder.filePath("targets/b.yml")));
+        AGREE_ON(pair, 0);
+    }
+};
+
+HALAB_REAL_TIME_TEST(DiscoveryFilesTest, "discovery_files")
+#include "discovery_files_test.moc"
