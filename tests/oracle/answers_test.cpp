@@ -164,20 +164,22 @@ private Q_SLOTS:
             if (!program.isReady(port))
                 return found;
             post(port, "/api/v2/alerts", R"([{"labels":{"alertname":"Down"},"startsAt":"2026-01-01T00:00:00Z"}])");
-            static const QRegularExpression receiver("receiver=r(\\d+) "),
+            static const QRegularExpression receiver("(?:receiver=|err=\")r(\\d+)[ /]"),
                 error(" err=(\"(?:[^\"\\\\]|\\\\.)*\"|\\S+)");
-            eventually([&] {
+            const bool areAllDone = eventually([&] {
                 for (const auto& line : program.log().split('\n')) {
                     const auto number = receiver.match(QString::fromUtf8(line));
                     if (!number.hasMatch() || found.contains(number.captured(1).toInt()))
                         continue;
                     if (line.contains("Notify success"))
                         found[number.captured(1).toInt()] = "sent";
-                    else if (line.contains("Notify attempt failed"))
+                    else if (line.contains("Notify attempt failed") || line.contains("Notify for alerts failed"))
                         found[number.captured(1).toInt()] = error.match(QString::fromUtf8(line)).captured(1).toUtf8();
                 }
                 return found.size() == static_cast<qsizetype>(cases.size());
             });
+            if (!areAllDone)
+                return QMap<int, QByteArray>();
             for (auto& outcome : found)
                 outcome.replace(":" + QByteArray::number(server.port()), ":PORT");
             for (auto at = followed.begin(); at != followed.end(); ++at)
