@@ -41,11 +41,15 @@ halab_test_like(oracle RELEASES 2.53 3.5 CLASSES ${classes})
 foreach(class ${classes})
     set_property(TEST oracle.${class}_2.53 oracle.${class}_3.5 APPEND PROPERTY ENVIRONMENT HALAB_SEED=1)
 endforeach()
+# Of the four places that a core has for tests on real time. Each of these runs many real programs.
+set_tests_properties(oracle.real_programs oracle.two_notifications oracle.two_notifications_0.28
+    oracle.two_notifications_0.33 PROPERTIES PROCESSORS 2)
 halab_tests(installed DEPENDS Qt6::Network)
 halab_tests(scripts DEPENDS Qt6::Network)
 add_dependencies(test_scripts test_model) # it has classes that can skip
 halab_tests(web DEPENDS halab::classroom Qt6::Gui) # skipped where web/build.sh has made no page
 add_dependencies(test_web class_student)
+set_tests_properties(web.class web.page PROPERTIES PROCESSORS 2) # a browser
 
 # Runs PromQL test scripts: anybody's, and as the tests promql.scripts and promql.scripts_3 our own.
 add_subdirectory(promql_script)
