@@ -1,4 +1,4 @@
-// The examples of the specification, each as it is and with one mistake at a time.
+// The exports in examples/, each as it is and with one mistake at a time.
 
 #include "deploy/rules/linter.h"
 #include "support/examples.h"
@@ -42,11 +42,9 @@ class CasesTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        QFile file(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/../shared/schemas/linter/cases.yaml");
-        const auto text = file.open(QIODevice::ReadOnly) ? file.readAll().toStdString() : std::string();
-        if (text.empty() || examples::all().empty())
-            QSKIP("no specification beside the project: ../shared/spec/deploy.md, ../shared/schemas/linter/cases.yaml");
-        auto cases = yaml::load(text, "cases.yaml");
+        QFile file(qEnvironmentVariable("HALAB_SOURCE_DIR", ".") + "/tests/deploy/linter_cases.yaml");
+        QVERIFY2(file.open(QIODevice::ReadOnly), qPrintable(file.fileName()));
+        auto cases = yaml::load(file.readAll().toStdString(), "linter_cases.yaml");
         QVERIFY(cases.has_value());
         m_cases = std::move(*cases);
     }

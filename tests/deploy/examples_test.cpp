@@ -5,7 +5,7 @@
 using namespace halab;
 using test::told;
 
-/// The exports that the specification shows are read as what they are.
+/// The exports in examples/ are read as what they are.
 class ExamplesTest : public QObject {
     Q_OBJECT
 
@@ -104,8 +104,6 @@ private Q_SLOTS:
     {
         QFETCH(QStringList, asked);
         QFETCH(QStringList, servers);
-        if (test::examples::all().empty())
-            QSKIP("no ../shared/spec/deploy.md");
         const auto target = QString(QTest::currentDataTag()).trimmed().toStdString();
         const auto reading = deploy::readDeployment(test::examples::ofTarget(target));
         std::vector<std::string> what;

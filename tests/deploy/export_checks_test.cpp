@@ -8,6 +8,7 @@
 #include <QDirIterator>
 
 #include <algorithm>
+#include <map>
 
 using namespace halab;
 using namespace halab::test;
@@ -34,10 +35,7 @@ private Q_SLOTS:
             expectQuiet(program, {"check", "config", in(QString(folder) + "/prometheus.yml")});
             expectQuiet(program, {"check", "rules", "--lint=all", in(QString(folder) + "/ha.yml")});
         }
-        const auto tests = sharedFolder() + "/schemas/rules/ha.test.yml";
-        if (!QFile::exists(tests))
-            QSKIP("no ../shared/schemas/rules");
-        QVERIFY(QFile::copy(tests, in("compose/conf/ha.test.yml")));
+        QVERIFY(QFile::copy(sourceFolder() + "/tests/deploy/ha.test.yml", in("compose/conf/ha.test.yml")));
         expectQuiet(program, {"test", "rules", in("compose/conf/ha.test.yml")});
     }
 
@@ -142,9 +140,9 @@ private Q_SLOTS:
     void manifestsByTheirSchemas()
     {
         QFETCH(QString, folder);
-        const auto kubernetes = schema("kubernetes/v1.36.0-definitions.json");
+        const auto& kubernetes = schema("kubernetes/v1.36.0-definitions.json");
         if (kubernetes.isNull())
-            QSKIP("no ../shared/schemas");
+            QSKIP("no schemas: set HALAB_SCHEMAS");
         int objects = 0;
         for (const auto& name : QDir(in(folder)).entryList({"*.yaml"}, QDir::Files)) {
             QFile file(in(folder + "/" + name));
@@ -164,9 +162,9 @@ private Q_SLOTS:
 
     void composeByItsSchema()
     {
-        const auto document = schema("compose/compose-spec.json");
+        const auto& document = schema("compose/compose-spec.json");
         if (document.isNull())
-            QSKIP("no ../shared/schemas");
+            QSKIP("no schemas: set HALAB_SCHEMAS");
         for (const char* target : {"compose", "compose-two-machines"}) {
             QFile file(in(QString(target) + "/compose.yaml"));
             QVERIFY(file.open(QIODevice::ReadOnly));
@@ -186,12 +184,21 @@ private:
         QVERIFY2(ran.code == 0, (arguments.join(' ').toUtf8() + "\n" + ran.out + ran.err).constData());
     }
 
-    static json::Value schema(const QString& name)
+    /// Other people's schemas are no part of the project: HALAB_SCHEMAS, or ../shared/schemas beside it.
+    static QString schemaFolder()
     {
-        QFile file(sharedFolder() + "/schemas/" + name);
-        if (!file.open(QIODevice::ReadOnly))
-            return {};
-        return json::parse(file.readAll().toStdString()).value_or(json::Value());
+        const auto named = qEnvironmentVariable("HALAB_SCHEMAS");
+        return named.isEmpty() ? sourceFolder() + "/../shared/schemas" : named;
+    }
+
+    /// Null if it is not there. Each is read once, because some have a megabyte.
+    static const json::Value& schema(const QString& name)
+    {
+        static std::map<QString, json::Value> known;
+        const auto [found, isNew] = known.try_emplace(name);
+        if (QFile file(schemaFolder() + "/" + name); isNew && file.open(QIODevice::ReadOnly))
+            found->second = json::parse(file.readAll().toStdString()).value_or(json::Value());
+        return found->second;
     }
 
     static std::string wrongWith(const yaml::Node& object, const json::Value& kubernetes)
@@ -214,9 +221,9 @@ private:
 
     static std::string wrongWithResource(const yaml::Node& object, const std::string& kind, const std::string& version)
     {
-        QDirIterator files(sharedFolder() + "/schemas/prometheus-operator", {"*-crd.json"});
+        QDirIterator files(schemaFolder() + "/prometheus-operator", {"*-crd.json"});
         while (files.hasNext()) {
-            const auto document = schema("prometheus-operator/" + QFileInfo(files.next()).fileName());
+            const auto& document = schema("prometheus-operator/" + QFileInfo(files.next()).fileName());
             const auto& versions = document["spec"]["versions"];
             for (std::size_t i = 0; i < versions.size(); ++i)
                 if (document["spec"]["names"]["kind"].text() == kind && versions.at(i)["name"].text() == version)

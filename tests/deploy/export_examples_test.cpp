@@ -1,5 +1,4 @@
-// Each example of the specification comes out of the chapter's lab, byte for byte but for the comments, and nothing
-// else does.
+// Each file in examples/ comes out of the chapter's lab, byte for byte but for the comments, and nothing else does.
 
 #include "deploy/export_support.h"
 #include "support/examples.h"
@@ -37,8 +36,6 @@ class ExportExamplesTest : public QObject {
 private Q_SLOTS:
     void comesOut_data()
     {
-        if (examples::all().empty())
-            QSKIP("no ../shared/spec/deploy.md");
         QTest::addColumn<std::string>("target");
         for (const auto& target : deploy::targets())
             QTest::newRow(target.name.data()) << std::string(target.name);

@@ -20,9 +20,6 @@ namespace halab::test {
 
 inline QString sourceFolder() { return qEnvironmentVariable("HALAB_SOURCE_DIR", QDir::currentPath()); }
 
-/// The folder `shared` beside the project, which few have. A test that finds none skips visibly.
-inline QString sharedFolder() { return sourceFolder() + "/../shared"; }
-
 inline Result<deploy::Deployment> lab(const std::string& name)
 {
     const auto machine = makeMachineHost();

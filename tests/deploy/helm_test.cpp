@@ -28,8 +28,6 @@ class HelmTest : public QObject {
 private Q_SLOTS:
     void theExample()
     {
-        if (test::examples::all().empty())
-            QSKIP("no ../shared/spec/deploy.md");
         const auto reading = readDeployment(ofTarget("helm"));
         const auto& deployment = reading.deployment;
         QCOMPARE(deployment.ofKind(Kind::Prometheus).size(), 2U);

@@ -27,12 +27,6 @@ class KubernetesExamplesTest : public QObject {
     }
 
 private Q_SLOTS:
-    void initTestCase()
-    {
-        if (test::examples::all().empty())
-            QSKIP("no ../shared/spec/deploy.md");
-    }
-
     void theServersOfManifests()
     {
         const auto reading = readDeployment(ofTarget("kubernetes"));

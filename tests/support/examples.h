@@ -1,9 +1,8 @@
 #pragma once
 
-// The examples of the specification of exports: ../shared/spec/deploy.md beside the project. A fenced block that names
-// a file after its language is that file. A test that finds none skips visibly:
-//     if (examples::all().empty()) QSKIP("no ../shared/spec/deploy.md");
+// What each export has to look like: the files in tests/deploy/examples.
 
+#include <QDirIterator>
 #include <QFile>
 #include <QRegularExpression>
 
@@ -15,21 +14,21 @@ namespace halab::test::examples {
 
 using Texts = std::map<std::string, std::string>;
 
-/// By the names that stand there: "conf/prometheus.yml", "kubernetes/alertmanager.yaml".
+/// By their paths in that folder: "conf/prometheus.yml", "kubernetes/alertmanager.yaml".
 inline const Texts& all()
 {
     static const Texts texts = [] {
         Texts out;
-        QFile file(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/../shared/spec/deploy.md");
-        if (!file.open(QIODevice::ReadOnly))
-            return out;
-        const QRegularExpression fence("^```\\w+ (\\S+)\\n(.*?)^```$",
-            QRegularExpression::MultilineOption | QRegularExpression::DotMatchesEverythingOption);
-        auto blocks = fence.globalMatch(QString::fromUtf8(file.readAll()));
-        while (blocks.hasNext()) {
-            const auto block = blocks.next();
-            out[block.captured(1).toStdString()] = block.captured(2).toStdString();
+        const QDir folder(qEnvironmentVariable("HALAB_SOURCE_DIR", ".") + "/tests/deploy/examples");
+        QDirIterator files(folder.path(), QDir::Files, QDirIterator::Subdirectories);
+        while (files.hasNext()) {
+            QFile file(files.next());
+            if (!file.open(QIODevice::ReadOnly))
+                qFatal("cannot read %s", qPrintable(file.fileName()));
+            out[folder.relativeFilePath(file.fileName()).toStdString()] = file.readAll().toStdString();
         }
+        if (out.empty())
+            qFatal("no examples in %s: set HALAB_SOURCE_DIR", qPrintable(folder.path()));
         return out;
     }();
     return texts;
