@@ -2,11 +2,12 @@
 // follows the date.
 
 #include "host/worlds.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QObject>
 
 #include <memory>
+#include <vector>
 
 using namespace halab;
 using namespace halab::test;
@@ -24,6 +25,12 @@ struct TestMachine {
         const MachineClocks real;
         return {.steady = [real, ahead = ahead] { return real.steady() + ahead->steady; },
             .wall = [real, ahead = ahead] { return real.wall() + ahead->wall; }};
+    }
+    /// They move only by what the test adds.
+    MachineClocks standingClocks() const
+    {
+        return {.steady = [ahead = ahead] { return ahead->steady; },
+            .wall = [date = machineDate(), ahead = ahead] { return date + ahead->wall; }};
     }
     /// The program does not run for so long: busy neighbours, a debugger, SIGSTOP.
     void isElsewhere(Duration time) const
@@ -93,32 +100,58 @@ private Q_SLOTS:
         QVERIFY2(second >= 12s && second < 14s, qPrintable(QString::number(seconds(second))));
     }
 
+    void aStallMakesNoTimerLate_data()
+    {
+        QTest::addColumn<double>("speed");
+        QTest::newRow("x0.5") << 0.5;
+        QTest::newRow("x5") << 5.0;
+    }
+
+    /// The machine is away in the middle of a callback, while two other timers become due.
+    void aStallMakesNoTimerLate()
+    {
+        QFETCH(double, speed);
+        const TestMachine machine;
+        const auto lab = makeLoopbackWorld({.speed = speed, .folder = {}, .clocks = machine.standingClocks()});
+        auto& clock = lab->addHost({.name = "a"}).clock();
+        std::vector<Duration> seen;
+        const auto note = [&] { seen.push_back(clock.elapsed()); };
+        const auto first = clock.after(1ms, note), second = clock.after(2ms, note);
+        const auto stall = clock.after(0s, [&] {
+            machine.isElsewhere(10s);
+            note();
+        });
+        QVERIFY(QTest::qWaitFor([&] { return seen.size() == 3; }, 60'000));
+        QCOMPARE(seen, (std::vector<Duration>{1ms, 1ms, 2ms}));
+        QVERIFY(lab->pace().late == 0s);
+    }
+
     /// At the speed of the wall a lab shares its time with programs outside, and may not fall behind them.
     void atTheSpeedOfTheWallNothingIsLostAndWhatWasLateIsKnown()
     {
         const TestMachine machine;
-        const auto lab = makeLoopbackWorld({.speed = 1, .folder = {}, .clocks = machine.clocks()});
+        const auto lab = makeLoopbackWorld({.speed = 1, .folder = {}, .clocks = machine.standingClocks()});
         auto& clock = lab->addHost({.name = "a"}).clock();
         Duration fired{};
         const auto begin = clock.elapsed();
         const auto timer = clock.after(1s, [&] { fired = clock.elapsed() - begin; });
         machine.isElsewhere(5s);
-        QVERIFY(lab->runUntil([&] { return fired > 0s; }, patience));
-        QVERIFY2(fired >= 5s, qPrintable(QString::number(seconds(fired))));
+        QVERIFY(QTest::qWaitFor([&] { return fired > 0s; }, 60'000));
+        QVERIFY2(fired == 5s, qPrintable(QString::number(seconds(fired))));
         const auto pace = lab->pace();
-        QVERIFY2(pace.late >= 4s && pace.late < 5s, qPrintable(QString::number(seconds(pace.late))));
-        QVERIFY2(pace.behind < 1s, qPrintable(QString::number(seconds(pace.behind))));
+        QVERIFY2(pace.late == 4s, qPrintable(QString::number(seconds(pace.late))));
+        QVERIFY2(pace.behind == 0s, qPrintable(QString::number(seconds(pace.behind))));
     }
 
     void aLabKnowsHowFarItsDateIsOff()
     {
         const TestMachine machine;
-        const auto lab = makeLoopbackWorld({.speed = 1, .folder = {}, .clocks = machine.clocks()});
+        const auto lab = makeLoopbackWorld({.speed = 1, .folder = {}, .clocks = machine.standingClocks()});
         lab->setSpeed(0);
         machine.isElsewhere(10min);
         lab->setSpeed(1);
         const auto behind = lab->pace().behind;
-        QVERIFY2(behind >= 10min && behind < 11min, qPrintable(QString::number(seconds(behind))));
+        QVERIFY2(behind == 10min, qPrintable(QString::number(seconds(behind))));
     }
 
     void aProgramOfItsOwnHasTheSystemsDate_data()
@@ -132,16 +165,16 @@ private Q_SLOTS:
     {
         QFETCH(int, minutes);
         const TestMachine machine;
-        const auto program = makeMachineHost(machine.clocks());
+        const auto program = makeMachineHost(machine.standingClocks());
         auto& clock = program->host().clock();
         const auto date = clock.now();
         const auto steady = clock.elapsed();
         machine.sleeps(std::chrono::minutes{minutes});
         const auto passed = clock.now() - date - std::chrono::minutes{minutes};
-        QVERIFY2(passed >= 0s && passed < 1min, qPrintable(QString::number(seconds(passed))));
-        QVERIFY(clock.elapsed() - steady < 1min); // timers go on where they stood
+        QVERIFY2(passed == 0s, qPrintable(QString::number(seconds(passed))));
+        QVERIFY(clock.elapsed() == steady); // timers go on where they stood
     }
 };
 
-HALAB_TEST(KeepingUpTest, "keeping_up")
+HALAB_REAL_TIME_TEST(KeepingUpTest, "keeping_up")
 #include "keeping_up_test.moc"

@@ -1,104 +1,90 @@
-// A right solution at the highest speed, with more busy neighbours than the machine has cores: it passes, or the lab
-// says that it cannot tell. HALAB_RUNS=100 asks for more than the one run of each kind that is made else (run the
-// test's program itself then: ctest's time limit is for one).
+// A right solution on real sockets passes, however often the machine is busy with something else. The lab's thread
+// cannot tell a stall from a jump of the machine's clocks, so this test makes them jump, at any place where they are
+// read. HALAB_RUNS=100 asks for more than one run of each kind (run the test's program itself then: ctest's time limit
+// is for one).
 
-#include "support.h"
-#include "support/registry.h"
+#include "host/random.h"
+#include "lab/live/lab_session.h"
+#include "solved.h"
+#include "support/real_time.h"
 
-#include <QProcess>
-
-#include <memory>
-#include <vector>
+#include <algorithm>
+#include <utility>
 
 using namespace std::chrono_literals;
-using halab::lab::Session;
-using halab::lab::Verdict;
 namespace lt = halab::test::lab;
 
-/// Processes that do nothing, as fast as they can; they end with this object, or by themselves.
-class BusyNeighbours {
+/// The machine's clocks, as a thread sees them that is often not allowed to run.
+class StallingMachine {
 public:
-    explicit BusyNeighbours(int count)
+    StallingMachine(std::uint64_t seed, int stallMax)
+        : m_random(seed)
+        , m_stallMax(std::uint64_t(stallMax))
     {
-        for (int i = 0; i < count; ++i) {
-            auto& process = *m_processes.emplace_back(std::make_unique<QProcess>());
-            process.setStandardOutputFile(QProcess::nullDevice());
-            process.start("timeout", {"120", "yes"});
-        }
     }
-    ~BusyNeighbours()
+
+    halab::MachineClocks clocks()
     {
-        for (const auto& process : m_processes)
-            process->terminate();
-        for (const auto& process : m_processes)
-            process->waitForFinished();
-    }
-    bool areBusy() const
-    {
-        return std::all_of(m_processes.begin(), m_processes.end(), [](const auto& p) { return p->waitForStarted(); });
+        return {.steady = [this] { return steady(); }, .wall = [this] { return halab::machineDate() + m_away; }};
     }
 
 private:
-    std::vector<std::unique_ptr<QProcess>> m_processes;
+    halab::Duration steady()
+    {
+        constexpr std::uint64_t readingsPerStall = 200;
+        if (m_random.below(readingsPerStall) == 0)
+            m_away += std::chrono::milliseconds{m_random.below(m_stallMax)};
+        return halab::steadyTime() + m_away;
+    }
+
+    halab::Random m_random;
+    std::uint64_t m_stallMax; ///< in milliseconds
+    halab::Duration m_away{};
 };
 
 class BusyMachineTest : public QObject {
     Q_OBJECT
 
-    int m_passed = 0, m_unknown = 0;
-
-    /// Until it is finished, or a check has said that it failed or cannot be judged.
-    static Verdict play(Session& session)
-    {
-        const auto& runner = session.runner();
-        int solved = -1;
-        session.world().runUntil(
-            [&] {
-                if (runner.isReady() && runner.currentStep() > solved && !session.isSolving()) {
-                    solved = runner.currentStep();
-                    (void)session.solveStep();
-                }
-                const bool said = runner.hasFailed() || runner.isDoubtful() || !session.solveError().empty();
-                return runner.isFinished() || (said && !session.isSolving());
-            },
-            10min);
-        return runner.worst();
-    }
-
 private Q_SLOTS:
-    void aRightSolutionIsNeverCalledWrong_data()
+    void aRightSolutionPasses_data()
     {
-        QTest::addColumn<int>("neighbours");
-        const int runs = std::max(1, qEnvironmentVariableIntValue("HALAB_RUNS"));
-        for (const int neighbours : {8, 16}) {
-            for (int run = 1; run <= runs; ++run)
-                QTest::addRow("%d busy, run %d", neighbours, run) << neighbours;
+        QTest::addColumn<QString>("lab");
+        QTest::addColumn<int>("speed");
+        QTest::addColumn<int>("stallMax");
+        QTest::addColumn<int>("seed");
+        for (int seed = 1; seed <= std::max(1, qEnvironmentVariableIntValue("HALAB_RUNS")); ++seed) {
+            const auto row = [seed](const char* lab, int speed, int stallMax) {
+                QTest::addRow("%s at x%d, stalls up to %d ms, seed %d", lab, speed, stallMax, seed)
+                    << lab << speed << stallMax << seed;
+            };
+            row("lose-one-prometheus", 50, 100);
+            row("lose-one-prometheus", 50, 2000);
+            for (const char* lab : {"silence-sync", "split-brain", "half-a-reload", "tell-every-one"})
+                row(lab, 5, 2000);
         }
     }
 
-    void aRightSolutionIsNeverCalledWrong()
+    void aRightSolutionPasses()
     {
-        QFETCH(int, neighbours);
-        const BusyNeighbours busy(neighbours);
-        QVERIFY(busy.areBusy());
-        auto session = Session::open({.labFolder = lt::sourceFolder() + "/labs/lose-one-prometheus",
-            .timing = "classroom",
-            .speed = 50,
-            .headless = true,
-            .solveCounts = true});
-        QVERIFY2(session.has_value(), session ? "" : session.error().toString().c_str());
-        const auto verdict = play(**session);
-        QVERIFY2(verdict != Verdict::Fail, lt::describe(**session).constData());
-        ++(verdict == Verdict::Pass ? m_passed : m_unknown);
-    }
-
-    void cleanupTestCase()
-    {
-        qInfo("passed %d, cannot tell %d", m_passed, m_unknown);
-        QVERIFY2(m_passed > m_unknown, "a lab that mostly cannot tell is of no use");
+        QFETCH(QString, lab);
+        QFETCH(int, speed);
+        QFETCH(int, stallMax);
+        QFETCH(int, seed);
+        const auto files = halab::makeMachineHost();
+        const auto folder = lt::sourceFolder() + "/labs/" + lab.toStdString();
+        auto exercise = halab::lab::loadExercise(files->host().disk(), folder, "classroom");
+        QVERIFY2(exercise, exercise ? "" : exercise.error().toString().c_str());
+        StallingMachine machine(std::uint64_t(seed), stallMax);
+        const auto labSeed = exercise->seed;
+        halab::lab::LabSession session(
+            {.labFolder = folder, .timing = "classroom", .seed = labSeed, .headless = true, .solveCounts = true},
+            std::move(*exercise),
+            halab::makeLoopbackWorld({.speed = double(speed), .reach = halab::Reach::Lab, .clocks = machine.clocks()}));
+        QVERIFY(session.begin());
+        lt::expectSolvedItPasses(session, 10min);
     }
 };
 
-HALAB_TEST(BusyMachineTest, "busy_machine")
+HALAB_REAL_TIME_TEST(BusyMachineTest, "busy_machine")
 
 #include "busy_machine_test.moc"

@@ -9,6 +9,8 @@ namespace {
 
 /// How much of the machine's time a lab makes up for; what is lost beyond that slows it down.
 constexpr Duration makeUpMax = std::chrono::milliseconds{20};
+/// How far time moves between two readings while something is going on. Whatever took longer counts as a stall.
+constexpr Duration stepMax = std::chrono::milliseconds{20};
 constexpr Duration measureOver = std::chrono::milliseconds{500};
 /// Between the date outside and the lab's.
 constexpr Duration unnoticed = std::chrono::milliseconds{100};
@@ -34,11 +36,16 @@ LabTimeline::LabTimeline(double factor, MachineClocks clocks)
 
 LabTimeline::~LabTimeline() { clear(); }
 
-/// Time as it runs while something is going on.
+/// Time as it runs while something is going on. At the speed of the wall it is shared with programs outside, and has to
+/// go on through a stall. At any other speed it leaves the stall out, and waits for the next timer.
 LabTimeline::Moment LabTimeline::now() const
 {
     const auto machine = clocks().steady();
-    return {.machine = machine, .lab = m_last.lab + times(machine - m_last.machine, std::min(m_factor, 1.0))};
+    const auto passed = times(machine - m_last.machine, std::min(m_factor, 1.0));
+    if (m_factor == 1)
+        return {.machine = machine, .lab = m_last.lab + passed};
+    const auto lab = std::min(m_last.lab + std::min(passed, stepMax), nextAt().value_or(Duration::max()));
+    return {.machine = machine, .lab = std::max(m_last.lab, lab)};
 }
 
 /// Where the factor wants time to be.
@@ -52,7 +59,8 @@ Duration LabTimeline::elapsed() const
     // Between two turns the thread slept or did something else; what is ready has not been handled yet.
     if (!isInTurn() && !isAwaited())
         goOn();
-    return now().lab;
+    m_last = now();
+    return m_last.lab;
 }
 
 void LabTimeline::quiet() { goOn(); }

@@ -8,7 +8,8 @@ namespace halab::loopback {
 ///
 /// Only waiting is sped up. While something is on its way or being worked on, time runs as on the wall at the most;
 /// once all is quiet it goes on to where the factor wants it, but never past a timer that is due. So no speed and no
-/// busy machine makes a node late for its peers: a machine that cannot keep up slows the lab down instead.
+/// busy machine makes a node late for its peers: a machine that cannot keep up slows the lab down instead. Only at the
+/// factor 1 does time go on through a stall, as it does for programs outside; late() then says by how much.
 class LabTimeline final : public WallTimeline {
 public:
     static constexpr double factorMax = 50;
