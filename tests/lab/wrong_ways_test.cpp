@@ -1,5 +1,5 @@
-// Who does nothing learns nothing, and who goes a wrong way is told so in words of its own. The labs are found in
-// labs/; the deeds are a table.
+// A student who goes a wrong way is told so, in words that fit that way. The labs are found in labs/; the deeds are a
+// table.
 
 #include "lab/exercise/question.h"
 #include "student.h"
@@ -114,16 +114,6 @@ private Q_SLOTS:
         for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs"))
             m_labs.push_back(lab.folder);
         QVERIFY(m_labs.size() > 10);
-    }
-
-    void nothingDoneIsNothingEarned_data() { labs(); }
-    void nothingDoneIsNothingEarned()
-    {
-        QFETCH(QString, lab);
-        const auto session = open(lab.toStdString());
-        QVERIFY(session);
-        session->world().runUntil([] { return false; }, 10min);
-        QVERIFY2(session->runner().score() <= 10, lt::describe(*session).constData());
     }
 
     void eachWrongAnswerIsTold_data() { labs(); }

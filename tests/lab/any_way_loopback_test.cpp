@@ -1,0 +1,20 @@
+// A few exercises come to their end on real sockets, whatever is done wrong on the way. HALAB_LABS=all plays all.
+
+#include "any_way.h"
+#include "support/real_time.h"
+
+class AnyWayLoopbackTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theExerciseComesToItsEnd_data()
+    {
+        const bool all = qEnvironmentVariable("HALAB_LABS") == u"all";
+        halab::test::lab::any_way::labs(
+            [all](const auto& lab) { return all || lab == "silence-sync" || lab == "half-a-reload"; });
+    }
+    void theExerciseComesToItsEnd() { halab::test::lab::any_way::playRow("loopback"); }
+};
+
+HALAB_REAL_TIME_TEST(AnyWayLoopbackTest, "any_way_loopback")
+#include "any_way_loopback_test.moc"

@@ -1,0 +1,50 @@
+// Solved by their own solutions, labs pass on real sockets, too. Each takes about ten seconds, so a few stand for all.
+// HALAB_LABS=all plays all.
+
+#include "solved.h"
+#include "support/real_time.h"
+
+#include <algorithm>
+#include <set>
+
+using namespace std::chrono_literals;
+namespace lt = halab::test::lab;
+
+class EveryLabLoopbackTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void solvedItPasses_data()
+    {
+        QTest::addColumn<QString>("lab");
+        const std::set<std::string> few{"silence-sync", "split-brain", "half-a-reload", "tell-every-one"};
+        const bool all = qEnvironmentVariable("HALAB_LABS") == u"all";
+        const auto machine = halab::makeMachineHost();
+        const auto& disk = machine->host().disk();
+        for (const auto& lab : halab::lab::listExercises(disk, lt::sourceFolder() + "/labs")) {
+            const auto name = lab.folder.substr(lab.folder.rfind('/') + 1);
+            if (!all && !few.contains(name))
+                continue;
+            const auto exercise = halab::lab::loadExercise(disk, lab.folder, "classroom");
+            QVERIFY2(exercise, exercise ? "" : exercise.error().toString().c_str());
+            if (std::ranges::count(exercise->runtimes, "loopback") > 0)
+                QTest::newRow(name.c_str()) << QString::fromStdString(lab.folder);
+        }
+    }
+
+    void solvedItPasses()
+    {
+        QFETCH(QString, lab);
+        const auto session = halab::lab::Session::open({.labFolder = lab.toStdString(),
+            .runtime = "loopback",
+            .timing = "classroom",
+            .speed = 5,
+            .headless = true,
+            .solveCounts = true});
+        QVERIFY2(session, session ? "" : session.error().toString().c_str());
+        lt::expectSolvedItPasses(**session, 3min);
+    }
+};
+
+HALAB_REAL_TIME_TEST(EveryLabLoopbackTest, "every_lab_loopback")
+#include "every_lab_loopback_test.moc"

@@ -1,0 +1,86 @@
+#pragma once
+
+// Runs that are taken down, opened from their bytes alone, and judged again.
+
+#include "lab/recording/recording.h"
+#include "lab/recording/regrade.h"
+#include "support.h"
+
+namespace halab::test::lab::recorded {
+
+using halab::lab::GuideView;
+using halab::lab::Recording;
+using halab::lab::Session;
+
+inline std::unique_ptr<Session> open(
+    const std::string& lab, const std::string& runtime, const std::string& timing, double speed = 1)
+{
+    auto session = Session::open({.labFolder = sourceFolder() + "/labs/" + lab,
+        .runtime = runtime,
+        .timing = timing,
+        .speed = speed,
+        .headless = true,
+        .solveCounts = true,
+        .records = true});
+    if (!session)
+        qWarning("%s", session.error().toString().c_str());
+    return session ? std::move(*session) : nullptr;
+}
+
+/// All that a student reads in a guide.
+inline QString told(const GuideView& guide)
+{
+    std::string out = guide.title + "\n" + std::to_string(guide.score) + " of " + std::to_string(guide.scoreMax) + " " +
+        std::string(verdictName(guide.verdict)) + "\n" + guide.finishText + "\n" + guide.narration + "\n";
+    for (const auto& step : guide.steps) {
+        out += std::to_string(int(step.state)) + step.title + "\n" + step.text + "\n";
+        for (const auto& check : step.checks) {
+            out += "  " + check.id + " " + std::string(verdictName(check.verdict)) + " " + check.text + " " +
+                std::to_string(check.earned) + " " + std::to_string(check.elapsed.count()) + "\n";
+            for (const auto& question : check.questions) {
+                out += "    " + question.answer + " | " + question.truth;
+                for (const auto& part : question.sum)
+                    out += " + " + part.text + " " + std::to_string(part.took.count());
+                out += "\n";
+            }
+        }
+        for (const auto& way : step.wrongWays)
+            out += "  " + way.deed + " " + way.said + "\n";
+        for (const auto& deed : step.deeds)
+            out += "  " + deed + "\n";
+    }
+    return QString::fromStdString(out);
+}
+
+inline Recording readAgain(Session& session)
+{
+    const auto bytes = session.recording({});
+    if (!bytes)
+        qFatal("%s", bytes.error().toString().c_str());
+    auto recording = halab::lab::readRecording(*bytes);
+    if (!recording)
+        qFatal("%s", recording.error().toString().c_str());
+    const auto minutes = halab::seconds(recording->length()) / 60;
+    qInfo("%zu kB, %.0f kB a minute", bytes->size() / 1000, double(bytes->size()) / 1000 / minutes);
+    if (double(bytes->size()) / minutes > 1e6)
+        qFatal("more than a megabyte a minute");
+    return std::move(*recording);
+}
+
+/// Solves the lab. Its recording then gives the same guide, word for word.
+inline void expectJudgedAgainAsItWas(const std::string& lab, const std::string& runtime)
+{
+    const auto session = open(lab, runtime, "classroom", 5);
+    QVERIFY(session);
+    QVERIFY2(playSolved(*session, std::chrono::hours{1}), describe(*session).constData());
+    const auto recording = readAgain(*session);
+    const auto before = session->snapshot().guide;
+    QCOMPARE(recording.result.score, before.score);
+    QVERIFY(recording.result.isFinished);
+    auto again = halab::lab::Regrade::begin(recording);
+    QVERIFY2(again.has_value(), again ? "" : again.error().toString().c_str());
+    (*again)->finish();
+    QCOMPARE(told((*again)->guide()), told(before));
+}
+
+} // namespace halab::test::lab::recorded

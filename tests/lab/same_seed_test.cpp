@@ -1,0 +1,41 @@
+// In each lab the same seed gives the same trace, and every seed the same verdict.
+
+#include "solved.h"
+#include "support/registry.h"
+
+using namespace std::chrono_literals;
+namespace lt = halab::test::lab;
+
+class SameSeedTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theSameSeedGivesTheSameTrace_data() { lt::labsAndTimings(); }
+
+    /// HALAB_SEEDS=200 asks for so many seeds.
+    void theSameSeedGivesTheSameTrace()
+    {
+        QFETCH(QString, lab);
+        QFETCH(QString, timing);
+        std::vector<std::uint64_t> digests;
+        bool hasCluster = false; // without gossip there is no chance in it
+        std::vector<std::uint64_t> seeds{5, 5, 6};
+        for (int more = 7; more < qEnvironmentVariableIntValue("HALAB_SEEDS"); ++more)
+            seeds.push_back(std::uint64_t(more));
+        for (const auto seed : seeds) {
+            const auto session = lt::openSimulated(lab, timing, seed);
+            QVERIFY(session);
+            QVERIFY2(lt::playSolved(*session, 60min), lt::describe(*session).constData());
+            QVERIFY2(session->runner().verdict() == halab::lab::Verdict::Pass,
+                ("seed " + std::to_string(seed) + "\n" + lt::describe(*session).toStdString()).c_str());
+            digests.push_back(session->world().trace().digest());
+            for (const auto& node : session->snapshot().nodes)
+                hasCluster = hasCluster || node.kind == halab::lab::NodeKind::Alertmanager;
+        }
+        QCOMPARE(digests[0], digests[1]);
+        QCOMPARE(digests[0] != digests[2], hasCluster);
+    }
+};
+
+HALAB_TEST(SameSeedTest, "same_seed")
+#include "same_seed_test.moc"
