@@ -8,7 +8,7 @@
 #include "host/vocabulary.h"
 #include "host/worlds.h"
 #include "support/certificates.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QObject>
 
@@ -244,5 +244,5 @@ private Q_SLOTS:
 } // namespace halab::alertmanager
 
 using halab::alertmanager::ClusterTlsTest;
-HALAB_TEST(ClusterTlsTest, "cluster_tls")
+HALAB_REAL_TIME_TEST(ClusterTlsTest, "cluster_tls")
 #include "cluster_tls_test.moc"

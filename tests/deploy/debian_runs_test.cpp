@@ -3,7 +3,7 @@
 
 #include "deploy/export_support.h"
 #include "oracle/processes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <algorithm>
 #include <array>
@@ -55,14 +55,17 @@ set +a
 shift 4
 exec "$@" $ARGS)";
 
-QByteArray ask(const QString& host, quint16 port, const QByteArray& target)
+/// With `json` it is a POST.
+QByteArray ask(const QString& host, quint16 port, const QByteArray& target, const QByteArray& json = {})
 {
     QTcpSocket socket;
     socket.connectToHost(host, port);
-    if (!socket.waitForConnected(1000))
+    constexpr int deadline = 30'000;
+    if (!socket.waitForConnected(deadline))
         return {};
-    socket.write("GET " + target + " HTTP/1.0\r\nHost: " + host.toUtf8() + "\r\n\r\n");
-    while (socket.state() == QAbstractSocket::ConnectedState && socket.waitForReadyRead(1000)) { }
+    socket.write((json.isEmpty() ? "GET " : "POST ") + target + " HTTP/1.0\r\nHost: " + host.toUtf8() +
+        "\r\nContent-Type: application/json\r\nContent-Length: " + QByteArray::number(json.size()) + "\r\n\r\n" + json);
+    while (socket.state() == QAbstractSocket::ConnectedState && socket.waitForReadyRead(deadline)) { }
     return socket.readAll();
 }
 
@@ -127,7 +130,8 @@ private Q_SLOTS:
             QVERIFY(QDir().mkpath(in("data-" + QString::number(i + 1) + "/alertmanager")));
             tellers[i] = begin(i, "prometheus-alertmanager", alertmanager);
         }
-        // An alert that finds nobody is sent again a minute later.
+        // An alert that finds nobody is only sent again after the resend delay, which is a minute without this flag.
+        prometheus << "--rules.alert.resend-delay=15s";
         for (const std::size_t i : {0U, 1U})
             QVERIFY2(eventually([&] { return ask(m_machines[i], 9093, "/-/ready").contains(" 200 "); }, 60'000),
                 tellers[i]->why());
@@ -144,10 +148,18 @@ private Q_SLOTS:
         QVERIFY(askers[1]->stop());
         QVERIFY2(eventually([&] { return !told(port).isEmpty(); }, 60'000),
             (askers[0]->log() + tellers[0]->log()).constData());
-        // The second in line waits for 15 s, and would speak by then.
-        QTest::qWait(20'000);
-        QCOMPARE(told(port), QStringList{"firing prometheus-2:9090"});
-        // A server that has just begun knows no Alertmanager yet: the first heartbeat is the one of a minute later.
+        // The second Alertmanager waits 15 s for the first. Each now gets an alert that the other does not have. When
+        // both have sent theirs, both have had their turn for the earlier alert.
+        for (const auto& machine : m_machines) {
+            const auto marker = QString(R"([{"labels":{"alertname":"Marker","job":"%1","instance":"marker"}}])");
+            QVERIFY(ask(machine, 9093, "/api/v2/alerts", marker.arg(machine).toUtf8()).contains(" 200 "));
+        }
+        QVERIFY2(eventually([&] { return told(port).count("firing marker") >= 2; }, 60'000),
+            (tellers[0]->log() + tellers[1]->log()).constData());
+        auto all = told(port);
+        all.sort();
+        QCOMPARE(all, (QStringList{"firing marker", "firing marker", "firing prometheus-2:9090"}));
+        // A server that has just begun knows no Alertmanager yet: the first heartbeat is one that it has sent again.
         QVERIFY2(eventually([&] { return told(heartbeats).contains("firing "); }, 120'000), "no heartbeat");
     }
 
@@ -164,5 +176,5 @@ private:
     const std::array<QString, 2> m_machines{"127.83.7.11", "127.83.7.12"};
 };
 
-HALAB_TEST(DebianRunsTest, "debian_runs")
+HALAB_REAL_TIME_TEST(DebianRunsTest, "debian_runs")
 #include "debian_runs_test.moc"

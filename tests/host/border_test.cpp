@@ -2,7 +2,7 @@
 
 #include "host/loopback/border.h"
 #include "host/worlds.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QDir>
 #include <QObject>
@@ -179,6 +179,6 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(BorderTest, "border")
+HALAB_REAL_TIME_TEST(BorderTest, "border")
 
 #include "border_test.moc"

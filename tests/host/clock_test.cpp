@@ -1,7 +1,7 @@
 // Time as a node sees it: timers, skew, pause, speed, and the causes that timers carry.
 
 #include "host/worlds.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QObject>
 
@@ -147,24 +147,30 @@ private Q_SLOTS:
 
     void speedIsAFactorOfTheWallClock()
     {
-        const auto lab = makeLoopbackWorld({.speed = 50, .folder = {}});
+        Duration machine{}; // it moves only when this test says so
+        const auto lab = makeLoopbackWorld({.speed = 50, .folder = {}, .clocks = {.steady = [&] { return machine; }}});
         auto& clock = lab->addHost({.name = "a"}).clock();
-        const auto wall = std::chrono::steady_clock::now();
+        const auto until = [](const std::function<bool()>& done) { return QTest::qWaitFor(done, 60'000); };
         bool fired = false;
         const auto timer = clock.after(5s, [&] { fired = true; });
-        QVERIFY(lab->runUntil([&] { return fired; }, 10min));
-        const auto took = std::chrono::steady_clock::now() - wall;
-        QVERIFY2(took >= 99ms && took < 5s, "five seconds at x50 are a tenth of one");
+        machine = 99ms;
+        QVERIFY(until([&] { return clock.elapsed() == 4950ms; }));
+        QVERIFY(!fired);
+        machine = 100ms; // five seconds at x50 are a tenth of one
+        QVERIFY(until([&] { return fired; }));
         // Paused: the clock stands still, and goes on where it stood.
         lab->setSpeed(0);
         const auto stood = clock.elapsed();
-        bool late = false;
+        bool late = false, due = false;
         const auto never = clock.after(1ms, [&] { late = true; });
-        letPass(*lab, 50ms);
+        machine += 1h;
+        const auto atOnce = clock.after(0s, [&] { due = true; });
+        QVERIFY(until([&] { return due; }));
         QVERIFY(clock.elapsed() == stood && !late);
         lab->setSpeed(1);
-        QVERIFY(lab->runUntil([&] { return late; }, patience));
-        QVERIFY(clock.elapsed() - stood < 10s);
+        machine += 1ms;
+        QVERIFY(until([&] { return late; }));
+        QVERIFY(clock.elapsed() == stood + 1ms);
         lab->setSpeed(1000);
         QCOMPARE(lab->speed(), 50.0);
     }
@@ -183,5 +189,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(ClockTest, "clock")
+HALAB_REAL_TIME_TEST(ClockTest, "clock")
 #include "clock_test.moc"

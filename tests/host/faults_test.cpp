@@ -4,7 +4,7 @@
 #include "host/http/client.h"
 #include "host/http/server.h"
 #include "host/worlds.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QObject>
 
@@ -277,5 +277,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(FaultsTest, "faults")
+HALAB_REAL_TIME_TEST(FaultsTest, "faults")
 #include "faults_test.moc"

@@ -5,7 +5,7 @@
 #include "host/http/router.h"
 #include "host/http/server.h"
 #include "host/worlds.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QObject>
 #include <QRegularExpression>
@@ -455,5 +455,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(HttpConformanceTest, "http_conformance")
+HALAB_REAL_TIME_TEST(HttpConformanceTest, "http_conformance")
 #include "http_conformance_test.moc"

@@ -4,7 +4,7 @@
 #include "host/http/router.h"
 #include "host/http/server.h"
 #include "host/worlds.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QObject>
 
@@ -426,5 +426,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(HttpTest, "http")
+HALAB_REAL_TIME_TEST(HttpTest, "http")
 #include "http_test.moc"

@@ -5,7 +5,7 @@
 #include "host/http/server.h"
 #include "host/worlds.h"
 #include "support/certificates.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QObject>
 #include <QProcess>
@@ -269,5 +269,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(HttpsTest, "https")
+HALAB_REAL_TIME_TEST(HttpsTest, "https")
 #include "https_test.moc"

@@ -4,7 +4,7 @@
 #include "host/http/client.h"
 #include "host/http/server.h"
 #include "host/worlds.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QCoreApplication>
 #include <QObject>
@@ -302,8 +302,8 @@ private Q_SLOTS:
         auto& host = machine->host();
         QVERIFY(!host.name().empty());
         QVERIFY(host.network().ownAddress().isUnspecified());
-        const auto skew = std::chrono::system_clock::now() - host.clock().now();
-        QVERIFY(skew < 5s && skew > -5s);
+        const auto before = machineDate(), date = host.clock().now(), after = machineDate();
+        QVERIFY(before <= date && date <= after);
         const auto server = *http::Server::listen(host, {IpAddress::v4(127, 0, 0, 1), 0}, hello);
         std::optional<Result<http::Response>> got;
         http::Client http(host);
@@ -320,5 +320,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(LoopbackTest, "loopback")
+HALAB_REAL_TIME_TEST(LoopbackTest, "loopback")
 #include "loopback_test.moc"

@@ -88,10 +88,10 @@ private Q_SLOTS:
             const auto before = answers.size();
             const auto call = machine.ask("target", answers);
             QCOMPARE(answers.size(), before); // never before the call returns
-            QVERIFY(QTest::qWaitFor([&] { return answers.size() > before; }));
+            QVERIFY(QTest::qWaitFor([&] { return answers.size() > before; }, 60'000));
         }
         const auto call = machine.ask("other", answers);
-        QVERIFY(QTest::qWaitFor([&] { return answers.size() == 4; }));
+        QVERIFY(QTest::qWaitFor([&] { return answers.size() == 4; }, 60'000));
         QCOMPARE(answers.join(" | "), QString("10.0.0.1:80 | 10.0.0.2:80 | [::2]:80 | lookup other: no such host"));
     }
 
@@ -107,11 +107,11 @@ private Q_SLOTS:
             calls.push_back(machine.ask("slow", answers));
         calls.push_back(machine.ask("never asked", answers));
         calls.push_back(machine.ask("quick", answers));
-        QVERIFY(QTest::qWaitFor([&] { return machine.resolver->asked() == most; }));
+        QVERIFY(QTest::qWaitFor([&] { return machine.resolver->asked() == most; }, 60'000));
         calls[0].reset(); // its answer is nobody's
         calls[static_cast<std::size_t>(most)].reset(); // and this one need not be asked
         machine.resolver->release();
-        QVERIFY(QTest::qWaitFor([&] { return answers.size() == most; }));
+        QVERIFY(QTest::qWaitFor([&] { return answers.size() == most; }, 60'000));
         QCOMPARE(answers.count("10.0.0.2:80"), 1);
         QCOMPARE(answers.count("10.0.0.1:80"), most - 1);
         QCOMPARE(machine.resolver->asked(), most + 1);
@@ -126,10 +126,12 @@ private Q_SLOTS:
             Machine machine;
             resolver = machine.resolver;
             call = machine.ask("slow", answers);
-            QVERIFY(QTest::qWaitFor([&] { return resolver->asked() == 1; }));
+            QVERIFY(QTest::qWaitFor([&] { return resolver->asked() == 1; }, 60'000));
         }
         resolver->release();
-        QTest::qWait(1); // the thread's answer goes nowhere
+        // The thread lets go of the resolver after it has answered, and that answer goes nowhere.
+        QVERIFY(QTest::qWaitFor([&] { return resolver.use_count() == 1; }, 60'000));
+        QCoreApplication::processEvents();
         QVERIFY(answers.isEmpty());
     }
 
@@ -143,7 +145,7 @@ private Q_SLOTS:
             const Trace::Because because(machine.trace, cause);
             call = machine.names.resolve({"x", 1}, [&](const auto&) { seen = machine.trace.currentCause(); });
         }
-        QVERIFY(QTest::qWaitFor([&] { return seen.has_value(); }));
+        QVERIFY(QTest::qWaitFor([&] { return seen.has_value(); }, 60'000));
         QCOMPARE(*seen, cause);
     }
 

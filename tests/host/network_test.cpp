@@ -1,7 +1,7 @@
 // Datagrams, streams and names between hosts, in both worlds: the same calls, the same answers.
 
 #include "host/worlds.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QObject>
 
@@ -281,5 +281,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(NetworkTest, "network")
+HALAB_REAL_TIME_TEST(NetworkTest, "network")
 #include "network_test.moc"

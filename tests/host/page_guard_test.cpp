@@ -2,7 +2,7 @@
 
 #include "host/http/server.h"
 #include "host/worlds.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QObject>
 
@@ -145,6 +145,6 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(PageGuardTest, "page_guard")
+HALAB_REAL_TIME_TEST(PageGuardTest, "page_guard")
 
 #include "page_guard_test.moc"

@@ -1,7 +1,7 @@
 // Hosts in network namespaces of their own, and programs of this machine on them. The programs here are a shell's.
 
 #include "host/worlds.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QObject>
 
@@ -77,13 +77,23 @@ private Q_SLOTS:
     void aPausedProgramStandsStill()
     {
         Lab lab;
-        const auto program = lab.run("while :; do echo x; sleep 0.02; done");
+        const std::string script = "while :; do echo x; sleep 0.02; done";
+        const auto program = lab.run(script);
         QVERIFY2(program, program ? "" : program.error().message.c_str());
         QVERIFY(lab.until([&] { return !lab.said.empty(); }));
         lab.world->pause("a");
-        letPass(*lab.world, 200ms); // what was on its way
+        // The same loop on the other host shows that the paused one has had its chances.
+        int beats = 0;
+        const auto other = lab.world->programs()->run("b",
+            {.path = lab.world->programs()->find({"sh"}).front().path,
+                .arguments = {"-c", script},
+                .environment = {},
+                .logged = [&](std::string_view /*line*/) { ++beats; },
+                .ended = [] {}});
+        QVERIFY2(other, other ? "" : other.error().message.c_str());
+        QVERIFY(lab.until([&] { return beats >= 2; })); // what was on its way has come
         const auto said = lab.said;
-        letPass(*lab.world, 300ms);
+        QVERIFY(lab.until([&, before = beats] { return beats >= before + 15; }));
         QCOMPARE(lab.said, said);
         lab.world->resume("a");
         QVERIFY(lab.until([&] { return lab.said.size() > said.size(); }));
@@ -135,5 +145,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(ProgramWorldTest, "program_world")
+HALAB_REAL_TIME_TEST(ProgramWorldTest, "program_world")
 #include "program_world_test.moc"

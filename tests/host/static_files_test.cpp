@@ -18,7 +18,10 @@ using namespace halab::test;
 class StaticFilesTest : public QObject {
     Q_OBJECT
 
+    static constexpr std::chrono::seconds idleTimeout{50};
+
     QTemporaryDir m_folder;
+    Duration m_ahead{}; ///< what the test has added to the machine's steady clock
     std::unique_ptr<MachineHost> m_machine;
     std::unique_ptr<web::StaticFiles> m_files;
     std::unique_ptr<http::Server> m_server;
@@ -56,7 +59,7 @@ class StaticFilesTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        m_machine = makeMachineHost();
+        m_machine = makeMachineHost({.steady = [this] { return steadyTime() + m_ahead; }});
         QVERIFY(QDir(m_folder.path()).mkpath("page/.git"));
         QVERIFY(QDir(m_folder.path()).mkpath("page/fonts"));
         QVERIFY(QDir(m_folder.path()).mkpath("page-of-somebody"));
@@ -75,7 +78,7 @@ private Q_SLOTS:
         QVERIFY(QFile::link(m_folder.filePath("secret.txt"), m_folder.filePath("page/out.txt")));
         QVERIFY(QFile::link(m_folder.filePath("page/odd"), m_folder.filePath("page/in.txt")));
         m_files = std::make_unique<web::StaticFiles>(m_machine->host().disk(), m_folder.filePath("page").toStdString());
-        const http::Limits limits{.idleTimeout = std::chrono::milliseconds{500}};
+        const http::Limits limits{.idleTimeout = idleTimeout};
         auto server = http::Server::listen(
             m_machine->host(), {IpAddress::v4(127, 0, 0, 1), 0},
             [this](const http::Request& request, const http::Responder& responder) {
@@ -218,7 +221,7 @@ private Q_SLOTS:
         const auto take = [&](std::string_view piece) {
             read += piece.size();
             last = piece;
-            QTest::qSleep(2); // 64 kB at most come at once
+            m_ahead += std::chrono::milliseconds{200}; // 64 kB at most come at once
         };
         const auto call =
             m_machine->host().network().dial(m_server->address(), patience, [&](Result<std::unique_ptr<Stream>> made) {
@@ -227,10 +230,8 @@ private Q_SLOTS:
                 stream->write("GET /larger.data HTTP/1.1\r\nHost: x\r\n\r\n");
                 stream->listen({.data = take, .closed = {}});
             });
-        QElapsedTimer time;
-        time.start();
         QVERIFY(QTest::qWaitFor([&] { return read > bytes; }, 60'000));
-        QVERIFY2(time.elapsed() > 1000, "this was no slow reader");
+        QVERIFY2(m_ahead > 2 * idleTimeout, "this was no slow reader");
         stream->write("GET /halab.js HTTP/1.1\r\nHost: x\r\n\r\n");
         QVERIFY(QTest::qWaitFor([&] { return last.ends_with("plain"); }, 20'000));
     }

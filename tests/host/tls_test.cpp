@@ -4,7 +4,7 @@
 #include "host/tls/tls.h"
 #include "host/worlds.h"
 #include "support/certificates.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QObject>
 
@@ -540,5 +540,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(TlsTest, "tls")
+HALAB_REAL_TIME_TEST(TlsTest, "tls")
 #include "tls_test.moc"

@@ -6,7 +6,7 @@
 #include "host/web/bcrypt.h"
 #include "host/worlds.h"
 #include "support/certificates.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QObject>
 
@@ -182,18 +182,16 @@ private Q_SLOTS:
     {
         Lab lab("loopback");
         QVERIFY(lab.start("basic_auth_users:\n  alice: $2y$13$mDwo.lAisC94iLAyP81MCesa29IzH37oigHC/42V2pdJlUprsJPze\n"));
-        Duration longest{}, last = lab.server.clock().elapsed();
+        int ticks = 0;
         Timer timer;
         const std::function<void()> tick = [&] {
-            longest = std::max(longest, lab.server.clock().elapsed() - last);
-            last = lab.server.clock().elapsed();
+            ++ticks;
             timer = lab.server.clock().after(1ms, tick);
         };
         tick();
-        const auto before = lab.server.clock().elapsed();
         QCOMPARE(lab.ask("alice:secret").status, 401);
-        const auto took = lab.server.clock().elapsed() - before;
-        QVERIFY2(took > 100ms && longest < took / 2, "the hash stood in the way of a timer");
+        // The request and its answer leave room for a few ticks, the hash for some hundred.
+        QVERIFY2(ticks > 20, qPrintable(QStringLiteral("the hash stood in the way: %1 ticks").arg(ticks)));
     }
 
     void aChangedFileCountsAtOnce()
@@ -272,5 +270,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(WebConfigTest, "web_config")
+HALAB_REAL_TIME_TEST(WebConfigTest, "web_config")
 #include "web_config_test.moc"

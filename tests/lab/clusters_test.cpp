@@ -6,7 +6,7 @@
 #include "lab/cluster/workshop.h"
 #include "lab/nodes/kinds.h"
 #include "lab/support.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <algorithm>
 
@@ -247,5 +247,5 @@ scrape_configs: [{job_name: node, static_configs: [{targets: ['db.example.org:91
     }
 };
 
-HALAB_TEST(ClustersTest, "clusters")
+HALAB_REAL_TIME_TEST(ClustersTest, "clusters")
 #include "clusters_test.moc"

@@ -1,7 +1,7 @@
 // Two servers of a lab on one disk, as two programs on one machine.
 
 #include "support.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 using namespace std::chrono_literals;
 using halab::lab::Actor;
@@ -119,5 +119,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(CommonDiskTest, "common_disk")
+HALAB_REAL_TIME_TEST(CommonDiskTest, "common_disk")
 #include "common_disk_test.moc"

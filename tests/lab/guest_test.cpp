@@ -4,7 +4,7 @@
 #include "lab/runner/runner.h"
 #include "lab/session.h"
 #include "oracle/processes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 using halab::test::freePort, halab::test::installed, halab::test::local;
 using namespace std::chrono_literals;
@@ -62,6 +62,6 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(GuestTest, "guest")
+HALAB_REAL_TIME_TEST(GuestTest, "guest")
 
 #include "guest_test.moc"

@@ -244,11 +244,16 @@ private Q_SLOTS:
         QCOMPARE(QByteArray::fromStdString(read.error().message), says);
     }
 
-    /// Any moment of a lab of 30 minutes is back in two seconds: said here, not judged, for who works on the speed.
-    void halfAnHour()
+    void cleanupTestCase()
     {
-        if (!qEnvironmentVariableIsSet("HALAB_MOMENTS"))
-            QSKIP("it only measures: set HALAB_MOMENTS");
+        if (qEnvironmentVariableIsSet("HALAB_MOMENTS"))
+            measureHalfAnHour();
+    }
+
+private:
+    /// Any moment of a lab of 30 minutes is back in two seconds: said here, not judged, for who works on the speed.
+    static void measureHalfAnHour()
+    {
         for (const auto* lab : playedLabs) {
             auto run = journal::open(optionsFor(lab));
             QVERIFY(run);

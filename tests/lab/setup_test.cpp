@@ -2,7 +2,7 @@
 
 #include "host/vocabulary.h"
 #include "support.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <algorithm>
 #include <ranges>
@@ -262,5 +262,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(SetupTest, "setup")
+HALAB_REAL_TIME_TEST(SetupTest, "setup")
 #include "setup_test.moc"

@@ -4,7 +4,7 @@
 #include "host/vocabulary.h"
 #include "lab/live/stop_points.h"
 #include "support.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <algorithm>
 
@@ -16,9 +16,12 @@ using namespace std::chrono_literals;
 class StopPointsTest : public QObject {
     Q_OBJECT
 
+    static constexpr double quick = 5; ///< the speed where an alert has to fire first
+
     /// A lab on one of the runtimes, with its trace.
     struct Play {
         std::vector<Event> events;
+        halab::EventId heardStanding = 0; ///< the first event that was heard while time stood still
         std::unique_ptr<halab::lab::Session> session;
 
         Play(const std::string& folder, const char* runtime, bool labPauses = false)
@@ -28,7 +31,11 @@ class StopPointsTest : public QObject {
                 .timing = {},
                 .headless = true,
                 .labPauses = labPauses,
-                .listener = [this](const Event& event) { events.push_back(event); }});
+                .listener = [this](const Event& event) {
+                    events.push_back(event);
+                    if (session && standsStill() && heardStanding == 0)
+                        heardStanding = event.id;
+                }});
             if (opened)
                 session = std::move(*opened);
         }
@@ -84,7 +91,7 @@ private Q_SLOTS:
         const auto made = play.next(RunUntil::NextEvent);
         QCOMPARE(made.kind, std::string(halab::kind::silenceCreated));
         const auto now = play.session->world().now();
-        QVERIFY2(now - made.at < 1ms, "no time passes after the event");
+        QCOMPARE(play.heardStanding, made.id); // time stopped before anything else happened
         QVERIFY(!play.session->world().runUntil([] { return false; }, 100ms));
         QCOMPARE(play.session->world().now(), now);
         const auto left = play.next(RunUntil::NextEvent);
@@ -119,6 +126,7 @@ private Q_SLOTS:
         auto options = halab::lab::SessionOptions{.labFolder = labNamed("lose-one-prometheus"),
             .runtime = runtime.toStdString(),
             .timing = "classroom",
+            .speed = quick,
             .headless = true};
         auto session = halab::lab::Session::open(options);
         QVERIFY(session);
@@ -130,13 +138,13 @@ private Q_SLOTS:
         });
         QVERIFY(lab.world().runUntil([&] { return lab.runner().isReady(); }, 60s));
         QVERIFY(lt::act(lab, "stop", "prometheus-2"));
-        lab.run(1, RunUntil(what));
+        lab.run(quick, RunUntil(what));
         (void)lab.world().runUntil([&] { return lab.world().speed() <= 0; }, 60s);
         QCOMPARE(QString::fromStdString(last), kind);
         QCOMPARE(lab.snapshot().pause.number, std::uint64_t{1});
-        lab.run(1, RunUntil::Nothing); // and nothing is waited for any more
+        lab.run(quick, RunUntil::Nothing); // and nothing is waited for any more
         (void)lab.world().runUntil([] { return false; }, 3s);
-        QCOMPARE(lab.world().speed(), 1.0);
+        QCOMPARE(lab.world().speed(), quick);
     }
 
     void theExercisesSentences_data() { eachRuntime(); }
@@ -148,6 +156,7 @@ private Q_SLOTS:
         auto session = halab::lab::Session::open({.labFolder = labNamed("lose-one-prometheus"),
             .runtime = runtime.toStdString(),
             .timing = "classroom",
+            .speed = quick,
             .headless = true});
         QVERIFY(session);
         auto& lab = **session;
@@ -155,7 +164,7 @@ private Q_SLOTS:
         QVERIFY(lt::act(lab, "stop", "prometheus-2"));
         for (const char* begin : {"A scrape has failed", "The alert is pending.", "The alert is firing.",
                  "alertmanager-1 has notified the webhook."}) {
-            lab.run(1, RunUntil::Moment);
+            lab.run(quick, RunUntil::Moment);
             (void)lab.world().runUntil([&] { return lab.world().speed() <= 0; }, 60s);
             const auto pause = lab.snapshot().pause;
             QVERIFY2(pause.text.starts_with(begin), pause.text.c_str());
@@ -296,5 +305,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(StopPointsTest, "stop_points")
+HALAB_REAL_TIME_TEST(StopPointsTest, "stop_points")
 #include "stop_points_test.moc"

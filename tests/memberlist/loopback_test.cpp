@@ -1,7 +1,7 @@
 // The same protocol over real sockets.
 
 #include "memberlist/cluster.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QTest>
 
@@ -31,5 +31,5 @@ private Q_SLOTS:
 } // namespace halab::memberlist::simulation
 
 using halab::memberlist::simulation::LoopbackTest;
-HALAB_TEST(LoopbackTest, "loopback")
+HALAB_REAL_TIME_TEST(LoopbackTest, "loopback")
 #include "loopback_test.moc"

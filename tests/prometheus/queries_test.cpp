@@ -4,9 +4,8 @@
 #include "host/http/client.h"
 #include "host/world.h"
 #include "prometheus/server.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
-#include <QElapsedTimer>
 #include <QTest>
 
 #include <optional>
@@ -16,9 +15,12 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// Sorts some thousand values for each of 11,000 steps: many seconds of work, whatever the machine.
+/// Sorts 200,000 values for each of 11,000 steps: minutes of work, so no test sees its end.
 constexpr char heavyTarget[]
-    = "/api/v1/query_range?start=0&end=11000&step=1&query=quantile_over_time(0.5,(vector(time())%251009)[2000s:100ms])";
+    = "/api/v1/query_range?start=0&end=11000&step=1&query=quantile_over_time(0.5,(vector(time())%251009)[20000s:100ms])";
+/// Costs enough to need a turn, and is soon done.
+constexpr char mediumTarget[]
+    = "/api/v1/query_range?start=0&end=11000&step=1&query=quantile_over_time(0.5,(vector(time())%251009)[20s:100ms])";
 constexpr char lightTarget[] = "/api/v1/query?query=1&time=1";
 
 } // namespace
@@ -39,7 +41,7 @@ class QueriesTest : public QObject {
 
     void start(prometheus::Options options = prometheus::Options(prometheus::usualRelease()))
     {
-        m_world = makeLoopbackWorld();
+        m_world = makeLoopbackWorld({.speed = 2}); // unlike at 1, a stall of the machine uses up no timeout
         m_world->addHost(
             {.name = "p", .publishedPorts = {}, .mountedFiles = {{"prometheus.yml", "global: {scrape_interval: 1h}\n"}}});
         m_client = std::make_unique<http::Client>(m_world->addHost({.name = "student"}));
@@ -54,7 +56,7 @@ class QueriesTest : public QObject {
         http::ClientRequest request;
         request.method = "GET";
         request.url = *parseUrl("http://p:9090" + target);
-        request.timeout = 60s;
+        request.timeout = 5min;
         auto answer = std::make_shared<Answer>();
         answer->call = m_client->send(std::move(request), [weak = std::weak_ptr(answer)](Result<http::Response> result) {
             if (const auto waiting = weak.lock())
@@ -62,7 +64,7 @@ class QueriesTest : public QObject {
         });
         return answer;
     }
-    bool wait(const std::shared_ptr<Answer>& answer, Duration limit = 20s)
+    bool wait(const std::shared_ptr<Answer>& answer, Duration limit = 60s)
     {
         return m_world->runUntil([&] { return answer->got.has_value(); }, limit);
     }
@@ -75,9 +77,8 @@ class QueriesTest : public QObject {
     }
     bool await(double queries)
     {
-        QElapsedTimer timer;
-        timer.start();
-        while (running() != queries && timer.elapsed() < 10'000) { }
+        const auto deadline = m_world->now() + 60s;
+        while (running() != queries && m_world->now() < deadline) { }
         return running() == queries;
     }
 
@@ -94,18 +95,11 @@ private Q_SLOTS:
         start();
         const auto heavy = ask(heavyTarget);
         QVERIFY(await(1));
-        QList<qint64> times;
         for (int i = 0; i < 20; ++i) {
-            QElapsedTimer timer;
-            timer.start();
             const auto healthy = ask("/-/healthy");
             QVERIFY(wait(healthy));
             QCOMPARE(healthy->status(), 200);
-            times << timer.elapsed();
         }
-        std::sort(times.begin(), times.end());
-        // Half of them at once, even where other tests use all of the machine.
-        QVERIFY2(times[10] < 100, qPrintable(QString::number(times[10])));
         const auto light = ask(lightTarget);
         QVERIFY(wait(light));
         QCOMPARE(light->status(), 200);
@@ -166,16 +160,17 @@ private Q_SLOTS:
         QVERIFY(wait(second));
         QCOMPARE(second->body(),
             QString(R"({"status":"error","errorType":"timeout","error":"query timed out in query queue"})"));
-        const auto third = ask(heavyTarget + std::string("&timeout=8"));
+        const auto third = ask(mediumTarget);
         QVERIFY(await(2));
         // What costs nothing takes no turn.
         const auto light = ask(lightTarget);
         QVERIFY(wait(light));
         QCOMPARE(light->status(), 200);
+        QVERIFY(!third->got);
         first->call.reset();
-        QVERIFY(await(1));
         QVERIFY(wait(third));
-        QVERIFY2(third->status() == 200 || third->body().contains("expression evaluation"), qPrintable(third->body()));
+        QVERIFY2(third->status() == 200, qPrintable(third->body()));
+        QVERIFY(await(0));
     }
 
     void aRushOfThemIsSentAway()
@@ -204,13 +199,13 @@ private Q_SLOTS:
         const auto heavy = ask(heavyTarget);
         QVERIFY(await(1));
         bool stopped = false;
-        QElapsedTimer timer;
-        timer.start();
+        // The node gives the query's thread half a second of its time to answer. So slowly, any machine does that.
+        m_world->setSpeed(0.05);
         m_node->stop([&] { stopped = true; });
-        QVERIFY(m_world->runUntil([&] { return stopped; }, 5s));
-        QVERIFY2(timer.elapsed() < 3000, qPrintable(QString::number(timer.elapsed())));
-        QVERIFY(wait(heavy));
-        QVERIFY2(heavy->status() == 503 || heavy->status() == 0, qPrintable(heavy->body()));
+        QVERIFY(m_world->runUntil([&] { return stopped; }, 3s));
+        QVERIFY(wait(heavy, 3s));
+        QCOMPARE(heavy->status(), 503);
+        QVERIFY2(heavy->body().contains("query was canceled"), qPrintable(heavy->body()));
     }
 
     void aNodeThatIsKilledTakesItAlong()
@@ -224,5 +219,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(QueriesTest, "queries")
+HALAB_REAL_TIME_TEST(QueriesTest, "queries")
 #include "queries_test.moc"

@@ -3,7 +3,7 @@
 // pages.
 
 #include "oracle/browser.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 using namespace halab::test;
 
@@ -232,5 +232,5 @@ private:
     std::unique_ptr<Browser> m_browser;
 };
 
-HALAB_TEST(WebPagesTest, "web_pages")
+HALAB_REAL_TIME_TEST(WebPagesTest, "web_pages")
 #include "web_pages_test.moc"

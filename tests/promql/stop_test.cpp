@@ -5,7 +5,6 @@
 
 #include <QtTest>
 
-#include <chrono>
 #include <ctime>
 #include <thread>
 
@@ -15,6 +14,9 @@
 using namespace halab;
 
 namespace {
+
+/// It is at work for minutes if it is let.
+constexpr char endless[] = "sum_over_time(quantile_over_time(0.5, x[200s])[200s:1ms])";
 
 promql::ExprPtr parsed(const char* text) { return promql::parseExpr(text, promql::Semantics::v2_42).value(); }
 
@@ -29,9 +31,12 @@ void fill(tsdb::Head& head, int series, int samples)
     QVERIFY(appender.commit());
 }
 
-/// The processor time from the stop to the end of the run, in seconds: a busy machine does not add to it.
-double stopAfter(promql::Query& query, promql::StopFlag::Reason reason, std::string& message)
+/// Stops the query once it is at work. The processor time from the stop to the end of the run, in seconds: a busy
+/// machine does not add to it.
+double stopAtWork(promql::Query& query, promql::StopFlag::Reason reason, std::string& message)
 {
+    constexpr std::clock_t someWork = CLOCKS_PER_SEC / 20;
+    const auto begun = std::clock();
     promql::StopFlag stop;
     std::clock_t ended = 0;
     std::thread runner([&] {
@@ -39,10 +44,12 @@ double stopAfter(promql::Query& query, promql::StopFlag::Reason reason, std::str
         ended = std::clock();
         message = value ? "ran to its end" : value.error().message;
     });
-    std::this_thread::sleep_for(std::chrono::milliseconds(50));
+    const bool isAtWork = QTest::qWaitFor([&] { return std::clock() - begun >= someWork; }, 60'000);
     const auto told = std::clock();
     stop.stop(reason);
     runner.join();
+    if (!isAtWork)
+        message = "it did not get to work: " + message;
     return double(ended - told) / CLOCKS_PER_SEC;
 }
 
@@ -55,8 +62,7 @@ private Q_SLOTS:
     void aHeavyQueryStops_data()
     {
         QTest::addColumn<QString>("expr");
-        // Each is at work for minutes if it is let.
-        for (const char* expr : {"sum_over_time(quantile_over_time(0.5, x[200s])[200s:1ms])", "x * on (i) group_left x",
+        for (const char* expr : {endless, "x * on (i) group_left x",
                  "quantile(0.9, x)", "topk(5, x)", "sum by (i) (rate(x[100s]))", "sort(x) or x",
                  "max_over_time((x * 2)[30s:1ms])", "label_replace(x, \"j\", \"$1\", \"i\", \"(.*)\")",
                  "histogram_quantile(0.5, x)", "count_values(\"v\", x)"})
@@ -68,12 +74,12 @@ private Q_SLOTS:
         tsdb::Head head;
         fill(head, 50, 300);
         const promql::Engine engine({.semantics = promql::Semantics::v2_42, .samplesMax = 2'000'000'000});
-        auto query = engine.prepareRange(head, parsed(expr.toStdString().c_str()), 0, 300'000, 1);
+        // The second part keeps a quick machine from finishing before the stop.
+        const auto text = "(" + expr.toStdString() + ") or " + endless;
+        auto query = engine.prepareRange(head, parsed(text.c_str()), 0, 300'000, 1);
         QVERIFY(query);
         std::string message;
-        const auto needed = stopAfter(*query, promql::StopFlag::Reason::Cancelled, message);
-        if (message == "ran to its end")
-            QSKIP("too quick to be stopped");
+        const auto needed = stopAtWork(*query, promql::StopFlag::Reason::Cancelled, message);
         QCOMPARE(message, std::string("query was canceled in expression evaluation"));
         QVERIFY2(needed < 2, qPrintable(QString("%1 s").arg(needed)));
     }
