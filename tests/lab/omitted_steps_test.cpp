@@ -1,7 +1,11 @@
-// In no lab does a step pass whose deed was not done, and a student who does nothing earns next to nothing.
+// In no lab does a step pass whose deed was not done. idle_student_test.cpp has the first step of each.
 
+#include "host/vocabulary.h"
 #include "solved.h"
 #include "support/registry.h"
+
+#include <algorithm>
+#include <set>
 
 using namespace std::chrono_literals;
 namespace lt = halab::test::lab;
@@ -9,10 +13,33 @@ namespace lt = halab::test::lab;
 class OmittedStepsTest : public QObject {
     Q_OBJECT
 
+    /// Whether no time can pass the current step, whatever the nodes do: one of its questions has no answer, or its
+    /// checks still wait for a deed. A lab that does deeds by itself, in a setup or a play, is not trusted with that.
+    static bool needsTheStudent(const halab::lab::Session& session)
+    {
+        namespace kind = halab::kind;
+        static const std::set<std::string> deeds{
+            kind::nodeStopped, kind::nodeStarted, kind::nodeKilled, kind::configReloaded, kind::linkChanged};
+        const auto& runner = session.runner();
+        const auto* step = runner.step();
+        if (!step || session.isSolving())
+            return false;
+        const auto isUnanswered = [&](const auto& check) {
+            return check.predicate->question() && runner.judge(check.id)->verdict() == halab::lab::Verdict::Unknown;
+        };
+        const auto hasBegun = [&](const auto& check) { return runner.judge(check.id)->anchor().set; };
+        const auto plays = [](const auto& one) { return !one.play.empty(); };
+        const auto& exercise = session.exercise();
+        return std::ranges::any_of(step->checks, isUnanswered) ||
+            (step->anchor && deeds.contains(step->anchor->kind) && std::ranges::none_of(step->checks, hasBegun) &&
+                exercise.setup.empty() && std::ranges::none_of(exercise.steps, plays));
+    }
+
 private Q_SLOTS:
     void noStepPassesWithoutItsDeed_data() { lt::labsAndTimings(); }
 
-    /// Solves all steps before each one that has a solution, and then does nothing.
+    /// Solves all steps before each one that has a solution, and then does nothing for ten minutes. One minute
+    /// is enough for a step that the nodes cannot pass.
     void noStepPassesWithoutItsDeed()
     {
         QFETCH(QString, lab);
@@ -20,11 +47,10 @@ private Q_SLOTS:
         const auto machine = halab::makeMachineHost();
         const auto exercise = halab::lab::loadExercise(machine->host().disk(), lab.toStdString(), timing.toStdString());
         QVERIFY(exercise);
-        for (int omitted = 0; omitted < int(exercise->steps.size()); ++omitted) {
+        for (int omitted = 1; omitted < int(exercise->steps.size()); ++omitted) {
             const auto& step = exercise->steps[std::size_t(omitted)];
-            const bool onlyWatches = step.solve.empty() || step.kind == "observe";
-            if (onlyWatches && omitted > 0)
-                continue;
+            if (step.solve.empty() || step.kind == "observe")
+                continue; // it only watches
             const auto session = lt::openSimulated(lab, timing);
             QVERIFY(session);
             const auto& runner = session->runner();
@@ -38,11 +64,9 @@ private Q_SLOTS:
                 return runner.isReady() && runner.currentStep() >= omitted;
             };
             QVERIFY2(session->world().runUntil(isThere, 60min), lt::describe(*session).constData());
-            session->world().runUntil([] { return false; }, 10min);
-            if (omitted == 0)
-                QVERIFY2(runner.score() <= 10, lt::describe(*session).constData());
-            if (onlyWatches)
-                continue;
+            session->world().runUntil([] { return false; }, 1min);
+            if (!needsTheStudent(*session))
+                session->world().runUntil([] { return false; }, 9min);
             QVERIFY2(!runner.isFinished() && runner.currentStep() == omitted,
                 (step.id + " passed although nobody did anything\n" + lt::describe(*session).toStdString()).c_str());
         }

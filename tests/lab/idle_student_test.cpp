@@ -1,0 +1,33 @@
+// A student who does nothing for ten minutes earns next to nothing in any lab, and does not pass its first step.
+
+#include "solved.h"
+#include "support/registry.h"
+
+using namespace std::chrono_literals;
+namespace lt = halab::test::lab;
+
+class IdleStudentTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void nothingDoneIsNothingEarned_data() { lt::labsAndTimings(); }
+    void nothingDoneIsNothingEarned()
+    {
+        QFETCH(QString, lab);
+        QFETCH(QString, timing);
+        const auto session = lt::openSimulated(lab, timing);
+        QVERIFY(session);
+        const auto& runner = session->runner();
+        QVERIFY2(
+            session->world().runUntil([&] { return runner.isReady(); }, 60min), lt::describe(*session).constData());
+        session->world().runUntil([] { return false; }, 10min);
+        QVERIFY2(runner.score() <= 10, lt::describe(*session).constData());
+        const auto& first = session->exercise().steps.front();
+        const bool onlyWatches = first.solve.empty() || first.kind == "observe";
+        QVERIFY2(
+            onlyWatches || (!runner.isFinished() && runner.currentStep() == 0), lt::describe(*session).constData());
+    }
+};
+
+HALAB_TEST(IdleStudentTest, "idle_student")
+#include "idle_student_test.moc"
