@@ -16,6 +16,15 @@ constexpr std::size_t receivedKept = 500;
 
 std::string keyOf(const Event& event) { return event.fieldText("group") + "\n" + event.fieldText("receiver"); }
 
+/// A notification names its receiver as a regular expression: web\.hook for web.hook.
+std::string unquoted(std::string_view name)
+{
+    std::string out;
+    for (std::size_t i = 0; i < name.size(); ++i)
+        out += name[i] == '\\' && i + 1 < name.size() ? name[++i] : name[i];
+    return out;
+}
+
 /// These tell of a group's way, in the order of that way.
 bool isOnTheWay(std::string_view kind)
 {
@@ -156,8 +165,11 @@ Deliveries::Place Deliveries::noteArrival(const Event& event)
     const auto member = m_members.find(event.fieldText("from"));
     if (member == m_members.end())
         return {};
-    const auto group = member->second.groups.find(deliveries_detail::keyOf(event));
-    if (group == member->second.groups.end())
+    auto& groups = member->second.groups;
+    auto group = groups.find(deliveries_detail::keyOf(event)); // an arrival that was concluded has the plain name
+    if (group == groups.end())
+        group = groups.find(event.fieldText("group") + "\n" + deliveries_detail::unquoted(event.fieldText("receiver")));
+    if (group == groups.end())
         return {};
     for (auto& [integration, delivery] : group->second.deliveries) {
         if (delivery.attempts.empty())

@@ -74,6 +74,13 @@ public:
         return fields;
     }
 
+    /// As a receiver reads it from the notification, where its name is a regular expression.
+    static Fields arrival(const char* from)
+    {
+        return {{"group", Text("{}:{alertname=\"AppDown\"}")}, {"receiver", Text("web\\.hook")}, {"from", Text(from)},
+            {"status", Text("firing")}};
+    }
+
     std::vector<Event> events;
 
 private:
@@ -83,8 +90,7 @@ private:
         if (position > 0)
             happens(29s, node, kind::notifyWait, group({{"position", std::int64_t{position}}, {"wait", 3.0}}), flush);
         happens(at, node, kind::notificationSend, group({{"to", Text("webhook")}, {"status", Text("firing")}}), flush);
-        happens(at + 1ms, "webhook", kind::notificationReceived,
-            group({{"from", Text(node)}, {"status", Text("firing")}}), flush);
+        happens(at + 1ms, "webhook", kind::notificationReceived, arrival(node), flush);
         happens(at + 2ms, node, kind::decision,
             group({{"outcome", Text("sent")}, {"position", std::int64_t{position}}}), flush, reason::firstNotification);
     }
@@ -365,6 +371,34 @@ private Q_SLOTS:
                 QTest::mouseClick(shown.view.viewport(), Qt::LeftButton, {}, shown.view.nameOf(int(i)).toPoint());
         QCOMPARE(nodes.front().front().toString(), QStringLiteral("alertmanager-1"));
         QCOMPARE(shown.playhead.moment(), start + 32002ms);
+    }
+
+    void theHeadOfANotificationIsItsOwn_data()
+    {
+        QTest::addColumn<int>("milliseconds");
+        for (const int milliseconds : {1, 300, 1000})
+            QTest::addRow("after %d ms", milliseconds) << milliseconds;
+    }
+
+    /// However long it takes on a slow machine: its arrival is the arrow's end, and no second thing that lies on it.
+    void theHeadOfANotificationIsItsOwn()
+    {
+        QFETCH(int, milliseconds);
+        TwoMessages told;
+        told.events.clear();
+        const auto sent = told.happens(29s, "alertmanager-1", kind::notificationSend,
+            TwoMessages::group({{"to", Text("webhook")}, {"status", Text("firing")}}));
+        told.happens(29s + milliseconds * 1ms, "webhook", kind::notificationReceived,
+            TwoMessages::arrival("alertmanager-1"), sent);
+        Shown shown;
+        shown.events.clear();
+        shown.events.add(std::make_shared<const std::vector<Event>>(told.events));
+        shown.view.rebuild();
+        const auto& arrow = shown.placed(QStringLiteral("firing"));
+        const auto head = arrow.line.p2() + shown.view.boxOf(arrow).topLeft() - arrow.box.topLeft();
+        QTest::mouseClick(shown.view.viewport(), Qt::LeftButton, {}, head.toPoint());
+        QCOMPARE(shown.playhead.chosenEvent(), sent);
+        QCOMPARE(shown.view.placed().size(), std::size_t{1});
     }
 
     void byKeyboardAlone()
