@@ -1,6 +1,7 @@
 #include "widgets/card_list.h"
 
 #include "widgets/card_widget.h"
+#include "widgets/settled_layout.h"
 #include "widgets/wrap_label.h"
 
 #include <QScrollBar>
@@ -58,10 +59,16 @@ void CardList::show(const QList<Card>& cards, const QString& empty)
         kept[card.key] = widget;
         ++place;
     }
-    for (auto* gone : m_widgets)
+    for (auto* gone : m_widgets) {
+        if (auto* focus = gone->focusWidget())
+            focus->clearFocus(); // else the next key would press a button of another card
+        gone->hide(); // a slow machine paints before it deletes
         gone->deleteLater();
+    }
     m_widgets = kept;
     m_cards = shown;
+    if (isVisible())
+        settleLayouts(); // until then new cards and rows are squeezed into the room of the old ones
 }
 
 } // namespace halab::app

@@ -30,8 +30,11 @@ WrapLabel* wrappingLabel(QWidget* parent)
 void clearLayout(QLayout* layout)
 {
     while (auto* item = layout->takeAt(0)) {
-        if (auto* widget = item->widget())
+        if (auto* widget = item->widget()) {
+            widget->clearFocus(); // else the next key would press its neighbour
+            widget->hide(); // a slow machine paints before it deletes
             widget->deleteLater();
+        }
         delete item;
     }
 }

@@ -1,0 +1,60 @@
+// Cards that change are whole at once. On a slow machine the next change comes before the event loop has caught up, so
+// these tests do not let it run.
+
+#include "app/painted_texts.h"
+#include "app/waiting.h"
+#include "support/registry.h"
+#include "theme/theme.h"
+#include "widgets/card_list.h"
+
+using namespace halab;
+using namespace halab::app;
+
+class CardListTest : public QObject {
+    Q_OBJECT
+
+    static Card card(const QString& name, int rows)
+    {
+        Card out;
+        out.key = out.title = name;
+        for (int row = 0; row < rows; ++row)
+            out.rows << CardRow{.mark = CardRow::Mark::Done,
+                .text =
+                    QStringLiteral("Row %1 of %2, with more words than one line has room for").arg(row + 1).arg(rows),
+                .right = QStringLiteral("01:07.3")};
+        return out;
+    }
+
+    static void open(CardList& list, const QList<Card>& cards)
+    {
+        list.resize(340, 400);
+        list.show(cards, {});
+        list.setVisible(true);
+        test::comeToRest();
+    }
+
+private Q_SLOTS:
+    void initTestCase() { Theme::instance().apply(Theme::Mode::Light); }
+
+    void newCardsAndRowsAreNotCut()
+    {
+        CardList list(QStringLiteral("Cards"));
+        open(list, {card(QStringLiteral("First"), 2)});
+        list.show({card(QStringLiteral("First"), 6), card(QStringLiteral("Second"), 6)}, {});
+        const auto cut = test::clipped(list);
+        QVERIFY2(cut.isEmpty(), qPrintable(cut.join(u'\n')));
+    }
+
+    void whatHasGoneIsNotShown()
+    {
+        CardList list(QStringLiteral("Cards"));
+        open(list, {card(QStringLiteral("First"), 2), card(QStringLiteral("Second"), 1)});
+        list.show({card(QStringLiteral("First"), 3)}, {});
+        const auto shown = test::givenTexts(list);
+        QVERIFY2(shown.contains(u"Row 1 of 3"), qPrintable(shown));
+        QVERIFY2(!shown.contains(u"Row 1 of 2") && !shown.contains(u"Second"), qPrintable(shown));
+    }
+};
+
+HALAB_TEST(CardListTest, "card_list")
+#include "card_list_test.moc"
