@@ -96,7 +96,7 @@ private Q_SLOTS:
         Theme::instance().setAccessibility({.largeTargets = true});
         lab.picture(QStringLiteral("accessibility-large-home"));
         verifyTargets(lab.window());
-        lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("lose-one-prometheus"));
         QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
         student.clickNode(QStringLiteral("alertmanager-1"));
         lab.picture(QStringLiteral("accessibility-large-lab"));
@@ -155,7 +155,7 @@ private Q_SLOTS:
         QVERIFY(whereText(student, {}).contains(QStringLiteral("exercises")));
         lab.window().labs().showClusterPage();
         QVERIFY(whereText(student, {}).contains(QStringLiteral("your own cluster")));
-        lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("silence-sync"));
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         const auto text = whereText(student, QStringLiteral("accessibility-where"));
         for (const char* wanted :
@@ -167,7 +167,7 @@ private:
     static void verifyTargets(QWidget& root)
     {
         constexpr int least = 44;
-        QTest::qWait(50); // the style sheet's sizes reach the layouts
+        test::comeToRest();
         for (const auto* button : root.findChildren<QAbstractButton*>()) {
             if (button->objectName().startsWith(QStringLiteral("qt_")) || !button->isVisible() || !button->isEnabled())
                 continue;

@@ -150,7 +150,7 @@ private Q_SLOTS:
     {
         LabWindow lab;
         Student student(lab.window());
-        lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("lose-one-prometheus"));
         QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
         for (const char* node : {"prometheus-1", "alertmanager-1", "webhook"}) {
             student.clickNode(QString::fromLatin1(node));
@@ -172,7 +172,7 @@ private Q_SLOTS:
     {
         LabWindow lab;
         Student student(lab.window());
-        lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("lose-one-prometheus"));
         QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
         student.clickNode(QStringLiteral("prometheus-1"));
         const std::array<QWidget*, 4> panes{lab.page().guide(), lab.page().run()->canvas(), lab.page().inspector(), lab.page().history()};

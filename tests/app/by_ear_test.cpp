@@ -38,7 +38,7 @@ public:
     bool press(const QString& name, QAccessible::Role role = QAccessible::NoRole)
     {
         QAccessibleInterface* thing = nullptr;
-        if (!m_student.waitFor([&] { return (thing = find(name, role)) != nullptr; }, 10'000))
+        if (!m_student.waitFor([&] { return (thing = find(name, role)) != nullptr; }))
             return false;
         auto* actions = thing->actionInterface();
         if (!actions)
@@ -55,7 +55,7 @@ public:
 
     bool hears(const QString& words)
     {
-        return m_student.waitFor([&] { return m_heard.join(u'\n').contains(words); }, 30'000);
+        return m_student.waitFor([&] { return m_heard.join(u'\n').contains(words); });
     }
 
     const QStringList& heard() const { return m_heard; }
@@ -132,12 +132,10 @@ private:
     {
         QAbstractButton* button = nullptr;
         [&] {
-            QVERIFY(QTest::qWaitFor(
-                [&] {
-                    return (button = lab.window().findChild<QAbstractButton*>(QStringLiteral("expire"))) &&
-                        button->isVisible();
-                },
-                10'000));
+            QVERIFY(test::waitFor([&] {
+                return (button = lab.window().findChild<QAbstractButton*>(QStringLiteral("expire"))) &&
+                    button->isVisible();
+            }));
         }();
         return button ? QAccessible::queryAccessibleInterface(button)->text(QAccessible::Name) : QString();
     }

@@ -52,7 +52,7 @@ class CalmTest : public QObject {
             : lab((QSettings().setValue(QStringLiteral("details"), false), size))
             , student(lab.window())
         {
-            lab.window().openLab(QString::fromLatin1(id), QStringLiteral("classroom"));
+            lab.open(QString::fromLatin1(id));
             [&] { QVERIFY2(student.reaches(QString::fromLatin1(step)), student.story()); }();
         }
         LabPage& page() { return lab.page(); }
@@ -103,11 +103,12 @@ private Q_SLOTS:
         const int whole = t.picture()->width();
         t.student.clickNode(QStringLiteral("alertmanager-2"));
         QVERIFY(t.inspector()->isVisible());
-        QTRY_VERIFY(seatOf(t.picture()).right() < seatOf(t.inspector()).left() && t.picture()->width() < whole);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            seatOf(t.picture()).right() < seatOf(t.inspector()).left() && t.picture()->width() < whole, test::patience);
         t.lab.pictures(QStringLiteral("calm-node-") + QString::fromLatin1(QTest::currentDataTag()));
         t.student.key(Qt::Key_Escape);
         QVERIFY(!t.inspector()->isVisible());
-        QTRY_COMPARE(t.picture()->width(), whole);
+        QTRY_COMPARE_WITH_TIMEOUT(t.picture()->width(), whole, test::patience);
         t.student.clickNode(QStringLiteral("alertmanager-2"));
         t.student.click(t.student.find(QStringLiteral("inspectorClose")));
         QVERIFY(!t.inspector()->isVisible());
@@ -119,9 +120,9 @@ private Q_SLOTS:
         const int guide = t.page().guide()->width();
         t.student.clickNode(QStringLiteral("alertmanager-2"));
         t.student.click(t.student.find(QStringLiteral("inspectorWide")));
-        QTRY_VERIFY(t.page().guide()->width() < guide);
+        QTRY_VERIFY_WITH_TIMEOUT(t.page().guide()->width() < guide, test::patience);
         t.student.click(t.student.find(QStringLiteral("inspectorClose")));
-        QTRY_COMPARE(t.page().guide()->width(), guide);
+        QTRY_COMPARE_WITH_TIMEOUT(t.page().guide()->width(), guide, test::patience);
     }
 
     /// Esc ends what is offered, and once too often it must not lead to the picture, whose letters stop nodes.
@@ -165,7 +166,7 @@ private Q_SLOTS:
             if (!tabs->button(QString::fromLatin1(page)))
                 continue;
             tabs->setCurrent(QString::fromLatin1(page));
-            QTest::qWait(50);
+            t.student.rest();
             QCOMPARE(places(), expected);
         }
         t.student.click(t.student.find(QStringLiteral("verb:Stop")));
@@ -196,7 +197,7 @@ private Q_SLOTS:
         t.student.key(Qt::Key_F7);
         QVERIFY(!t.page().history()->isVisible() && !t.inspector()->isVisible());
         t.student.key(Qt::Key_F10);
-        QVERIFY(t.student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }, 3000));
+        QVERIFY(t.student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }));
         test::saveScreenshot(*QApplication::activePopupWidget(), QStringLiteral("calm-menu"));
         t.student.key(Qt::Key_Escape);
     }
@@ -260,14 +261,14 @@ private Q_SLOTS:
         };
         QVERIFY2(t.student.waitFor(isRunning), t.student.story());
         t.lab.pictures(QStringLiteral("calm-running-") + tag);
-        QVERIFY2(t.student.reaches(QStringLiteral("one")), t.student.story());
+        QVERIFY2(t.student.hurriesTo(QStringLiteral("one")), t.student.story());
         t.lab.pictures(QStringLiteral("calm-passed-") + tag);
         t.student.click(t.student.find(QStringLiteral("nextStep")));
         t.lab.pictures(QStringLiteral("calm-question-") + tag);
         while (t.student.step() != u"finished") {
             const auto step = t.student.step();
             t.student.solveStep();
-            QVERIFY2(t.student.waitFor([&] { return t.student.step() != step && !t.student.step().isEmpty(); }, 60'000),
+            QVERIFY2(t.student.hurryUntil([&] { return t.student.step() != step && !t.student.step().isEmpty(); }),
                 t.student.story());
         }
         QVERIFY(!t.student.find(QStringLiteral("finishHome"))); // what came of the last step is read first

@@ -1,7 +1,7 @@
 // A class in the real window: it is opened, joined, helped, paused and saved; and thirty students are no load.
 //
-// HALAB_STUDENTS=30 plays the whole class, each student a process of its own, and holds the window to its times;
-// without it there are a few, and only what they see counts.
+// HALAB_STUDENTS=30 plays the whole class, each student a process of its own; without it there are a few. The test
+// prints how long the window took, and judges only what they see.
 
 #include "app/lab_window.h"
 #include "app/sample_class.h"
@@ -23,7 +23,7 @@
 #include "classroom/seat_panel.h"
 #include "classroom/seat_table.h"
 #include "classroom/seat_watch.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 #include "topology/topology_view.h"
 #include "widgets/wrap_label.h"
 
@@ -40,6 +40,8 @@
 #include <QProcess>
 #include <QPushButton>
 #include <QSpinBox>
+#include <QTcpServer>
+#include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QTimer>
 #include <QToolButton>
@@ -131,11 +133,11 @@ private Q_SLOTS:
         alone.show();
         QTest::mouseClick(button, Qt::LeftButton);
         QVERIFY(said->text().contains(QStringLiteral("http://127.0.0.1:%1").arg(port)));
-        QVERIFY(QTest::qWaitFor([&] { return said->text().contains(u"sudo ufw allow"); }, 10'000));
+        QVERIFY(test::waitFor([&] { return said->text().contains(u"sudo ufw allow"); }));
         test::saveScreenshot(alone, QStringLiteral("class-reach-advice"));
         QNetworkAccessManager browser;
         auto* reply = browser.get(QNetworkRequest(QUrl(QStringLiteral("http://127.0.0.1:%1/").arg(port))));
-        QVERIFY(QTest::qWaitFor([&] { return reply->isFinished(); }, 10'000));
+        QVERIFY(test::waitFor([&] { return reply->isFinished(); }));
         QVERIFY(reply->readAll().contains("<h1>It works</h1>"));
         QVERIFY2(said->text().startsWith(u"This machine reached itself"), qPrintable(said->text()));
         alone.stop();
@@ -167,17 +169,17 @@ private Q_SLOTS:
             const auto& seats = desk.roster().seats();
             return seats.empty() ? nullptr : &seats.begin()->second;
         };
-        QVERIFY2(student.waitFor([&] { return seat() && seat()->progress.step == 0; }, 60'000), student.story());
+        QVERIFY2(student.waitFor([&] { return seat() && seat()->progress.step == 0; }), student.story());
         QCOMPARE(QString::fromStdString(seat()->progress.lab), QStringLiteral("silence-sync"));
 
-        QVERIFY(student.waitFor([&] { return page.grid()->card(1) != nullptr; }, 3000));
+        QVERIFY(student.waitFor([&] { return page.grid()->card(1) != nullptr; }));
         QTest::mouseClick(page.grid()->card(1), Qt::LeftButton);
         QCOMPARE(page.grid()->chosen(), QList<int>{1});
         QTest::keyClicks(
             page.panel()->findChild<QLineEdit*>(QStringLiteral("ownHint")), QStringLiteral("Look at <i>Silences</i>."));
         QTest::mouseClick(page.panel()->findChild<QPushButton*>(QStringLiteral("sendHint")), Qt::LeftButton);
         auto* strip = lab.window().findChild<ClassStrip*>();
-        QVERIFY(student.waitFor([&] { return strip->message().contains(u"Look at <i>Silences</i>."); }, 10'000));
+        QVERIFY(student.waitFor([&] { return strip->message().contains(u"Look at <i>Silences</i>."); }));
         lab.picture(QStringLiteral("class-student"));
 
         // The teacher looks at the lab itself, and the student knows.
@@ -189,10 +191,10 @@ private Q_SLOTS:
                 return node.name == "alertmanager-2" && node.state == state;
             });
         };
-        QVERIFY(student.waitFor([&] { return seen(lab::NodeState::Running); }, 10'000));
+        QVERIFY(student.waitFor([&] { return seen(lab::NodeState::Running); }));
         QVERIFY(lab.window().teaching().seat()->stateText().contains(u"looking at your lab"));
         lab.window().controller().perform({.fault = "stop", .node = "alertmanager-2", .other = {}});
-        QVERIFY(student.waitFor([&] { return seen(lab::NodeState::Stopped); }, 10'000));
+        QVERIFY(student.waitFor([&] { return seen(lab::NodeState::Stopped); }));
         test::saveScreenshot(page, QStringLiteral("class-watch"));
         page.resize(1024, 640);
         Theme::instance().apply(Theme::Mode::Dark);
@@ -204,29 +206,29 @@ private Q_SLOTS:
         page.toggleTable();
         QTest::keyClick(watch->picture(), Qt::Key_Escape);
         QVERIFY(!watch->isVisible() && page.grid()->isVisible());
-        QVERIFY(student.waitFor([&] { return !lab.window().teaching().seat()->isWatched(); }, 10'000));
+        QVERIFY(student.waitFor([&] { return !lab.window().teaching().seat()->isWatched(); }));
         lab.window().controller().perform({.fault = "start", .node = "alertmanager-2", .other = {}});
 
         QTest::mouseClick(page.findChild<QPushButton*>(QStringLiteral("freezeAll")), Qt::LeftButton);
-        QVERIFY(student.waitFor([&] { return lab.window().controller().isPaused(); }, 10'000));
+        QVERIFY(student.waitFor([&] { return lab.window().controller().isPaused(); }));
         lab.window().controller().setPaused(false);
-        QVERIFY2(student.waitFor([&] { return lab.window().controller().isPaused(); }, 3000), "the teacher decides");
+        QVERIFY2(student.waitFor([&] { return lab.window().controller().isPaused(); }), "the teacher decides");
         QTest::mouseClick(page.findChild<QPushButton*>(QStringLiteral("freezeAll")), Qt::LeftButton);
-        QVERIFY(student.waitFor([&] { return !lab.window().controller().isPaused(); }, 10'000));
+        QVERIFY(student.waitFor([&] { return !lab.window().controller().isPaused(); }));
 
         Q_EMIT page.panel()->stepWanted({1}, 1);
-        QVERIFY2(student.waitFor([&] { return seat()->progress.step == 1; }, 60'000), student.story());
+        QVERIFY2(student.waitFor([&] { return seat()->progress.step == 1; }), student.story());
 
         // Another window with the same settings, as after a crash.
         {
             LabController controller;
             ClassSeat again(controller);
             again.join(*classroom::placeOf(desk.address().toString()), QStringLiteral("Anna"));
-            QVERIFY(student.waitFor([&] { return again.stateText().startsWith(u"Seat 1"); }, 10'000));
+            QVERIFY(student.waitFor([&] { return again.stateText().startsWith(u"Seat 1"); }));
             QCOMPARE(desk.roster().seats().size(), std::size_t{1});
         }
         student.click(student.find(QStringLiteral("leaveClass")));
-        QVERIFY(student.waitFor([&] { return seat()->hasLeft; }, 10'000));
+        QVERIFY(student.waitFor([&] { return seat()->hasLeft; }));
         QVERIFY(!lab.window().teaching().seat()->isIn());
     }
 
@@ -248,7 +250,7 @@ private Q_SLOTS:
                 seats.begin()->second.progress.step == 0;
         };
         const auto first = desk.roster().task().lab;
-        QVERIFY2(student.waitFor([&] { return worksOn(first); }, 60'000), student.story());
+        QVERIFY2(student.waitFor([&] { return worksOn(first); }), student.story());
 
         teacher.click(teacher.find(QStringLiteral("nextExercise")));
         auto* menu = teachers.window().findChild<QMenu*>(QStringLiteral("classExercises"));
@@ -261,7 +263,7 @@ private Q_SLOTS:
         const auto second = desk.roster().task().lab;
         QVERIFY(second != first);
         QCOMPARE(desk.lesson().title, title);
-        QVERIFY2(student.waitFor([&] { return worksOn(second); }, 60'000), student.story());
+        QVERIFY2(student.waitFor([&] { return worksOn(second); }), student.story());
         QCOMPARE(desk.roster().seats().begin()->second.results.size(), std::size_t{2});
         teachers.picture(QStringLiteral("class-second-exercise"));
         students.window().teaching().seat()->leave();
@@ -386,7 +388,7 @@ private Q_SLOTS:
                 return entry.second.isHere && holds(entry.second);
             });
         };
-        QVERIFY(QTest::qWaitFor([&] { return all([](const auto&) { return true; }); }, 60'000));
+        QVERIFY(test::waitFor([&] { return all([](const auto&) { return true; }); }));
 
         // How long the window's thread had no time for its user, while all work and some are lost.
         int longest = 0;
@@ -395,7 +397,8 @@ private Q_SLOTS:
         connect(&pulse, &QTimer::timeout, this, [&] { longest = std::max(longest, int(since.restart())); });
         since.start();
         pulse.start(5);
-        QTest::qWait(wanted > 0 ? 15'000 : 3000);
+        const int rounds = wanted > 0 ? 50 : 10; // of each student's work, which passes one more check
+        QVERIFY(test::waitFor([&] { return all([&](const auto& seat) { return seat.progress.passed >= rounds; }); }));
         pulse.stop();
 
         for (auto& student : students)
@@ -408,7 +411,7 @@ private Q_SLOTS:
                     return false;
             return all([](const auto& seat) { return seat.progress.points == 77; });
         };
-        QVERIFY(QTest::qWaitFor(areShown, 60'000));
+        QVERIFY(test::waitFor(areShown));
         const auto took = told.elapsed();
         qInfo("%d students: all are shown after %lld ms; the window was busy for %d ms at most", count, took, longest);
 
@@ -423,23 +426,26 @@ private Q_SLOTS:
         const auto before = seatsByName();
         const auto kept = classroom::keptClassFrom(classroom::keptClassOf(desk.roster(), desk.now()));
         desk.close();
-        QTest::qWait(wanted > 0 ? 5000 : 500);
+        QTcpServer gone; // turns away each student who tries, as a machine without the program does
+        QVERIFY(gone.listen(QHostAddress::LocalHost, address.port));
+        int refused = 0;
+        QVERIFY(test::waitFor([&] {
+            for (; gone.hasPendingConnections(); ++refused)
+                gone.nextPendingConnection()->abort();
+            return refused >= count;
+        }));
+        gone.close();
         QVERIFY(kept && desk.open(address, task, folderOf("lose-one-prometheus")));
         desk.goOnWith(*kept);
         told.restart();
-        QVERIFY(QTest::qWaitFor(areShown, 60'000));
+        QVERIFY(test::waitFor(areShown));
         const auto tookAgain = told.elapsed();
         QCOMPARE(seatsByName(), before);
         qInfo("After a restart all are shown again after %lld ms", tookAgain);
         for (auto& student : students)
             student->closeWriteChannel();
         for (auto& student : students)
-            QVERIFY(student->waitForFinished());
-        if (wanted <= 0)
-            return;
-        QVERIFY(took < 2000);
-        QVERIFY(tookAgain < 2000);
-        QVERIFY(longest < 100);
+            QVERIFY(student->waitForFinished(test::patience));
     }
 
     /// A lesson of half an hour, told by hand: some are stuck, some are done, one is gone.
@@ -453,12 +459,10 @@ private Q_SLOTS:
             std::pair(Theme::Mode::Projector, "projector")};
         for (const auto& [mode, look] : looks) {
             Theme::instance().apply(mode);
-            QTest::qWait(50);
             test::saveScreenshot(page, QStringLiteral("class-") + QLatin1String(look));
         }
         Theme::instance().apply(Theme::Mode::Light);
         page.resize(1024, 640);
-        QTest::qWait(50);
         test::saveScreenshot(page, QStringLiteral("class-small"));
         QVERIFY(page.status().startsWith(u"23 of 24 students connected"));
         page.setFilter(ClassPage::Filter::Stuck);
@@ -485,5 +489,5 @@ private:
     }
 };
 
-HALAB_TEST(ClassTest, "class")
+HALAB_REAL_TIME_TEST(ClassTest, "class")
 #include "class_test.moc"

@@ -160,20 +160,20 @@ private Q_SLOTS:
         const auto isThere = [&] {
             return (card = student.find<RecentCard>(QStringLiteral("recent:compose.yaml"))) != nullptr;
         };
-        QVERIFY(student.waitFor(isThere, 3000));
+        QVERIFY(student.waitFor(isThere));
         QVERIFY2(card->accessibleName().contains(QStringLiteral("error")), qPrintable(card->accessibleName()));
         lab.pictures(QStringLiteral("cluster-recent"));
         student.click(card);
         QVERIFY(lab.window().isInLab());
         QVERIFY(QFile::remove(compose));
         lab.window().goHome();
-        QVERIFY(student.waitFor(isThere, 3000));
+        QVERIFY(student.waitFor(isThere));
         QVERIFY(card->accessibleName().contains(QStringLiteral("not found")));
         student.click(card);
         QVERIFY(!lab.window().isInLab());
         Q_EMIT card->forgetWanted();
-        QVERIFY(student.waitFor(
-            [&] { return student.find<RecentCard>(QStringLiteral("recent:Built here")) != nullptr; }, 3000));
+        QVERIFY(
+            student.waitFor([&] { return student.find<RecentCard>(QStringLiteral("recent:Built here")) != nullptr; }));
         QVERIFY(!student.find<RecentCard>(QStringLiteral("recent:compose.yaml")));
     }
 

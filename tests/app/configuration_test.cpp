@@ -34,7 +34,7 @@ private Q_SLOTS:
         LabWindow::useOwnSettings();
         m_lab = std::make_unique<LabWindow>();
         m_student = std::make_unique<Student>(m_lab->window());
-        m_lab->window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"));
+        m_lab->open(QStringLiteral("lose-one-prometheus"));
         QVERIFY2(m_student->reaches(QStringLiteral("predict")), m_student->story());
     }
     void cleanupTestCase()
@@ -155,7 +155,7 @@ private Q_SLOTS:
         look("prometheus-1");
         goTo("scrape_interval");
         const auto isTold = [&](const char* text) {
-            return m_student->waitFor([&] { return QToolTip::text().contains(QLatin1String(text)); }, 3000);
+            return m_student->waitFor([&] { return QToolTip::text().contains(QLatin1String(text)); });
         };
         m_student->key(Qt::Key_F1);
         QVERIFY2(isTold("scrape_interval (duration)\nHow often targets are scraped"), qPrintable(QToolTip::text()));
@@ -264,7 +264,7 @@ private Q_SLOTS:
             delay->setText(QString::fromLatin1(value));
         };
         const auto has = [&](const std::vector<std::string>& flags) {
-            return m_student->waitFor([&] { return flagsOf("webhook") == flags; }, 10'000);
+            return m_student->waitFor([&] { return flagsOf("webhook") == flags; });
         };
         write("1s");
         QVERIFY(says("Restart webhook"));
@@ -281,7 +281,7 @@ private Q_SLOTS:
             const auto* banner = m_student->find<QLabel>(QStringLiteral("message"));
             return banner && banner->text().contains(QStringLiteral("webhook would not start with its flags"));
         };
-        QVERIFY(m_student->waitFor(isTold, 5000));
+        QVERIFY(m_student->waitFor(isTold));
         QVERIFY(has({"--answer.delay=3s"}));
         click("configurationGiven");
         QVERIFY(has({}));
@@ -338,13 +338,11 @@ private:
         m_student->comeBack();
         m_lab->page().select(QString::fromLatin1(node));
         m_lab->page().inspector()->tabs()->setCurrent(QStringLiteral("config"));
-        QVERIFY(m_student->waitFor(
-            [&] {
-                const auto* file = page().files()->button(page().files()->current());
-                const bool isShown = file && file->isVisible() && !page().editor()->text().isEmpty();
-                return page().isVisible() && (isShown || !page().editor()->isVisible());
-            },
-            10'000));
+        QVERIFY(m_student->waitFor([&] {
+            const auto* file = page().files()->button(page().files()->current());
+            const bool isShown = file && file->isVisible() && !page().editor()->text().isEmpty();
+            return page().isVisible() && (isShown || !page().editor()->isVisible());
+        }));
     }
 
     void click(const char* button) { m_student->click(m_student->find(QString::fromLatin1(button))); }

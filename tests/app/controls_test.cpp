@@ -137,7 +137,6 @@ private Q_SLOTS:
         const QSignalSpy mend(card, &FindingCard::mendWanted);
         QTest::mouseClick(card->mendButton(), Qt::LeftButton);
         QCOMPARE(mend.count(), 1);
-        QTest::qWait(30);
         test::saveScreenshot(window, QStringLiteral("finding-cards"));
         card->setMended(true);
         QVERIFY(!card->mendButton()->isVisible());
@@ -230,7 +229,7 @@ private Q_SLOTS:
     void aMistypedFilterIsTold()
     {
         LabWindow lab;
-        lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("silence-sync"));
         Student student(lab.window());
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         student.key(Qt::Key_F, Qt::ControlModifier);
@@ -249,7 +248,7 @@ private Q_SLOTS:
     void rowsAreCopiedWhole()
     {
         LabWindow lab;
-        lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("silence-sync"));
         Student student(lab.window());
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         lab.page().showPage(QStringLiteral("events"));
@@ -268,26 +267,25 @@ private Q_SLOTS:
     void startingOverAsks()
     {
         LabWindow lab;
-        lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("lose-one-prometheus"));
         Student student(lab.window());
         QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
         auto* number = student.find<QWidget>(QStringLiteral("number:notifications"));
         QVERIFY(number);
         student.click(student.find(QStringLiteral("answer")));
-        QVERIFY2(student.waitFor([&] { return student.snapshot()->guide.score > 0; }, 10'000), student.story());
-        const auto began = student.snapshot()->startedAt;
+        QVERIFY2(student.waitFor([&] { return student.snapshot()->guide.score > 0; }), student.story());
+        const QSignalSpy opened(&lab.window().controller(), &LabController::opened);
         student.key(Qt::Key_R, Qt::ControlModifier);
         auto* question = student.find<QMessageBox>(QStringLiteral("question"));
         QVERIFY(question);
         test::saveScreenshot(*question, QStringLiteral("start-over-question"));
         QTest::keyClick(question, Qt::Key_Return); // the keyboard begins at "Not now"
-        QVERIFY(
-            student.waitFor([&] { return student.find<QMessageBox>(QStringLiteral("question")) == nullptr; }, 3000));
-        QVERIFY(student.snapshot() && student.snapshot()->startedAt == began && student.snapshot()->guide.score > 0);
+        QVERIFY(student.waitFor([&] { return student.find<QMessageBox>(QStringLiteral("question")) == nullptr; }));
+        student.rest();
+        QVERIFY(opened.isEmpty() && student.snapshot() && student.snapshot()->guide.score > 0);
         student.key(Qt::Key_R, Qt::ControlModifier);
         student.click(student.find(QStringLiteral("yes")));
-        QVERIFY2(student.waitFor([&] { return student.snapshot() && student.snapshot()->startedAt > began; }),
-            student.story());
+        QVERIFY2(student.waitFor([&] { return !opened.isEmpty() && student.snapshot(); }), student.story());
         QCOMPARE(student.snapshot()->guide.score, 0);
     }
 };

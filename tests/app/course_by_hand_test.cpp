@@ -39,6 +39,7 @@ private Q_SLOTS:
         open("split-brain", "predict");
         answerNumbers();
         QVERIFY2(m_student->reaches(QStringLiteral("cut")), m_student->story());
+        m_window->window().controller().setPaused(true); // as the exercise does where it may pause
         if (isMouse()) {
             chooseOnLine("alertmanager-1", "alertmanager-2", "Cut");
         } else {
@@ -48,7 +49,8 @@ private Q_SLOTS:
         QVERIFY2(m_student->waitFor([&] { return isCut(); }), m_student->story());
         m_window->picture(QStringLiteral("by-hand-cut"));
         act("app-1", "Stop");
-        QVERIFY2(m_student->reaches(QStringLiteral("alone")), m_student->story());
+        m_window->window().controller().setPaused(false);
+        QVERIFY2(m_student->hurriesTo(QStringLiteral("alone")), m_student->story());
         const auto& cut = m_student->snapshot()->guide.steps[1];
         QVERIFY2(cut.state == lab::StepState::Passed && !cut.solved, m_student->story());
         if (!isMouse())
@@ -85,7 +87,7 @@ private Q_SLOTS:
             m_student->click(m_student->find(QStringLiteral("configurationReload")));
         else
             m_student->key(Qt::Key_Return, Qt::ControlModifier);
-        QVERIFY2(m_student->reaches(QStringLiteral("predict")),
+        QVERIFY2(m_student->hurriesTo(QStringLiteral("predict")),
             (QByteArray(m_student->story()) + '\n' + editor->text().toUtf8()).constData());
         m_window->picture(QStringLiteral("by-hand-configuration"));
     }
@@ -96,10 +98,15 @@ private Q_SLOTS:
         open("three-ways-to-leave", "predict");
         answerNumbers();
         QVERIFY2(m_student->reaches(QStringLiteral("break-1")), m_student->story());
+        auto& controller = m_window->window().controller();
+        controller.setLabPauses(true); // the exercise waits for the student before the first one notifies
         act("app-1", "Stop");
-        QVERIFY2(m_student->reaches(QStringLiteral("stop")), m_student->story());
+        QVERIFY2(m_student->hurryUntil([&] { return controller.isPaused() && m_student->step() == u"stop"; }),
+            m_student->story());
+        controller.setLabPauses(false);
         act("alertmanager-1", "Stop");
-        QVERIFY2(m_student->reaches(QStringLiteral("break-2")), m_student->story());
+        controller.setPaused(false);
+        QVERIFY2(m_student->hurriesTo(QStringLiteral("break-2")), m_student->story());
         m_window->picture(QStringLiteral("by-hand-stopped"));
     }
 
@@ -123,7 +130,7 @@ private:
     {
         const auto name = QStringLiteral("lab:") + QString::fromLatin1(lab);
         if (isMouse()) {
-            m_window->window().openLab(QString::fromLatin1(lab), QStringLiteral("classroom"));
+            m_window->open(QString::fromLatin1(lab));
         } else {
             m_student->key(Qt::Key_F, Qt::ControlModifier); // the search
             m_student->type(QString::fromLatin1(lab == std::string_view("split-brain") ? "halves"
@@ -132,7 +139,7 @@ private:
             QVERIFY2(m_student->tabToName(name), lab);
             m_student->key(Qt::Key_Return);
         }
-        QVERIFY2(m_student->reaches(QString::fromLatin1(firstStep)), m_student->story());
+        QVERIFY2(m_student->hurriesTo(QString::fromLatin1(firstStep)), m_student->story());
     }
 
     /// Every answer is welcome in a prediction.
@@ -216,7 +223,7 @@ private:
                     return action->text().section(u'\t', 0, 0).remove(u'&') == text;
                 });
             };
-            QVERIFY2(m_student->waitFor(isThere, 3000), qPrintable(text));
+            QVERIFY2(m_student->waitFor(isThere), qPrintable(text));
             for (int i = 0; i < 20; ++i) {
                 const auto* now = menu->activeAction();
                 if (now && now->text().section(u'\t', 0, 0).remove(u'&') == text)
@@ -236,7 +243,7 @@ private:
         QApplication::sendEvent(picture, &event);
         QMenu* menu = nullptr;
         QVERIFY(m_student->waitFor(
-            [&] { return (menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) != nullptr; }, 3000));
+            [&] { return (menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) != nullptr; }));
         for (auto* action : menu->actions()) {
             if (action->text() == text)
                 return QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(action).center());

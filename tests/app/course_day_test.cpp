@@ -13,7 +13,7 @@
 #include "classroom/now_and_next.h"
 #include "classroom/plan_dialog.h"
 #include "classroom/wall_view.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 #include "support/zip_parts.h"
 #include "window/course_day.h"
 
@@ -99,7 +99,6 @@ class CourseDayTest : public QObject {
             for (const auto& [mode, colours] :
                 {std::pair(Theme::Mode::Light, "light"), std::pair(Theme::Mode::Dark, "dark")}) {
                 Theme::instance().apply(mode);
-                QTest::qWait(30);
                 test::saveScreenshot(
                     window, QStringLiteral("day-%1-%2-%3").arg(name, QLatin1String(place), QLatin1String(colours)));
             }
@@ -191,7 +190,6 @@ private Q_SLOTS:
             for (const auto& [mode, colours] :
                 {std::pair(Theme::Mode::Dark, "dark"), std::pair(Theme::Mode::Light, "light")}) {
                 Theme::instance().apply(mode);
-                QTest::qWait(30);
                 test::saveScreenshot(
                     *dialog, QStringLiteral("day-plan-%1-%2").arg(QLatin1String(place), QLatin1String(colours)));
             }
@@ -252,7 +250,7 @@ private Q_SLOTS:
             wall->showNormal();
             look(*wall, QStringLiteral("wall-%1").arg(count));
             QTest::keyClick(wall, Qt::Key_Escape);
-            QVERIFY(QTest::qWaitFor([&] { return page.wall() == nullptr; }, 3000));
+            QVERIFY(test::waitFor([&] { return page.wall() == nullptr; }));
         }
     }
 
@@ -265,13 +263,10 @@ private Q_SLOTS:
             const auto& seats = desk.roster().seats();
             return seats.empty() ? nullptr : &seats.begin()->second;
         };
-        lab::SessionOptions simulated;
-        simulated.runtime = "simulated";
         int score = 0;
         {
             LabWindow lab;
             Student student(lab.window());
-            lab.window().labs().setOptions(simulated);
             lab.window().teaching().seat()->join(
                 {.host = "127.0.0.1", .port = desk.address().port}, QStringLiteral("Ana"));
             QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
@@ -285,7 +280,6 @@ private Q_SLOTS:
         QVERIFY(score > 0);
         LabWindow lab;
         Student student(lab.window());
-        lab.window().labs().setOptions(simulated);
         lab.pictures(QStringLiteral("day-back-to-class"));
         student.click(student.find(QStringLiteral("backToClass")));
         QCOMPARE(student.clicks(), 1);
@@ -315,9 +309,6 @@ private Q_SLOTS:
         open(desk, "lose-one-prometheus");
         LabWindow lab;
         Student student(lab.window());
-        lab::SessionOptions simulated;
-        simulated.runtime = "simulated";
-        lab.window().labs().setOptions(simulated);
         lab.window().teaching().seat()->join(
             {.host = "127.0.0.1", .port = desk.address().port}, QStringLiteral("Anna"));
         QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
@@ -339,7 +330,7 @@ private Q_SLOTS:
         ClassDesk desk;
         open(desk, "silence-sync");
         course_day::fill(desk.roster(), desk.now(), 3);
-        QVERIFY(QTest::qWaitFor([&] { return ClassCopy::load(now + 1min).has_value(); }, 20'000));
+        QVERIFY(test::waitFor([&] { return ClassCopy::load(now + 1min).has_value(); }));
         const auto kept = ClassCopy::load(now + 1min);
         QCOMPARE(kept->seats.size(), std::size_t{3});
         QVERIFY2(!ClassCopy::load(now + 24h), "another day is another class");
@@ -407,8 +398,9 @@ private Q_SLOTS:
         const auto textOf = [&](const QString& name) {
             QProcess program;
             program.start(reader, {folder.filePath(name), QStringLiteral("-")});
-            return program.waitForFinished() ? QString::fromUtf8(program.readAllStandardOutput()).simplified()
-                                             : QString();
+            return program.waitForFinished(test::patience)
+                ? QString::fromUtf8(program.readAllStandardOutput()).simplified()
+                : QString();
         };
         QVERIFY2(textOf(QStringLiteral("Ben.pdf")).contains(u"Also worked on: Lose one Prometheus"),
             qPrintable(textOf(QStringLiteral("Ben.pdf"))));
@@ -446,5 +438,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(CourseDayTest, "course_day")
+HALAB_REAL_TIME_TEST(CourseDayTest, "course_day")
 #include "course_day_test.moc"

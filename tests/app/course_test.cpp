@@ -425,8 +425,7 @@ private Q_SLOTS:
         const auto* scroll = page.findChild<QScrollArea*>();
         for (const QSize size : {QSize(720, 450), QSize(512, 320)}) {
             page.resize(size);
-            QTRY_COMPARE(page.size(), size);
-            QTest::qWait(60); // the layout comes to rest
+            QTRY_COMPARE_WITH_TIMEOUT(page.size(), size, test::patience);
             test::saveScreenshot(page, QStringLiteral("course-narrow-%1").arg(size.width()));
             const int missing = scroll->widget()->width() - scroll->viewport()->width();
             QVERIFY2(missing <= 0, qPrintable(QStringLiteral("%1 pixels are cut off on the right").arg(missing)));

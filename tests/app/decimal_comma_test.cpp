@@ -1,5 +1,6 @@
 // Where people write 3,14, configurations, expressions and messages still say 3.14.
 
+#include "app/waiting.h"
 #include "support/registry.h"
 
 #include <QDir>
@@ -45,7 +46,7 @@ tests:
         program.setProcessEnvironment(environment);
         program.start(qEnvironmentVariable("HALAB_BIN_DIR") + QStringLiteral("/halab"),
             {QStringLiteral("test"), QStringLiteral("rules"), folder.filePath(QStringLiteral("tests.yml"))});
-        QVERIFY(program.waitForFinished(30'000));
+        QVERIFY(program.waitForFinished(halab::test::patience));
         const auto said = program.readAllStandardOutput() + program.readAllStandardError();
         QVERIFY2(program.exitCode() == 0, said.constData());
     }

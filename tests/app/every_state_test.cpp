@@ -18,7 +18,6 @@
 
 #include <QDialog>
 #include <QPushButton>
-#include <QTimer>
 
 using namespace halab;
 using namespace halab::app;
@@ -37,42 +36,26 @@ public:
         , student(lab.window())
         , m_name(std::move(name))
     {
-        lab::SessionOptions simulated; // nobody has to wait
-        simulated.runtime = "simulated";
-        lab.window().labs().setOptions(simulated);
     }
 
     void look(const QString& state) { look(state, lab.window()); }
     void look(const QString& state, QWidget& window)
     {
-        constexpr int settlesMs = 700;
-        QTest::qWait(60); // what was asked for has come
-        QStringList cut;
-        student.waitFor([&] { return (cut = test::clipped(window)).isEmpty(); }, settlesMs);
+        student.rest();
+        const auto cut = test::clipped(window);
         test::saveScreenshot(window, m_name + u'-' + state);
         for (const auto& one : cut + test::badlyPainted(window))
             bad << state + QStringLiteral(": ") + one;
     }
 
-    /// What `deed` opens is looked at, and closed; also where it does not come back before that.
+    /// What `deed` opens is looked at, and closed.
     void lookAtDialog(const QString& state, const std::function<void()>& deed)
     {
-        bool isSeen = false;
-        const auto visit = [&] {
-            const auto all = lab.window().findChildren<QDialog*>();
-            const auto found = std::ranges::find_if(all, &QDialog::isVisible);
-            if (isSeen || found == all.end())
-                return;
-            isSeen = true;
-            look(state, **found);
-            (*found)->reject();
-        };
-        QTimer::singleShot(0, &lab.window(), visit);
         deed();
-        student.waitFor([&] { return isSeen; }, 1000);
-        visit();
-        if (!isSeen)
-            bad << state + QStringLiteral(": there is no dialog");
+        QDialog* dialog = nullptr;
+        QVERIFY2(student.waitFor([&] { return (dialog = student.find<QDialog>({})) != nullptr; }), qPrintable(state));
+        look(state, *dialog);
+        dialog->reject();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         student.comeBack();
     }
@@ -105,21 +88,14 @@ class EveryStateTest : public QObject {
         window.goHome();
     }
 
-    static void next(Tour& tour)
-    {
-        const auto step = tour.student.step();
-        tour.lab.window().controller().solveStep();
-        const auto isNext = [&] { return !tour.student.step().isEmpty() && tour.student.step() != step; };
-        QVERIFY2(tour.student.waitFor(isNext, 120'000), tour.student.story());
-    }
+    static void next(Tour& tour) { QVERIFY2(tour.student.getsStepSolved(), tour.student.story()); }
 
     /// An exercise as a student has it, from its first look to what helps.
     static void calm(Tour& tour)
     {
         auto& window = tour.lab.window();
         auto& controller = window.controller();
-        tour.lab.openSimulated(QStringLiteral("lose-one-prometheus"));
-        controller.setSpeed(10);
+        tour.lab.open(QStringLiteral("lose-one-prometheus"));
         tour.look(QStringLiteral("calm-first"));
         next(tour);
         tour.look(QStringLiteral("calm-done"));
@@ -147,7 +123,7 @@ class EveryStateTest : public QObject {
                 if (!page.inspector()->tabs()->button(entry.id))
                     continue;
                 page.inspector()->tabs()->setCurrent(entry.id);
-                QTest::qWait(100); // its answer
+
                 tour.look(QStringLiteral("node-%1-%2").arg(node.isEmpty() ? QStringLiteral("all") : node, entry.id));
             }
         }
@@ -205,8 +181,7 @@ class EveryStateTest : public QObject {
     static void end(Tour& tour)
     {
         auto& window = tour.lab.window();
-        while (tour.student.step() != u"finished")
-            next(tour);
+        QVERIFY2(tour.student.getsSolvedUpTo(QStringLiteral("finished")), tour.student.story());
         tour.look(QStringLiteral("details-end"));
         tour.lab.page().setDetails(false);
         tour.look(QStringLiteral("calm-end"));
@@ -229,7 +204,7 @@ class EveryStateTest : public QObject {
         auto& window = tour.lab.window();
         window.labs().openCluster(builtCluster({}));
         const auto isThere = [&] { return tour.student.snapshot() && tour.student.snapshot()->guide.ready; };
-        QVERIFY2(tour.student.waitFor(isThere, 60'000), tour.student.story());
+        QVERIFY2(tour.student.hurryUntil(isThere), tour.student.story());
         tour.look(QStringLiteral("cluster"));
         tour.lab.page().cluster()->showFire(true);
         tour.look(QStringLiteral("cluster-fire"));

@@ -2,7 +2,7 @@
 // the keyboard alone, on nodes that talk over real loopback sockets (classroom timing).
 
 #include "app/lab_window.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QDialog>
 #include <QPointer>
@@ -22,6 +22,7 @@ private Q_SLOTS:
     {
         QSettings().clear();
         m_window = std::make_unique<test::LabWindow>();
+        m_window->useLoopback();
     }
 
     void cleanup() { m_window.reset(); }
@@ -245,5 +246,5 @@ private:
     std::unique_ptr<test::LabWindow> m_window;
 };
 
-HALAB_TEST(ExercisesTest, "exercises")
+HALAB_REAL_TIME_TEST(ExercisesTest, "exercises")
 #include "exercises_test.moc"

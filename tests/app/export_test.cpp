@@ -89,7 +89,7 @@ private Q_SLOTS:
 
         QVERIFY(QFile::remove(target + QStringLiteral("/compose.yaml")));
         page->save(target); // asks
-        auto* question = student.waitFor([] { return QApplication::activeModalWidget() != nullptr; }, 3000)
+        auto* question = student.waitFor([] { return QApplication::activeModalWidget() != nullptr; })
             ? QApplication::activeModalWidget()
             : nullptr;
         QVERIFY(question);
@@ -102,7 +102,7 @@ private Q_SLOTS:
         QVERIFY(mine.open(QIODevice::WriteOnly) && mine.write("mine") == 4);
         mine.close();
         page->save(taken);
-        QVERIFY(student.waitFor([] { return QApplication::activeModalWidget() != nullptr; }, 3000));
+        QVERIFY(student.waitFor([] { return QApplication::activeModalWidget() != nullptr; }));
         QApplication::activeModalWidget()->close();
         QCOMPARE(QDir(taken).entryList(QDir::Files).size(), 1);
     }
@@ -164,12 +164,12 @@ private Q_SLOTS:
 private:
     static ExportPage* open(LabWindow& lab, Student& student)
     {
-        lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("lose-one-prometheus"));
         [&] { QVERIFY2(student.reaches(QStringLiteral("predict")), student.story()); }();
         student.key(Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
         // The nodes tell first what their files are now.
         student.waitFor(
-            [&] { return lab.window().exporting().page() && lab.window().exporting().page()->isVisible(); }, 30'000);
+            [&] { return lab.window().exporting().page() && lab.window().exporting().page()->isVisible(); });
         return lab.window().exporting().page();
     }
 };

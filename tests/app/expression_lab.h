@@ -10,7 +10,6 @@
 #include "query/range_chart.h"
 #include "panes/lab_panes.h"
 
-#include <QDeadlineTimer>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -22,12 +21,16 @@ namespace halab::test {
 
 class ExpressionLab {
 public:
-    explicit ExpressionLab(QSize size = {1440, 900})
+    enum class World { Simulated, Loopback };
+
+    explicit ExpressionLab(QSize size = {1440, 900}, World world = World::Simulated)
         : lab(size)
         , student(lab.window())
     {
+        if (world == World::Loopback)
+            lab.useLoopback();
         [this] {
-            lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"));
+            lab.open(QStringLiteral("lose-one-prometheus"));
             QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
             look(QStringLiteral("prometheus-1"));
         }();
@@ -110,18 +113,6 @@ public:
         return student.waitFor([&] { return !page().isRunning(); });
     }
 
-    /// Asks what stands in the editor again and again, as a student does whose node has only just begun to scrape:
-    /// one answer tells what the node knew then, and a rate needs two samples.
-    bool asksUntil(const std::function<bool()>& satisfied)
-    {
-        for (QDeadlineTimer deadline(Student::patience); !deadline.hasExpired(); QTest::qWait(250)) {
-            key(Qt::Key_Return);
-            if (answered() && satisfied())
-                return true;
-        }
-        return false;
-    }
-
     void toView(const QString& id)
     {
         auto* tabs = page().findChild<app::TabStrip*>(QStringLiteral("expressionTabs"));
@@ -131,8 +122,11 @@ public:
     /// Until each series of the metric has so many samples: they come with the scrapes.
     bool hasSamples(const QString& metric, int count)
     {
-        return student.waitFor([&] {
-            evaluate(QStringLiteral("min(count_over_time(%1[5m])) >= %2").arg(metric).arg(count));
+        write(QStringLiteral("min(count_over_time(%1[5m])) >= %2").arg(metric).arg(count));
+        if (editor().isOffering())
+            key(Qt::Key_Escape);
+        return student.hurryUntil([&] {
+            key(Qt::Key_Return);
             return answered() && table().rowCount() == 1;
         });
     }
@@ -150,16 +144,22 @@ private:
 /// A test class's one lab, for the tests that leave its nodes as they are: a lab takes seconds to start.
 class SharedExpressionLab {
 public:
+    explicit SharedExpressionLab(ExpressionLab::World world = ExpressionLab::World::Simulated)
+        : m_world(world)
+    {
+    }
+
     ExpressionLab& begin(QSize size = {1440, 900})
     {
         if (!m_lab)
-            m_lab = std::make_unique<ExpressionLab>(size);
+            m_lab = std::make_unique<ExpressionLab>(size, m_world);
         m_lab->begin(size);
         return *m_lab;
     }
     void end() { m_lab.reset(); }
 
 private:
+    ExpressionLab::World m_world;
     std::unique_ptr<ExpressionLab> m_lab;
 };
 

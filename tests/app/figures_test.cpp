@@ -36,8 +36,8 @@ private Q_SLOTS:
         LabWindow::useOwnSettings();
         m_lab = std::make_unique<LabWindow>();
         m_student = std::make_unique<Student>(m_lab->window());
-        m_lab->window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"), 5);
-        QVERIFY2(m_student->waitFor([&] { return !m_student->step().isEmpty(); }, 60'000), m_student->story());
+        m_lab->open(QStringLiteral("lose-one-prometheus"));
+        m_lab->window().controller().setSpeed(5);
     }
 
     void cleanupTestCase()
@@ -67,9 +67,9 @@ private Q_SLOTS:
     {
         chooseCluster();
         makeSilence(QStringLiteral("AppDown"));
-        QVERIFY(m_student->waitFor([&] { return figures().spreadTable()->table().rows.size() == 2; }, 20'000));
-        QVERIFY(m_student->waitFor(
-            [&] { return words("spreadCard").startsWith(QStringLiteral("Both had it after")); }, 5'000));
+        QVERIFY(m_student->waitFor([&] { return figures().spreadTable()->table().rows.size() == 2; }));
+        QVERIFY(
+            m_student->waitFor([&] { return words("spreadCard").startsWith(QStringLiteral("Both had it after")); }));
         // The classroom's Alertmanagers gossip every 50 ms, not every 200 as by default.
         QVERIFY2(words("spreadCard").contains(QStringLiteral("to 49 ms")) ||
                 words("spreadCard").contains(QStringLiteral("to 48 ms")),
@@ -79,7 +79,7 @@ private Q_SLOTS:
     void whatTwoServersCost()
     {
         chooseCluster();
-        QVERIFY(m_student->waitFor([&] { return figures().costTable()->table().rows.size() == 4; }, 20'000));
+        QVERIFY(m_student->waitFor([&] { return figures().costTable()->table().rows.size() == 4; }));
         QVERIFY2(words("costCard").startsWith(QStringLiteral("Twice the work, no additional series.")),
             qPrintable(words("costCard")));
     }
@@ -102,11 +102,10 @@ private Q_SLOTS:
         m_student->key(Qt::Key_Return);
         QVERIFY(!m_lab->page().rewind()->isLive());
         QVERIFY(m_student->waitFor(
-            [&] { return words("spreadCard").startsWith(QStringLiteral("At that time, 1 of 2 had it.")); }, 5'000));
+            [&] { return words("spreadCard").startsWith(QStringLiteral("At that time, 1 of 2 had it.")); }));
         m_lab->picture(QStringLiteral("figures-past"));
         m_student->key(Qt::Key_End, Qt::AltModifier);
-        QVERIFY(
-            m_student->waitFor([&] { return words("spreadCard").startsWith(QStringLiteral("Both had it")); }, 5'000));
+        QVERIFY(m_student->waitFor([&] { return words("spreadCard").startsWith(QStringLiteral("Both had it")); }));
         // Back to the tabs, and to the other page.
         const auto* tab = inspector().tabs()->button(QStringLiteral("figures"));
         for (int i = 0; i < 10 && QApplication::focusWidget() != tab; ++i)
@@ -217,7 +216,6 @@ private Q_SLOTS:
         QCOMPARE(rows.size(), 6);
         QCOMPARE(rows[1].cells, (QStringList{"4", "22 ms", "-1, -5, -9"}));
         QCOMPARE(rows[5].cells, (QStringList{"10", "421 ms", "-2"}));
-        QTest::qWait(60);
         test::saveScreenshot(page, QStringLiteral("figures-ten"));
         page.spreadChart()->setCurrent(2);
         QCOMPARE(page.marks().size(), 10);
@@ -232,19 +230,18 @@ private Q_SLOTS:
         const auto isCut = [&] {
             return std::ranges::any_of(m_student->snapshot()->links, [](const auto& link) { return link.cut; });
         };
-        QVERIFY(m_student->waitFor(isCut, 10'000));
+        QVERIFY(m_student->waitFor(isCut));
         makeSilence(QStringLiteral("OnlyHere"));
         chooseCluster();
         QVERIFY(m_student->waitFor(
-            [&] { return words("spreadCard") == QStringLiteral("1 of 2 have it. alertmanager-2 is disconnected."); },
-            20'000));
+            [&] { return words("spreadCard") == QStringLiteral("1 of 2 have it. alertmanager-2 is disconnected."); }));
         m_lab->picture(QStringLiteral("figures-cut-off"));
         inspector().tabs()->setCurrent(QStringLiteral("compare"));
         const auto differs = [&] {
             const auto& rows = compare().tables().front()->table().rows;
             return !rows.isEmpty() && rows.front().isMarked && rows.front().cells.contains(QStringLiteral("missing"));
         };
-        QVERIFY(m_student->waitFor(differs, 20'000));
+        QVERIFY(m_student->waitFor(differs));
         QVERIFY2(compare().summary().contains(QStringLiteral("differ")), qPrintable(compare().summary()));
         m_lab->pictures(QStringLiteral("compare-cut-off"));
     }
@@ -280,7 +277,7 @@ private:
         m_lab->window().controller().request(QStringLiteral("alertmanager-1"), "POST", "/api/v2/silences",
             QJsonDocument(silence).toJson(), this,
             [&status](const LabController::Answer& answer) { status = answer.status; });
-        QVERIFY(m_student->waitFor([&] { return status != 0; }, 10'000));
+        QVERIFY(m_student->waitFor([&] { return status != 0; }));
         QCOMPARE(status, 200);
     }
 

@@ -202,26 +202,26 @@ private Q_SLOTS:
         LabWindow lab;
         Student student(lab.window());
         lab.window().labs().openCluster(builtCluster({}));
-        QVERIFY2(student.waitFor([&] { return isReady(student); }), student.story());
+        QVERIFY2(student.hurryUntil([&] { return isReady(student); }), student.story());
         student.click(student.find(QStringLiteral("fireAlert")));
         auto* panel = lab.page().cluster()->firing();
         QVERIFY(panel->isVisible());
-        QVERIFY2(student.waitFor([&] { return panel->forecast().contains(QStringLiteral("after")); }, 5000),
+        QVERIFY2(student.waitFor([&] { return panel->forecast().contains(QStringLiteral("after")); }),
             qPrintable(panel->forecast()));
-        QVERIFY2(student.waitFor([&] { return panel->likes()->count() > 2; }, 5000), "the rules that run are offered");
+        QVERIFY2(student.waitFor([&] { return panel->likes()->count() > 2; }), "the rules that run are offered");
         student.click(student.find(QStringLiteral("fire")));
         QVERIFY2(student.waitFor([&] {
             return node(student, "alertmanager-1")->alertsFiring == 1 &&
                 node(student, "alertmanager-2")->alertsFiring == 1;
         }),
             student.story());
-        QVERIFY(student.waitFor([&] { return student.find(QStringLiteral("resolve")) != nullptr; }, 5000));
+        QVERIFY(student.waitFor([&] { return student.find(QStringLiteral("resolve")) != nullptr; }));
         const auto said = [&] {
             const auto* label = student.find<QLabel>(QStringLiteral("firedSince"));
             return label ? label->text() : QString();
         };
-        QVERIFY2(student.waitFor([&] { return said().contains(QStringLiteral("1 notification")); }, 60'000),
-            qPrintable(said()));
+        QVERIFY2(
+            student.hurryUntil([&] { return said().contains(QStringLiteral("1 notification")); }), qPrintable(said()));
         lab.pictures(QStringLiteral("cluster-fire"));
         // A node that is chosen brings the inspector back; the form keeps what was typed.
         panel->labels()->setPlainText(QStringLiteral("alertname=\"Mine\""));
@@ -231,7 +231,7 @@ private Q_SLOTS:
         QCOMPARE(panel->labels()->toPlainText(), QStringLiteral("alertname=\"Mine\""));
         student.click(student.find(QStringLiteral("resolve")));
         QVERIFY2(student.waitFor([&] { return node(student, "alertmanager-1")->alertsFiring == 0; }), student.story());
-        QVERIFY(student.waitFor([&] { return student.find(QStringLiteral("resolve")) == nullptr; }, 5000));
+        QVERIFY(student.waitFor([&] { return student.find(QStringLiteral("resolve")) == nullptr; }));
     }
 
     void byKeyboard()
@@ -239,7 +239,7 @@ private Q_SLOTS:
         LabWindow lab;
         Student student(lab.window());
         lab.window().labs().openCluster(builtCluster({}));
-        QVERIFY2(student.waitFor([&] { return isReady(student); }), student.story());
+        QVERIFY2(student.hurryUntil([&] { return isReady(student); }), student.story());
         student.key(Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
         auto* panel = lab.page().cluster()->firing();
         QVERIFY(panel->labels()->hasFocus());
@@ -247,8 +247,7 @@ private Q_SLOTS:
         student.key(Qt::Key_A, Qt::ControlModifier);
         student.key(Qt::Key_V, Qt::ControlModifier);
         QVERIFY2(student.waitFor(
-                     [&] { return panel->labels()->toPlainText().startsWith(QStringLiteral("alertname=\"Pasted\"")); },
-                     5000),
+                     [&] { return panel->labels()->toPlainText().startsWith(QStringLiteral("alertname=\"Pasted\"")); }),
             qPrintable(panel->labels()->toPlainText()));
         QVERIFY(student.tabTo(
             [](const QWidget* w) { return w->parentWidget() && w->parentWidget()->objectName() == u"toldTo"; }));
@@ -258,7 +257,7 @@ private Q_SLOTS:
         student.key(Qt::Key_Return, Qt::ControlModifier);
         QVERIFY2(student.waitFor([&] { return node(student, "alertmanager-2")->alertsFiring == 1; }), student.story());
         QCOMPARE(node(student, "alertmanager-1")->alertsFiring, 0);
-        QVERIFY2(student.waitFor([&] { return student.find(QStringLiteral("resolve")) != nullptr; }, 5000),
+        QVERIFY2(student.waitFor([&] { return student.find(QStringLiteral("resolve")) != nullptr; }),
             qPrintable(
                 QStringLiteral("fired: %1, panel %2").arg(student.snapshot()->fired.size()).arg(panel->isVisible())));
         QVERIFY(student.tabToName(QStringLiteral("resolve")));

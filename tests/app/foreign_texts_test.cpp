@@ -161,7 +161,7 @@ private Q_SLOTS:
         Student student(lab.window());
         lab.picture(QStringLiteral("foreign-home"));
         check(lab, "home");
-        lab.window().openLab(QStringLiteral("foreign"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("foreign"));
         QVERIFY2(student.reaches(QStringLiteral("tell")), student.story());
         check(lab, "first step");
         lab.window().controller().solveStep();
@@ -170,7 +170,6 @@ private Q_SLOTS:
         auto* tabs = lab.page().inspector()->tabs();
         for (const char* page : {"groups", "alerts", "silences", "sent", "nflog", "log", "config"}) {
             tabs->setCurrent(QString::fromLatin1(page));
-            QTest::qWait(300);
             lab.picture(QStringLiteral("foreign-") + QString::fromLatin1(page));
             check(lab, page);
         }
@@ -188,7 +187,7 @@ private:
     {
         QProcess program;
         program.start(qEnvironmentVariable("HALAB_BIN_DIR") + QStringLiteral("/halab"), arguments);
-        program.waitForFinished(60'000);
+        program.waitForFinished(test::patience);
         const auto out = QString::fromUtf8(program.readAllStandardOutput()),
                    err = QString::fromUtf8(program.readAllStandardError());
         [&] {

@@ -152,8 +152,7 @@ private Q_SLOTS:
         QSettings().setValue(QStringLiteral("details"), false);
         LabWindow lab;
         Student student(lab.window());
-        lab.window().openLab(QStringLiteral("ghost"), QStringLiteral("classroom"));
-        QVERIFY(student.waitFor([&] { return !student.step().isEmpty(); }, 60000));
+        lab.open(QStringLiteral("ghost"));
         QStringList marks;
         for (const auto* label : lab.page().guide()->findChildren<TermLabel*>())
             marks << glossary_test::marksIn(label->text());
@@ -172,7 +171,7 @@ private Q_SLOTS:
         auto* dialog = lab.window().findChild<QDialog*>(QStringLiteral("here"));
         QVERIFY(dialog);
         QVERIFY(pageOf(*dialog).contains(QStringLiteral("notification log")));
-        QTRY_VERIFY(dialog->isAncestorOf(QApplication::focusWidget()));
+        QTRY_VERIFY_WITH_TIMEOUT(dialog->isAncestorOf(QApplication::focusWidget()), test::patience);
         student.type(QStringLiteral("g")); // and the field has the focus
         student.type(QStringLiteral("roup w"));
         QVERIFY2(pageOf(*dialog).startsWith(QStringLiteral("group wait")), qPrintable(pageOf(*dialog)));

@@ -50,7 +50,7 @@ private Q_SLOTS:
         label.setFocus();
         label.setSelection(0, int(label.QLabel::text().size()));
         press(label, Qt::Key_C, Qt::ControlModifier);
-        QTRY_COMPARE(QGuiApplication::clipboard()->text(), command);
+        QTRY_COMPARE_WITH_TIMEOUT(QGuiApplication::clipboard()->text(), command, test::patience);
     }
 
     /// What keeps its hyphens with its name must not come from another font.
@@ -65,27 +65,19 @@ private Q_SLOTS:
         QCOMPARE(heightOf(breakable(QStringLiteral("--cluster.peer"))), heightOf(QStringLiteral("cluster.peer")));
     }
 
-    void theGuidesCommandHasAButton()
+    /// The second press of the same key does not solve the step.
+    void aHintKeepsTheFocus()
     {
         LabWindow lab;
-        lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("silence-sync"));
         Student student(lab.window());
-        QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
-        auto* copy = lab.window().findChild<QToolButton*>(QStringLiteral("copyCommand"));
-        QVERIFY(copy && copy->isVisible());
-        copy->click();
-        const auto command = QGuiApplication::clipboard()->text();
-        QVERIFY2(
-            command.startsWith(QStringLiteral("amtool --alertmanager.url=http://127.0.0.1:")), qPrintable(command));
-
-        // The second press of the same key does not solve the step.
         auto* hint = lab.window().findChild<QPushButton*>(QStringLiteral("hint"));
         QVERIFY(hint);
-        QVERIFY2(student.waitFor([&] { return hint->isVisible() && hint->isEnabled(); }, 60'000), student.story());
+        QVERIFY2(student.hurryUntil([&] { return hint->isVisible() && hint->isEnabled(); }), student.story());
         hint->setFocus();
         for (int i = 0; i < 5; ++i) {
             press(*hint, Qt::Key_Space);
-            QTest::qWait(150);
+            QVERIFY(student.hearsFromLab());
             QCOMPARE(QApplication::focusWidget(), static_cast<QWidget*>(hint));
         }
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
@@ -95,7 +87,7 @@ private Q_SLOTS:
     void aNodeIsStoppedWithAButton()
     {
         LabWindow lab;
-        lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("silence-sync"));
         Student student(lab.window());
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         lab.page().select(QStringLiteral("webhook"));
@@ -105,10 +97,10 @@ private Q_SLOTS:
         QVERIFY(button("Stop") && button("Pause") && button("Kill"));
         lab.pictures(QStringLiteral("node-buttons"));
         button("Stop")->click();
-        QVERIFY2(student.waitFor([&] { return button("Start") != nullptr; }, 10'000), student.story());
+        QVERIFY2(student.waitFor([&] { return button("Start") != nullptr; }), student.story());
         QVERIFY(!button("Stop"));
         button("Start")->click();
-        QVERIFY2(student.waitFor([&] { return button("Stop") != nullptr; }, 10'000), student.story());
+        QVERIFY2(student.waitFor([&] { return button("Stop") != nullptr; }), student.story());
     }
 
     /// "Continue": the lab plays what is done, and the points are there again.
@@ -117,15 +109,15 @@ private Q_SLOTS:
         const auto id = QStringLiteral("lose-one-prometheus");
         {
             LabWindow lab;
-            lab.window().openLab(id, QStringLiteral("classroom"));
+            lab.open(id);
             Student student(lab.window());
             QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
             lab.window().controller().answer(QStringLiteral("notifications"), QStringLiteral("2"));
             lab.window().controller().answer(QStringLiteral("seconds"), QStringLiteral("3"));
             QVERIFY2(student.reaches(QStringLiteral("stop")), student.story());
             lab.window().controller().perform({.fault = "stop", .node = "prometheus-2", .other = {}});
-            QVERIFY2(student.reaches(QStringLiteral("one")), student.story());
-            QTRY_VERIFY(SavedRuns::load(id) && SavedRuns::load(id)->steps.size() == 2);
+            QVERIFY2(student.hurriesTo(QStringLiteral("one")), student.story());
+            QTRY_VERIFY_WITH_TIMEOUT(SavedRuns::load(id) && SavedRuns::load(id)->steps.size() == 2, test::patience);
         }
         LabWindow lab;
         Student student(lab.window());
@@ -137,14 +129,14 @@ private Q_SLOTS:
         QVERIFY2(
             student.waitFor([&] { return student.snapshot() && student.snapshot()->guide.ready; }), student.story());
         lab.pictures(QStringLiteral("continue-playing"));
-        QVERIFY2(student.waitFor([&] { return student.snapshot()->guide.resuming == 0; }, 60'000), student.story());
+        QVERIFY2(student.waitFor([&] { return student.snapshot()->guide.resuming == 0; }), student.story());
         QCOMPARE(student.step(), QStringLiteral("one"));
         QVERIFY2(student.snapshot()->guide.score >= 70, student.story());
         QCOMPARE(student.snapshot()->speed, 1.0);
         lab.pictures(QStringLiteral("continue-there"));
         lab.page().startAgain(); // and not back to there
         QVERIFY2(
-            student.waitFor([&] { return student.snapshot() && student.snapshot()->guide.ready; }), student.story());
+            student.hurryUntil([&] { return student.snapshot() && student.snapshot()->guide.ready; }), student.story());
         QCOMPARE(student.snapshot()->guide.resuming, 0);
         QCOMPARE(student.step(), QStringLiteral("predict"));
     }
@@ -156,7 +148,7 @@ private Q_SLOTS:
         LabProgress{.score = 75, .finished = false, .step = QStringLiteral("Stop one")}.save(id);
         SavedRuns::save(id, test::sampleGuide(), "classroom");
         LabWindow lab;
-        lab.window().openLab(id, QStringLiteral("classroom"));
+        lab.open(id);
         Student student(lab.window());
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         lab.window().goHome();

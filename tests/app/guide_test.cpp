@@ -175,7 +175,7 @@ class GuideTest : public QObject {
         void show(const lab::GuideView& guide)
         {
             panel.show(guide);
-            QTest::qWait(20); // what is new in a layout is shown a moment later
+            test::comeToRest();
         }
         template <class T> T* find(const char* name) const
         {
@@ -190,7 +190,6 @@ class GuideTest : public QObject {
         {
             for (const auto mode : {Theme::Mode::Light, Theme::Mode::Dark}) {
                 Theme::instance().apply(mode);
-                QTest::qWait(80);
                 test::saveScreenshot(panel,
                     QStringLiteral("guide-%1-%2")
                         .arg(QLatin1String(name),
@@ -222,7 +221,7 @@ private Q_SLOTS:
         QCOMPARE(number->accessibleName(), QStringLiteral("Step 1, Predict, done, 10 of 10 points, collapsed"));
         window.pictures("numbers");
         QTest::mouseClick(number, Qt::LeftButton);
-        QTest::qWait(20);
+        test::comeToRest();
         QVERIFY(window.find<StepTitle>("title:predict") && window.isInView(window.find<StepTitle>("title:predict")));
         QCOMPARE(number->accessibleName(), QStringLiteral("Step 1, Predict, done, 10 of 10 points, expanded"));
         window.pictures("numbers-open");
@@ -297,13 +296,13 @@ private Q_SLOTS:
         window.show(before);
         window.show(inTheMiddle());
         const auto isInSight = [&] { return window.isInView(window.find<StepTitle>("title:one")); };
-        QTRY_VERIFY(isInSight());
+        QTRY_VERIFY_WITH_TIMEOUT(isInSight(), test::patience);
         window.show(inTheMiddle("it never got the alert"));
-        QTRY_VERIFY(isInSight());
+        QTRY_VERIFY_WITH_TIMEOUT(isInSight(), test::patience);
         auto* bar = window.panel.findChild<QScrollArea*>()->verticalScrollBar();
         bar->triggerAction(QAbstractSlider::SliderToMaximum);
         window.panel.resize(316, 500);
-        QTest::qWait(50);
+        test::comeToRest();
         QVERIFY(!isInSight());
     }
 
@@ -316,7 +315,7 @@ private Q_SLOTS:
         auto* message = window.find<WrapLabel>("told");
         QVERIFY(message);
         QCOMPARE(message->text(), QLatin1String(told));
-        QTRY_VERIFY(window.isInView(message));
+        QTRY_VERIFY_WITH_TIMEOUT(window.isInView(message), test::patience);
         auto* chosen = window.find<ChoiceButton>("choice:it never got the alert");
         auto* next = window.find<ChoiceButton>("choice:its peer's log entry said it was done");
         QVERIFY(chosen->geometry().bottom() < message->y() && message->y() < next->y());
@@ -395,7 +394,7 @@ private Q_SLOTS:
         now.obstacles = {{.text = "app-2 is stopped.", .node = "app-2", .cure = "start"}};
         window.show(now);
         const auto* card = window.find<QFrame>("obstacles");
-        QTRY_COMPARE(card->visibleRegion().boundingRect(), card->rect());
+        QTRY_COMPARE_WITH_TIMEOUT(card->visibleRegion().boundingRect(), card->rect(), test::patience);
     }
 
     void predictionsFitANarrowGuide()
@@ -465,7 +464,7 @@ private Q_SLOTS:
         }
         QCOMPARE(next->text(), QStringLiteral("Show the result"));
         next->click();
-        QTRY_VERIFY(window.find<QPushButton>("finishHome"));
+        QTRY_VERIFY_WITH_TIMEOUT(window.find<QPushButton>("finishHome"), test::patience);
         QVERIFY(!window.find<StepCard>("step:back") && !next->isVisible());
     }
 
@@ -535,9 +534,9 @@ private Q_SLOTS:
         auto* fork = window.find<QPushButton>("fork:0");
         QVERIFY(fork);
         const auto isWhole = [&] { return fork->height() >= fork->sizeHint().height(); };
-        QTRY_VERIFY(isWhole());
+        QTRY_VERIFY_WITH_TIMEOUT(isWhole(), test::patience);
         Theme::instance().apply(Theme::Mode::Dark);
-        QTest::qWait(50); // what is new in a layout is shown a moment later
+        test::comeToRest();
         QVERIFY(isWhole());
         Theme::instance().apply(Theme::Mode::Light);
     }
@@ -561,7 +560,7 @@ private Q_SLOTS:
             QTest::mouseClick(next, Qt::LeftButton);
             return !left.isEmpty();
         };
-        QVERIFY(QTest::qWaitFor(leaves));
+        QVERIFY(test::waitFor(leaves));
     }
 };
 

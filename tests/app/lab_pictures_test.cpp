@@ -2,7 +2,7 @@
 // window, step by step, with pictures of each step and of the debrief in both sizes and themes. HALAB_PICTURES=all
 // takes each exercise, but only its first view, its main moment and its end. HALAB_DETAILS=1 is for the view with all
 // details. Cut texts of the guide are named. All exercises take longer than QtTest allows: set
-// QTEST_FUNCTION_TIMEOUT=900000.
+// QTEST_FUNCTION_TIMEOUT=900000. Without HALAB_PICTURES it takes the first exercise in that way.
 
 #include "app/lab_window.h"
 #include "app/painted_texts.h"
@@ -45,10 +45,10 @@ private Q_SLOTS:
     {
         QTest::addColumn<bool>("isEach");
         auto names = qEnvironmentVariable("HALAB_PICTURES").split(u' ', Qt::SkipEmptyParts);
+        const bool isEach = names.isEmpty() || names.front() == u"all";
         if (names.isEmpty())
-            QSKIP("HALAB_PICTURES names no labs");
-        const bool isEach = names.front() == u"all";
-        if (isEach)
+            names << QStringLiteral("silence-sync");
+        else if (isEach)
             names = QDir(LabWindow::labs()).entryList(QDir::Dirs | QDir::NoDotAndDotDot);
         for (const auto& name : std::as_const(names))
             QTest::newRow(qPrintable(name)) << isEach;
@@ -58,25 +58,16 @@ private Q_SLOTS:
     {
         QFETCH(bool, isEach);
         const auto name = QString::fromLatin1(QTest::currentDataTag());
-        lab::SessionOptions simulated; // nobody has to wait
-        simulated.runtime = "simulated";
         QSettings().clear();
         QSettings().setValue(QStringLiteral("details"), qEnvironmentVariableIsSet("HALAB_DETAILS"));
         LabWindow lab;
-        lab.window().labs().setOptions(simulated);
-        lab.window().openLab(name, QStringLiteral("classroom"));
+        lab.open(name);
         Student student(lab.window());
-        QVERIFY2(student.waitFor([&] { return !student.step().isEmpty(); }, 60'000), student.story());
-        auto& controller = lab.window().controller();
         const auto first = student.step(), main = mainStep(student.snapshot()->guide);
         for (auto step = first; step != u"finished"; step = student.step()) {
             if (!isEach || step == first)
                 pictures(lab, name + u'-' + step);
-            controller.setSpeed(20);
-            controller.solveStep();
-            const auto isNext = [&] { return !student.step().isEmpty() && student.step() != step; };
-            QVERIFY2(student.waitFor(isNext, 120'000), student.story());
-            controller.setSpeed(1);
+            QVERIFY2(student.getsStepSolved(), student.story());
             if (auto* next = student.find<QPushButton>(QStringLiteral("nextStep"))) {
                 if (!isEach || step == main)
                     pictures(lab, name + u'-' + step + QStringLiteral("-done"));

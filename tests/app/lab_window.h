@@ -1,6 +1,7 @@
 #pragma once
 
-// The real window for a test: settings of its own, labs of the project, pictures by name.
+// The real window for a test: settings of its own, labs of the project, pictures by name. Its labs run in the
+// simulated world unless the test asks for loopback.
 
 #include "app/screenshots.h"
 #include "app/student.h"
@@ -44,31 +45,30 @@ public:
         if (const auto details = QStringLiteral("details"); !QSettings().contains(details))
             QSettings().setValue(details, true); // calm_test.cpp is about the view without them
         m_window = std::make_unique<app::MainWindow>(labsFolder);
+        m_window->labs().setOptions({.runtime = "simulated"});
         m_window->resize(size);
         m_window->show();
-        [this] { QVERIFY(QTest::qWaitForWindowActive(m_window.get())); }();
+        [this] { QVERIFY(QTest::qWaitForWindowActive(m_window.get(), patience)); }();
     }
 
     app::MainWindow& window() { return *m_window; }
     app::LabPage& page() { return *m_window->labPage(); }
 
-    /// At its first step within a second: for a test that is not about how a lab runs.
-    void openSimulated(const QString& lab)
+    /// Labs that are opened from now on have real sockets and real time. The class ends with HALAB_REAL_TIME_TEST.
+    void useLoopback() { m_window->labs().setOptions({.runtime = "loopback"}); }
+
+    /// Comes back at the first step, and soon: for a test that is not about how a lab starts.
+    void open(const QString& lab)
     {
-        constexpr double fast = 50;
-        m_window->labs().open(lab, {.timing = QStringLiteral("classroom"), .speed = fast, .runtime = "simulated"});
-        const Student student(*m_window);
-        QVERIFY2(QTest::qWaitFor([&] { return !student.step().isEmpty(); }, Student::patience), student.story());
-        m_window->controller().setSpeed(1);
+        m_window->openLab(lab, QStringLiteral("classroom"));
+        Student student(*m_window);
+        QVERIFY2(student.hurryUntil([&] { return !student.step().isEmpty(); }), student.story());
     }
 
-    /// A picture of the whole window once its layout has come to rest.
+    /// A picture of the whole window once it has come to rest.
     void picture(const QString& name)
     {
-        constexpr int rounds = 5; // also on a busy machine, where one of them may take all of the time
-        QTest::qWait(60);
-        for (int i = 0; i < rounds; ++i)
-            QCoreApplication::processEvents();
+        Student(*m_window).rest();
         saveScreenshot(*m_window, name);
     }
 
@@ -76,7 +76,7 @@ public:
     {
         picture(name + QStringLiteral("-light"));
         app::Theme::instance().apply(app::Theme::Mode::Dark);
-        picture(name + QStringLiteral("-dark"));
+        saveScreenshot(*m_window, name + QStringLiteral("-dark"));
         app::Theme::instance().apply(app::Theme::Mode::Light);
     }
 

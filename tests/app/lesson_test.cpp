@@ -16,6 +16,7 @@
 #include <QStandardPaths>
 
 #include <algorithm>
+#include <list>
 
 using namespace halab;
 using namespace halab::app;
@@ -30,6 +31,9 @@ class LessonTest : public QObject {
         ProjectorView projector{controller, presenter};
         QString lab;
         int kept = 0; ///< pictures
+        int presses = 0;
+        int pressedAt = -1; ///< the place of the moment that was shown then
+        QStringList coming; ///< what the teacher's notes announced then
 
         Lecture(const QString& name, double speed, const char* timing = "classroom")
             : lab(name)
@@ -44,22 +48,29 @@ class LessonTest : public QObject {
         }
 
         const Moment* shown() const { return presenter.moments().shown(); }
-        static bool waitFor(const std::function<bool()>& there) { return QTest::qWaitFor(there, 60'000); }
+        static bool waitFor(const std::function<bool()>& there) { return test::waitFor(there); }
         bool begins() const
         {
             return waitFor([this] { return shown() != nullptr; });
         }
+        void beginPress()
+        {
+            ++presses;
+            pressedAt = presenter.moments().place();
+            coming = presenter.coming();
+            QTest::keyClick(&projector, Qt::Key_Space);
+        }
+        bool hasMoved() const { return shown() && presenter.moments().place() > pressedAt; }
         /// One press, and what comes of it.
         bool press()
         {
-            const int place = presenter.moments().place();
-            QTest::keyClick(&projector, Qt::Key_Space);
-            return waitFor([&] { return presenter.moments().place() > place; });
+            beginPress();
+            return waitFor([this] { return hasMoved(); });
         }
         bool reaches(const std::function<bool(const Moment&)>& wanted)
         {
             constexpr int pressesMax = 150;
-            for (int presses = 0; presses < pressesMax && shown() && !wanted(*shown()); ++presses)
+            while (presses < pressesMax && shown() && !wanted(*shown()))
                 if (presenter.isOver() || !press())
                     return false;
             return shown() && wanted(*shown());
@@ -71,7 +82,7 @@ class LessonTest : public QObject {
 
         const char* story()
         {
-            QStringList lines;
+            QStringList lines{lab};
             for (const auto& moment : presenter.moments().all())
                 lines << QStringLiteral("%1.%2 %3 | %4")
                              .arg(moment.step)
@@ -131,39 +142,24 @@ class LessonTest : public QObject {
                                               : QStringList();
     }
 
-    static void labs(bool areFirst)
+    /// Of the moment that has just come.
+    static void checkMoment(Lecture& lecture, double speed)
     {
-        QTest::addColumn<QString>("lab");
-        const auto machine = makeMachineHost();
-        const auto all = lab::listExercises(machine->host().disk(), test::LabWindow::labs().toStdString());
-        for (std::size_t i = 0; i < all.size(); ++i) {
-            const auto name = QString::fromStdString(all[i].folder).section(u'/', -1);
-            if ((i < all.size() / 2) == areFirst)
-                QTest::newRow(qPrintable(name)) << name;
-        }
+        constexpr int pressesMax = 120;
+        QVERIFY2(lecture.presses <= pressesMax, lecture.story());
+        const auto& now = *lecture.shown();
+        QVERIFY2(now.kind != Moment::Kind::Trouble, lecture.story());
+        QVERIFY2(lecture.coming.isEmpty() || lecture.coming.first() == now.text,
+            qPrintable(lecture.lab + u'\n' + lecture.coming.value(0) + u'\n' + now.text));
+        if (speed != 1)
+            return;
+        keepPicture(lecture);
+        const auto small = tooSmall(lecture);
+        QVERIFY2(small.isEmpty(), qPrintable(lecture.lab + u'\n' + small + u'\n' + now.text));
     }
 
-    /// By Space alone, from the first moment to the last.
-    static void presentAll(double speed)
+    static void checkEnd(Lecture& lecture)
     {
-        QFETCH(QString, lab);
-        Lecture lecture(lab, speed);
-        QVERIFY2(lecture.begins(), lecture.story());
-        constexpr int pressesMax = 120;
-        for (int presses = 0; !lecture.presenter.isOver(); ++presses) {
-            QVERIFY2(presses < pressesMax, lecture.story());
-            if (speed == 1) {
-                keepPicture(lecture);
-                const auto small = tooSmall(lecture);
-                QVERIFY2(small.isEmpty(), qPrintable(small + u'\n' + lecture.shown()->text));
-            }
-            const auto coming = lecture.presenter.coming();
-            QVERIFY2(lecture.press(), lecture.story());
-            const auto& now = *lecture.shown();
-            QVERIFY2(now.kind != Moment::Kind::Trouble, lecture.story());
-            QVERIFY2(coming.isEmpty() || coming.first() == now.text, qPrintable(coming.value(0) + u'\n' + now.text));
-        }
-        keepPicture(lecture);
         const auto& steps = lecture.presenter.live()->guide.steps;
         for (const auto& step : steps)
             QVERIFY2(step.state == lab::StepState::Passed, lecture.story());
@@ -174,10 +170,10 @@ class LessonTest : public QObject {
         for (const auto& moment : lecture.presenter.moments().all())
             asked += int(moment.kind == Moment::Kind::Question);
         QVERIFY2(asked == questions, lecture.story());
-        for (const auto& heading : notesOf(lab))
+        for (const auto& heading : notesOf(lecture.lab))
             QVERIFY2(std::ranges::any_of(lecture.presenter.moments().all(),
                          [&](const Moment& moment) { return moment.key.simplified() == heading; }),
-                qPrintable(heading + QStringLiteral(": no moment has these notes")));
+                qPrintable(lecture.lab + u' ' + heading + QStringLiteral(": no moment has these notes")));
     }
 
 private Q_SLOTS:
@@ -189,15 +185,45 @@ private Q_SLOTS:
         deploy::lintLabs(); // as in the program
     }
 
-    // In four parts, since each may take five minutes on a busy machine.
-    void spaceAloneLeadsToTheEnd_data() { labs(true); }
-    void spaceAloneLeadsToTheEnd() { presentAll(1); }
-    void alsoInTheOthers_data() { labs(false); }
-    void alsoInTheOthers() { presentAll(1); }
-    void alsoFourTimesAsFast_data() { labs(true); }
-    void alsoFourTimesAsFast() { presentAll(4); }
-    void alsoTheOthersFourTimesAsFast_data() { labs(false); }
-    void alsoTheOthersFourTimesAsFast() { presentAll(4); }
+    void spaceAloneLeadsToTheEnd_data()
+    {
+        QTest::addColumn<QStringList>("labs");
+        QTest::addColumn<double>("speed");
+        const auto machine = makeMachineHost();
+        QStringList all;
+        for (const auto& one : lab::listExercises(machine->host().disk(), test::LabWindow::labs().toStdString()))
+            all << QString::fromStdString(one.folder).section(u'/', -1);
+        constexpr int together = 8;
+        for (const int speed : {1, 4})
+            for (int first = 0; first < all.size(); first += together)
+                QTest::addRow("from %s, speed %d", qPrintable(all[first]), speed)
+                    << all.mid(first, together) << double(speed);
+    }
+
+    /// From the first moment to the last. Several lessons run side by side, since each mostly waits for its messages to
+    /// travel through the picture.
+    void spaceAloneLeadsToTheEnd()
+    {
+        QFETCH(QStringList, labs);
+        QFETCH(double, speed);
+        std::list<Lecture> lectures;
+        for (const auto& lab : std::as_const(labs))
+            lectures.emplace_back(lab, speed);
+        while (!lectures.empty() && !QTest::currentTestFailed()) {
+            auto one = lectures.end();
+            const auto hasOneMoved = [&] {
+                return (one = std::ranges::find_if(lectures, &Lecture::hasMoved)) != lectures.end();
+            };
+            QVERIFY2(test::waitFor(hasOneMoved), lectures.front().story());
+            checkMoment(*one, speed);
+            if (one->presenter.isOver()) {
+                checkEnd(*one);
+                lectures.erase(one);
+            } else {
+                one->beginPress();
+            }
+        }
+    }
 
     /// The lab leaves a step to the teacher who has begun with it.
     void whatIsDoneByHandCounts()
@@ -285,7 +311,7 @@ private Q_SLOTS:
     {
         test::LabWindow lab;
         test::Student teacher(lab.window());
-        lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("silence-sync"));
         QVERIFY2(teacher.waitFor([&] { return teacher.snapshot() && teacher.snapshot()->guide.currentStep == 0; }),
             teacher.story());
         teacher.key(Qt::Key_F5);

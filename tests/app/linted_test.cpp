@@ -105,8 +105,7 @@ private Q_SLOTS:
     {
         LabWindow lab;
         test::Student student(lab.window());
-        lab.window().openLab(QStringLiteral("four-mistakes"), QStringLiteral("classroom"));
-        QVERIFY2(student.waitFor([&] { return !student.step().isEmpty(); }, 60'000), student.story());
+        lab.open(QStringLiteral("four-mistakes"));
         lab.page().select(QStringLiteral("prometheus-1"));
         lab.page().inspector()->tabs()->setCurrent(QStringLiteral("config"));
         auto* editor = lab.page().inspector()->configuration()->editor();

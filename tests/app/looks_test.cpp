@@ -1,13 +1,13 @@
 // What makes a window hard to read and needs no picture to be found: texts that are cut, buttons that look like others.
 
 #include "app/sample_snapshot.h"
+#include "app/waiting.h"
 #include "guide/guide_panel.h"
 #include "inspector/node_verbs.h"
 #include "support/registry.h"
 #include "theme/shapes.h"
 #include "theme/theme.h"
 #include "widgets/combo_box.h"
-#include "widgets/settled_layout.h"
 #include "widgets/shown_text.h"
 #include "widgets/wrap_label.h"
 
@@ -56,7 +56,6 @@ private Q_SLOTS:
         window.resize(700, 700);
         window.show();
         QVERIFY(QTest::qWaitForWindowExposed(&window));
-        settleLayouts();
         const int before = label->height();
         window.resize(260, 700);
         settleLayouts();
@@ -202,7 +201,7 @@ private Q_SLOTS:
         guide.steps[1].points = 100;
         panel.QWidget::show();
         panel.show(guide);
-        QTest::qWait(50);
+        test::comeToRest();
         settleLayouts();
         const auto* area = panel.findChild<QScrollArea*>();
         QVERIFY2(area->widget()->width() <= area->viewport()->width(),

@@ -24,7 +24,7 @@ locale: en
 level: beginner
 minutes: 5
 objectives: [See what an Alertmanager sends]
-runtimes: [loopback]
+runtimes: [simulated]
 seed: 1
 timings:
   classroom: {}
@@ -107,7 +107,7 @@ private Q_SLOTS:
     {
         LabWindow lab({1440, 1000}, m_folder.filePath(QStringLiteral("labs")));
         Student student(lab.window());
-        lab.window().openLab(QStringLiteral("notifications"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("notifications"));
         QVERIFY2(student.reaches(QStringLiteral("look")), student.story());
         student.clickNode(QStringLiteral("alertmanager"));
         lab.window().controller().request(QStringLiteral("alertmanager"), "POST", "/api/v2/alerts", notificationsAlerts, this, [](const auto&) {});
@@ -120,24 +120,23 @@ private Q_SLOTS:
                         return true;
             return false;
         };
-        QVERIFY2(student.waitFor([&] { return row(QStringLiteral("HighLatency"), QStringLiteral("SiteDown")); }, 15'000), qPrintable(told(cards())));
-        QVERIFY2(student.waitFor([&] { return row(QStringLiteral("NightJob"), QStringLiteral("always")); }, 15'000), qPrintable(told(cards())));
-        QVERIFY2(student.waitFor([&] { return row(QStringLiteral("DiskFull"), QStringLiteral("Attempt 2 failed")); }, 15'000), qPrintable(told(cards())));
-        QVERIFY2(student.waitFor([&] { return chipOf(cards(), QStringLiteral("{alertname=\"SiteDown\"} → team, slack[0]")) == u"sent"; }, 15'000), qPrintable(told(cards())));
-        QTest::qWait(400); // for the layout of rows that have just come
+        QVERIFY2(student.waitFor([&] { return row(QStringLiteral("HighLatency"), QStringLiteral("SiteDown")); }), qPrintable(told(cards())));
+        QVERIFY2(student.waitFor([&] { return row(QStringLiteral("NightJob"), QStringLiteral("always")); }), qPrintable(told(cards())));
+        QVERIFY2(student.waitFor([&] { return row(QStringLiteral("DiskFull"), QStringLiteral("Attempt 2 failed")); }), qPrintable(told(cards())));
+        QVERIFY2(student.waitFor([&] { return chipOf(cards(), QStringLiteral("{alertname=\"SiteDown\"} → team, slack[0]")) == u"sent"; }), qPrintable(told(cards())));
         lab.pictures(QStringLiteral("decisions-of-all-kinds"));
         showLast(lab);
         lab.pictures(QStringLiteral("decisions-of-all-kinds-2"));
 
         student.click(lab.page().inspector()->tabs()->button(QStringLiteral("sent")));
-        QVERIFY2(student.waitFor([&] { return chipOf(cards(), QStringLiteral("slack[0]")) == u"accepted"; }, 5000), qPrintable(told(cards())));
+        QVERIFY2(student.waitFor([&] { return chipOf(cards(), QStringLiteral("slack[0]")) == u"accepted"; }), qPrintable(told(cards())));
         lab.pictures(QStringLiteral("sent"));
         lab.window().resize(1000, 640);
         lab.picture(QStringLiteral("sent-small"));
 
         lab.window().resize(1440, 1000);
         student.clickNode(QStringLiteral("services"));
-        QVERIFY2(student.waitFor([&] { return told(cards()).contains(QStringLiteral("for slack")); }, 5000), qPrintable(told(cards())));
+        QVERIFY2(student.waitFor([&] { return told(cards()).contains(QStringLiteral("for slack")); }), qPrintable(told(cards())));
         lab.pictures(QStringLiteral("arrived"));
     }
 

@@ -25,7 +25,7 @@ class OpeningTest : public QObject {
             write("lab.yaml", R"(halab: 1
 id: silence-sync
 title: A lab that somebody <b>passed on</b>
-runtimes: [loopback]
+runtimes: [simulated]
 timings: {t: {}}
 topology:
   nodes:
@@ -93,7 +93,7 @@ private Q_SLOTS:
 
         asked->reject();
         QVERIFY(!lab.window().isInLab());
-        QTRY_VERIFY(!question(lab));
+        QTRY_VERIFY_WITH_TIMEOUT(!question(lab), test::patience);
         lab.window().openFolder(folder.folder.path(), {}); // a refusal is not remembered
         QVERIFY(question(lab));
         question(lab)->findChild<QPushButton*>(QStringLiteral("open"))->click();
@@ -113,7 +113,7 @@ private Q_SLOTS:
         question(lab)->findChild<QCheckBox*>(QStringLiteral("leaves"))->click();
         question(lab)->accept();
         QCOMPARE(int(reach(lab)), int(Reach::Loopback));
-        QTRY_VERIFY(!question(lab));
+        QTRY_VERIFY_WITH_TIMEOUT(!question(lab), test::patience);
         lab.window().goHome();
         lab.window().openFolder(folder.folder.path(), {});
         QVERIFY(!question(lab));

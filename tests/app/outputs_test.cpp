@@ -1,8 +1,9 @@
 // What the commands leave behind: output that could not be written, reports, exit codes with their sentence, and no
 // folder in /tmp.
 
+#include "app/waiting.h"
 #include "program/report_file.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QDir>
 #include <QFile>
@@ -209,9 +210,9 @@ steps:
         QFETCH(QString, program);
         QFETCH(int, signal);
         auto running = start(program);
-        QVERIFY2(QTest::qWaitFor([&] { return !leftovers().isEmpty(); }, 30'000), "it has begun no lab");
+        QVERIFY2(test::waitFor([&] { return !leftovers().isEmpty(); }), "it has begun no lab");
         ::kill(static_cast<pid_t>(running->processId()), signal);
-        QVERIFY2(running->waitForFinished(30'000), "it does not end");
+        QVERIFY2(running->waitForFinished(test::patience), "it does not end");
         QCOMPARE(running->exitStatus(), QProcess::NormalExit);
         QCOMPARE(leftovers(), QStringList());
     }
@@ -220,21 +221,21 @@ steps:
     void orphans()
     {
         auto killed = start(QStringLiteral("halab run silence-sync"));
-        QVERIFY(QTest::qWaitFor([&] { return leftovers().size() == 1; }, 30'000));
+        QVERIFY(test::waitFor([&] { return leftovers().size() == 1; }));
         const auto orphan = leftovers();
         killed->kill();
-        QVERIFY(killed->waitForFinished(30'000));
+        QVERIFY(killed->waitForFinished(test::patience));
         QCOMPARE(leftovers(), orphan);
 
         auto alive = start(QStringLiteral("halab run silence-sync"));
-        QVERIFY(QTest::qWaitFor([&] { return leftovers().size() == 1 && leftovers() != orphan; }, 30'000));
+        QVERIFY(test::waitFor([&] { return leftovers().size() == 1 && leftovers() != orphan; }));
         const auto used = leftovers();
         auto other = start(QStringLiteral("halab run silence-sync"));
-        QVERIFY(QTest::qWaitFor([&] { return leftovers().size() == 2; }, 30'000));
+        QVERIFY(test::waitFor([&] { return leftovers().size() == 2; }));
         QVERIFY2(leftovers().contains(used.front()), "the folder of a lab that runs was taken away");
         for (auto* one : {alive.get(), other.get()}) {
             one->terminate();
-            QVERIFY(one->waitForFinished(30'000));
+            QVERIFY(one->waitForFinished(test::patience));
         }
         QCOMPARE(leftovers(), QStringList());
     }
@@ -255,7 +256,7 @@ private:
         program.setProcessEnvironment(environment());
         program.setWorkingDirectory(m_folder.path());
         program.start(QStringLiteral("/bin/sh"), {QStringLiteral("-c"), command});
-        program.waitForFinished(60'000);
+        program.waitForFinished(test::patience);
         return {program.exitStatus() == QProcess::NormalExit ? program.exitCode() : -1,
             QString::fromUtf8(program.readAllStandardOutput()), QString::fromUtf8(program.readAllStandardError())};
     }
@@ -291,5 +292,5 @@ private:
     QTemporaryDir m_folder, m_temporary;
 };
 
-HALAB_TEST(OutputsTest, "outputs")
+HALAB_REAL_TIME_TEST(OutputsTest, "outputs")
 #include "outputs_test.moc"

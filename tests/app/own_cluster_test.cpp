@@ -152,7 +152,7 @@ private Q_SLOTS:
         lab.page().select(QStringLiteral("alertmanager-2"));
         lab.page().topology()->setFocus();
         student.key(Qt::Key_M);
-        QVERIFY(student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }, 3000));
+        QVERIFY(student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }));
         student.key(Qt::Key_F);
         QVERIFY2(student.waitFor([&] { return !has(student, "alertmanager-2"); }), student.story());
     }
@@ -200,7 +200,7 @@ private Q_SLOTS:
         student.click(student.find(QStringLiteral("add:alertmanager")));
         QVERIFY2(student.waitFor([&] { return runs(student, "alertmanager-2"); }), student.story());
         lab.window().goHome(); // what was changed is not lost unasked
-        QVERIFY(student.waitFor([] { return QApplication::activeModalWidget() != nullptr; }, 3000));
+        QVERIFY(student.waitFor([] { return QApplication::activeModalWidget() != nullptr; }));
         test::saveScreenshot(*QApplication::activeModalWidget(), QStringLiteral("cluster-unsaved"));
         QApplication::activeModalWidget()->findChild<QPushButton*>(QStringLiteral("no"))->click();
         QVERIFY(lab.window().isInLab());
@@ -211,7 +211,7 @@ private Q_SLOTS:
         });
         QVERIFY(student.waitFor([&] { return isWritten; }));
         QVERIFY(OwnFolder::read(saved + QStringLiteral("/lab.yaml")).contains("alertmanager-2"));
-        QVERIFY(student.waitFor([] { return QApplication::activeModalWidget() != nullptr; }, 3000));
+        QVERIFY(student.waitFor([] { return QApplication::activeModalWidget() != nullptr; }));
         QApplication::activeModalWidget()->close();
 
         lab.window().exporting().show();

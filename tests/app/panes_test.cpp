@@ -32,7 +32,7 @@ private Q_SLOTS:
     void theyStandWhereTheyBelong()
     {
         LabWindow lab;
-        lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("silence-sync"));
         Student student(lab.window());
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         student.clickNode(QStringLiteral("alertmanager-1"));
@@ -58,12 +58,12 @@ private Q_SLOTS:
         doubleClick(tab);
         QVERIFY(history->isFolded());
         QVERIFY(!lab.page().events()->isVisible());
-        QVERIFY(student.waitFor([&] { return history->height() < open / 2; }, 3000));
+        QVERIFY(student.waitFor([&] { return history->height() < open / 2; }));
         QVERIFY(tab->isVisible()); // it leads back
         lab.pictures(QStringLiteral("panes-history-folded"));
         doubleClick(tab);
         QVERIFY(!history->isFolded());
-        QVERIFY(student.waitFor([&] { return history->height() == open; }, 3000));
+        QVERIFY(student.waitFor([&] { return history->height() == open; }));
         student.click(student.find(QStringLiteral("foldHistory")));
         QVERIFY(history->isFolded());
         student.click(tab);

@@ -32,21 +32,10 @@ private Q_SLOTS:
         LabWindow::useOwnSettings();
         m_lab = std::make_unique<LabWindow>();
         m_student = std::make_unique<Student>(m_lab->window());
-        constexpr double speed = 5;
-        m_lab->window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"), speed);
-        // Until the message has come and the second Alertmanager has found that it need not send.
-        QString solved;
-        QVERIFY2(m_student->waitFor(
-                     [&] {
-                         if (const auto step = m_student->step(); !step.isEmpty() &&
-                             !m_student->snapshot()->guide.solving && step != solved && step != u"back") {
-                             solved = step;
-                             m_lab->window().controller().solveStep();
-                         }
-                         return find(kind::decision, "alertmanager-2") != nullptr;
-                     },
-                     120'000),
-            m_student->story());
+        m_lab->open(QStringLiteral("lose-one-prometheus"));
+        QVERIFY2(m_student->getsSolvedUpTo(QStringLiteral("back")), m_student->story());
+        // The message has come, and the second Alertmanager has found that it need not send.
+        QVERIFY(find(kind::decision, "alertmanager-2"));
     }
 
     void cleanupTestCase()
@@ -59,7 +48,7 @@ private Q_SLOTS:
     {
         rewind().playhead().goLive();
         QVERIFY(m_student->waitFor(
-            [&] { return m_lab->page().inspector()->findChild<QWidget*>(QStringLiteral("asOf"))->isHidden(); }, 3000));
+            [&] { return m_lab->page().inspector()->findChild<QWidget*>(QStringLiteral("asOf"))->isHidden(); }));
     }
 
     void aMomentShowsWhatWasThere()
@@ -68,7 +57,7 @@ private Q_SLOTS:
         m_student->clickNode(QStringLiteral("prometheus-2"));
         const auto stopped = find(kind::nodeStopped, "prometheus-2")->at;
         drag(stopped - std::chrono::seconds{3});
-        QVERIFY(m_student->waitFor([&] { return stateOf("prometheus-2").contains(QStringLiteral("running")); }, 3000));
+        QVERIFY(m_student->waitFor([&] { return stateOf("prometheus-2").contains(QStringLiteral("running")); }));
         QVERIFY(!rewind().isLive());
         const auto* live = m_student->find<QPushButton>(QStringLiteral("backToLive"));
         QVERIFY(live);
@@ -78,7 +67,7 @@ private Q_SLOTS:
         // Nothing can be done to a node.
         const QPushButton* stop = nullptr;
         QVERIFY(m_student->waitFor(
-            [&] { return (stop = m_student->find<QPushButton>(QStringLiteral("verb:Stop"))) != nullptr; }, 3000));
+            [&] { return (stop = m_student->find<QPushButton>(QStringLiteral("verb:Stop"))) != nullptr; }));
         QVERIFY(!stop->isEnabled());
         QCOMPARE(stop->toolTip(), QStringLiteral("Go back to live first"));
         const auto* message = m_lab->window().findChild<WrapLabel*>(QStringLiteral("message"));
@@ -90,8 +79,7 @@ private Q_SLOTS:
 
         m_student->key(Qt::Key_End, Qt::AltModifier);
         QVERIFY(rewind().isLive());
-        QVERIFY(
-            m_student->waitFor([&] { return stateOf("prometheus-2").startsWith(QStringLiteral("stopped")); }, 3000));
+        QVERIFY(m_student->waitFor([&] { return stateOf("prometheus-2").startsWith(QStringLiteral("stopped")); }));
     }
 
     void theInspectorShowsWhatTheNodeSaidThen()
@@ -99,11 +87,11 @@ private Q_SLOTS:
         m_student->clickNode(QStringLiteral("prometheus-1"));
         auto* inspector = m_lab->page().inspector();
         inspector->tabs()->setCurrent(QStringLiteral("alerts"));
-        QVERIFY(m_student->waitFor([&] { return inspector->cards()->cards().size() == 1; }, 5000)); // firing
+        QVERIFY(m_student->waitFor([&] { return inspector->cards()->cards().size() == 1; })); // firing
         drag(find(kind::alertPending, "prometheus-1")->at - std::chrono::seconds{2});
-        QVERIFY(m_student->waitFor([&] { return inspector->cards()->cards().isEmpty(); }, 3000));
+        QVERIFY(m_student->waitFor([&] { return inspector->cards()->cards().isEmpty(); }));
         drag(find(kind::alertPending, "prometheus-1")->at + std::chrono::seconds{2});
-        QVERIFY(m_student->waitFor([&] { return !inspector->cards()->cards().isEmpty(); }, 3000));
+        QVERIFY(m_student->waitFor([&] { return !inspector->cards()->cards().isEmpty(); }));
         QCOMPARE(inspector->cards()->cards().front().chip, QStringLiteral("pending"));
     }
 
@@ -132,21 +120,21 @@ private Q_SLOTS:
         // From the lanes to the table.
         m_lab->page().history()->showPage(QStringLiteral("sequence"));
         auto* lanes = m_lab->page().rewind()->sequence()->view();
-        QVERIFY(m_student->waitFor([&] { return placed(kind::notificationSend) != nullptr; }, 3000));
+        rewind().playhead().goTo(find(kind::notificationSend, "alertmanager-1")->at); // it may be just out of sight
+        QVERIFY(m_student->waitFor([&] { return placed(kind::notificationSend) != nullptr; }));
         const auto* sent = placed(kind::notificationSend);
         const auto message = sent->item->event;
+        QCOMPARE(sent->item->last, find(kind::notificationReceived, "webhook")->id);
         // Near its end: the log entry that follows close behind goes elsewhere.
         const auto end = sent->line.pointAt(0.9) + lanes->boxOf(*sent).topLeft() - sent->box.topLeft();
         QTest::mouseClick(lanes->viewport(), Qt::LeftButton, {}, end.toPoint());
         QCOMPARE(rewind().playhead().chosenEvent(), message);
         QCOMPARE(m_lab->page().inspector()->node(), QStringLiteral("alertmanager-1"));
         m_lab->page().history()->showPage(QStringLiteral("events"));
-        QVERIFY(m_student->waitFor(
-            [&] {
-                const auto marked = table->currentIndex().siblingAtColumn(EventModel::Kind).data().toString();
-                return marked == QString::fromLatin1(kind::notificationSend);
-            },
-            3000));
+        QVERIFY(m_student->waitFor([&] {
+            const auto marked = table->currentIndex().siblingAtColumn(EventModel::Kind).data().toString();
+            return marked == QString::fromLatin1(kind::notificationSend);
+        }));
     }
 
     void pictures_data()

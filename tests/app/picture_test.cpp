@@ -134,8 +134,7 @@ private Q_SLOTS:
         LabWindow lab;
         Student student(lab.window());
         auto& controller = lab.window().controller();
-        lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
-        QVERIFY2(student.waitFor([&] { return !student.step().isEmpty(); }, 60'000), student.story());
+        lab.open(QStringLiteral("silence-sync"));
         controller.setPaused(true);
         int told = 0;
         connect(&controller, &LabController::snapshotChanged, this, [&] { ++told; });

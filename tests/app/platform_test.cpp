@@ -91,7 +91,7 @@ private Q_SLOTS:
         bool isCalled = false;
         chooseFile(&parent, {.title = QStringLiteral("Open")}, [&](const QString&) { isCalled = true; });
         parent.findChild<QFileDialog*>()->reject();
-        QTest::qWait(0);
+        test::comeToRest();
         QVERIFY(!isCalled);
         QVERIFY(!parent.findChild<QFileDialog*>());
     }

@@ -147,7 +147,7 @@ private Q_SLOTS:
     {
         test::LabWindow lab;
         test::Student teacher(lab.window());
-        lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("lose-one-prometheus"));
         QVERIFY2(teacher.reaches(QStringLiteral("predict")), teacher.story());
         teacher.key(Qt::Key_F5);
         auto* stage = lab.window().teaching().stage();
@@ -162,8 +162,9 @@ private Q_SLOTS:
         QVERIFY(text().startsWith(u"Two Prometheus servers watch each other"));
         QVERIFY2(lab.window().controller().isPaused(), "the lab waits for the teacher");
         const auto reaches = [&](const QString& wanted, Qt::Key key = Qt::Key_Space) {
+            const int place = presenter.moments().place();
             press(key);
-            return teacher.waitFor([&] { return text().startsWith(wanted); });
+            return teacher.waitFor([&] { return presenter.moments().place() > place; }) && text().startsWith(wanted);
         };
         QVERIFY2(reaches(QStringLiteral("How many notifications")), qPrintable(text()));
         QVERIFY2(reaches(QStringLiteral("How many seconds"), Qt::Key_PageDown), qPrintable(text()));
@@ -171,7 +172,7 @@ private Q_SLOTS:
         QVERIFY2(reaches(QStringLiteral("A scrape has failed")), qPrintable(text()));
         QVERIFY2(reaches(QStringLiteral("The alert is pending")), qPrintable(text()));
         QVERIFY2(reaches(QStringLiteral("The alert is firing")), qPrintable(text()));
-        QVERIFY(teacher.waitFor([&] { return !presenter.messages().empty(); }, 3000));
+        QVERIFY(teacher.waitFor([&] { return !presenter.messages().empty(); }));
         QVERIFY2(presenter.messages().back().isHeld, "it hangs in the air until the next press");
         stage->notes().show();
         picturesOf(*stage, QStringLiteral("present"));
@@ -197,16 +198,15 @@ private Q_SLOTS:
         test::saveScreenshot(projector, QStringLiteral("present-two-nodes"));
         while (projector.pair() && !projector.pair()->areConfigurations)
             press(Qt::Key_S);
-        QVERIFY(teacher.waitFor([&] { return !projector.pairView()->sides().left.isEmpty(); }, 5000));
+        QVERIFY(teacher.waitFor([&] { return !projector.pairView()->sides().left.isEmpty(); }));
         test::saveScreenshot(projector, QStringLiteral("present-two-configurations"));
         while (projector.pair())
             press(Qt::Key_S);
 
-        QVERIFY2(
-            reaches(QStringLiteral("alertmanager-")), qPrintable(text())); // the exercise's own pause, then the news
-        // The other one's decision comes before the check is decided: a second notification could still arrive.
-        const auto result = QStringLiteral("Exactly one notification");
-        QVERIFY2(reaches(result) || reaches(result), qPrintable(text()));
+        // The exercise's own pause, then the news.
+        QVERIFY2(reaches(QStringLiteral("alertmanager-1 is notifying")), qPrintable(text()));
+        QVERIFY2(reaches(QStringLiteral("alertmanager-1 has notified")), qPrintable(text()));
+        QVERIFY2(reaches(QStringLiteral("Exactly one notification")), qPrintable(text()));
         QCOMPARE(presenter.moments().shown()->step, 1);
         QVERIFY2(reaches(QStringLiteral("Both Alertmanagers had the alert")), qPrintable(text()));
         press(Qt::Key_Escape);
@@ -252,7 +252,7 @@ private Q_SLOTS:
     {
         test::LabWindow lab;
         test::Student teacher(lab.window());
-        lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("silence-sync"));
         QVERIFY2(teacher.waitFor([&] { return teacher.snapshot() && teacher.snapshot()->guide.currentStep == 0; }),
             teacher.story());
         teacher.key(Qt::Key_F5);
@@ -271,7 +271,7 @@ private Q_SLOTS:
     {
         test::LabWindow lab;
         test::Student teacher(lab.window());
-        lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("silence-sync"));
         QVERIFY2(teacher.waitFor([&] { return teacher.snapshot() && teacher.snapshot()->guide.currentStep == 0; }),
             teacher.story());
         teacher.key(Qt::Key_F5);
@@ -298,7 +298,6 @@ private:
             std::pair(Theme::Mode::Light, "light")}; // which is what is chosen in the end
         for (const auto& [mode, look] : looks) {
             Theme::instance().apply(mode);
-            QTest::qWait(50);
             test::saveScreenshot(stage.projector(), name + u'-' + QLatin1String(look));
             test::saveScreenshot(stage.notes(), name + QStringLiteral("-notes-") + QLatin1String(look));
         }

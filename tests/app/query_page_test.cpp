@@ -39,7 +39,8 @@ private Q_SLOTS:
         for (const auto& example : exampleExpressions()) {
             t.page().ask(example.expression);
             QVERIFY(t.answered());
-            QVERIFY2(t.messageTitle().isEmpty() || t.messageTitle() == u"No series", qPrintable(example.expression + u' ' + t.messageTitle() + u' ' + t.message()));
+            QVERIFY2(t.messageTitle().isEmpty() || t.messageTitle() == u"No series",
+                qPrintable(example.expression + u' ' + t.messageTitle() + u' ' + t.message()));
         }
     }
 
@@ -73,7 +74,8 @@ private Q_SLOTS:
         QCOMPARE(QGuiApplication::clipboard()->text().count(u'\n'), 5);
         t.page().table()->selectRow(0);
         QTest::keyClick(t.page().table(), Qt::Key_C, Qt::ControlModifier);
-        QCOMPARE(QGuiApplication::clipboard()->text(), QStringLiteral("Series\tValue\nup{instance=\"prometheus-2:9090\", job=\"prometheus\"}\t1\n"));
+        QCOMPARE(QGuiApplication::clipboard()->text(),
+            QStringLiteral("Series\tValue\nup{instance=\"prometheus-2:9090\", job=\"prometheus\"}\t1\n"));
 
         t.student.click(t.student.find(QStringLiteral("expressionLabels")));
         QCOMPARE(t.table().columnCount(), 4);
@@ -153,6 +155,7 @@ private Q_SLOTS:
     void completionFromTheNode()
     {
         ExpressionLab t;
+        QVERIFY(t.hasSamples(QStringLiteral("prometheus_http_requests_total"), 2)); // the rate at the end needs them
         t.write(QStringLiteral("alertmanager_clu"));
         QVERIFY(
             t.student.waitFor([&] { return t.editor().isOffering() && t.editor().popup()->completions().size() > 3; }));
@@ -173,7 +176,8 @@ private Q_SLOTS:
         QStringList labels;
         for (const auto& one : t.editor().popup()->completions())
             labels << one.text;
-        QVERIFY2(labels.contains(QStringLiteral("handler")) && !labels.contains(QStringLiteral("version")), qPrintable(labels.join(u' ')));
+        QVERIFY2(labels.contains(QStringLiteral("handler")) && !labels.contains(QStringLiteral("version")),
+            qPrintable(labels.join(u' ')));
         QTest::keyClicks(&t.editor(), QStringLiteral("jo"));
         t.key(Qt::Key_Return);
         QVERIFY(t.editor().text().contains(QStringLiteral("{job=\"\"}")));
@@ -188,7 +192,8 @@ private Q_SLOTS:
         QTest::keyClicks(&t.editor(), QStringLiteral("])"));
         QCOMPARE(t.editor().text(), QStringLiteral("rate(prometheus_http_requests_total{job=\"prometheus\"}[1m])"));
         QVERIFY(!t.editor().isOffering());
-        QVERIFY2(t.asksUntil([&] { return t.table().rowCount() > 0; }), qPrintable(t.messageTitle() + u' ' + t.message()));
+        t.key(Qt::Key_Return);
+        QVERIFY2(t.answered() && t.table().rowCount() > 0, qPrintable(t.messageTitle() + u' ' + t.message()));
     }
 
     /// Who types on and presses Enter evaluates; the popup takes nothing that was not asked for.
@@ -256,11 +261,14 @@ private Q_SLOTS:
         QTest::keyClick(legend, Qt::Key_Space);
         QVERIFY(!chart->isSeriesShown(0) && chart->isSeriesShown(1));
         t.lab.picture(QStringLiteral("expression-chart-hidden"));
-        QTest::mouseClick(legend->viewport(), Qt::LeftButton, {}, legend->visualRect(legend->model()->index(0, 0)).center());
+        QTest::mouseClick(
+            legend->viewport(), Qt::LeftButton, {}, legend->visualRect(legend->model()->index(0, 0)).center());
         QVERIFY(chart->isSeriesShown(0));
-        QTest::mouseClick(legend->viewport(), Qt::LeftButton, Qt::ControlModifier, legend->visualRect(legend->model()->index(1, 0)).center());
+        QTest::mouseClick(legend->viewport(), Qt::LeftButton, Qt::ControlModifier,
+            legend->visualRect(legend->model()->index(1, 0)).center());
         QVERIFY(!chart->isSeriesShown(0) && chart->isSeriesShown(1));
-        QTest::mouseClick(legend->viewport(), Qt::LeftButton, Qt::ControlModifier, legend->visualRect(legend->model()->index(1, 0)).center());
+        QTest::mouseClick(legend->viewport(), Qt::LeftButton, Qt::ControlModifier,
+            legend->visualRect(legend->model()->index(1, 0)).center());
 
         t.student.click(t.student.find(QStringLiteral("expressionStacked")));
         t.student.click(t.student.find(QStringLiteral("inspectorWide")));
@@ -423,7 +431,9 @@ private Q_SLOTS:
         t.student.comeBack();
         t.evaluate(QStringLiteral("up"));
         QVERIFY(t.student.waitFor([&] { return t.messageTitle() == u"prometheus-1 is not running"; }));
-        QVERIFY2(t.message().contains(QStringLiteral("connection refused")) && t.message().contains(QStringLiteral("Start it")), qPrintable(t.message()));
+        QVERIFY2(t.message().contains(QStringLiteral("connection refused")) &&
+                t.message().contains(QStringLiteral("Start it")),
+            qPrintable(t.message()));
         t.lab.pictures(QStringLiteral("expression-stopped"));
         t.student.chooseFromMenu(QStringLiteral("prometheus-1"), QStringLiteral("Start"));
         QVERIFY(

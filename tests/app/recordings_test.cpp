@@ -36,19 +36,8 @@ private Q_SLOTS:
         LabWindow::useOwnSettings();
         m_lab = std::make_unique<LabWindow>();
         m_student = std::make_unique<Student>(m_lab->window());
-        m_lab->window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"), 5);
-        QString solved;
-        QVERIFY2(m_student->waitFor(
-                     [&] {
-                         if (const auto step = m_student->step();
-                             !step.isEmpty() && !m_student->snapshot()->guide.solving && step != solved) {
-                             solved = step;
-                             m_lab->window().controller().solveStep();
-                         }
-                         return solved == u"finished";
-                     },
-                     180'000),
-            m_student->story());
+        m_lab->open(QStringLiteral("lose-one-prometheus"));
+        QVERIFY2(m_student->getsSolvedUpTo(QStringLiteral("finished")), m_student->story());
         m_events = m_lab->page().events()->model()->events().size(); // others come while the file is written
         QByteArray file;
         m_lab->window().controller().recording(this, [&](const QByteArray& bytes) { file = bytes; });
@@ -81,22 +70,20 @@ private Q_SLOTS:
         const auto* score = m_student->find<QLabel>(QStringLiteral("recordedScore"));
         QVERIFY(score && score->text().startsWith(QString::number(page->recording()->result.score)));
         const auto* lanes = page->panes()->rewind()->sequence()->view();
-        QVERIFY2(m_student->waitFor([&] { return lanes->scale().to > lanes->scale().from; }, 3000), "empty lanes");
+        QVERIFY2(m_student->waitFor([&] { return lanes->scale().to > lanes->scale().from; }), "empty lanes");
         const auto stopped = event(*page, kind::nodeStopped).at;
         page->panes()->rewind()->playhead().goTo(stopped - std::chrono::seconds{1});
-        QVERIFY(m_student->waitFor([&] { return stateOf(*page, "prometheus-2").contains(u"up"); }, 3000));
+        QVERIFY(m_student->waitFor([&] { return stateOf(*page, "prometheus-2").contains(u"up"); }));
         page->panes()->rewind()->playhead().goTo(stopped + std::chrono::milliseconds{400});
-        QVERIFY(m_student->waitFor([&] { return stateOf(*page, "prometheus-2").contains(u"stopped"); }, 3000));
+        QVERIFY(m_student->waitFor([&] { return stateOf(*page, "prometheus-2").contains(u"stopped"); }));
         // What the nodes' APIs had said is there, too.
         page->panes()->inspector()->setNode(QStringLiteral("prometheus-1"));
         page->panes()->inspector()->tabs()->setCurrent(QStringLiteral("alerts"));
         page->panes()->rewind()->goToEvent(event(*page, kind::alertFiring).id);
         page->panes()->rewind()->playhead().goTo(event(*page, kind::alertFiring).at + std::chrono::seconds{2});
-        QVERIFY(m_student->waitFor(
-            [&] {
-                return page->panes()->inspector()->cards() && page->panes()->inspector()->cards()->cards().size() == 1;
-            },
-            3000));
+        QVERIFY(m_student->waitFor([&] {
+            return page->panes()->inspector()->cards() && page->panes()->inspector()->cards()->cards().size() == 1;
+        }));
         m_lab->pictures(QStringLiteral("recording"));
         // There is nothing live behind its end.
         page->panes()->rewind()->playhead().goLive();
@@ -114,8 +101,8 @@ private Q_SLOTS:
     void twoRunsAreCompared()
     {
         auto* page = open();
-        closeNext(QStringLiteral("comparison"));
         page->compareWith(path("run.halab"));
+        QVERIFY(!readAndClose(QStringLiteral("comparison")).isEmpty());
         QVERIFY2(page->comparisonText().contains(QStringLiteral("The same events happened")),
             qPrintable(page->comparisonText()));
         m_lab->window().goHome();
@@ -127,10 +114,9 @@ private Q_SLOTS:
         QVERIFY(good.open(QIODevice::ReadOnly));
         const auto bytes = good.readAll();
         write(path("cut.halab"), bytes.left(bytes.size() / 2));
-        closeNext(QStringLiteral("recording-damaged"));
         m_lab->window().runs().open(path("cut.halab"));
-        QVERIFY(m_student->waitFor([&] { return !m_said.isEmpty(); }));
-        QVERIFY2(m_said.contains(QStringLiteral("this recording is damaged: it ends too early")), qPrintable(m_said));
+        const auto said = readAndClose(QStringLiteral("recording-damaged"));
+        QVERIFY2(said.contains(QStringLiteral("this recording is damaged: it ends too early")), qPrintable(said));
         QVERIFY(!isRecordingFile(QStringLiteral("/")));
     }
 
@@ -140,7 +126,7 @@ private Q_SLOTS:
         QProcess process;
         process.start(qEnvironmentVariable("HALAB_BIN_DIR") + QStringLiteral("/halab"),
             {QStringLiteral("report"), path("run.halab")});
-        QVERIFY(process.waitForFinished(120'000));
+        QVERIFY(process.waitForFinished(test::patience));
         QVERIFY2(process.exitCode() == 0, process.readAllStandardError().constData());
         QFile web(path("run.html")), pdf(path("run.pdf"));
         QVERIFY(web.open(QIODevice::ReadOnly) && pdf.open(QIODevice::ReadOnly));
@@ -154,7 +140,7 @@ private Q_SLOTS:
         QVERIFY(pages.count("/Type /Page\n") + pages.count("/Type /Page ") >= 2);
         if (const auto reader = QStandardPaths::findExecutable(QStringLiteral("pdftotext")); !reader.isEmpty()) {
             process.start(reader, {path("run.pdf"), QStringLiteral("-")});
-            QVERIFY(process.waitForFinished());
+            QVERIFY(process.waitForFinished(test::patience));
             const auto text = QString::fromUtf8(process.readAllStandardOutput()).simplified();
             static const QRegularExpression head(QStringLiteral("<h[123]>([^<]*)</h"));
             for (auto match = head.globalMatch(page); match.hasNext();) {
@@ -203,29 +189,24 @@ private:
         return {};
     }
 
-    /// A dialog that opens next is read, and closed.
-    void closeNext(const QString& picture)
+    /// What the dialog says that opens now.
+    static QString readAndClose(const QString& picture)
     {
-        m_said.clear();
-        auto* timer = new QTimer(this);
-        connect(timer, &QTimer::timeout, this, [this, timer, picture] {
-            auto* dialog = QApplication::activeModalWidget();
-            if (!dialog)
-                return;
-            timer->deleteLater();
-            for (const auto* label : dialog->findChildren<QLabel*>())
-                m_said += label->text() + u'\n';
-            test::saveScreenshot(*dialog, picture);
-            dialog->close();
-        });
-        timer->start(50);
+        if (!test::waitFor([] { return QApplication::activeModalWidget() != nullptr; }))
+            return {};
+        auto* dialog = QApplication::activeModalWidget();
+        QString said;
+        for (const auto* label : dialog->findChildren<QLabel*>())
+            said += label->text() + u'\n';
+        test::saveScreenshot(*dialog, picture);
+        dialog->close();
+        return said;
     }
 
     QTemporaryDir m_folder;
     std::unique_ptr<LabWindow> m_lab;
     std::unique_ptr<Student> m_student;
     std::size_t m_events = 0;
-    QString m_said;
 };
 
 HALAB_TEST(RecordingsTest, "recordings")

@@ -1,6 +1,7 @@
 // A simulated lab in the real window: time jumps ahead, the past is changed, and both runs stand beside each other.
 
 #include "app/lab_window.h"
+#include "app/runs_said.h"
 #include "host/vocabulary.h"
 #include "panes/history_panel.h"
 #include "panes/rewind.h"
@@ -14,7 +15,6 @@
 #include "timeline/time_line.h"
 
 #include <QLabel>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QTableWidget>
 #include <QTemporaryDir>
@@ -44,37 +44,9 @@ private Q_SLOTS:
         m_lab.reset();
     }
 
-    /// The badge changes the world: the lab starts again there, and the finished steps keep their points.
-    void theBadgeChangesTheWorld()
-    {
-        m_lab->window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"), 5);
-        QVERIFY2(m_student->reaches(QStringLiteral("predict")), m_student->story());
-        m_lab->window().controller().solveStep();
-        QVERIFY2(m_student->reaches(QStringLiteral("stop")), m_student->story());
-        drag(m_student->snapshot()->now - std::chrono::seconds{2});
-        // What cannot be done here says why, and offers the way.
-        auto* goOn = m_student->find<QPushButton>(QStringLiteral("goOnFromHere"));
-        QVERIFY(goOn);
-        QCOMPARE(goOn->property("look").toString(), QStringLiteral("unavailable"));
-        m_lab->pictures(QStringLiteral("runs-loopback-past"));
-        m_student->click(goOn);
-        auto* question = m_lab->window().findChild<QMessageBox*>(QStringLiteral("question"));
-        QVERIFY(question);
-        test::saveScreenshot(*question, QStringLiteral("runs-world-question"));
-        m_student->click(question->findChild<QPushButton*>(QStringLiteral("yes")));
-        QVERIFY2(m_student->waitFor([&] {
-            return m_student->snapshot() && m_student->snapshot()->runtime == "simulated" &&
-                m_student->step() == u"stop";
-        }),
-            m_student->story());
-        QCOMPARE(badge()->text(), QStringLiteral("SIMULATED"));
-        m_lab->page().history()->showPage(QStringLiteral("runs"));
-        m_lab->pictures(QStringLiteral("runs-alone"));
-    }
-
     void anotherRunFromAMoment()
     {
-        openSimulated();
+        openLab();
         const auto stopped = playToTheFirstMessage();
         auto* page = m_lab->page().branching()->page();
         QCOMPARE(m_lab->page().branching()->runs().count(), 1);
@@ -100,7 +72,7 @@ private Q_SLOTS:
         QVERIFY(m_student->waitFor([&] { return isStandingAtMessage(); }));
         m_student->key(Qt::Key_5, Qt::ControlModifier);
         QCOMPARE(m_lab->page().history()->currentPage(), QStringLiteral("runs"));
-        QVERIFY(m_student->waitFor([&] { return page->differences()->rowCount() > 1; }, 5000));
+        QVERIFY(m_student->waitFor([&] { return page->differences()->rowCount() > 1; }));
         QCOMPARE(page->table()->rowCount(), 2);
         QVERIFY2(
             sentence().contains(QStringLiteral("are the same until")) && sentence().contains(QStringLiteral("link")),
@@ -129,7 +101,7 @@ private Q_SLOTS:
     /// Saved, opened, and gone on from a moment in its middle: the recorded run stays beside the new one.
     void aRecordedRunGoesOn()
     {
-        openSimulated();
+        openLab();
         const auto stopped = playToTheFirstMessage();
         QByteArray bytes;
         m_lab->window().controller().recording(this, [&](const QByteArray& file) { bytes = file; });
@@ -171,62 +143,9 @@ private Q_SLOTS:
         QTest::keyClick(&stage->projector(), Qt::Key_Escape);
     }
 
-    void whatIf_data()
-    {
-        QTest::addColumn<bool>("simulated");
-        QTest::newRow("simulated") << true;
-        QTest::newRow("after a lab on real sockets") << false;
-    }
-
-    void whatIf()
-    {
-        QFETCH(bool, simulated);
-        if (simulated)
-            openSimulated();
-        else
-            m_lab->window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"), 10);
-        QString solved;
-        QVERIFY2(m_student->waitFor(
-                     [&] {
-                         if (const auto step = m_student->step(); !step.isEmpty() &&
-                             !m_student->snapshot()->guide.solving && step != solved && step != u"finished") {
-                             solved = step;
-                             m_lab->window().controller().solveStep();
-                         }
-                         return m_student->step() == u"finished";
-                     },
-                     120'000),
-            m_student->story());
-        auto* fork = m_student->find<QPushButton>(QStringLiteral("fork:0"));
-        QVERIFY(fork);
-        m_lab->pictures(QStringLiteral("runs-forks"));
-        m_student->click(fork);
-        if (!simulated) {
-            auto* question = m_lab->window().findChild<QMessageBox*>(QStringLiteral("question"));
-            QVERIFY(question);
-            m_student->click(question->findChild<QPushButton*>(QStringLiteral("yes")));
-        }
-        const auto& runs = m_lab->page().branching()->runs();
-        const auto messages = [&](int run) {
-            return std::ranges::count(runs.at(run).marks, RunMark::Kind::Notification, &RunMark::kind);
-        };
-        const auto isBack = [&] { return runs.count() == 2 && runs.currentIs() == Runs::Current::Here; };
-        QVERIFY(m_student->waitFor([&] { return isBack() || saysSomethingFalse(); }));
-        QVERIFY2(!saysSomethingFalse(), qPrintable(sentence()));
-        QCOMPARE(m_lab->page().history()->currentPage(), QStringLiteral("runs"));
-        QVERIFY(messages(1) >= 2);
-        QVERIFY2(m_lab->page().branching()->page()->differences()->rowCount() > 1, qPrintable(sentence()));
-        QVERIFY2(
-            sentence().endsWith(QStringLiteral("ends with the step “Stop one Prometheus”.")), qPrintable(sentence()));
-        m_lab->pictures(simulated ? QStringLiteral("runs-what-if") : QStringLiteral("runs-what-if-real"));
-    }
-
 private:
-    void openSimulated()
+    void openLab()
     {
-        lab::SessionOptions options;
-        options.runtime = "simulated";
-        m_lab->window().labs().setOptions(options);
         m_lab->window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"), 20);
         QVERIFY2(m_student->reaches(QStringLiteral("predict")), m_student->story());
     }
@@ -247,15 +166,8 @@ private:
         return stop == story.end() ? zeroTime : stop->at;
     }
 
-    QString sentence() { return m_student->find<QLabel>(QStringLiteral("runsDiffer"))->text(); }
-    /// All runs here begin in the same way, and who comes back is not compared.
-    bool saysSomethingFalse()
-    {
-        const auto& runs = m_lab->page().branching()->runs();
-        const bool isEarly =
-            runs.currentIs() != Runs::Current::Here && m_lab->page().branching()->page()->differences()->rowCount() > 0;
-        return runs.count() > 1 && (isEarly || sentence().contains(QStringLiteral("until 00:00.0")));
-    }
+    QString sentence() { return test::runsSentence(*m_student); }
+    bool saysSomethingFalse() { return test::saysSomethingFalse(*m_student); }
 
     bool isStandingAtMessage()
     {
@@ -277,7 +189,6 @@ private:
         return found == snapshot->nodes.end() ? lab::NodeState::Failed : found->state;
     }
 
-    QToolButton* badge() const { return m_lab->window().findChild<QToolButton*>(QStringLiteral("badge")); }
     void drag(Time moment) { m_lab->page().rewind()->playhead().goTo(moment); }
 
     std::unique_ptr<LabWindow> m_lab;

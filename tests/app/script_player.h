@@ -27,10 +27,10 @@
 #include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPointer>
 #include <QPushButton>
 #include <QTextDocumentFragment>
 #include <QTextStream>
-#include <QTimer>
 
 #include <algorithm>
 #include <memory>
@@ -70,11 +70,8 @@ private:
         QSettings().setValue(QStringLiteral("details"), false);
         m_lab = std::make_unique<LabWindow>();
         m_student = std::make_unique<Student>(m_lab->window());
-        halab::lab::SessionOptions simulated; // nobody has to wait
-        simulated.runtime = "simulated";
-        m_lab->window().labs().setOptions(simulated);
-        m_lab->window().openLab(lab, QStringLiteral("classroom"));
-        if (!m_student->waitFor([&] { return !m_student->step().isEmpty(); }, 60'000))
+        m_lab->open(lab);
+        if (!m_student->waitFor([&] { return !m_student->step().isEmpty(); }))
             complain(QString::fromUtf8(m_student->story()));
     }
 
@@ -130,8 +127,9 @@ private:
     /// False where there is no lab to look at.
     bool settle()
     {
-        constexpr int shownMs = 700; // a request's effect waits until the picture has shown it
-        QTest::qWait(shownMs);
+        const auto& controller = m_lab->window().controller();
+        m_student->hearsFromLab();
+        m_student->waitFor([&] { return !controller.isBehind() || controller.isPaused(); }); // the picture shows it
         const auto isThere = [&] { return m_student->snapshot() && m_student->snapshot()->guide.resuming == 0; };
         if (m_student->waitFor(isThere)) // a step may be beginning again
             return true;
@@ -157,9 +155,8 @@ private:
         QTest::mouseMove(picture, at); // a menu listens only to a mouse that has moved since it opened
         QContextMenuEvent event(QContextMenuEvent::Mouse, at, picture->mapToGlobal(at));
         QApplication::sendEvent(picture, &event);
-        QMenu* menu = nullptr;
-        const auto isOpen = [&] { return (menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) != nullptr; };
-        if (m_student->waitFor(isOpen, 3000))
+        comeToRest();
+        if (auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget()))
             choose(*menu, verb);
         else
             complain(QStringLiteral("there is no menu"));
@@ -192,7 +189,8 @@ private:
         if (!inspector->isVisible() || inspector->node() != node)
             m_student->clickNode(node);
         auto* tabs = inspector->tabs();
-        if (!m_student->waitFor([&] { return inspector->isVisible() && tabs->button(page); }, 3000))
+        m_student->rest();
+        if (!inspector->isVisible() || !tabs->button(page))
             return complain(QStringLiteral("there is no such page"));
         if (!tabs->button(page)->isVisible())
             press(m_student->find<QAbstractButton>(QStringLiteral("inspectorWide"))); // a wider pane shows all
@@ -220,7 +218,8 @@ private:
             }
             return found != nullptr;
         };
-        m_student->waitFor(isThere, 2000);
+        if (!isThere() && settle())
+            isThere();
         press(found);
     }
 
@@ -246,39 +245,35 @@ private:
         auto* button = m_student->find<QAbstractButton>(QStringLiteral("newSilence"));
         if (!button || !button->isEnabled())
             return complain(QStringLiteral("there is no “New silence…”"));
-        QTimer::singleShot(300, &m_lab->window(), [&] {
-            auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
-            if (!dialog)
-                return complain(QStringLiteral("there is no dialog"));
-            auto* field = dialog->findChild<QLineEdit*>(QStringLiteral("matchers"));
-            const bool isName = !matchers.contains(u'=');
-            m_said += QStringLiteral("  (the form says %1)\n").arg(field->text());
-            if (!matchers.isEmpty())
-                field->setText(isName ? QStringLiteral("alertname=\"%1\"").arg(matchers) : matchers);
-            auto* create = dialog->findChild<QPushButton*>(QStringLiteral("create"));
-            QTest::mouseClick(create, Qt::LeftButton);
-            QTimer::singleShot(1000, dialog, [this, dialog] { // its answer has come
-                if (!dialog->isVisible())
-                    return;
-                complain(QStringLiteral("the dialog stays open"));
-                dialog->reject();
-            });
-        });
         m_student->click(button);
+        const QPointer<QDialog> dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
+        if (!dialog)
+            return complain(QStringLiteral("there is no dialog"));
+        auto* field = dialog->findChild<QLineEdit*>(QStringLiteral("matchers"));
+        const bool isName = !matchers.contains(u'=');
+        m_said += QStringLiteral("  (the form says %1)\n").arg(field->text());
+        if (!matchers.isEmpty())
+            field->setText(isName ? QStringLiteral("alertname=\"%1\"").arg(matchers) : matchers);
+        auto* create = dialog->findChild<QPushButton*>(QStringLiteral("create"));
+        const bool isSent = create->isEnabled();
+        QTest::mouseClick(create, Qt::LeftButton);
+        const auto isClosed = [&] { return !dialog || !dialog->isVisible(); };
+        m_student->waitFor([&] { return isClosed() || !isSent || create->isEnabled(); }); // its answer has come
+        if (!isClosed()) {
+            complain(QStringLiteral("the dialog stays open"));
+            dialog->reject();
+        }
         m_student->comeBack();
     }
 
     void chooseFile(const QString& button, const QString& path)
     {
-        QTimer::singleShot(300, &m_lab->window(), [this, path] {
-            auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
-            auto* name = dialog ? dialog->findChild<QLineEdit*>(QStringLiteral("fileNameEdit")) : nullptr;
-            if (!name)
-                return complain(QStringLiteral("nobody asks for a file"));
-            name->setText(path);
-            QTest::keyClick(name, Qt::Key_Return);
-        });
         click(button);
+        auto* name = m_student->find<QLineEdit>(QStringLiteral("fileNameEdit"));
+        if (!name)
+            return complain(QStringLiteral("nobody asks for a file"));
+        name->setText(path);
+        QTest::keyClick(name, Qt::Key_Return);
         m_student->comeBack();
     }
 

@@ -1,5 +1,6 @@
 // For an author who wants to know what students read when they make mistakes: HALAB_SCRIPT=FILE has its deeds done in
 // the window, one line after the other, and prints what is new in the guide after each. script_player.h has the deeds.
+// Without HALAB_SCRIPT it plays a short example.
 
 #include "app/script_player.h"
 #include "support/registry.h"
@@ -21,8 +22,11 @@ private Q_SLOTS:
     {
         QTest::addColumn<QStringList>("lines");
         QFile script(qEnvironmentVariable("HALAB_SCRIPT"));
-        if (script.fileName().isEmpty())
-            QSKIP("HALAB_SCRIPT names no file");
+        if (script.fileName().isEmpty()) {
+            QTest::newRow("an example") << QStringList{
+                "open silence-sync", "page alertmanager-2 silences", "silence AppDown", "stop webhook"};
+            return;
+        }
         QVERIFY2(script.open(QIODevice::ReadOnly), qPrintable(script.errorString()));
         QStringList lines;
         const auto add = [&] {
@@ -45,8 +49,10 @@ private Q_SLOTS:
         QFETCH(QStringList, lines);
         halab::test::ScriptPlayer player;
         for (const auto& line : std::as_const(lines)) {
-            std::fputs(qPrintable(player.play(line)), stdout);
+            const auto said = player.play(line);
+            std::fputs(qPrintable(said), stdout);
             std::fflush(stdout);
+            QVERIFY(qEnvironmentVariableIsSet("HALAB_SCRIPT") || !said.contains(u"!!")); // an author's may go wrong
         }
     }
 };

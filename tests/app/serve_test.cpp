@@ -1,7 +1,8 @@
 // halab serve: the program gives a folder to browsers, and says where.
 
+#include "app/waiting.h"
 #include "support/http_connection.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QDir>
 #include <QFile>
@@ -59,8 +60,7 @@ private Q_SLOTS:
         start(program, {address, QStringLiteral("--folder"), page()});
         QByteArray out;
         QVERIFY2(
-            QTest::qWaitFor(
-                [&] { return (out += program.readAllStandardOutput()).contains("Press Ctrl+C to stop.\n"); }, 30'000),
+            test::waitFor([&] { return (out += program.readAllStandardOutput()).contains("Press Ctrl+C to stop.\n"); }),
             program.readAllStandardError().constData());
         QVERIFY2(QString::fromUtf8(out).contains(says), out.constData());
         const QUrl url(QString::fromUtf8(out).section(u' ', 0, 0));
@@ -69,7 +69,7 @@ private Q_SLOTS:
         QCOMPARE(browser.get("/../page/index.html").status, 404);
         QCOMPARE(browser.postForm("/", "a=b").status, 405);
         program.terminate();
-        QVERIFY(program.waitForFinished());
+        QVERIFY(program.waitForFinished(test::patience));
     }
 
     void whatCannotBeServed_data()
@@ -93,7 +93,7 @@ private Q_SLOTS:
         QFETCH(QString, arguments);
         QProcess program;
         start(program, arguments.split(u' '));
-        QVERIFY(program.waitForFinished());
+        QVERIFY(program.waitForFinished(test::patience));
         const auto said = program.readAllStandardError();
         QTEST(program.exitCode(), "code");
         QFETCH(QString, says);
@@ -101,5 +101,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(ServeTest, "serve")
+HALAB_REAL_TIME_TEST(ServeTest, "serve")
 #include "serve_test.moc"

@@ -83,7 +83,7 @@ private Q_SLOTS:
         asked.front().verdict = lab::Verdict::Pass;
         asked.front().text = "Noted.";
         box.show(asked);
-        QTest::qWait(50); // for the layout
+        test::comeToRest();
         const auto* message = box.findChild<WrapLabel*>(QStringLiteral("told"));
         QVERIFY(message->isVisible() && message->text() == QStringLiteral("Noted."));
         QCOMPARE(number->pos(), before);
@@ -94,20 +94,9 @@ private Q_SLOTS:
     void aChoiceShowsItsLine()
     {
         LabWindow lab;
-        lab.window().openLab(QStringLiteral("four-mistakes"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("four-mistakes"));
         Student student(lab.window());
-        lab.window().controller().setSpeed(5);
-        while (student.step() != u"lines") {
-            const auto step = student.step();
-            const auto isDone = [&] { return student.step() != step; };
-            // The lab refuses while it is still busy with the step before.
-            for (int i = 0; i < 24 && !isDone(); ++i) {
-                if (!step.isEmpty())
-                    lab.window().controller().solveStep();
-                (void)student.waitFor(isDone, 5000);
-            }
-            QVERIFY2(isDone(), student.story());
-        }
+        QVERIFY2(student.getsSolvedUpTo(QStringLiteral("lines")), student.story());
         QToolButton* place = nullptr;
         QVERIFY(student.waitFor([&] {
             for (auto* one : lab.window().findChildren<QToolButton*>(QStringLiteral("place")))

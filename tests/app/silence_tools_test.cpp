@@ -37,7 +37,7 @@ class SilenceToolsTest : public QObject {
             R"({"matchers":[{"name":"job","value":"backup","isRegex":false,"isEqual":true}],"startsAt":"2020-01-01T00:00:00Z",)"
             R"("endsAt":"2099-01-01T00:00:00Z","createdBy":"me","comment":"new disks"})",
             &window, [&](const LabController::Answer& answer) { isMade = answer.status == 200; });
-        QVERIFY(student.waitFor([&] { return isMade; }, 10'000));
+        QVERIFY(student.waitFor([&] { return isMade; }));
     }
 
 private Q_SLOTS:
@@ -53,15 +53,15 @@ private Q_SLOTS:
         const auto path = folder.filePath(QStringLiteral("silences.json"));
         LabWindow lab;
         Student student(lab.window());
-        lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("silence-sync"));
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         lab.page().select(QStringLiteral("alertmanager-1"));
         auto* inspector = lab.page().inspector();
         inspector->tabs()->setCurrent(QStringLiteral("silences"));
         auto* tools = inspector->findChild<SilenceTools*>();
-        QVERIFY(tools && student.waitFor([&] { return tools->isVisible(); }, 5000));
+        QVERIFY(tools && student.waitFor([&] { return tools->isVisible(); }));
         const auto says = [&](const QString& text) {
-            const bool came = student.waitFor([&] { return tools->said().contains(text); }, 10'000);
+            const bool came = student.waitFor([&] { return tools->said().contains(text); });
             return came ? QString() : QStringLiteral("it says: ") + tools->said();
         };
 
@@ -93,7 +93,7 @@ private Q_SLOTS:
     {
         LabWindow lab;
         Student student(lab.window());
-        lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("silence-sync"));
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         lab.page().select(QStringLiteral("alertmanager-1"));
         lab.page().inspector()->tabs()->setCurrent(QStringLiteral("silences"));
@@ -137,7 +137,7 @@ private Q_SLOTS:
         for (const auto* text :
             {"", "job", "job=\"backup\"", "job=\"backup\", something that is no matcher at all, and long"}) {
             matchers->setText(QString::fromLatin1(text));
-            QTest::qWait(30);
+            test::comeToRest();
             QCOMPARE(dialog.size(), size);
         }
     }
@@ -149,20 +149,17 @@ private Q_SLOTS:
         const auto path = folder.filePath(QStringLiteral("mine.json"));
         LabWindow lab;
         Student student(lab.window());
-        lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("silence-sync"));
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         lab.page().select(QStringLiteral("alertmanager-1"));
         lab.page().inspector()->tabs()->setCurrent(QStringLiteral("silences"));
-        QTimer::singleShot(300, this, [&] {
-            auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
-            QVERIFY(dialog);
-            auto* name = dialog->findChild<QLineEdit*>(QStringLiteral("fileNameEdit"));
-            QVERIFY(name);
-            name->setText(path);
-            QTest::keyClick(name, Qt::Key_Return);
-        });
         student.click(student.find(QStringLiteral("saveSilences")));
-        QVERIFY(student.waitFor([&] { return QFile::exists(path); }, 10'000));
+        QLineEdit* name = nullptr;
+        QVERIFY(student.waitFor(
+            [&] { return (name = student.find<QLineEdit>(QStringLiteral("fileNameEdit"))) != nullptr; }));
+        name->setText(path);
+        QTest::keyClick(name, Qt::Key_Return);
+        QVERIFY(student.waitFor([&] { return QFile::exists(path); }));
     }
 };
 

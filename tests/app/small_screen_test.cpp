@@ -26,13 +26,12 @@ class SmallScreenTest : public QObject {
 
     static void check(LabWindow& lab, Student& student, const QSize& size, const QString& name)
     {
-        QStringList bad;
-        const bool isWhole =
-            student.waitFor([&] { return (bad = test::clipped(lab.window())).isEmpty(); }, 2000); // once it is at rest
+        student.rest();
+        const auto bad = test::clipped(lab.window());
         lab.picture(QStringLiteral("screen-%1-%2").arg(size.width()).arg(name));
         QVERIFY2(lab.window().size() == size, "something needs more room than there is");
         constexpr int wholeFrom = 468; // the window's usual minimum: below it some names of tabs and buttons are cut
-        QVERIFY2(isWhole || size.width() < wholeFrom, qPrintable(name + u'\n' + bad.join(u'\n')));
+        QVERIFY2(bad.isEmpty() || size.width() < wholeFrom, qPrintable(name + u'\n' + bad.join(u'\n')));
     }
 
 private Q_SLOTS:
@@ -44,13 +43,11 @@ private Q_SLOTS:
         Student student(lab.window());
         shrink(lab, {390, 800});
         const auto labels = lab.window().findChild<NextCard*>()->findChildren<WrapLabel*>();
-        QVERIFY(student.waitFor(
-            [&] {
-                return std::ranges::all_of(labels, [](const WrapLabel* one) {
-                    return one->isHidden() || one->height() >= one->heightForWidth(one->width());
-                });
-            },
-            2000));
+        QVERIFY(student.waitFor([&] {
+            return std::ranges::all_of(labels, [](const WrapLabel* one) {
+                return one->isHidden() || one->height() >= one->heightForWidth(one->width());
+            });
+        }));
     }
 
     void everyPageFits_data()
@@ -73,7 +70,7 @@ private Q_SLOTS:
                 lab.window().labs().showClusterPage();
                 check(lab, student, size, QStringLiteral("cluster"));
             }
-            lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
+            lab.open(QStringLiteral("silence-sync"));
             QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
             shrink(lab, size);
             const QStringList pages = hasDetails ? QStringList{QStringLiteral("guide"), QStringLiteral("picture"),

@@ -64,10 +64,11 @@ private Q_SLOTS:
         lab.pictures(QStringLiteral("node-killed"));
         student.chooseFromMenu(name, QStringLiteral("Wipe disk"));
         student.chooseFromMenu(name, QStringLiteral("Start"));
-        QVERIFY2(reachesState(student, name, NodeState::Settling) || reachesState(student, name, NodeState::Running), student.story());
+        QVERIFY2(student.waitFor([&] { return nodeOf(student, name)->state != NodeState::Killed; }), student.story());
         lab.picture(QStringLiteral("node-settling"));
+        QVERIFY2(reachesState(student, name, NodeState::Running), student.story());
         lab.window().controller().perform({.fault = "start", .node = "alertmanager-1", .other = {}});
-        QVERIFY(student.waitFor([&] { return student.find<QLabel>(QStringLiteral("message")) != nullptr; }, 5000));
+        QVERIFY(student.waitFor([&] { return student.find<QLabel>(QStringLiteral("message")) != nullptr; }));
         lab.pictures(QStringLiteral("verb-refused"));
     }
 
@@ -80,7 +81,7 @@ private Q_SLOTS:
         lab.page().topology()->setFocus();
         student.key(Qt::Key_M);
         QMenu* menu = nullptr;
-        QVERIFY(student.waitFor([&] { return (menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) != nullptr; }, 3000));
+        QVERIFY(student.waitFor([&] { return (menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) != nullptr; }));
         QStringList verbs;
         for (const auto* action : menu->actions())
             verbs << (action->menu() ? action->menu()->title() : action->objectName());
@@ -106,7 +107,7 @@ private Q_SLOTS:
         student.key(Qt::Key_Delete);
         QVERIFY2(reachesState(student, name, NodeState::Stopped), student.story());
         student.key(Qt::Key_M);
-        QVERIFY(student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }, 3000));
+        QVERIFY(student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }));
         student.key(Qt::Key_S);
         QVERIFY2(reachesState(student, name, NodeState::Running), student.story());
         student.key(Qt::Key_L, Qt::ControlModifier);
@@ -119,18 +120,18 @@ private Q_SLOTS:
         Student student(lab.window());
         open(lab, student, QStringLiteral("silence-sync"), QStringLiteral("create"));
         student.key(Qt::Key_Space, Qt::ControlModifier);
-        QVERIFY(student.waitFor([&] { return student.snapshot()->speed == 0; }, 3000));
+        QVERIFY(student.waitFor([&] { return student.snapshot()->speed == 0; }));
         const auto paused = student.snapshot()->now;
         const auto serial = student.snapshot()->serial;
-        QVERIFY(student.waitFor([&] { return student.snapshot()->serial > serial + 2; }, 3000));
+        QVERIFY(student.waitFor([&] { return student.snapshot()->serial > serial + 2; }));
         QCOMPARE(student.snapshot()->now.time_since_epoch().count(), paused.time_since_epoch().count());
         lab.picture(QStringLiteral("time-paused"));
         student.key(Qt::Key_Space, Qt::ControlModifier);
-        QVERIFY(student.waitFor([&] { return student.snapshot()->now > paused; }, 3000));
+        QVERIFY(student.waitFor([&] { return student.snapshot()->now > paused; }));
         auto* speed = student.find<QComboBox>(QStringLiteral("speed"));
         speed->setFocus(Qt::TabFocusReason);
         student.key(Qt::Key_Down);
-        QVERIFY(student.waitFor([&] { return student.snapshot()->speed == 2; }, 3000));
+        QVERIFY(student.waitFor([&] { return student.snapshot()->speed == 2; }));
     }
 
     void startingOver()
@@ -140,40 +141,11 @@ private Q_SLOTS:
         open(lab, student, QStringLiteral("silence-sync"), QStringLiteral("create"));
         student.solveStep();
         QVERIFY2(student.reaches(QStringLiteral("look")), student.story());
-        const auto before = student.snapshot()->startedAt;
+        const QSignalSpy opened(&lab.window().controller(), &LabController::opened);
         student.key(Qt::Key_R, Qt::ControlModifier);
-        QVERIFY2(student.waitFor([&] { return student.snapshot() && student.snapshot()->startedAt > before; }), student.story());
-        QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
+        QVERIFY2(student.waitFor([&] { return !opened.isEmpty(); }), student.story());
+        QVERIFY2(student.hurriesTo(QStringLiteral("create")), student.story());
         QCOMPARE(student.snapshot()->guide.score, 0);
-    }
-
-    void anotherLabEndsTheFirst()
-    {
-        LabWindow lab;
-        Student student(lab.window());
-        open(lab, student, QStringLiteral("silence-sync"), QStringLiteral("create"));
-        lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"));
-        QVERIFY2(student.waitFor([&] { return student.snapshot() && student.snapshot()->guide.labId == "lose-one-prometheus"; }), student.story());
-        QCOMPARE(student.snapshot()->nodes.size(), std::size_t{5});
-        QVERIFY2(student.reaches(QStringLiteral("predict")), student.story()); // its ports are free: the first lab has let them go
-        student.key(Qt::Key_Left, Qt::AltModifier);
-        QVERIFY(!lab.window().isInLab());
-        QVERIFY(!lab.window().controller().isOpen());
-    }
-
-    /// Nothing hangs and nothing crashes when the window goes while its lab starts or runs.
-    void theWindowCloses()
-    {
-        {
-            LabWindow lab;
-            lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"));
-        }
-        {
-            LabWindow lab;
-            Student student(lab.window());
-            open(lab, student, QStringLiteral("silence-sync"), QStringLiteral("create"));
-            lab.page().select(QStringLiteral("alertmanager-1"));
-        }
     }
 
     void aPrometheusFromNear()
@@ -184,14 +156,14 @@ private Q_SLOTS:
         student.clickNode(QStringLiteral("prometheus-1"));
         lab.pictures(QStringLiteral("prometheus-targets"));
         QVERIFY(toPage(lab, student, QStringLiteral("rules")));
-        QVERIFY(student.waitFor([&] { return !lab.page().inspector()->cards()->cards().isEmpty(); }, 5000));
+        QVERIFY(student.waitFor([&] { return !lab.page().inspector()->cards()->cards().isEmpty(); }));
         lab.picture(QStringLiteral("prometheus-rules"));
         QVERIFY(toPage(lab, student, QStringLiteral("config")));
         const auto* file = lab.page().inspector()->configuration()->editor();
-        QVERIFY(student.waitFor([&] { return file->isVisible() && file->text().contains(QStringLiteral("scrape_configs:")); }, 5000));
+        QVERIFY(student.waitFor([&] { return file->isVisible() && file->text().contains(QStringLiteral("scrape_configs:")); }));
         QVERIFY(toPage(lab, student, QStringLiteral("log")));
         const auto* text = student.find<QPlainTextEdit>({});
-        QVERIFY(student.waitFor([&] { return text->isVisible() && text->toPlainText().contains(QStringLiteral("info")); }, 5000));
+        QVERIFY(student.waitFor([&] { return text->isVisible() && text->toPlainText().contains(QStringLiteral("info")); }));
         lab.pictures(QStringLiteral("log"));
     }
 
@@ -229,17 +201,22 @@ private Q_SLOTS:
         lab.picture(QStringLiteral("small-predict"));
         student.solveStep();
         QVERIFY2(student.reaches(QStringLiteral("stop")), student.story());
-        // The solution of the step before may still be at its end; then this one is refused.
-        for (int i = 0; i < 10 && nodeOf(student, QStringLiteral("prometheus-2"))->state == NodeState::Running; ++i) {
-            student.solveStep();
-            student.waitFor([&] { return nodeOf(student, QStringLiteral("prometheus-2"))->state != NodeState::Running; }, 1000);
-        }
         student.clickNode(QStringLiteral("alertmanager-2"));
-        QVERIFY2(student.waitFor([&] { return nodeOf(student, QStringLiteral("alertmanager-2"))->waitFraction >= 0.3; }, 60'000), student.story());
+        auto& controller = lab.window().controller();
+        controller.solveUntil(lab::RunUntil::Notification);
+        QVERIFY2(student.waitFor([&] { return controller.isPaused(); }), student.story());
+        bool hasWaited = false; // it takes a moment, and this thread may be late for it
+        const QObject watcher;
+        connect(&controller, &LabController::snapshotChanged, &watcher,
+            [&] { hasWaited = hasWaited || nodeOf(student, QStringLiteral("alertmanager-2"))->waitFraction >= 0.3; });
+        controller.setPaused(false);
+        QVERIFY2(student.waitFor([&] { return hasWaited; }), student.story());
+        controller.setPaused(true);
         lab.pictures(QStringLiteral("small-waiting"));
         lab.window().resize(1280, 800);
         lab.pictures(QStringLiteral("middle-waiting"));
-        QVERIFY2(student.reaches(QStringLiteral("one")), student.story());
+        controller.setPaused(false);
+        QVERIFY2(student.hurriesTo(QStringLiteral("one")), student.story());
         student.click(student.find(QStringLiteral("choice:log")));
         QVERIFY2(student.reaches(QStringLiteral("back")), student.story());
         lab.pictures(QStringLiteral("middle-decided"));
@@ -261,7 +238,7 @@ private Q_SLOTS:
         lab.picture(QStringLiteral("home-lab-with-a-mistake"));
         student.click(student.find(QStringLiteral("lab:broken")));
         QLabel* failure = nullptr;
-        QVERIFY(student.waitFor([&] { return (failure = student.find<QLabel>(QStringLiteral("failure"))) != nullptr; }, 5000));
+        QVERIFY(student.waitFor([&] { return (failure = student.find<QLabel>(QStringLiteral("failure"))) != nullptr; }));
         QVERIFY2(failure->text().contains(QStringLiteral("colour")) && failure->text().contains(QStringLiteral("lab.yaml:")), qPrintable(failure->text()));
         lab.pictures(QStringLiteral("lab-cannot-run"));
         student.click(student.find(QStringLiteral("failureHome")));
@@ -271,7 +248,7 @@ private Q_SLOTS:
 private:
     static void open(LabWindow& lab, Student& student, const QString& id, const QString& firstStep)
     {
-        lab.window().openLab(id, QStringLiteral("classroom"));
+        lab.open(id);
         QVERIFY2(student.reaches(firstStep), student.story());
     }
 
@@ -285,7 +262,7 @@ private:
 
     static bool reachesState(Student& student, const QString& name, NodeState state)
     {
-        return student.waitFor([&] { return nodeOf(student, name)->state == state; }, 15'000);
+        return student.waitFor([&] { return nodeOf(student, name)->state == state; });
     }
 
     static bool toPage(LabWindow& lab, Student& student, const QString& page)

@@ -1,9 +1,6 @@
 // A student who has gone a wrong way begins the step again in the real window, or has the lab solve it.
 
 #include "app/lab_window.h"
-#include "classroom/class_desk.h"
-#include "classroom/class_seat.h"
-#include "runs/branching.h"
 #include "support/registry.h"
 
 #include <QLabel>
@@ -54,9 +51,9 @@ private Q_SLOTS:
             isEarly = isEarly || (!isThere && button());
             return isThere && looks > 20;
         };
-        QVERIFY2(student.waitFor(hasBegun, 60'000), student.story());
+        QVERIFY2(student.waitFor(hasBegun), student.story());
         QVERIFY(!isEarly);
-        QVERIFY(student.waitFor(button, 3000)); // not for good
+        QVERIFY(student.waitFor(button)); // not for good
         const QSignalSpy restarted(&lab.window().controller(), &LabController::restarting);
         student.click(button());
         QVERIFY2(student.waitFor([&] { return !restarted.isEmpty(); }), student.story());
@@ -71,7 +68,7 @@ private Q_SLOTS:
         QSettings().remove(QStringLiteral("details"));
         Student student(lab.window());
         auto& controller = lab.window().controller();
-        lab.openSimulated(QStringLiteral("build-a-pair"));
+        lab.open(QStringLiteral("build-a-pair"));
         controller.perform({.fault = "config.set",
             .node = "alertmanager-1",
             .other = {},
@@ -116,79 +113,6 @@ private Q_SLOTS:
         QVERIFY(student.waitFor([&] { return restarted.size() == 2; }));
         QVERIFY(student.waitFor([&] { return student.step() == u"build" && student.snapshot()->guide.resuming == 0; }));
         QVERIFY(student.find(QStringLiteral("step:build")) && !student.find(QStringLiteral("nextStep")));
-    }
-
-    void itIsAsItWas_data()
-    {
-        QTest::addColumn<QString>("runtime");
-        QTest::newRow("simulated") << QStringLiteral("simulated");
-        QTest::newRow("loopback") << QStringLiteral("loopback");
-    }
-
-    /// And the teacher sees the points of the finished steps all the time.
-    void itIsAsItWas()
-    {
-        QFETCH(QString, runtime);
-        ClassDesk desk;
-        QVERIFY(desk.open({IpAddress::v4(127, 0, 0, 1), 0}, {}, {}));
-        LabWindow lab;
-        Student student(lab.window());
-        auto& controller = lab.window().controller();
-        ClassSeat seat(controller);
-        lab::SessionOptions options;
-        options.runtime = runtime.toStdString();
-        lab.window().labs().setOptions(options);
-        lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"), 10);
-        QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
-        controller.answer(QStringLiteral("notifications"), QStringLiteral("2"));
-        controller.answer(QStringLiteral("seconds"), QStringLiteral("3"));
-        QVERIFY2(student.reaches(QStringLiteral("stop")), student.story());
-        const int score = student.snapshot()->guide.score;
-        QVERIFY(score > 0);
-        seat.join({.host = "127.0.0.1", .port = desk.address().port}, QStringLiteral("Anna"));
-        const auto pointsInClass = [&] {
-            const auto& seats = desk.roster().seats();
-            return seats.empty() ? -1 : seats.begin()->second.progress.points;
-        };
-        QVERIFY(student.waitFor([&] { return pointsInClass() == score; }));
-
-        const auto stateOf = [&](const std::string& node) {
-            const auto snapshot = student.snapshot();
-            if (!snapshot)
-                return lab::NodeState::Failed;
-            const auto found = std::ranges::find(snapshot->nodes, node, &lab::NodeView::name);
-            return found == snapshot->nodes.end() ? lab::NodeState::Failed : found->state;
-        };
-        const auto stop = [&] {
-            controller.perform({.fault = "stop", .node = "alertmanager-1", .other = {}});
-            QVERIFY2(
-                student.waitFor([&] { return stateOf("alertmanager-1") == lab::NodeState::Stopped; }), student.story());
-        };
-        bool hasLostPoints = false;
-        const auto isBack = [&] {
-            hasLostPoints = hasLostPoints || pointsInClass() != score;
-            return student.step() == u"stop" && student.snapshot()->guide.resuming == 0 &&
-                stateOf("alertmanager-1") == lab::NodeState::Running;
-        };
-        stop();
-        controller.setPaused(true); // whoever stops to think goes on with a click
-        controller.tryStepAgain();
-        QVERIFY2(student.waitFor(isBack, 60'000), student.story());
-        QVERIFY(!hasLostPoints);
-        QCOMPARE(student.snapshot()->guide.score, score);
-        QVERIFY(!controller.isPaused());
-        QCOMPARE(lab.page().branching()->runs().count(), 1);
-        const auto now = student.snapshot()->now;
-        QVERIFY(student.waitFor([&] { return student.snapshot()->now > now + std::chrono::seconds{1}; }));
-        lab.pictures(QStringLiteral("step-again-") + runtime);
-
-        stop();
-        controller.solveStep();
-        QVERIFY2(student.reaches(QStringLiteral("one"), 90'000), student.story());
-        QCOMPARE(stateOf("alertmanager-1"), lab::NodeState::Running);
-        QVERIFY(student.snapshot()->guide.steps[1].solved);
-        QCOMPARE(student.snapshot()->guide.steps[1].earned, 0);
-        seat.leave();
     }
 };
 

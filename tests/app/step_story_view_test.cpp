@@ -282,7 +282,7 @@ private Q_SLOTS:
         static_cast<QWidget&>(shown.story).show(); // tells it at once
         QCOMPARE(view.horizontalScrollBar()->maximum(), 0);
         view.verticalScrollBar()->triggerAction(QScrollBar::SliderToMinimum);
-        QTRY_VERIFY(view.horizontalScrollBar()->maximum() > 0);
+        QTRY_VERIFY_WITH_TIMEOUT(view.horizontalScrollBar()->maximum() > 0, test::patience);
     }
 
     void tellsWhatArrivesLater_data()

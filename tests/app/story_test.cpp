@@ -188,7 +188,7 @@ private Q_SLOTS:
             const auto* label = student.find<QLabel>(QStringLiteral("firedSince"));
             return label ? label->text() : QString();
         };
-        QVERIFY2(student.waitFor([&] { return said().contains(told); }, 60'000), qPrintable(said() + student.story()));
+        QVERIFY2(student.waitFor([&] { return said().contains(told); }), qPrintable(said() + student.story()));
         lab.picture(QStringLiteral("story-played-%1").arg(messages));
         const auto decisions = [&] { // each member has sent, or decided not to
             int count = 0;
@@ -196,7 +196,7 @@ private Q_SLOTS:
                 count += event.kind == kind::decision ? 1 : 0;
             return count;
         };
-        QVERIFY2(student.waitFor([&] { return decisions() >= 2; }, 60'000), student.story());
+        QVERIFY2(student.waitFor([&] { return decisions() >= 2; }), student.story());
         const auto& nodes = student.snapshot()->nodes;
         const auto team = std::ranges::find(nodes, std::string("team"), &lab::NodeView::name);
         QVERIFY(team != nodes.end());
@@ -309,7 +309,7 @@ private:
         return R"(halab: 1
 id: twice
 title: Twice
-runtimes: [loopback]
+runtimes: [simulated]
 timings: {only: {}}
 topology:
   defaults: {alertmanager: {files: {/am.yml: am.yml}, args: {config.file: /am.yml, storage.path: /d, cluster.peer: ["am-1:9094", "am-2:9094"], cluster.peer-timeout: 1s}}}

@@ -3,11 +3,15 @@
 // A student at the real window: clicks and types, counts the clicks, and waits for what should
 // happen with a deadline. Everything goes through mouse and key events.
 
+#include "app/waiting.h"
 #include "guide/guide_panel.h"
 #include "guide/step_card.h"
 #include "inspector/inspector_panel.h"
+#include "pages/card_page.h"
 #include "topology/topology_view.h"
+#include "widgets/card_list.h"
 #include "widgets/tab_strip.h"
+#include "widgets/wrap_label.h"
 #include "window/home_page.h"
 #include "link/lab_controller.h"
 #include "window/lab_page.h"
@@ -15,9 +19,11 @@
 
 #include <QApplication>
 #include <QMenu>
+#include <QSignalSpy>
 #include <QTest>
 #include <QToolButton>
 
+#include <algorithm>
 #include <functional>
 
 namespace halab::test {
@@ -30,9 +36,6 @@ public:
     }
 
     int clicks() const { return m_clicks; }
-
-    /// Long enough for a machine that runs other tests as well: only who waits in vain notices.
-    static constexpr int patience = 120'000;
 
     bool waitFor(const std::function<bool()>& condition, int milliseconds = patience)
     {
@@ -50,9 +53,69 @@ public:
         return QString::fromStdString(shown->guide.steps[std::size_t(shown->guide.currentStep)].id);
     }
 
-    bool reaches(const QString& wanted, int milliseconds = patience)
+    bool reaches(const QString& wanted)
     {
-        return waitFor([&] { return step() == wanted; }, milliseconds);
+        return waitFor([&] { return step() == wanted; });
+    }
+
+    /// Simulated time runs fast meanwhile, and on a slow machine for a while after it: only for a condition that stays true.
+    bool hurryUntil(const std::function<bool()>& condition)
+    {
+        constexpr double fast = 20;
+        auto& controller = m_window.controller();
+        if (!controller.isSimulated()) // the checks of a lab on real time need a machine that keeps up
+            return waitFor(condition);
+        const double usual = controller.options().speed;
+        controller.setSpeed(fast);
+        const bool isThere = waitFor(condition);
+        controller.setSpeed(usual);
+        return isThere;
+    }
+
+    bool hurriesTo(const QString& wanted)
+    {
+        return hurryUntil([&] { return step() == wanted; });
+    }
+
+    /// Has the lab do the current step, and waits for the next one.
+    bool getsStepSolved()
+    {
+        if (!waitFor([&] { return !step().isEmpty(); }))
+            return false;
+        const auto solved = step();
+        m_window.controller().solveStep();
+        return hurryUntil([&] { return !step().isEmpty() && step() != solved; });
+    }
+
+    /// The same with all steps before this one, or before "finished".
+    bool getsSolvedUpTo(const QString& wanted)
+    {
+        while (step() != wanted)
+            if (step() == u"finished" || !getsStepSolved())
+                return false;
+        return true;
+    }
+
+    /// Until the lab has taken all that the window has sent to it, the inspector has the answer of its node, and
+    /// nothing moves any more.
+    void rest()
+    {
+        auto& controller = m_window.controller();
+        if (controller.isOpen()) {
+            QObject asker;
+            bool isTaken = false; // the lab takes requests in their order
+            controller.settings({}, &asker, [&](const lab::NodeSettings&) { isTaken = true; });
+            QVERIFY2(waitFor([&] { return !controller.isOpen() || (isTaken && !isAsking()); }), story());
+        }
+        comeToRest();
+    }
+
+    /// Until the lab has told how things stand after all that was done so far. The views may still wait for a message.
+    bool hearsFromLab()
+    {
+        rest();
+        const QSignalSpy told(&m_window.controller(), &app::LabController::snapshotMade);
+        return waitFor([&] { return !told.isEmpty(); });
     }
 
     /// What went wrong, for a failure's message.
@@ -75,8 +138,8 @@ public:
     void click(QWidget* widget)
     {
         QVERIFY2(widget && widget->isVisible() && widget->isEnabled(), "the control is not there to be clicked");
-        // What is new scrolls into sight a moment later.
-        waitFor([&] { return widget->visibleRegion().contains(widget->rect().center()); }, 3000);
+        if (!widget->visibleRegion().contains(widget->rect().center()))
+            comeToRest(); // what is new scrolls into sight
         ++m_clicks;
         QTest::mouseClick(widget, Qt::LeftButton);
     }
@@ -178,6 +241,18 @@ public:
     }
 
 private:
+    /// In a pause an answer waits for the message that hangs in the air.
+    bool isAsking() const
+    {
+        const auto* inspector = m_window.labPage()->inspector();
+        const auto* cards = inspector->cards();
+        if (!cards || !cards->isVisible() || (m_window.controller().isPaused() && m_window.controller().isBehind()))
+            return false;
+        const auto asking = app::AnswerPage::tr("Asking %1…").arg(inspector->node());
+        return std::ranges::any_of(cards->findChildren<app::WrapLabel*>(),
+            [&](const app::WrapLabel* label) { return label->isVisible() && label->text() == asking; });
+    }
+
     app::MainWindow& m_window;
     int m_clicks = 0;
     mutable QByteArray m_story; ///< keeps what story() returned

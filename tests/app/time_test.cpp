@@ -1,8 +1,8 @@
 // Time that can be followed, in the real window: a message hangs in the air while time stands still, and nothing tells
-// what it brings before it has landed.
+// what it brings before it has landed. That is about real sockets: there a packet arrives although time stands still.
 
 #include "app/course_folder.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 #include "topology/sentence_banner.h"
 #include "widgets/markup.h"
 
@@ -25,6 +25,7 @@ private Q_SLOTS:
     {
         QSettings().setValue(QStringLiteral("labPauses"), true);
         LabWindow lab;
+        lab.useLoopback();
         Student student(lab.window());
         auto& controller = lab.window().controller();
         std::vector<MovingGlyph> inTheAir;
@@ -39,7 +40,7 @@ private Q_SLOTS:
         };
         QVERIFY(student.waitFor(isHanging));
         QVERIFY2(student.waitFor([&] { return silences(student, second) == 1; }), student.story());
-        QTest::qWait(1000); // long enough for it to arrive, if it flew on
+        letAnotherMessageTravel(controller); // it would have arrived before that one, if it flew on
         QVERIFY(isHanging());
         QCOMPARE(silences(student, first), 0);
         const auto* banner = student.find<SentenceBanner>(QStringLiteral("sentenceBanner"));
@@ -85,12 +86,12 @@ private Q_SLOTS:
         const auto isSaid = [&] { return banner->sentence().startsWith(u"alertmanager-1 has the silence"); };
         makeSilence(controller);
         QVERIFY2(student.waitFor(isSaid), student.story());
-        for (const char* fault : {"stop", "start", "stop", "start", "stop", "start"}) { // until it is noticed
-            controller.perform({.fault = fault, .node = "webhook", .other = {}});
-            if (student.waitFor([&] { return banner->sentence().isEmpty(); }, 2000))
-                break;
-        }
-        QVERIFY(banner->sentence().isEmpty());
+        // The banner notes what the sentence is about when things have settled.
+        const auto settled = student.snapshot()->now + std::chrono::seconds{2};
+        QVERIFY(student.waitFor([&] { return student.snapshot()->now > settled; }));
+        QVERIFY(isSaid());
+        controller.perform({.fault = "stop", .node = "webhook", .other = {}});
+        QVERIFY2(student.waitFor([&] { return banner->sentence().isEmpty(); }), student.story());
         makeSilence(controller);
         QVERIFY2(student.waitFor(isSaid), student.story());
     }
@@ -116,6 +117,7 @@ private Q_SLOTS:
     void stepsByKeyboard()
     {
         LabWindow lab;
+        lab.useLoopback();
         Student student(lab.window());
         auto& controller = lab.window().controller();
         open(lab, student, QStringLiteral("silence-sync"), QStringLiteral("create"));
@@ -135,7 +137,6 @@ private Q_SLOTS:
         QVERIFY2(student.waitFor([&] { return silences(student, first) == 1 && controller.isPaused(); }),
             "it has landed, and time stands still again");
         student.key(Qt::Key_A, Qt::ControlModifier | Qt::ShiftModifier);
-        QTest::qWait(700);
         lab.pictures(QStringLiteral("time-again"));
         student.key(Qt::Key_Space, Qt::ControlModifier);
         QVERIFY(!controller.isPaused());
@@ -145,6 +146,7 @@ private Q_SLOTS:
     void runsUntilByMouse()
     {
         LabWindow lab;
+        lab.useLoopback();
         Student student(lab.window());
         auto& controller = lab.window().controller();
         open(lab, student, QStringLiteral("lose-one-prometheus"), QStringLiteral("predict"));
@@ -171,7 +173,7 @@ private Q_SLOTS:
             return controller.isPaused() && controller.pauseReason().text.find("notifies webhook") != std::string::npos;
         };
         QVERIFY2(student.waitFor(isSending), student.story());
-        QTest::qWait(500);
+        letAnotherMessageTravel(controller);
         QCOMPARE(nodeOf(student, QStringLiteral("webhook"))->notificationsSent, 0);
         lab.pictures(QStringLiteral("time-notification-leaves"));
         student.click(student.find(QStringLiteral("nextEvent")));
@@ -187,9 +189,21 @@ private:
         return message.glyph == Glyph::Silence && message.isNews && !message.isAgain && message.from == second;
     }
 
+    /// The last message once more, from its beginning to its end. That is slower than any other.
+    static void letAnotherMessageTravel(LabController& controller)
+    {
+        bool isUnderWay = false;
+        const QObject watcher;
+        connect(&controller, &LabController::messagesMoved, &watcher,
+            [&](const auto& messages) { isUnderWay = std::ranges::any_of(messages, &MovingGlyph::isAgain); });
+        controller.showAgain();
+        QVERIFY(isUnderWay);
+        QVERIFY(test::waitFor([&] { return !isUnderWay; }));
+    }
+
     static void open(LabWindow& lab, Student& student, const QString& id, const QString& firstStep)
     {
-        lab.window().openLab(id, QStringLiteral("classroom"));
+        lab.open(id);
         QVERIFY2(student.reaches(firstStep), student.story());
     }
 
@@ -214,5 +228,5 @@ private:
     static int silences(const Student& student, const QString& node) { return nodeOf(student, node)->silencesActive; }
 };
 
-HALAB_TEST(TimeTest, "time")
+HALAB_REAL_TIME_TEST(TimeTest, "time")
 #include "time_test.moc"

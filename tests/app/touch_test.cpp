@@ -2,7 +2,7 @@
 
 #include "app/lab_window.h"
 #include "link/lab_controller.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 #include "topology/topology_view.h"
 #include "widgets/touch.h"
 #include "window/lab_page.h"
@@ -101,9 +101,10 @@ private Q_SLOTS:
         const auto page = makePage();
         auto* button = page->findChild<QPushButton*>();
         QTest::touchEvent(button, m_finger).press(0, button->rect().center(), button);
-        QTest::qWait(700);
+        QVERIFY(button->isDown());
+        QVERIFY(test::waitFor([&] { return !button->isDown(); })); // the finger has stayed: it is no click any more
         QTest::touchEvent(button, m_finger).release(0, button->rect().center(), button);
-        QVERIFY(QTest::qWaitFor([] { return QToolTip::isVisible(); }, 2000));
+        QVERIFY(test::waitFor([] { return QToolTip::isVisible(); }));
         QCOMPARE(QToolTip::text(), QStringLiteral("It counts"));
         QCOMPARE(m_clicks, 0);
         QToolTip::hideText();
@@ -113,12 +114,12 @@ private Q_SLOTS:
     {
         LabWindow lab;
         Student student(lab.window());
-        lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("silence-sync"));
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         auto* picture = lab.page().topology();
         const auto at = picture->cardOf(QStringLiteral("alertmanager-1")).center().toPoint();
         QTest::touchEvent(picture, m_finger).press(0, at, picture);
-        QVERIFY(student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }, 3000));
+        QVERIFY(student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }));
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         QVERIFY(menu && !menu->isEmpty());
         QTest::touchEvent(picture, m_finger).release(0, at, picture);
@@ -127,5 +128,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(TouchTest, "touch")
+HALAB_REAL_TIME_TEST(TouchTest, "touch")
 #include "touch_test.moc"

@@ -61,22 +61,6 @@ class TrialTest : public QObject {
         return out;
     }
 
-    /// Has the lab do the steps before this one.
-    static void goTo(LabWindow& lab, Student& student, const QString& wanted)
-    {
-        QVERIFY2(student.waitFor([&] { return !student.step().isEmpty(); }, 60'000), student.story());
-        while (student.step() != wanted) {
-            const auto step = student.step();
-            const auto isDone = [&] { return student.step() != step; };
-            // The lab refuses while it is still busy with the step before.
-            for (int i = 0; i < 24 && !isDone(); ++i) {
-                lab.window().controller().solveStep();
-                (void)student.waitFor(isDone, 5000);
-            }
-            QVERIFY2(isDone(), student.story());
-        }
-    }
-
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
@@ -138,10 +122,9 @@ private Q_SLOTS:
     void builtAndTried()
     {
         LabWindow lab;
-        lab.window().openLab(QStringLiteral("build-a-pair"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("build-a-pair"));
         Student student(lab.window());
-        lab.window().controller().setSpeed(10);
-        goTo(lab, student, QStringLiteral("build"));
+        QVERIFY2(student.getsSolvedUpTo(QStringLiteral("build")), student.story());
         const auto isAbout = [&](const char* words) {
             const auto all = said(student);
             return std::ranges::any_of(all, [&](const QString& one) { return one.contains(QLatin1String(words)); });
@@ -171,7 +154,7 @@ private Q_SLOTS:
         lab.pictures(QStringLiteral("trial-typed-small"));
         lab.window().resize(1440, 900);
 
-        goTo(lab, student, QStringLiteral("trial"));
+        QVERIFY2(student.getsSolvedUpTo(QStringLiteral("trial")), student.story());
         auto* button = student.find<QPushButton>(QStringLiteral("play"));
         QVERIFY(button && button->text() == u"Start the trial");
         student.click(button);
@@ -179,11 +162,11 @@ private Q_SLOTS:
             const auto& rounds = student.snapshot()->guide.steps[3].rounds;
             return std::ranges::count(rounds, lab::Verdict::Pass, &lab::RoundView::verdict);
         };
-        QVERIFY2(student.waitFor([&] { return decided() >= 2; }, 180'000), student.story());
+        QVERIFY2(student.hurryUntil([&] { return decided() >= 2; }), student.story());
         lab.pictures(QStringLiteral("trial-rounds"));
         lab.window().resize(1024, 640);
         lab.pictures(QStringLiteral("trial-rounds-small"));
-        QVERIFY2(student.reaches(QStringLiteral("single"), 120'000), student.story());
+        QVERIFY2(student.hurriesTo(QStringLiteral("single")), student.story());
         lab.pictures(QStringLiteral("trial-done-small"));
         lab.window().resize(1440, 900);
         lab.pictures(QStringLiteral("trial-done"));

@@ -140,7 +140,7 @@ private Q_SLOTS:
     {
         LabWindow lab;
         Student student(lab.window());
-        lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"));
+        lab.open(QStringLiteral("lose-one-prometheus"));
         QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
         writeWait(lab, student);
         lab.window().goHome();
@@ -158,13 +158,14 @@ private Q_SLOTS:
     void aSolutionTakesThePlaceOfWhatIsWritten()
     {
         LabWindow lab;
-        lab.openSimulated(QStringLiteral("half-a-reload"));
+        lab.open(QStringLiteral("half-a-reload"));
         Student student(lab.window());
         const auto step = student.step();
         writeWait(lab, student);
         QVERIFY(!lab.page().inspector()->configuration()->unsent().empty());
         student.solveStep();
-        QVERIFY2(student.waitFor([&] { return !student.step().isEmpty() && student.step() != step; }), student.story());
+        QVERIFY2(
+            student.hurryUntil([&] { return !student.step().isEmpty() && student.step() != step; }), student.story());
         QVERIFY(lab.page().inspector()->configuration()->unsent().empty());
         QVERIFY(!editor(lab)->text().contains(QStringLiteral("45s")));
     }
@@ -174,7 +175,7 @@ private Q_SLOTS:
     {
         QSettings().setValue(QStringLiteral("details"), false);
         LabWindow lab;
-        lab.openSimulated(QStringLiteral("half-a-reload"));
+        lab.open(QStringLiteral("half-a-reload"));
         Student student(lab.window());
         student.clickNode(QStringLiteral("alertmanager-2"));
         lab.page().inspector()->tabs()->setCurrent(QStringLiteral("config"));
@@ -186,7 +187,7 @@ private Q_SLOTS:
         row->valueField()->setText(QStringLiteral("a"));
         const auto* restart = student.find(QStringLiteral("configurationRestart"));
         const bool isWhole =
-            student.waitFor([&] { return restart->visibleRegion().boundingRect().size() == restart->size(); }, 3000);
+            student.waitFor([&] { return restart->visibleRegion().boundingRect().size() == restart->size(); });
         lab.picture(QStringLiteral("flags-open-simulated"));
         QVERIFY(isWhole);
     }
@@ -218,7 +219,7 @@ private:
     static void openCluster(LabWindow& lab, Student& student)
     {
         lab.window().labs().openCluster(builtCluster({.prometheus = 1, .alertmanagers = 1, .targets = 1}));
-        QVERIFY2(student.waitFor([&] {
+        QVERIFY2(student.hurryUntil([&] {
             const auto shown = student.snapshot();
             return shown && shown->nodes.size() == 4 && std::ranges::all_of(shown->nodes, [](const auto& node) {
                 return node.state == lab::NodeState::Running;
@@ -244,7 +245,7 @@ private:
             auto* open = QApplication::activeModalWidget();
             return qobject_cast<QFileDialog*>(open) ? nullptr : open;
         };
-        student.waitFor([&] { return question() != nullptr; }, 5000);
+        student.waitFor([&] { return question() != nullptr; });
         return question();
     }
 

@@ -8,7 +8,7 @@
 #include "panes/history_panel.h"
 #include "panes/rewind.h"
 #include "panes/run_panes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 #include "watching/open_running_dialog.h"
 #include "watching/watch_page.h"
 #include "watching/watch_summary.h"
@@ -44,12 +44,10 @@ private Q_SLOTS:
         static const QRegularExpression server(QStringLiteral("(alertmanager|prometheus)-\\d +(http://[\\d.:]+)"));
         m_options.interval = std::chrono::seconds{1};
         QByteArray said;
-        QVERIFY2(m_student->waitFor(
-                     [&] {
-                         said += m_cluster.readAllStandardOutput();
-                         return said.contains("Predict");
-                     },
-                     60'000),
+        QVERIFY2(m_student->waitFor([&] {
+            said += m_cluster.readAllStandardOutput();
+            return said.contains("Predict");
+        }),
             said.constData());
         for (auto found = server.globalMatch(QString::fromUtf8(said)); found.hasNext();)
             m_options.servers.push_back(running::readAddress(found.next().captured(2).toStdString()).value());
@@ -64,7 +62,7 @@ private Q_SLOTS:
         m_student.reset();
         m_lab.reset();
         m_cluster.kill();
-        m_cluster.waitForFinished();
+        m_cluster.waitForFinished(test::patience);
         qunsetenv("XDG_DATA_HOME");
     }
 
@@ -200,7 +198,7 @@ private:
         const auto& events = page().panes()->events()->model()->events();
         return std::ranges::any_of(events, [kind](const Event& event) { return event.kind == kind; });
     }
-    template <class Condition> bool waitFor(Condition condition) { return m_student->waitFor(condition, 60'000); }
+    template <class Condition> bool waitFor(Condition condition) { return m_student->waitFor(condition); }
 
     std::unique_ptr<LabWindow> m_lab;
     std::unique_ptr<Student> m_student;
@@ -209,5 +207,5 @@ private:
     QTemporaryDir m_data;
 };
 
-HALAB_TEST(WatchingTest, "watching")
+HALAB_REAL_TIME_TEST(WatchingTest, "watching")
 #include "watching_test.moc"

@@ -102,7 +102,7 @@ private Q_SLOTS:
         Theme::instance().setTextScale(text);
         LabWindow lab(size);
         const auto name = QStringLiteral("fold-") + QString::fromLatin1(QTest::currentDataTag());
-        lab.openSimulated(QStringLiteral("lose-one-prometheus"));
+        lab.open(QStringLiteral("lose-one-prometheus"));
         Student student(lab.window());
         QCOMPARE(lab.window().size(), size);
         auto& page = lab.page();
@@ -110,12 +110,11 @@ private Q_SLOTS:
         page.select(QStringLiteral("alertmanager-2"));
         for (const auto& [id, pane] : panesOf(page)) {
             page.showPage(id);
-            QVERIFY2(student.waitFor([&, pane = pane] { return pane->isVisible(); }, 3000), qPrintable(id));
-            QStringList bad;
-            const bool isWhole = student.waitFor(
-                [&] { return (bad = test::clipped(lab.window())).isEmpty(); }, 3000); // once it is at rest
+            QVERIFY2(student.waitFor([&, pane = pane] { return pane->isVisible(); }), qPrintable(id));
+            student.rest();
+            const auto bad = test::clipped(lab.window());
             lab.pictures(name + u'-' + id);
-            QVERIFY2(isWhole, qPrintable(id + u'\n' + bad.join(u'\n')));
+            QVERIFY2(bad.isEmpty(), qPrintable(id + u'\n' + bad.join(u'\n')));
         }
     }
 
@@ -123,7 +122,7 @@ private Q_SLOTS:
     void textSizeByKeys()
     {
         LabWindow lab({1366, 768});
-        lab.openSimulated(QStringLiteral("silence-sync"));
+        lab.open(QStringLiteral("silence-sync"));
         Student student(lab.window());
         const auto place = student.find<QLabel>(QStringLiteral("place"))->text();
         QVERIFY2(
@@ -157,7 +156,7 @@ private Q_SLOTS:
     void theInspectorWaitsAtTheEdge()
     {
         LabWindow lab({1024, 640});
-        lab.openSimulated(QStringLiteral("silence-sync"));
+        lab.open(QStringLiteral("silence-sync"));
         Student student(lab.window());
         auto* inspector = lab.page().inspector();
         student.clickNode(QStringLiteral("alertmanager-2"));
@@ -182,7 +181,7 @@ private Q_SLOTS:
     {
         Theme::instance().setTextScale(1.5);
         LabWindow lab({1024, 640});
-        lab.openSimulated(QStringLiteral("lose-one-prometheus"));
+        lab.open(QStringLiteral("lose-one-prometheus"));
         Student student(lab.window());
         auto& page = lab.page();
         student.key(Qt::Key_1, Qt::ControlModifier);
@@ -196,7 +195,7 @@ private Q_SLOTS:
         student.key(Qt::Key_4, Qt::ControlModifier);
         QVERIFY(page.events()->isVisible() && page.history()->isAncestorOf(QApplication::focusWidget()));
         student.key(Qt::Key_F10);
-        QVERIFY(student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }, 3000));
+        QVERIFY(student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }));
         test::saveScreenshot(*QApplication::activePopupWidget(), QStringLiteral("small-menu"));
         student.key(Qt::Key_Escape);
     }

@@ -5,7 +5,6 @@
 #include "host/world.h"
 #include "link/lab_controller.h"
 #include "runs/worlds.h"
-#include "support/registry.h"
 
 #include <QAction>
 #include <QMenu>
@@ -62,7 +61,7 @@ private Q_SLOTS:
         QVERIFY(wanted.isEmpty());
         QCOMPARE(button.text(), QStringLiteral("LOOPBACK"));
         QTest::mouseClick(question->findChild<QPushButton*>(QStringLiteral("yes")), Qt::LeftButton);
-        QTRY_COMPARE(wanted.size(), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(wanted.size(), 1, test::patience);
         QCOMPARE(wanted.first().first().value<std::string>(), std::string("binaries"));
     }
 
@@ -87,7 +86,7 @@ private Q_SLOTS:
             const auto shown = student.snapshot();
             return shown && shown->runtime == "binaries" && shown->guide.ready;
         };
-        QVERIFY2(student.waitFor(isThere, 90'000), student.story());
+        QVERIFY2(student.waitFor(isThere), student.story());
         QCOMPARE(badge->text(), QStringLiteral("REAL PROGRAMS"));
         QVERIFY(!lab.window().findChild<QToolButton*>(QStringLiteral("pause"))->isEnabled());
         lab.window().controller().setPaused(true);
@@ -96,5 +95,6 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(WorldsTest, "worlds")
+HALAB_REAL_TIME_TEST(WorldsTest, "worlds")
+#include "support/real_time.h"
 #include "worlds_test.moc"

@@ -1,0 +1,221 @@
+// What the window does with a lab on real sockets: published ports, the way into the simulated world, and a step that
+// begins again.
+
+#include "app/lab_window.h"
+#include "app/runs_said.h"
+#include "classroom/class_desk.h"
+#include "classroom/class_seat.h"
+#include "panes/history_panel.h"
+#include "panes/rewind.h"
+#include "support/real_time.h"
+
+#include <QClipboard>
+#include <QMessageBox>
+#include <QPushButton>
+
+using namespace halab;
+using namespace halab::app;
+using test::LabWindow;
+using test::Student;
+
+class LoopbackTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { LabWindow::useOwnSettings(); }
+    void init() { QSettings().clear(); }
+
+    void theGuidesCommandHasAButton()
+    {
+        LabWindow lab;
+        lab.useLoopback();
+        Student student(lab.window());
+        lab.open(QStringLiteral("silence-sync"));
+        QCOMPARE(student.step(), QStringLiteral("create"));
+        auto* copy = lab.window().findChild<QToolButton*>(QStringLiteral("copyCommand"));
+        QVERIFY(copy && copy->isVisible());
+        copy->click();
+        const auto command = QGuiApplication::clipboard()->text();
+        QVERIFY2(
+            command.startsWith(QStringLiteral("amtool --alertmanager.url=http://127.0.0.1:")), qPrintable(command));
+    }
+
+    void anotherLabEndsTheFirst()
+    {
+        LabWindow lab;
+        lab.useLoopback();
+        Student student(lab.window());
+        lab.open(QStringLiteral("silence-sync"));
+        QCOMPARE(student.step(), QStringLiteral("create"));
+        lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"));
+        QVERIFY2(student.waitFor(
+                     [&] { return student.snapshot() && student.snapshot()->guide.labId == "lose-one-prometheus"; }),
+            student.story());
+        QCOMPARE(student.snapshot()->nodes.size(), std::size_t{5});
+        QVERIFY2(student.reaches(QStringLiteral("predict")),
+            student.story()); // its ports are free: the first lab has let them go
+        student.key(Qt::Key_Left, Qt::AltModifier);
+        QVERIFY(!lab.window().isInLab());
+        QVERIFY(!lab.window().controller().isOpen());
+    }
+
+    /// Nothing hangs and nothing crashes when the window goes while its lab starts or runs.
+    void theWindowCloses()
+    {
+        {
+            LabWindow lab;
+            lab.useLoopback();
+            lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"));
+        }
+        {
+            LabWindow lab;
+            lab.useLoopback();
+            Student student(lab.window());
+            lab.open(QStringLiteral("silence-sync"));
+            QCOMPARE(student.step(), QStringLiteral("create"));
+            lab.page().select(QStringLiteral("alertmanager-1"));
+        }
+    }
+
+    /// The badge changes the world: the lab starts again there, and the finished steps keep their points.
+    void theBadgeChangesTheWorld()
+    {
+        LabWindow lab;
+        lab.useLoopback();
+        Student student(lab.window());
+        lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"), 5);
+        QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
+        lab.window().controller().solveStep();
+        QVERIFY2(student.reaches(QStringLiteral("stop")), student.story());
+        lab.page().rewind()->playhead().goTo(student.snapshot()->now - std::chrono::seconds{2});
+        // What cannot be done here says why, and offers the way.
+        auto* goOn = student.find<QPushButton>(QStringLiteral("goOnFromHere"));
+        QVERIFY(goOn);
+        QCOMPARE(goOn->property("look").toString(), QStringLiteral("unavailable"));
+        lab.pictures(QStringLiteral("runs-loopback-past"));
+        student.click(goOn);
+        auto* question = lab.window().findChild<QMessageBox*>(QStringLiteral("question"));
+        QVERIFY(question);
+        test::saveScreenshot(*question, QStringLiteral("runs-world-question"));
+        student.click(question->findChild<QPushButton*>(QStringLiteral("yes")));
+        QVERIFY2(student.waitFor([&] {
+            return student.snapshot() && student.snapshot()->runtime == "simulated" && student.step() == u"stop";
+        }),
+            student.story());
+        QCOMPARE(lab.window().findChild<QToolButton*>(QStringLiteral("badge"))->text(), QStringLiteral("SIMULATED"));
+        lab.page().history()->showPage(QStringLiteral("runs"));
+        lab.pictures(QStringLiteral("runs-alone"));
+    }
+
+    void whatIf_data() { worlds(); }
+
+    /// After a lab on real sockets the student is asked first.
+    void whatIf()
+    {
+        QFETCH(QString, runtime);
+        const bool simulated = runtime == u"simulated";
+        LabWindow lab;
+        if (!simulated)
+            lab.useLoopback();
+        Student student(lab.window());
+        lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"), 10);
+        QVERIFY2(student.getsSolvedUpTo(QStringLiteral("finished")), student.story());
+        auto* fork = student.find<QPushButton>(QStringLiteral("fork:0"));
+        QVERIFY(fork);
+        lab.pictures(QStringLiteral("runs-forks"));
+        student.click(fork);
+        if (!simulated) {
+            auto* question = lab.window().findChild<QMessageBox*>(QStringLiteral("question"));
+            QVERIFY(question);
+            student.click(question->findChild<QPushButton*>(QStringLiteral("yes")));
+        }
+        const auto& runs = lab.page().branching()->runs();
+        const auto isBack = [&] { return runs.count() == 2 && runs.currentIs() == Runs::Current::Here; };
+        QVERIFY(student.waitFor([&] { return isBack() || test::saysSomethingFalse(student); }));
+        const auto sentence = test::runsSentence(student);
+        QVERIFY2(!test::saysSomethingFalse(student), qPrintable(sentence));
+        QCOMPARE(lab.page().history()->currentPage(), QStringLiteral("runs"));
+        QVERIFY(std::ranges::count(runs.at(1).marks, RunMark::Kind::Notification, &RunMark::kind) >= 2);
+        QVERIFY2(lab.page().branching()->page()->differences()->rowCount() > 1, qPrintable(sentence));
+        QVERIFY2(sentence.endsWith(QStringLiteral("ends with the step “Stop one Prometheus”.")), qPrintable(sentence));
+        lab.pictures(simulated ? QStringLiteral("runs-what-if") : QStringLiteral("runs-what-if-real"));
+    }
+
+    void aStepBeginsAsItWas_data() { worlds(); }
+
+    /// And the teacher sees the points of the finished steps all the time.
+    void aStepBeginsAsItWas()
+    {
+        QFETCH(QString, runtime);
+        ClassDesk desk;
+        QVERIFY(desk.open({IpAddress::v4(127, 0, 0, 1), 0}, {}, {}));
+        LabWindow lab;
+        Student student(lab.window());
+        auto& controller = lab.window().controller();
+        ClassSeat seat(controller);
+        if (runtime == u"loopback")
+            lab.useLoopback();
+        lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"), 10);
+        QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
+        controller.answer(QStringLiteral("notifications"), QStringLiteral("2"));
+        controller.answer(QStringLiteral("seconds"), QStringLiteral("3"));
+        QVERIFY2(student.reaches(QStringLiteral("stop")), student.story());
+        const int score = student.snapshot()->guide.score;
+        QVERIFY(score > 0);
+        seat.join({.host = "127.0.0.1", .port = desk.address().port}, QStringLiteral("Anna"));
+        const auto pointsInClass = [&] {
+            const auto& seats = desk.roster().seats();
+            return seats.empty() ? -1 : seats.begin()->second.progress.points;
+        };
+        QVERIFY(student.waitFor([&] { return pointsInClass() == score; }));
+
+        const auto stateOf = [&](const std::string& node) {
+            const auto snapshot = student.snapshot();
+            if (!snapshot)
+                return lab::NodeState::Failed;
+            const auto found = std::ranges::find(snapshot->nodes, node, &lab::NodeView::name);
+            return found == snapshot->nodes.end() ? lab::NodeState::Failed : found->state;
+        };
+        const auto stop = [&] {
+            controller.perform({.fault = "stop", .node = "alertmanager-1", .other = {}});
+            QVERIFY2(
+                student.waitFor([&] { return stateOf("alertmanager-1") == lab::NodeState::Stopped; }), student.story());
+        };
+        bool hasLostPoints = false;
+        const auto isBack = [&] {
+            hasLostPoints = hasLostPoints || pointsInClass() != score;
+            return student.step() == u"stop" && student.snapshot()->guide.resuming == 0 &&
+                stateOf("alertmanager-1") == lab::NodeState::Running;
+        };
+        stop();
+        controller.setPaused(true); // whoever stops to think goes on with a click
+        controller.tryStepAgain();
+        QVERIFY2(student.waitFor(isBack), student.story());
+        QVERIFY(!hasLostPoints);
+        QCOMPARE(student.snapshot()->guide.score, score);
+        QVERIFY(!controller.isPaused());
+        QCOMPARE(lab.page().branching()->runs().count(), 1);
+        const auto now = student.snapshot()->now;
+        QVERIFY(student.waitFor([&] { return student.snapshot()->now > now + std::chrono::seconds{1}; }));
+        lab.pictures(QStringLiteral("step-again-") + runtime);
+
+        stop();
+        controller.solveStep();
+        QVERIFY2(student.reaches(QStringLiteral("one")), student.story());
+        QCOMPARE(stateOf("alertmanager-1"), lab::NodeState::Running);
+        QVERIFY(student.snapshot()->guide.steps[1].solved);
+        QCOMPARE(student.snapshot()->guide.steps[1].earned, 0);
+        seat.leave();
+    }
+
+private:
+    static void worlds()
+    {
+        QTest::addColumn<QString>("runtime");
+        QTest::newRow("simulated") << QStringLiteral("simulated");
+        QTest::newRow("loopback") << QStringLiteral("loopback");
+    }
+};
+
+HALAB_REAL_TIME_TEST(LoopbackTest, "loopback")
+#include "loopback_test.moc"
