@@ -19,7 +19,7 @@ run_phase() {
 # run_tests FOLDER [CTEST ARGUMENT...]: its last line is the summary. HALAB_EXPECTED_SKIPS is a regular expression: where it
 # is set, a skip whose reason does not match it is a failure.
 run_tests() {
-    local folder=$1 code=0 waiting=$((4 * $(nproc))) computing phase_times=()
+    local folder=$1 code=0 waiting=$((6 * $(nproc))) computing phase_times=()
     shift
     computing=$(nproc)
     if ! "$tests_folder/support/own_network.sh" --possible; then
