@@ -24,6 +24,14 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 source cmake/setup.sh
 require_supported_system
 
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/halab/web
+if [ -f "$built_qt" ]; then
+    install_packages zstd
+    rm -rf "$cache/unpacked-qt" && mkdir -p "$cache/unpacked-qt"
+    tar --zstd -xf "$built_qt" --strip-components=1 -C "$cache/unpacked-qt"
+    built_qt=$cache/unpacked-qt
+fi
+
 say_where() {
     echo "The page is in $page ($(du -sh "$page" | cut -f1)). To look at it:"
     echo "  python3 -m http.server --bind 127.0.0.1 --directory $page 8000"
@@ -37,12 +45,10 @@ if [ "$(system_release)" != trixie ]; then
     exit
 fi
 
-cache=${XDG_CACHE_HOME:-$HOME/.cache}/halab/web
 libraries=$cache/libraries
-qt=$cache/qt
-[ ! -d "$built_qt" ] || qt=$built_qt
+qt=${built_qt:-$cache/qt}
 packages=(emscripten cmake ninja-build ccache g++ qt6-base-dev qt6-base-dev-tools qt6-l10n-tools qt6-translations-l10n
-    protobuf-compiler libexpected-dev dpkg-dev python3-six unicode-data tzdata fonts-inter zstd)
+    protobuf-compiler libexpected-dev dpkg-dev python3-six unicode-data tzdata fonts-inter)
 export EMSDK=/usr/share/emscripten EM_COMPILER_WRAPPER=/usr/bin/ccache # what Qt and emscripten ask for
 
 # fetch_source PACKAGE [RELEASE]: Debian's source, unpacked into sources/PACKAGE.
@@ -96,11 +102,6 @@ make_libraries() {
 
 make_qt() {
     [ ! -x "$qt/bin/qt-cmake" ] || return 0
-    if [ -f "$built_qt" ]; then
-        mkdir -p "$qt"
-        tar --zstd -xf "$built_qt" --strip-components=1 -C "$qt"
-        return
-    fi
     fetch_source qt6-base
     echo "Compiling Qt for WebAssembly"
     local build=$cache/build/qt

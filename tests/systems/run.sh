@@ -97,8 +97,8 @@ compile() {
 }
 
 build_page() {
-    local qt=${HALAB_QT_WASM:+/root/built-qt}
-    [ -z "$qt" ] || { rm -rf "${system:?}$qt" && cp -a "$HALAB_QT_WASM" "$system$qt"; }
+    local qt=${HALAB_QT_WASM:+/root/qt-wasm}
+    [ -z "$qt" ] || rsync --archive --delete "$HALAB_QT_WASM/" "$system$qt"
     "${inside[@]}" env HALAB_SYSTEMS_INSIDE=1 HALAB_QT_WASM="$qt" web/build.sh ${quick:+"$quick"}
 }
 

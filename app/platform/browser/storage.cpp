@@ -6,7 +6,7 @@
 /// that are asked for meanwhile become one more.
 // clang-format off
 EM_JS(void, halab_sync_storage, (), {
-    const state = Module.halabStorage ??= {busy : false, again : false};
+    const state = Module.halabStorage = Module.halabStorage || {busy : false, again : false};
     if (state.busy) {
         state.again = true;
         return;

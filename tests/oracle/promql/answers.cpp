@@ -6,7 +6,6 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <chrono>
 #include <cmath>
 #include <map>
 
@@ -143,10 +142,7 @@ Verdict compareAnswers(const Answer& real, const Answer& ours, const std::functi
     if (real.status == ours.status && answers_settled(real) == answers_settled(ours))
         return Verdict::RandomOrder;
     std::vector<Answer> seen{real};
-    const auto begun = std::chrono::steady_clock::now();
     for (int i = 1; i < answers_tries; ++i) {
-        if (i >= 3 && std::chrono::steady_clock::now() - begun > std::chrono::seconds(2))
-            break; // dear to ask again
         seen.push_back(askRealAgain());
         if (seen.back() == ours)
             return Verdict::RandomOrder;
