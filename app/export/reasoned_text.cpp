@@ -59,7 +59,7 @@ protected:
     }
 };
 
-constexpr int barWidth = 3, besideNumber = 6, besideText = 12, connector = 10;
+constexpr int barWidth = 3, besideNumber = 6, besideReasonedText = 12, connector = 10;
 constexpr int hangingBlanks = 2;
 /// Reasons stand beside the text from this width on, and are this wide.
 constexpr int columnFromLetters = 62, columnLetters = 25;
@@ -297,7 +297,7 @@ void ReasonedText::paintNumbers(QPainter& painter, int width) const
 void ReasonedText::paintReasons(QPainter& painter, int width) const
 {
     const auto& theme = Theme::instance();
-    const int text = width - besideText - connector - besideNumber;
+    const int text = width - besideReasonedText - connector - besideNumber;
     int free = -verticalScrollBar()->value();
     for (int i = 0; i < m_marks.size(); ++i) {
         const auto& mark = m_marks[i];

@@ -35,7 +35,7 @@ private:
             return "HTTP/1.1 " + status + "\r\nRetry-After: 1\r\nContent-Length: 5\r\nConnection: close\r\n\r\nfull\n";
         }
         if (mood == Mood::Slow)
-            QThread::msleep(300); // the input of this test: a store that is slow on purpose
+            QThread::msleep(300); // the input: a store that is slow on purpose
         QList<QPair<QByteArray, QByteArray>> headers;
         for (const char* name : {"Content-Type", "Content-Encoding", "X-Prometheus-Remote-Write-Version"})
             headers.append({name, request.field(name)});
