@@ -155,7 +155,9 @@ private Q_SLOTS:
         QVERIFY2(ours.isReady(ourPort), ours.why());
         for (const auto& command : commands) {
             const auto expected = said(realPort, command), got = said(ourPort, command);
-            QVERIFY2(got == expected, qPrintable(command.join(' ') + "\nreal: " + expected + "\nours: " + got));
+            if (got != expected) // QtTest cuts long messages
+                qWarning().noquote() << command.join(' ') << "\nreal:" << expected << "\nours:" << got;
+            QCOMPARE(got.split('\n'), expected.split('\n'));
         }
     }
 
@@ -174,7 +176,7 @@ private:
         static const QRegularExpression time("20\\d\\d-\\d\\d-\\d\\d[T ][\\d:.]+( ?[A-Z]+)?");
         QString text = "exit code " + QString::number(ran.code) + "\n" + QString::fromUtf8(ran.out) + "\n" +
             QString::fromUtf8(ran.err);
-        return text.replace(id, "ID").replace(time, "TIME").replace(QString::number(port), "PORT");
+        return text.replace(id, "ID").replace(time, "TIME").replace(":" + QString::number(port), ":PORT");
     }
 
     Ran amtool(QStringList arguments)
