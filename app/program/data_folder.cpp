@@ -18,7 +18,8 @@ namespace {
 std::string dataFolder(const QString& name)
 {
     const auto programs = QString::fromStdString(programFolder());
-    QStringList candidates{programs + QStringLiteral("/" HALAB_DATA_FROM_PROGRAMS), programs + QStringLiteral("/../share")};
+    QStringList candidates{
+        programs + QStringLiteral("/" HALAB_DATA_FROM_PROGRAMS), programs + QStringLiteral("/../share")};
     candidates << QStandardPaths::standardLocations(QStandardPaths::GenericDataLocation);
     for (const auto& candidate : candidates)
         if (const QFileInfo folder(candidate + QStringLiteral("/halab/") + name); folder.isDir())

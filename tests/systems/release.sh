@@ -28,7 +28,7 @@ as_user() {
         LANG=C.UTF-8 PATH=/usr/bin:/bin DISPLAY="${DISPLAY:-}" "$@"
 }
 
-# try NAME PROGRAM, in a network of its own.
+# try NAME PROGRAM
 try() {
     local name=$1 halab=$2 window page
     read -r DISPLAY < <(Xvfb -displayfd 1 -screen 0 1440x900x24 2>/dev/null) # ends with this script's namespace
@@ -45,18 +45,20 @@ try() {
     echo "== $release, $name: passed; its class serves a program of $page bytes"
 }
 
+in_own_network() {
+    "$project/tests/support/own_network.sh" bash -euo pipefail -c "$(declare -p project release system && declare -f); $*"
+}
+
 install_packages iproute2 curl xvfb xdotool imagemagick
 mkdir -p "${system%/*}" "$project/build/systems"
 make_system "$release" "$system"
 mount_system "$system"
 install -d -o 1000 -g 1000 "$system/home/user"
 cp "$files"/halab_*.deb "$files"/halab-*-linux-*.tar.gz "$system/home/user"
-export project release system
-export -f as_user try
 
 as_user sh -c 'tar -xf halab-*-linux-*.tar.gz && ln -s halab-*/bin/halab .'
-"$project/tests/support/own_network.sh" bash -euo pipefail -c 'try archive ./halab'
+in_own_network try archive ./halab
 
 chroot "$system" sh -c 'apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq /home/user/*.deb' >/dev/null
 as_user sh -c 'rm -rf halab halab-* .config .local'
-"$project/tests/support/own_network.sh" bash -euo pipefail -c 'try package halab'
+in_own_network try package halab

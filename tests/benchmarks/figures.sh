@@ -1,0 +1,24 @@
+#!/usr/bin/env bash
+# Measures all that docs/figures.md says of the servers and the lab, in one run of the optimised build. Let nothing else
+# run meanwhile. The real programs are those that test.sh has unpacked.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+source cmake/setup.sh
+
+build_preset release halab benchmark_{alertmanager,prometheus,scrape,past,running,recording}
+export HALAB_ORIGINALS=${HALAB_ORIGINALS:-${XDG_CACHE_HOME:-$HOME/.cache}/halab/originals} HALAB_SOURCE_DIR=$PWD
+
+measure() {
+    echo "== benchmark_$*"
+    "build/release/bin/benchmark_$1" "${@:2}"
+}
+
+build/release/bin/halab --version
+"$HALAB_ORIGINALS/sid/usr/bin/prometheus-alertmanager" --version 2>&1 | sed -n 1p
+"$HALAB_ORIGINALS/sid/usr/bin/prometheus" --version 2>&1 | sed -n 1p
+HALAB_LIKE=0.33 measure alertmanager start post get idle
+HALAB_LIKE=3.5 measure prometheus
+measure scrape
+measure past
+measure running
+measure recording
