@@ -50,6 +50,9 @@ add_dependencies(test_scripts test_model) # it has classes that can skip
 halab_tests(web DEPENDS halab::classroom Qt6::Gui) # skipped where web/build.sh has made no page
 add_dependencies(test_web class_student)
 set_tests_properties(web.class web.page PROPERTIES PROCESSORS 2) # a browser
+# The longest begin first, also in a new build folder, where ctest has no times of an earlier run.
+set_tests_properties(web.labs web.page app.every_state app.window_size app.lesson app.exercises app.loopback lab.any_way
+    lab.omitted_steps oracle.remote_write oracle.mixed_four oracle.running_pair PROPERTIES COST 100)
 
 # Runs PromQL test scripts: anybody's, and as the tests promql.scripts and promql.scripts_3 our own.
 add_subdirectory(promql_script)

@@ -36,10 +36,11 @@ try() {
     as_user "$halab" --version
     as_user "$halab" run lose-one-prometheus --timing classroom --solve --record "$name.halab" | tail -n 2
     as_user "$halab" report "$name.halab" --output "$name.pdf"
-    as_user "$halab" lose-one-prometheus --timing classroom --language en &
-    window=$(timeout 120 xdotool search --sync --onlyvisible --name '.+HA Lab')
+    as_user "$halab" --language en &
+    window=$(timeout 120 xdotool search --sync --onlyvisible --name '^HA Lab$')
     xdotool windowfocus --sync "$window" key alt+l o
-    xdotool windowfocus --sync "$(timeout 120 xdotool search --sync --onlyvisible --name 'Open a class')" key Return
+    window=$(timeout 120 xdotool search --sync --onlyvisible --name 'Open a class')
+    xdotool windowfocus --sync "$window" key Return
     page=$(curl -sf --retry 60 --retry-delay 1 --retry-connrefused http://127.0.0.1:7410/halab.wasm.gz | gzip -d | wc -c)
     import -window root "$project/build/systems/$release-$name.png"
     echo "== $release, $name: passed; its class serves a program of $page bytes"
