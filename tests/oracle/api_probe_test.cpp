@@ -108,6 +108,7 @@ inline Exchange parsed(const QByteArray& block)
     return exchange;
 }
 
+/// Recorded answers of the real program, like the vectors. They lie beside those.
 inline QString path() { return vectors::folder() + "/../spec/alertmanager-api-probe.txt"; }
 
 inline QList<Exchange> read()
@@ -221,7 +222,7 @@ private Q_SLOTS:
     {
         m_exchanges = api_probe::read();
         if (m_exchanges.isEmpty())
-            QSKIP(qPrintable("no recording: " + api_probe::path()));
+            QSKIP("no vectors: set HALAB_VECTORS");
         m_folder = std::make_unique<QTemporaryDir>();
         writeFile(m_folder->filePath("am.yml"), api_probe::configuration);
         start(m_ours, ourProgram(), {"alertmanager"}, "ours");
