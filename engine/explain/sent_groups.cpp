@@ -27,6 +27,17 @@ public:
         m_recent.push_back(&fact);
         if (before == nullptr || before->alerts != fact.alerts)
             m_news.insert(&fact);
+        for (const auto& alert : fact.alerts)
+            m_groupsOfAlerts[alert.id.empty() ? alert.name : alert.id].insert(fact.target.group);
+    }
+
+    /// The groups that were flushed with this alert; null for none.
+    const std::set<std::string>* groupsWith(const AlertMark& alert) const
+    {
+        for (const auto* key : {&alert.id, &alert.name})
+            if (const auto groups = m_groupsOfAlerts.find(*key); groups != m_groupsOfAlerts.end())
+                return &groups->second;
+        return nullptr;
     }
 
     /// The last one of these groups, of any without them; rather one that is not in `done`.
@@ -63,6 +74,7 @@ private:
 
     std::vector<const Fact*> m_recent; ///< all, in order
     std::map<std::string, const Fact*> m_flushes;
+    std::map<std::string, std::set<std::string>> m_groupsOfAlerts; ///< by fingerprint; by name where a log has none
     std::set<const Fact*> m_news; ///< flushes of alerts that the one before did not have, or has had otherwise
 };
 
@@ -150,7 +162,10 @@ void nameSentGroups(Record& record)
             continue;
         }
         const auto known = groups.find(fact.target.receiver);
-        const auto* flush = flushes[fact.member].last(known == groups.end() ? any : known->second, done.of(fact));
+        const auto* possible = known == groups.end() ? &any : &known->second;
+        if (!fact.alerts.empty()) // lines of groups that are flushed at once stand in any order
+            possible = flushes[fact.member].groupsWith(fact.alerts.front());
+        const auto* flush = possible == nullptr ? nullptr : flushes[fact.member].last(*possible, done.of(fact));
         fact.target.group = flush == nullptr ? std::string() : flush->target.group;
         if (flush != nullptr)
             done.note(fact, flush);

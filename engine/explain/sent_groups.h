@@ -1,7 +1,7 @@
 #pragma once
 
-// Up to 0.27 a log does not say which group a notification was about. Entries of the notification log and the times of
-// flushes tell it.
+// Up to 0.27 a log does not say which group a notification was about, and 0.28 does not say it of muted alerts. The
+// alerts that a line names, entries of the notification log and the times of flushes tell it.
 
 #include "explain/record.h"
 

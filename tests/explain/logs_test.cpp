@@ -408,6 +408,24 @@ private Q_SLOTS:
         QCOMPARE(account.stories.size(), std::size_t{2});
     }
 
+    /// 0.28 does not name the group of muted alerts, and lines of groups that are flushed at once stand in any order.
+    static void mutedAlertsBelongToTheirOwnGroup()
+    {
+        const auto muted = [](const std::string& alert) {
+            return "msg=\"Notifications will not be sent for muted alerts\" alerts=[" + alert + "] reason=inhibition";
+        };
+        const auto mutedGroups = [](AlertmanagerLog log) {
+            std::string out;
+            for (const auto& story : explained({{"a.log", log.line(300, "level=debug").text()}}).stories)
+                for (const auto& explanation : story.explanations)
+                    if (explanation.cause == "muted")
+                        out += story.target.group;
+            return out;
+        };
+        QCOMPARE(mutedGroups(twoGroups().line(70, muted(down))), std::string(R"({}/{job="app"}:{job="app"})"));
+        QCOMPARE(mutedGroups(twoGroups().line(70, muted("Other[7654321][active]"))), std::string());
+    }
+
     static void whatIsNoLogIsRefused()
     {
         const auto world = halab::makeSimulatedWorld();
