@@ -19,10 +19,14 @@ case ${1:-} in -*)
     ;;
 esac
 page=$(realpath -m "${1:-$(dirname "${BASH_SOURCE[0]}")/../build/web/page}")
-built_qt=${HALAB_QT_WASM:+$(realpath -e "$HALAB_QT_WASM")}
+built_qt=${HALAB_QT_WASM:+$(realpath -m "$HALAB_QT_WASM")}
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 source cmake/setup.sh
 require_supported_system
+if [ -n "$built_qt" ] && [ ! -e "$built_qt" ]; then
+    echo "HALAB_QT_WASM names $built_qt, which does not exist." >&2
+    exit 1
+fi
 
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/halab/web
 if [ -f "$built_qt" ]; then
