@@ -41,7 +41,7 @@ halab_test_like(oracle RELEASES 2.53 3.5 CLASSES ${classes})
 foreach(class ${classes})
     set_property(TEST oracle.${class}_2.53 oracle.${class}_3.5 APPEND PROPERTY ENVIRONMENT HALAB_SEED=1)
 endforeach()
-# Of the six places that a core has for tests on real time. Each of these runs many real programs.
+# Of the nine places that a core has for tests on real time. Each of these runs many real programs.
 set_tests_properties(oracle.real_programs oracle.two_notifications oracle.two_notifications_0.28
     oracle.two_notifications_0.33 PROPERTIES PROCESSORS 2)
 halab_tests(installed DEPENDS Qt6::Network)
@@ -52,7 +52,11 @@ add_dependencies(test_web class_student)
 set_tests_properties(web.class web.page PROPERTIES PROCESSORS 2) # a browser
 # The longest begin first, also in a new build folder, where ctest has no times of an earlier run.
 set_tests_properties(web.labs web.page app.every_state app.window_size app.lesson app.exercises app.loopback lab.any_way
-    lab.omitted_steps oracle.remote_write oracle.mixed_four oracle.running_pair PROPERTIES COST 100)
+    lab.omitted_steps oracle.config_keys_0.33 oracle.remote_write oracle.mixed_four oracle.running_pair
+    oracle.running_pair_0.28 oracle.running_pair_0.33 PROPERTIES COST 100)
+set_tests_properties(app.class app.course_day app.time deploy.debian_runs lab.any_way_loopback oracle.config_keys
+    oracle.config_keys_0.28 oracle.discovery oracle.discovery_files oracle.explain oracle.explain_0.28 oracle.explain_0.33
+    oracle.prometheus_pair oracle.real_programs PROPERTIES COST 50)
 
 # Runs PromQL test scripts: anybody's, and as the tests promql.scripts and promql.scripts_3 our own.
 add_subdirectory(promql_script)

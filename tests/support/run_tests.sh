@@ -19,9 +19,9 @@ run_phase() {
 # run_tests FOLDER [CTEST ARGUMENT...]: its last line is the summary. HALAB_EXPECTED_SKIPS is a regular expression: where it
 # is set, a skip whose reason does not match it is a failure.
 run_tests() {
-    local folder=$1 code=0 waiting=$((6 * $(nproc))) computing phase_times=()
+    local folder=$1 code=0 phase_times=()
+    local computing=$(($(nproc) + 1)) waiting=$((9 * $(nproc))) # those that compute wait now and then, too
     shift
-    computing=$(nproc)
     if ! "$tests_folder/support/own_network.sh" --possible; then
         echo "This system gives the tests no networks of their own. They run one after the other, which takes much longer."
         computing=1 waiting=1
