@@ -41,7 +41,7 @@ halab_test_like(oracle RELEASES 2.53 3.5 CLASSES ${classes})
 foreach(class ${classes})
     set_property(TEST oracle.${class}_2.53 oracle.${class}_3.5 APPEND PROPERTY ENVIRONMENT HALAB_SEED=1)
 endforeach()
-# Of the nine places that a core has for tests on real time. Each of these runs many real programs.
+# Of the six places that a core has for tests on real time. Each of these runs many real programs.
 set_tests_properties(oracle.real_programs oracle.two_notifications oracle.two_notifications_0.28
     oracle.two_notifications_0.33 PROPERTIES PROCESSORS 2)
 halab_tests(installed DEPENDS Qt6::Network)

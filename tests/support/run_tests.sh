@@ -20,7 +20,7 @@ run_phase() {
 # is set, a skip whose reason does not match it is a failure.
 run_tests() {
     local folder=$1 code=0 phase_times=()
-    local computing=$(($(nproc) + 1)) waiting=$((9 * $(nproc))) # those that compute wait now and then, too
+    local computing=$(($(nproc) + 1)) waiting=$((6 * $(nproc))) # those that compute wait now and then, too
     shift
     if ! "$tests_folder/support/own_network.sh" --possible; then
         echo "This system gives the tests no networks of their own. They run one after the other, which takes much longer."
