@@ -125,7 +125,8 @@ std::vector<PageEntry> makePages()
             .of = {Receiver},
             .events = {kind::notificationReceived},
             .make =
-                answers("/api/notifications", notificationCards, PageText::tr("No notifications have arrived yet."))},
+                answers("/api/notifications", notificationCards,
+                    PageText::tr("No notifications have arrived since this node started."))},
         {.id = QStringLiteral("expression"),
             .title = PageText::tr("Expression"),
             .about = PageText::tr("Query it with PromQL"),

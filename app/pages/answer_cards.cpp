@@ -7,6 +7,8 @@
 #include <QDateTime>
 #include <QMap>
 
+#include <algorithm>
+
 namespace halab::app {
 
 namespace {
@@ -84,6 +86,21 @@ QString matchersText(const json::Value& matchers)
         parts << textOf(matcher["name"]) + op + u'"' + textOf(matcher["value"]) + u'"';
     });
     return u'{' + parts.join(QStringLiteral(", ")) + u'}';
+}
+
+/// The picture counts the whole run, and the receiver only what it still has.
+Card countCard(const QList<Card>& notifications)
+{
+    const auto count = [&](const char* status) {
+        return std::ranges::count(notifications, QString::fromLatin1(status), &Card::chip);
+    };
+    Card card;
+    card.key = QStringLiteral("count");
+    card.title = AnswerText::tr("%1 notifications in this list").arg(notifications.size());
+    card.subtitle = AnswerText::tr("%1 firing, %2 resolved. A restart of this node empties the list.")
+                        .arg(count("firing"))
+                        .arg(count("resolved"));
+    return card;
 }
 
 } // namespace
@@ -278,10 +295,13 @@ QList<Card> notificationCards(const json::Value& notifications, const lab::Snaps
         const auto group = groupOf(notification);
         if (const int count = told[group]; count > 1 && !notification["groupKey"].text().empty() && ++seen[group] == count)
             card.actions << CardAction{whyAction + textOf(notification["received"]) + u'\n' + group,
-                AnswerText::tr("%1 notifications. Why?").arg(count),
+                std::size_t(count) == notifications.size() ? AnswerText::tr("%1 notifications. Why?").arg(count)
+                                                           : AnswerText::tr("%1 about this alert. Why?").arg(count),
                 AnswerText::tr("Why were %1 notifications sent for %2?").arg(count).arg(card.title)};
         cards.prepend(card); // the newest first
     });
+    if (cards.size() > 1)
+        cards.prepend(countCard(cards));
     return cards;
 }
 
