@@ -258,7 +258,7 @@ private Q_SLOTS:
                 if (!node.badge.starts_with("sent "))
                     continue;
                 ++seen;
-                QVERIFY2((node.badge == "sent “resolved”") == isResolved[node.name], node.badge.c_str());
+                QVERIFY2(node.badge.ends_with(", last “resolved”") == isResolved[node.name], node.badge.c_str());
             }
         }
         trace.unsubscribe(subscription);

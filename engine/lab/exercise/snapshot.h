@@ -39,7 +39,7 @@ struct NodeView {
     int targetsUp = 0, targetsTotal = 0;         ///< Prometheus
     int alertsPending = 0, alertsFiring = 0;     ///< Prometheus' rules, or alerts an Alertmanager holds (firing)
     int silencesActive = 0, silencesExpired = 0; ///< Alertmanager
-    int notificationsSent = 0;                   ///< Alertmanager, by it; receiver: received
+    int notificationsSent = 0;                   ///< in the whole run. Alertmanager: by it; receiver: received
     int notificationsFiring = 0;                 ///< receiver: firing ones
     std::string badge;          ///< what it does about the newest alert, e.g. "sent 1 notification", "waits 15 s, 9.1 left"; may be empty
     std::string badgeKind;      ///< "notification" | "pending" | "alert" | "gossip" | ""

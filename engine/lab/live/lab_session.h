@@ -109,7 +109,6 @@ private:
     void viewAlertmanager(const Fleet::Slot& slot, NodeView& out);
     void viewPrometheus(const Fleet::Slot& slot, NodeView& out);
     void viewReceiver(const Fleet::Slot& slot, NodeView& out);
-    bool isNewestInhibited() const;
     std::string lifeText(const Fleet::Slot& slot) const;
     std::string asPublished(std::string command) const;
     void viewAddress(const Fleet::Slot& slot, NodeView& out) const;

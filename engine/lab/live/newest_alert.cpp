@@ -20,7 +20,7 @@ void NewestAlert::note(const Event& event)
         m_alertname = event.fieldText("alertname");
         m_instance = event.fieldText("instance");
         m_knownTo.clear();
-        m_firingBefore = std::exchange(m_firing, event.id);
+        m_firing = event.id;
         m_resolved = 0;
     } else if (isNews && alert == m_newest) {
         m_resolved = event.id;

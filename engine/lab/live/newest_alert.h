@@ -1,7 +1,7 @@
 #pragma once
 
-// The alert that changed last in the whole cluster. The cards of the picture are about it: "sent 3 notifications" would
-// hide which Alertmanager has sent the last one.
+// The alert that changed last in the whole cluster. An Alertmanager's card says what it has done about this one: a
+// number alone would hide which of them has sent the last notification.
 
 #include "host/trace.h"
 
@@ -17,9 +17,6 @@ public:
 
     /// The event with which it began to fire; 0 = no alert has fired yet.
     EventId firing() const { return m_firing; }
-    /// The same of the alert that was the newest before it.
-    EventId firingBefore() const { return m_firingBefore; }
-    const std::string& fingerprint() const { return m_newest; }
     const std::string& alertname() const { return m_alertname; }
     const std::string& instance() const { return m_instance; }
     /// The event with which it was resolved; 0 = it still fires.
@@ -33,7 +30,7 @@ private:
     std::map<std::string, std::string> m_states; ///< "firing" or "resolved", by fingerprint
     std::string m_newest, m_alertname, m_instance;
     std::set<std::string> m_knownTo;
-    EventId m_firing = 0, m_firingBefore = 0, m_resolved = 0;
+    EventId m_firing = 0, m_resolved = 0;
 };
 
 } // namespace halab::lab

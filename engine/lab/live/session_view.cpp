@@ -85,32 +85,25 @@ Subject subjectOf(const Event& event)
     return {.alertname = labels["alertname"], .instance = labels["instance"]};
 }
 
-struct Notifications {
-    int count = 0; ///< that say the same as the last one, about the same
-    bool areResolved = false;
-    const Event* last = nullptr;
-};
-
-/// What a node has sent or received after `since`. `isEnd`: what a notification is about that does not say it.
-Notifications notificationsAfter(
-    const EventLog& events, std::string_view kind, const std::string& node, EventId since, bool isEnd)
+/// The last notification that a node has sent or received after `since`; null if there is none.
+const Event* lastAfter(const EventLog& events, std::string_view kind, const std::string& node, EventId since)
 {
-    const auto& all = events.of(kind);
-    Notifications out;
-    Subject subject;
-    for (auto event = all.rbegin(); event != all.rend() && event->id > since; ++event) {
-        if (event->node != node)
+    const auto* last = events.last(kind, [&](const Event& e) { return e.node == node; });
+    return last && last->id > since ? last : nullptr;
+}
+
+/// Every number of notifications is of the whole run: a restart or a new alert does not start it over.
+void countNotifications(const EventLog& events, NodeView& out)
+{
+    const bool isReceiver = out.kind == NodeKind::Receiver;
+    if (!isReceiver && out.kind != NodeKind::Alertmanager)
+        return;
+    for (const auto& event : events.of(isReceiver ? kind::notificationReceived : kind::notificationSent)) {
+        if (event.node != out.name)
             continue;
-        const auto status = event->fieldText("status");
-        const bool isResolved = status.empty() ? isEnd : status == "resolved";
-        if (!out.last) {
-            out.last = &*event;
-            out.areResolved = isResolved;
-            subject = subjectOf(*event);
-        }
-        out.count += isResolved == out.areResolved && subject.fits(subjectOf(*event));
+        ++out.notificationsSent;
+        out.notificationsFiring += isReceiver && event.fieldText("status") == "firing";
     }
-    return out;
 }
 
 /// The last decision of a node after `since` that was news about `subject`: each later flush finds that all is said.
@@ -252,6 +245,7 @@ NodeView LabSession::nodeView(const Fleet::Slot& slot)
     out.plays = slot.spec->plays;
     viewAddress(slot, out);
     out.ownAddress = slot.host->network().ownAddress().toString();
+    session_view_detail::countNotifications(m_events, out);
     if (slot.state != NodeState::Running) {
         out.stateText = lifeText(slot);
         return out;
@@ -295,8 +289,6 @@ void LabSession::viewAlertmanager(const Fleet::Slot& slot, NodeView& out)
         out.silencesActive = detail::countState(silences->json, "active");
         out.silencesExpired = detail::countState(silences->json, "expired");
     }
-    for (const auto& event : m_events.of(kind::notificationSent))
-        out.notificationsSent += event.node == name && event.id > slot.startedEvent;
     const auto text = out.clusterReady
         ? Words::tr("ready, %1 of %n peer|ready, %1 of %n peers", nullptr, out.membersExpected)
         : Words::tr("settling, %1 of %n peer|settling, %1 of %n peers", nullptr, out.membersExpected);
@@ -369,24 +361,24 @@ void LabSession::viewDeed(const Fleet::Slot& slot, NodeView& out) const
     const detail::Subject newest{.alertname = m_newest.alertname(), .instance = m_newest.instance()};
     auto since = std::max(slot.startedEvent, m_newest.resolved());
     const auto* decided = m_newest.resolved() != 0 ? detail::decidedAfter(m_events, name, since, newest) : nullptr;
-    const bool isEnd = decided != nullptr;
-    if (!isEnd) {
+    if (!decided) {
         since = std::max(slot.startedEvent, m_newest.firing());
         decided = detail::decidedAfter(m_events, name, since, newest);
     }
-    const auto sent = detail::notificationsAfter(m_events, kind::notificationSent, name, since, isEnd);
-    const bool hasSentSince = sent.last && (!decided || decided->id < sent.last->id);
+    const auto* sent = detail::lastAfter(m_events, kind::notificationSent, name, since);
+    const bool hasSentSince = sent && (!decided || decided->id < sent->id);
     // Who has notified finds at later flushes that a peer has said the rest. That does not make it the quiet one.
-    const bool hasSent = hasSentSince || (sent.last && newest.fits(detail::subjectOf(*sent.last)));
+    const bool hasSent = hasSentSince || (sent && newest.fits(detail::subjectOf(*sent)));
     if (decided && decided->reason == reason::deduplicated && !hasSent) {
         out.badge = Words::tr("stays quiet");
         out.badgeKind = "gossip";
     } else if (decided && decided->reason == reason::silenced && !hasSentSince && out.silencesActive > 0) {
         out.badge = Words::tr("silenced");
         out.badgeKind = "gossip";
-    } else if (sent.count > 0) {
-        out.badge = sent.areResolved ? Words::tr("sent “resolved”")
-                                     : Words::tr("sent %n notification|sent %n notifications", nullptr, sent.count);
+    } else if (sent) {
+        out.badge = sent->fieldText("status") == "resolved"
+            ? filled(Words::tr("sent %1, last “resolved”"), {std::to_string(out.notificationsSent)})
+            : Words::tr("sent %n notification|sent %n notifications", nullptr, out.notificationsSent);
         out.badgeKind = "notification";
     } else if (out.alertsFiring > 0) {
         const bool isOlder = m_newest.resolved() == 0 && m_newest.firing() != 0 && !m_newest.isKnownTo(name);
@@ -443,44 +435,16 @@ void LabSession::viewPrometheus(const Fleet::Slot& slot, NodeView& out)
     }
 }
 
-/// By the word of an Alertmanager that has it.
-bool LabSession::isNewestInhibited() const
-{
-    const auto isInhibitedOn = [&](const Fleet::Slot& slot) {
-        const auto* alerts = slot.spec->kind == NodeKind::Alertmanager && m_fleet->isUp(slot.spec->name)
-            ? said(slot.spec->name, "/api/v2/alerts")
-            : nullptr;
-        for (std::size_t i = 0; alerts && i < alerts->json.size(); ++i)
-            if (const auto& alert = alerts->json.at(i); alert["fingerprint"].text() == m_newest.fingerprint())
-                return alert["status"]["inhibitedBy"].size() > 0;
-        return false;
-    };
-    return std::ranges::any_of(m_fleet->slots(), isInhibitedOn);
-}
-
 void LabSession::viewReceiver(const Fleet::Slot& slot, NodeView& out)
 {
-    for (const auto& event : m_events.of(kind::notificationReceived)) {
-        if (event.node != slot.spec->name)
-            continue;
-        ++out.notificationsSent;
-        out.notificationsFiring += event.fieldText("status") == "firing";
-    }
     out.stateText = Words::tr("ready");
     said(slot.spec->name, "/api/notifications"); // as above, for the past
-    const auto after = [&](EventId since, bool isEnd) {
-        return session_view_detail::notificationsAfter(
-            m_events, kind::notificationReceived, slot.spec->name, since, isEnd);
-    };
-    auto received = m_newest.resolved() != 0 ? after(m_newest.resolved(), true) : session_view_detail::Notifications{};
-    if (received.count == 0)
-        received = after(m_newest.firing(), false);
-    if (received.count == 0 && isNewestInhibited())
-        received = after(m_newest.firingBefore(), false); // nobody waits for a notification of the newest
-    if (received.count == 0)
+    const auto* last = session_view_detail::lastAfter(m_events, kind::notificationReceived, slot.spec->name, 0);
+    if (!last)
         return;
-    out.badge =
-        received.areResolved ? Words::tr("received “resolved”") : Words::tr("received %n", "notifications", received.count);
+    out.badge = last->fieldText("status") == "resolved"
+        ? filled(Words::tr("received %1, last “resolved”"), {std::to_string(out.notificationsSent)})
+        : Words::tr("received %n", "notifications", out.notificationsSent);
     out.badgeKind = "notification";
 }
 

@@ -1,0 +1,86 @@
+// There is one count of notifications: every number on a card is that of the trace, and the receiver's page says what
+// its own numbers count.
+
+#include "app/played_lab.h"
+#include "app/sample_snapshot.h"
+#include "pages/answer_cards.h"
+#include "support/registry.h"
+#include "topology/node_texts.h"
+
+#include <QRegularExpression>
+
+#include <map>
+
+using namespace halab;
+using namespace halab::app;
+
+class OneCountTest : public QObject {
+    Q_OBJECT
+
+    static int numberIn(const QString& text)
+    {
+        return QRegularExpression(QStringLiteral("[0-9]+")).match(text).captured().toInt();
+    }
+
+private Q_SLOTS:
+    void cardsCountAsTheTraceDoes_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::newRow("several alerts") << "when-will-it-ring";
+        QTest::newRow("duplicates") << "split-brain";
+        QTest::newRow("Alertmanagers restart") << "three-ways-to-leave";
+        QTest::newRow("the receiver restarts") << "ill-pager";
+        QTest::newRow("an alert flaps") << "two-opinions";
+    }
+
+    void cardsCountAsTheTraceDoes()
+    {
+        QFETCH(const QString, name);
+        std::map<std::string, int> traced;
+        int most = 0;
+        test::playLab(name, [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
+            for (const auto& event : events)
+                if (event.kind == kind::notificationReceived || event.kind == kind::notificationSent)
+                    ++traced[event.node];
+            for (const auto& node : snapshot.nodes) {
+                QCOMPARE(node.notificationsSent, traced[node.name]);
+                const bool receives = node.kind == lab::NodeKind::Receiver && node.state == lab::NodeState::Running;
+                if (receives || node.badgeKind == "notification") {
+                    QCOMPARE(numberIn(cardTexts(node).pill), traced[node.name]);
+                    most = std::max(most, traced[node.name]);
+                }
+            }
+        });
+        QVERIFY(most > 1);
+    }
+
+    void theListSaysWhatItCounts_data()
+    {
+        QTest::addColumn<QString>("lastGroup");
+        QTest::addColumn<QString>("button");
+        QTest::newRow("one group") << "a"
+                                   << "3 notifications. Why?";
+        QTest::newRow("two groups") << "b"
+                                    << "2 about this alert. Why?";
+    }
+
+    void theListSaysWhatItCounts()
+    {
+        QFETCH(const QString, lastGroup);
+        const auto list = json::parse(R"([{"status":"firing","groupKey":"a"},{"status":"resolved","groupKey":"a"},)"
+                                      R"({"status":"firing","groupKey":")" +
+            lastGroup.toStdString() + "\"}]");
+        QVERIFY(list.has_value());
+        const auto cards = notificationCards(*list, *test::sampleSnapshot());
+        QCOMPARE(cards.front().title, QStringLiteral("3 notifications in this list"));
+        QVERIFY(cards.front().subtitle.startsWith(QStringLiteral("2 firing, 1 resolved.")));
+        QStringList buttons;
+        for (const auto& card : cards)
+            for (const auto& action : card.actions)
+                buttons << action.label;
+        QTEST(buttons.join(u'\n'), "button");
+    }
+};
+
+HALAB_TEST(OneCountTest, "one_count")
+#include "one_count_test.moc"

@@ -1,0 +1,51 @@
+#pragma once
+
+// An exercise that the lab solves in the simulated world, without a window: its trace, and a snapshot for each second.
+
+#include "host/world.h"
+#include "lab/runner/runner.h"
+#include "lab/session.h"
+
+#include <QTest>
+
+#include <functional>
+#include <vector>
+
+namespace halab::test {
+
+/// `look` gets each snapshot with the events since the one before. A failure of the test in it ends the play.
+inline void playLab(
+    const QString& name, const std::function<void(const lab::Snapshot&, const std::vector<Event>&)>& look)
+{
+    const auto labs = qEnvironmentVariable("HALAB_SOURCE_DIR", QStringLiteral(".")) + QStringLiteral("/labs/");
+    std::vector<Event> events;
+    const auto opened = lab::Session::open({.labFolder = (labs + name).toStdString(),
+        .runtime = "simulated",
+        .timing = "classroom",
+        .headless = true,
+        .solveCounts = true,
+        .listener = [&](const Event& event) { events.push_back(event); }});
+    QVERIFY2(opened.has_value(), opened ? "" : opened.error().toString().c_str());
+    auto& session = **opened;
+    const auto& runner = session.runner();
+    constexpr int secondsMax = 1800;
+    int solved = -1;
+    const auto goesOn = [&] {
+        if (runner.isReady() && !runner.isFinished() && runner.currentStep() > solved && !session.isSolving()) {
+            solved = runner.currentStep();
+            (void)session.solveStep();
+        }
+        return false;
+    };
+    for (int second = 0; second < secondsMax && !runner.isFinished(); ++second) {
+        session.world().runUntil(goesOn, std::chrono::seconds{1});
+        const auto snapshot = session.snapshot();
+        look(snapshot, events);
+        events.clear();
+        if (QTest::currentTestFailed())
+            return;
+    }
+    QVERIFY2(runner.isFinished(), session.solveError().c_str());
+}
+
+} // namespace halab::test
