@@ -37,6 +37,18 @@ private Q_SLOTS:
         QCOMPARE(lab->node("prometheus-2")->arguments, std::vector<std::string>{"--like=2.42"});
     }
 
+    void aStepOrTheLabSaysWhatThePictureShows()
+    {
+        using Parts = halab::lab::PictureParts;
+        QVERIFY(lt::load(lt::smallLab())->picture == Parts{});
+        const auto text = lt::with(lt::smallLab(), "seed: 7", "seed: 7\npicture: [log, silences]");
+        const auto lab = lt::load(lt::with(text, "kind: quiz", "kind: quiz\n    picture: heartbeat"));
+        QVERIFY2(lab.has_value(), lab ? "" : lab.error().toString().c_str());
+        QVERIFY((lab->picture == Parts{.log = true, .silences = true}));
+        QVERIFY(!lab->steps[0].picture);
+        QVERIFY((lab->steps[1].picture == Parts{.phone = true, .heartbeat = true}));
+    }
+
     void aTimingChoosesItsDurationsAndWords()
     {
         const auto lab = lt::load(lt::smallLab(), "fast");
@@ -68,6 +80,7 @@ private Q_SLOTS:
         row("a number that is a text", "points: 60", "points: '60'", "lab/lab.yaml:27:17", "must be a number");
         row("twice", "kind: do\n", "kind: do\n    kind: quiz\n", "lab/lab.yaml:23:5", "the key “kind” of a step appears twice");
         row("not one of", "kind: quiz", "kind: riddle", "lab/lab.yaml:40:11", "“kind” of a step is “riddle”; it must be one of: do, observe");
+        row("nothing that the picture has", "seed: 7", "picture: [phone, logs]", "lab/lab.yaml:5:10", "“picture” cannot show “logs”; it can show: samples, log,");
         row("no duration", "within: 5s", "within: soon", "lab/lab.yaml:17:26", "“within” of “eventually” must be a duration such as 200ms, 15s");
         row("a timing forgotten", "{slow: 10s, fast: 2s}", "{slow: 10s}", "lab/lab.yaml:29:30", "has no value for the timing “fast”");
         row("a timing too many", "{slow: 10s, fast: 2s}", "{slow: 10s, fast: 2s, odd: 1s}", "", "names “odd”, which is not one of the timings");

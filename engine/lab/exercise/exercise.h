@@ -105,6 +105,7 @@ struct Step {
     std::vector<Pause> pauses;
     std::vector<Round> rounds; ///< that `play` goes through; each has checks of its own
     std::optional<EventPattern> roundAnchor; ///< from which their clocks run
+    std::optional<PictureParts> picture = {}; ///< none: as the exercise says
 };
 
 /// “What if”: the run once more from the beginning of a step, with something else done in it.
@@ -150,6 +151,7 @@ struct Exercise {
     std::vector<Check> ready, invariants;
     std::vector<Narration> narration;
     std::vector<Step> steps;
+    PictureParts picture; ///< of the steps that say nothing about it
     std::string finishText;
     std::vector<Fork> forks; ///< offered at the end
     int passPoints = 70;

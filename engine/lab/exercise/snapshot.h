@@ -201,6 +201,17 @@ struct ForkView {
     std::string from; ///< the id of the step in which it is done
 };
 
+/// Which state of the nodes the picture shows during a step: the key “picture” of lab.yaml.
+struct PictureParts {
+    bool samples = false; ///< of each Prometheus, and who scrapes a target
+    bool log = false; ///< the notification log of each Alertmanager
+    bool silences = false;
+    bool phone = false; ///< a receiver is one
+    bool heartbeat = false; ///< the phone expects its notifications at regular intervals
+
+    bool operator==(const PictureParts&) const = default;
+};
+
 enum class StepState { Waiting, Current, Passed, Skipped };
 
 struct StepView {
@@ -219,6 +230,7 @@ struct StepView {
     std::vector<std::string> deeds = {}; ///< of the lab, where it solved the step: "Stopped prometheus-2."
     int earned = 0, points = 0;
     std::string again = {}; ///< after a failure: what to do for another try
+    PictureParts picture = {};
 };
 
 struct GuideView {

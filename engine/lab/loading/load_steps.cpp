@@ -151,6 +151,7 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
     fields.required("kind");
     fields.choice("kind", out.kind, {"do", "observe", "predict", "quiz", "explain", "repair", "diagnose"});
     fields.string("production", out.production);
+    out.picture = picture(fields, reading);
     if (const auto* anchor = fields.optional("anchor"))
         eventPattern(*anchor, out.anchor.emplace(), reading);
     const auto* several = fields.optional("rounds");
@@ -220,6 +221,24 @@ void steps(const yaml::Node& list, std::vector<Step>& out, Reading& reading)
     }
     for (const auto& node : list.items)
         steps_detail::step(node, out.emplace_back(), reading);
+}
+
+std::optional<PictureParts> picture(MapReader& fields, Reading& reading)
+{
+    std::vector<std::string> names;
+    if (!fields.strings("picture", names))
+        return std::nullopt;
+    const auto take = [&](const char* name) { return std::erase(names, name) > 0; };
+    PictureParts out{.samples = take("samples"),
+        .log = take("log"),
+        .silences = take("silences"),
+        .phone = take("phone"),
+        .heartbeat = take("heartbeat")};
+    out.phone = out.phone || out.heartbeat;
+    for (const auto& name : names)
+        reading.complain(*fields.optional("picture"),
+            "“picture” cannot show “" + name + "”; it can show: samples, log, silences, phone, heartbeat");
+    return out;
 }
 
 void narration(const yaml::Node& list, std::vector<Narration>& out, Reading& reading)

@@ -147,12 +147,13 @@ void body(const yaml::Node& root, MapReader& fields, LabFiles& files, Exercise& 
         loading::narration(*narration, out.narration, reading);
     if (const auto* steps = fields.optional("steps"))
         loading::steps(*steps, out.steps, reading);
+    out.picture = loading::picture(fields, reading).value_or(PictureParts{});
     ending(fields, out, reading);
     const auto isSilence = [](const Action& one) { return one.kind == Action::Kind::SilenceCreate; };
     if (!isExercise && !std::all_of(out.setup.begin(), out.setup.end(), isSilence))
         reading.complain(*root.find("setup"),
             "a lab without “steps” is a cluster of your own, whose “setup” can only contain “silence.create”");
-    for (const auto* key : {"finish", "grading"}) {
+    for (const auto* key : {"finish", "grading", "picture"}) {
         if (const auto* one = isExercise ? nullptr : root.find(key))
             reading.complain(
                 *one, "“" + std::string(key) + "” needs “steps”; a lab without steps is a cluster of your own");

@@ -29,6 +29,8 @@ void checks(const yaml::Node& list, const std::string& what, std::vector<Check>&
 void steps(const yaml::Node& list, std::vector<Step>& out, Reading& reading);
 /// load_rounds.cpp: “rounds” of a step, with its checks, which are written out for each of them.
 void rounds(const yaml::Node& node, const yaml::Node* checkList, Step& out, Reading& reading);
+/// The key “picture” of a step or of the exercise; none if it is not there.
+std::optional<PictureParts> picture(MapReader& fields, Reading& reading);
 void narration(const yaml::Node& list, std::vector<Narration>& out, Reading& reading);
 
 // cross_references.cpp: what only shows when all has been read.
