@@ -114,6 +114,7 @@ StepView Runner::stepView(std::size_t index) const
     out.title = isDone ? progress.title : fillText(progress.step->title, {}, m_evidence);
     out.text = isDone ? progress.text : fillText(progress.step->text, {}, m_evidence);
     out.kind = progress.step->kind;
+    out.picture = progress.step->picture.value_or(m_exercise.picture);
     out.play = m_exercise.shown(progress.step->playTitle);
     out.production = fillText(progress.step->production, {}, m_evidence);
     out.state = progress.state;
