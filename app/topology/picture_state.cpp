@@ -1,0 +1,46 @@
+#include "topology/picture_state.h"
+
+#include "explain/group_history.h"
+
+#include <algorithm>
+#include <tuple>
+
+namespace halab::app {
+
+const HeldState* PictureState::of(const std::string& node) const
+{
+    const auto found = cards.find(node);
+    return found == cards.end() ? nullptr : &found->second;
+}
+
+int PictureState::markOf(const std::string& server) const
+{
+    const auto found = std::ranges::find(servers, server);
+    return found == servers.end() ? -1 : int(found - servers.begin());
+}
+
+bool PictureState::hasSameParts(const PictureState& other) const
+{
+    const auto partsOf = [](const auto& named) {
+        const HeldState& card = named.second;
+        return std::make_tuple(named.first, card.strip.has_value(), card.scrapes.size(), card.log.has_value(),
+            card.silences.has_value(), card.phone.has_value());
+    };
+    return parts == other.parts && std::ranges::equal(cards, other.cards, {}, partsOf, partsOf);
+}
+
+std::string alertTitle(const Event& event)
+{
+    constexpr std::size_t titleMax = 200;
+    auto name = event.fieldText("alertname"), instance = event.fieldText("instances");
+    if (name.empty()) {
+        auto labels = explain::readGroupKey(event.fieldText("group")).values;
+        name = labels["alertname"];
+        instance = labels["instance"];
+    }
+    if (!name.empty() && !instance.empty() && instance.find(", ") == std::string::npos)
+        name += " · " + instance.substr(0, instance.rfind(':'));
+    return name.substr(0, titleMax);
+}
+
+} // namespace halab::app
