@@ -72,19 +72,15 @@ QSizeF targetFor(const CardForm& form)
 /// With the letters of a measure; null where the cards have no room.
 CardForm tried(const std::vector<lab::NodeView>& nodes, const QSizeF& room, CardForm::Kind kind, const Measure& measure)
 {
-    CardForm form;
-    form.kind = kind;
-    form.letters = measure.letters;
-    form.target = targetFor(form);
-    const auto needed = neededCard(nodes, form), most = largestCard(nodes, room, form.target, measure.gap);
-    if (needed.width() > most.width() || needed.height() > most.height())
+    auto form = smallestCardForm(nodes, kind, measure.letters);
+    const auto needed = form.card, most = largestCard(nodes, room, form.target, measure.gap);
+    if (needed.width() > most.width() || needed.height() > most.height()) {
+        form.card = {};
         return form;
+    }
     const qreal limit = (kind == CardForm::Kind::Large ? widestLarge : widest) * form.em();
-    const qreal wide = kind == CardForm::Kind::Shape ? needed.width() : std::min(most.width(), limit);
-    form.card = {std::max(needed.width(), wide), needed.height()};
-    const qreal besideName = form.card.width() - 2 * form.pad() - longestName(nodes, form.nameFont(), false);
-    form.hasShape =
-        kind != CardForm::Kind::Shape && besideName >= QFontMetricsF(form.nameFont()).height() + form.em() / 2;
+    if (kind != CardForm::Kind::Shape)
+        widenCards(form, nodes, std::min(most.width(), limit));
     return form;
 }
 
@@ -101,6 +97,23 @@ QFont CardForm::targetFont() const { return pillFont(); }
 QFont CardForm::targetStateFont() const { return font(kind == Kind::Large ? 1 : 0.8); }
 qreal CardForm::em() const { return letters * Theme::letter(); }
 qreal CardForm::pillHeight() const { return em() * (kind == Kind::Low ? 1.5 : 1.75); }
+
+CardForm smallestCardForm(const std::vector<lab::NodeView>& nodes, CardForm::Kind kind, qreal letters)
+{
+    CardForm form;
+    form.kind = kind;
+    form.letters = letters;
+    form.target = targetFor(form);
+    form.card = neededCard(nodes, form);
+    return form;
+}
+
+void widenCards(CardForm& form, const std::vector<lab::NodeView>& nodes, qreal width)
+{
+    form.card.setWidth(std::max(form.card.width(), width));
+    const qreal besideName = form.card.width() - 2 * form.pad() - longestName(nodes, form.nameFont(), false);
+    form.hasShape = besideName >= QFontMetricsF(form.nameFont()).height() + form.em() / 2;
+}
 
 CardForm cardFormFor(const std::vector<lab::NodeView>& nodes, const QSizeF& room, bool isStill, bool isFar)
 {

@@ -39,6 +39,11 @@ struct CardForm {
     bool operator==(const CardForm&) const = default;
 };
 
+/// With cards that are just large enough for their words.
+CardForm smallestCardForm(const std::vector<lab::NodeView>& nodes, CardForm::Kind kind, qreal letters);
+/// They get their shapes where that leaves room for them.
+void widenCards(CardForm& form, const std::vector<lab::NodeView>& nodes, qreal width);
+
 /// `isStill`: nothing happens to these nodes, so they have no pill. `isFar`: no letters below those of the theme, as
 /// long as there is any room for them.
 CardForm cardFormFor(const std::vector<lab::NodeView>& nodes, const QSizeF& room, bool isStill, bool isFar = false);

@@ -32,7 +32,7 @@ public:
         if (kind == QAccessible::Name)
             return shownLine(shown->name);
         if (kind == QAccessible::Description)
-            return shownLine(shown->badge.empty() ? shown->stateText : shown->stateText + ". " + shown->badge);
+            return view()->descriptionOf(*shown);
         return {};
     }
 

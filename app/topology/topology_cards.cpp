@@ -4,6 +4,8 @@
 #include "theme/shapes.h"
 #include "theme/theme.h"
 #include "topology/node_texts.h"
+#include "topology/state_painting.h"
+#include "topology/state_texts.h"
 #include "topology/topology_view.h"
 #include "widgets/lab_time.h"
 #include "widgets/shown_text.h"
@@ -20,12 +22,6 @@ namespace halab::app {
 namespace {
 
 constexpr qreal cardRadius = 10;
-
-bool isGone(const lab::NodeView& view)
-{
-    return view.state == lab::NodeState::Stopped || view.state == lab::NodeState::Killed ||
-        view.state == lab::NodeState::Failed;
-}
 
 QString positionOf(const lab::NodeView& view)
 {
@@ -48,7 +44,10 @@ CardTexts markedTexts(const lab::NodeView& view, const NodeMark& mark)
 
 void TopologyView::paintNode(QPainter& painter, const lab::NodeView& view) const
 {
-    if (view.kind == lab::NodeKind::Target)
+    const auto* state = shownStateOf(view.name);
+    if (state && state->phone)
+        paintPhone(painter, view);
+    else if (view.kind == lab::NodeKind::Target && !state)
         paintTarget(painter, view);
     else if (m_form.kind == CardForm::Kind::Shape)
         paintSmall(painter, view);
@@ -68,12 +67,17 @@ qreal TopologyView::settledShare(const lab::NodeView& view) const
 void TopologyView::paintCard(QPainter& painter, const lab::NodeView& view) const
 {
     const auto name = QString::fromStdString(view.name);
-    const QRectF box = m_cards.value(name);
+    QRectF box = m_cards.value(name);
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
     const auto mark = m_marks.value(name);
     const auto texts = markedTexts(view, mark);
-    paintGround(painter, box, view);
+    paintGround(painter, box, view, cardRadius);
+    if (const auto* state = shownStateOf(view.name)) { // the rest is its head
+        const qreal head = box.height() - StateMeasures(m_form).heightOf(*state);
+        StatePainter(painter, m_form, m_state).paintParts(box.adjusted(m_form.pad(), head, -m_form.pad(), 0), view);
+        box.setHeight(head);
+    }
     const bool hasPill = !texts.pill.isEmpty() && !m_isStill, hasRole = m_form.kind == CardForm::Kind::Full || !hasPill;
     const QFontMetricsF names(m_form.nameFont()), roles(m_form.roleFont());
     const qreal roleHigh = hasRole ? roles.height() + 2 : 0,
@@ -103,6 +107,15 @@ void TopologyView::paintCard(QPainter& painter, const lab::NodeView& view) const
         paintStandIn(painter, box);
 }
 
+void TopologyView::paintPhone(QPainter& painter, const lab::NodeView& view) const
+{
+    const QRectF box = m_cards.value(QString::fromStdString(view.name));
+    paintGround(painter, box, view, StatePainter::phoneRadius(m_form));
+    StatePainter(painter, m_form, m_state).paintPhone(box, view);
+    if (!view.plays.empty())
+        paintStandIn(painter, box);
+}
+
 /// The name, and what is most worth knowing of the node in one or two lines.
 void TopologyView::paintLarge(QPainter& painter, const lab::NodeView& view) const
 {
@@ -110,7 +123,7 @@ void TopologyView::paintLarge(QPainter& painter, const lab::NodeView& view) cons
     const QRectF box = m_cards.value(name);
     const auto& colors = Theme::instance().colors();
     const auto texts = markedTexts(view, m_marks.value(name));
-    paintGround(painter, box, view);
+    paintGround(painter, box, view, cardRadius);
     const bool hasPill = !texts.pill.isEmpty();
     const QFontMetricsF names(m_form.nameFont()), words(m_form.pillFont());
     const QRectF inside = box.adjusted(m_form.pad(), 0, -m_form.pad(), 0);
@@ -240,7 +253,7 @@ void TopologyView::paintCrowd(QPainter& painter, const QRectF& rim, const lab::N
     painter.drawText(rim, Qt::AlignCenter, QString::number(m_crowd.names().size()));
 }
 
-void TopologyView::paintGround(QPainter& painter, const QRectF& box, const lab::NodeView& view) const
+void TopologyView::paintGround(QPainter& painter, const QRectF& box, const lab::NodeView& view, qreal radius) const
 {
     const auto name = QString::fromStdString(view.name);
     const auto& colors = Theme::instance().colors();
@@ -253,13 +266,13 @@ void TopologyView::paintGround(QPainter& painter, const QRectF& box, const lab::
         painter.setPen(QPen(halo, 4));
         painter.setBrush(Qt::NoBrush);
         const qreal out = m_form.kind == CardForm::Kind::Shape ? 1 : 3; // a shape has its name right below
-        painter.drawRoundedRect(box.adjusted(-out, -out, out, out), cardRadius + out, cardRadius + out);
+        painter.drawRoundedRect(box.adjusted(-out, -out, out, out), radius + out, radius + out);
     } else if (!gone) {
         constexpr int depth = 4;
         painter.setPen(Qt::NoPen);
         painter.setBrush(QColor(0, 0, 0, 6));
         for (int i = 1; i <= depth; ++i)
-            painter.drawRoundedRect(box.adjusted(-i, 2 - i, i, 2 + i), cardRadius + i, cardRadius + i);
+            painter.drawRoundedRect(box.adjusted(-i, 2 - i, i, 2 + i), radius + i, radius + i);
     }
     const auto& rim = isSelected ? colors.accent
         : isAlarming             ? colors.alert
@@ -267,9 +280,9 @@ void TopologyView::paintGround(QPainter& painter, const QRectF& box, const lab::
                                  : colors.hairline;
     painter.setPen(QPen(rim, isSelected ? 2 : 1.2, gone || view.isGuest ? Qt::DashLine : Qt::SolidLine));
     painter.setBrush(gone ? colors.canvas : colors.panel);
-    painter.drawRoundedRect(box, cardRadius, cardRadius);
+    painter.drawRoundedRect(box, radius, radius);
     QPainterPath inside;
-    inside.addRoundedRect(box.adjusted(1, 1, -1, -1), cardRadius - 1, cardRadius - 1);
+    inside.addRoundedRect(box.adjusted(1, 1, -1, -1), radius - 1, radius - 1);
     if (view.state == lab::NodeState::Paused)
         painter.fillPath(inside, QBrush(Theme::instance().soft(colors.pending), Qt::BDiagPattern));
     if (const auto mark = m_marks.value(name); mark.strength > 0)
@@ -283,7 +296,7 @@ void TopologyView::paintSmall(QPainter& painter, const lab::NodeView& view) cons
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
     const auto texts = markedTexts(view, m_marks.value(name));
-    paintGround(painter, box, view);
+    paintGround(painter, box, view, cardRadius);
     const qreal inset = m_form.em() * 0.55;
     drawNodeShape(painter, box.adjusted(inset, inset, -inset, -inset), view.kind, view.state, positionOf(view),
         settledShare(view));

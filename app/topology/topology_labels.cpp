@@ -2,6 +2,7 @@
 
 #include "theme/shapes.h"
 #include "theme/theme.h"
+#include "topology/state_texts.h"
 #include "topology/topology_view.h"
 #include "widgets/shown_text.h"
 
@@ -104,6 +105,11 @@ void TopologyView::placeFault(const lab::LinkView& link, LabelRoom& room, bool h
     const auto told = hasWords ? shownLine(link.fault) : QString();
     QStringList lines{told.section(QStringLiteral(", "), 0, 0), told.section(QStringLiteral(", "), 1)};
     lines.removeAll(QString());
+    const auto lost = std::ranges::find_if(
+        m_state.lost, [&](const LostGossip& one) { return isPair(link, {.from = one.from, .to = one.to}); });
+    const bool hasLoss = hasWords && lost != m_state.lost.end();
+    if (hasLoss)
+        lines = QStringList{told, StateText::lost(*lost)};
     const QFontMetricsF metrics(faultFont(0));
     constexpr qreal markLines = 1.6;
     const qreal side = metrics.height() * markLines;
@@ -118,7 +124,7 @@ void TopologyView::placeFault(const lab::LinkView& link, LabelRoom& room, bool h
         lines.removeLast();
     }
     room.take(place);
-    m_labels.push_back({.link = link, .place = place, .lines = lines});
+    m_labels.push_back({.link = link, .place = place, .lines = lines, .hasLoss = hasLoss});
 }
 
 /// A torn link, or a warning, with who did it and when.
@@ -135,8 +141,9 @@ void TopologyView::paintFault(QPainter& painter, const LinkLabel& label) const
         label.link.cut ? Symbol::TornLink : Symbol::Warning, color);
     const qreal high = label.lines.isEmpty() ? 0 : words.height() / qreal(label.lines.size());
     for (int line = 0; line < label.lines.size(); ++line) {
-        painter.setFont(faultFont(line));
-        painter.setPen(theme.readable(line == 0 ? color : theme.colors().muted, theme.colors().canvas));
+        const auto& second = label.hasLoss ? theme.colors().gossip : theme.colors().muted;
+        painter.setFont(faultFont(label.hasLoss ? 0 : line));
+        painter.setPen(theme.readable(line == 0 ? color : second, theme.colors().canvas));
         painter.drawText(QRectF(words.left(), words.top() + line * high, words.width(), high),
             int(towards(label.place) | Qt::AlignVCenter), label.lines[line]);
     }

@@ -156,4 +156,34 @@ QMap<QString, QRectF> layoutTopology(
     return places;
 }
 
+QMap<QString, QRectF> layoutTopology(
+    const std::vector<lab::NodeView>& nodes, const QRectF& room, const QMap<QString, QSizeF>& sizes)
+{
+    constexpr qreal side = 14;
+    const auto columns = columnsOf(nodes);
+    qreal cards = 0;
+    for (const auto& column : columns)
+        cards += column.empty() ? 0 : sizes.value(column.front()).width();
+    const auto gaps = gapsBefore(columns, room.width() - 2 * side - cards);
+    qreal x = room.center().x() - std::accumulate(gaps.begin(), gaps.end(), cards) / 2;
+    QMap<QString, QRectF> places;
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+        if (columns[i].empty())
+            continue;
+        x += gaps[i];
+        const auto between = qreal(columns[i].size() - 1);
+        qreal high = 0;
+        for (const auto& name : columns[i])
+            high += sizes.value(name).height();
+        const qreal gap = std::min(rowGapMax, (room.height() - high) / std::max(1.0, between));
+        qreal y = room.center().y() - (high + between * gap) / 2;
+        for (const auto& name : columns[i]) {
+            places[name] = QRectF(QPointF(x, y), sizes.value(name));
+            y += sizes.value(name).height() + gap;
+        }
+        x += sizes.value(columns[i].front()).width();
+    }
+    return places;
+}
+
 } // namespace halab::app

@@ -22,4 +22,8 @@ QSizeF largestCard(const std::vector<lab::NodeView>& nodes, const QSizeF& room, 
 QMap<QString, QRectF> layoutTopology(
     const std::vector<lab::NodeView>& nodes, const QRectF& room, const QSizeF& card, const QSizeF& target = {});
 
+/// The same columns, of cards that each have their own size. They have to fit.
+QMap<QString, QRectF> layoutTopology(
+    const std::vector<lab::NodeView>& nodes, const QRectF& room, const QMap<QString, QSizeF>& sizes);
+
 } // namespace halab::app

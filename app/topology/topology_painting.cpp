@@ -3,6 +3,7 @@
 
 #include "theme/shapes.h"
 #include "theme/theme.h"
+#include "topology/state_painting.h"
 #include "topology/topology_view.h"
 
 #include <QPaintEvent>
@@ -125,12 +126,14 @@ void TopologyView::paintStatic(QPainter& painter, const QRectF& area) const
 }
 
 /// Servers scrape each other, too: those lines would hide what the picture is about. They are there while one of the
-/// two is looked at, is down or is cut off.
+/// two is looked at, is down or is cut off, and where a node counts its scrapes.
 bool TopologyView::isShown(const lab::LinkView& link) const
 {
     if (!isLayerVisible(link.layer))
         return false;
     const auto* target = node(QString::fromStdString(link.to));
+    if (const auto* state = shownStateOf(link.to); state && !state->scrapes.empty())
+        return true;
     return link.layer != lab::LinkLayer::Scrape || !target || target->kind == lab::NodeKind::Target || !isAlive(*target) ||
         link.cut || link.degraded || isLookedAt(link);
 }
@@ -219,11 +222,27 @@ void TopologyView::placeMessages()
     }
 }
 
+/// A log entry or a silence, while the cards show where it lands.
+bool TopologyView::isStateOnItsWay(const MovingGlyph& message) const
+{
+    return m_showsState &&
+        ((message.glyph == Glyph::LogEntry && m_state.parts.log) ||
+            (message.glyph == Glyph::Silence && m_state.parts.silences));
+}
+
+bool TopologyView::isLostAtCut(const MovingGlyph& message) const
+{
+    return isStateOnItsWay(message) && std::ranges::any_of(m_state.lost, [&](const LostGossip& lost) {
+        return message.from == QString::fromStdString(lost.from) && message.to == QString::fromStdString(lost.to);
+    });
+}
+
 /// `written` are the words that stand already.
 TopologyView::Flying TopologyView::placed(const MovingGlyph& message, std::vector<QRectF>& written) const
 {
     constexpr qreal middle = 0.5; // there it appears where nothing is to move
-    const qreal share = Theme::instance().accessibility().lessMotion ? middle : std::clamp(message.progress, 0.0, 1.0);
+    const qreal share = (Theme::instance().accessibility().lessMotion ? middle : std::clamp(message.progress, 0.0, 1.0)) *
+        (isLostAtCut(message) ? middle : 1);
     const bool isSmall = message.layer == lab::LinkLayer::Scrape, isNamed = !isSmall && (message.isHeld || message.isAgain);
     Flying out{.glyph = message,
         .at = m_ways.find(m_crowd.placeOf(message.from), m_crowd.placeOf(message.to), message.layer).pointAtPercent(share),
@@ -237,7 +256,7 @@ TopologyView::Flying TopologyView::placed(const MovingGlyph& message, std::vecto
     if (message.count > 1) {
         const auto times = QStringLiteral("×%1").arg(message.count);
         out.words = {out.at.x() + (isNamed ? 14 : 10), out.at.y() - metrics.height(), metrics.horizontalAdvance(times) + 2, metrics.height()};
-    } else if (!message.label.isEmpty() && (isNamed || message.layer == lab::LinkLayer::Alert)) {
+    } else if (!message.label.isEmpty() && (isNamed || message.layer == lab::LinkLayer::Alert || isStateOnItsWay(message))) {
         const qreal wide = metrics.horizontalAdvance(message.label) + 2;
         const QRectF label(out.at.x() - wide / 2, out.at.y() - (isNamed ? 16 : 12) - metrics.height(), wide, metrics.height());
         const auto covers = [&](const QRectF& other) { return other.intersects(label); };
@@ -266,7 +285,9 @@ void TopologyView::paintMessage(QPainter& painter, const Flying& message) const
     const auto& colors = Theme::instance().colors();
     const auto& glyph = message.glyph;
     const bool isSmall = glyph.layer == lab::LinkLayer::Scrape;
-    if (!glyph.isNews) { // gossip tells everything several times
+    if (const int mark = m_state.markOf(glyph.from.toStdString()); m_showsState && glyph.glyph == Glyph::Scrape && mark >= 0)
+        return drawServerMark(painter, message.at, 9, mark);
+    if (!glyph.isNews && !isLostAtCut(glyph)) { // gossip tells everything several times
         painter.setOpacity(0.45);
         drawGlyph(painter, message.at, 9, glyph.glyph);
         painter.setOpacity(1);

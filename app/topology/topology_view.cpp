@@ -4,6 +4,8 @@
 #include "theme/shapes.h"
 #include "theme/theme.h"
 #include "topology/node_texts.h"
+#include "topology/state_form.h"
+#include "topology/state_texts.h"
 #include "topology/topology_accessible.h"
 #include "topology/topology_layout.h"
 #include "widgets/shown_text.h"
@@ -63,16 +65,35 @@ TopologyView::TopologyView(QWidget* parent)
     connect(&Theme::instance(), &Theme::changed, this, &TopologyView::layOut);
 }
 
-void TopologyView::showSnapshot(const lab::SnapshotPtr& snapshot)
+void TopologyView::showSnapshot(const lab::SnapshotPtr& snapshot, PictureState state)
 {
     const auto before = std::exchange(m_snapshot, m_crowd.fold(snapshot));
+    const auto stateBefore = std::exchange(m_state, std::move(state));
     QString names;
     for (const auto& view : m_snapshot->nodes)
         names += QString::fromStdString(view.name) + u'\n';
-    if (std::exchange(m_layoutKey, names) != names || !before)
-        layOut();
-    else
-        invalidateChanges(*before);
+    if (std::exchange(m_layoutKey, names) != names || !before || !m_state.hasSameParts(stateBefore))
+        return layOut();
+    invalidateChanges(*before);
+    invalidateChanges(stateBefore);
+}
+
+void TopologyView::invalidateChanges(const PictureState& before)
+{
+    if (before.lost != m_state.lost)
+        return invalidate();
+    if (!m_showsState)
+        return;
+    for (const auto& [name, card] : m_state.cards)
+        if (card != *before.of(name))
+            invalidateNode(QString::fromStdString(name));
+}
+
+QString TopologyView::descriptionOf(const lab::NodeView& view) const
+{
+    QStringList parts{shownLine(view.stateText), shownLine(view.badge), StateText::spoken(m_state, view)};
+    parts.removeAll(QString());
+    return parts.join(QStringLiteral(". "));
 }
 
 /// Lines change with the state of their ends, and then the words beside them look for other places.
@@ -110,6 +131,8 @@ void TopologyView::clear()
     m_marks.clear();
     m_missing.clear();
     m_cards.clear();
+    m_state = {};
+    m_showsState = false;
     invalidate();
 }
 
@@ -205,7 +228,7 @@ QRectF TopologyView::rimOf(const QString& wanted) const
     const auto* view = node(name);
     if (view == nullptr || card.isNull())
         return card;
-    const bool isTarget = view->kind == lab::NodeKind::Target;
+    const bool isTarget = view->kind == lab::NodeKind::Target && !shownStateOf(view->name);
     if (!isTarget && m_form.kind != CardForm::Kind::Shape)
         return card;
     constexpr qreal circle = 3.5;
@@ -219,7 +242,12 @@ void TopologyView::layOut()
 {
     const auto free = QRectF(QPointF(), room()).adjusted(0, m_topRoom / m_scale + pictureEdge, 0, -pictureEdge);
     m_cards.clear();
-    if (m_snapshot) {
+    const auto withState = m_snapshot ? stateFormFor(*m_snapshot, m_state, free.size()) : std::nullopt;
+    m_showsState = withState.has_value();
+    if (withState) {
+        m_form = withState->cards;
+        m_cards = layoutTopology(m_snapshot->nodes, free, withState->sizes);
+    } else if (m_snapshot) {
         m_form = cardFormFor(m_snapshot->nodes, free.size(), m_isStill, m_isFar);
         m_cards = layoutTopology(m_snapshot->nodes, free, m_form.card, m_form.target);
     }

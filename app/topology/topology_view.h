@@ -13,6 +13,7 @@
 #include "topology/card_form.h"
 #include "topology/label_room.h"
 #include "topology/link_ways.h"
+#include "topology/picture_state.h"
 #include "topology/target_crowd.h"
 
 #include <QMap>
@@ -29,7 +30,12 @@ class TopologyView : public QWidget {
 public:
     explicit TopologyView(QWidget* parent = nullptr);
 
-    void showSnapshot(const lab::SnapshotPtr& snapshot);
+    /// With `state` on the cards, if all of it has room.
+    void showSnapshot(const lab::SnapshotPtr& snapshot, PictureState state = {});
+    const PictureState& state() const { return m_state; }
+    bool showsState() const { return m_showsState; }
+    /// What a screen reader is told of a node: its state too, with or without room for it.
+    QString descriptionOf(const lab::NodeView& view) const;
     /// What is under way now, drawn over the picture.
     void showMessages(const std::vector<MovingGlyph>& messages);
     void setSelected(const QString& node);
@@ -69,6 +75,7 @@ public:
         lab::LinkView link;
         LabelRoom::Place place;
         QStringList lines;
+        bool hasLoss = false; ///< the second line says what was lost there
     };
     /// As they were painted last, in the picture's own pixels.
     const std::vector<LinkLabel>& linkLabels() const { return m_labels; }
@@ -115,6 +122,9 @@ private:
     void invalidate(const QRectF& area); ///< in the picture's own pixels
     void invalidateNode(const QString& place);
     void invalidateChanges(const lab::Snapshot& before);
+    void invalidateChanges(const PictureState& before);
+    /// Null for a plain card.
+    const HeldState* shownStateOf(const std::string& node) const { return m_showsState ? m_state.of(node) : nullptr; }
     /// Where links begin and end: a card's edge, a target's circle, a shape.
     QRectF rimOf(const QString& node) const;
 
@@ -130,17 +140,20 @@ private:
     void placeLabels();
     void placeFault(const lab::LinkView& link, LabelRoom& room, bool hasWords);
     void paintFault(QPainter& painter, const LinkLabel& label) const;
-    void paintGround(QPainter& painter, const QRectF& box, const lab::NodeView& view) const;
+    void paintGround(QPainter& painter, const QRectF& box, const lab::NodeView& view, qreal radius) const;
     void setHovered(const QString& node);
     qreal settledShare(const lab::NodeView& view) const;
     void paintNode(QPainter& painter, const lab::NodeView& view) const;
     void paintCard(QPainter& painter, const lab::NodeView& view) const;
+    void paintPhone(QPainter& painter, const lab::NodeView& view) const;
     void paintLarge(QPainter& painter, const lab::NodeView& view) const;
     void paintTarget(QPainter& painter, const lab::NodeView& view) const;
     void paintStandIn(QPainter& painter, const QRectF& box) const;
     void paintSmall(QPainter& painter, const lab::NodeView& view) const;
     void paintPill(QPainter& painter, const QRectF& box, const lab::NodeView& view) const;
     void placeMessages();
+    bool isStateOnItsWay(const MovingGlyph& message) const;
+    bool isLostAtCut(const MovingGlyph& message) const;
     Flying placed(const MovingGlyph& message, std::vector<QRectF>& written) const;
     void paintMessage(QPainter& painter, const Flying& message) const;
     const lab::NodeView* node(const QString& name) const;
@@ -153,6 +166,8 @@ private:
 
     lab::SnapshotPtr m_snapshot; ///< with one node for many targets
     TargetCrowd m_crowd;
+    PictureState m_state;
+    bool m_showsState = false;
     qreal m_scale = 1;
     int m_topRoom = 0;
     QMap<QString, QRectF> m_cards; ///< the picture's own pixels
