@@ -53,6 +53,8 @@ void Rewind::clear()
     m_newest.reset();
     m_panes.inspector.showPast({});
     m_history.clear();
+    m_state.clear();
+    m_readStep = -1;
     m_playhead.clear();
     m_timeLine->clear();
     m_sequence->view()->clear();
@@ -68,13 +70,29 @@ void Rewind::show(const lab::SnapshotPtr& snapshot)
     m_panes.inspector.showSnapshot(snapshot);
     if (!isLive())
         return;
-    m_panes.picture.showSnapshot(snapshot);
+    showPicture(snapshot);
     m_panes.table.showSnapshot(snapshot);
     m_sequence->view()->showSnapshot(snapshot);
 }
 
+void Rewind::showPicture(const lab::SnapshotPtr& snapshot)
+{
+    const auto& guide = m_newest->guide;
+    const bool isRead = m_readStep >= 0 && m_readStep < int(guide.steps.size());
+    const auto parts = isRead ? guide.steps[std::size_t(m_readStep)].picture : m_state.partsAt(guide, snapshot->now);
+    m_panes.picture.showSnapshot(snapshot, m_state.at(*snapshot, parts));
+}
+
+void Rewind::readStep(int step)
+{
+    m_readStep = step;
+    if (m_newest && isLive())
+        showPicture(m_newest);
+}
+
 void Rewind::add(const lab::EventBatch& events)
 {
+    m_state.add(*events);
     m_timeLine->add(events);
     m_panes.inspector.addEvents(events);
     m_panes.events.add(events);
@@ -112,7 +130,7 @@ void Rewind::showMoment()
     const auto moment =
         std::make_shared<const PastMoment>(m_history, m_panes.events.model()->events(), m_playhead.moment());
     m_panes.inspector.showPast(moment);
-    m_panes.picture.showSnapshot(moment->snapshot());
+    showPicture(moment->snapshot());
     m_panes.picture.showMessages(messagesAt(m_panes.events.model()->events(), m_playhead.moment()));
     m_panes.table.showSnapshot(moment->snapshot());
     m_sequence->view()->showSnapshot(moment->snapshot());

@@ -7,6 +7,7 @@
 #include "link/message_animator.h"
 #include "link/playhead.h"
 #include "link/view_history.h"
+#include "topology/state_history.h"
 
 #include <QObject>
 #include <QTimer>
@@ -54,6 +55,8 @@ public:
     void add(const lab::EventBatch& events);
     void showMessages(const std::vector<MovingGlyph>& messages);
     void goToEvent(EventId id);
+    /// While somebody reads a finished step, from 0, the picture shows the state that this step is about. -1: none.
+    void readStep(int step);
 
 Q_SIGNALS:
     void moved();
@@ -61,10 +64,13 @@ Q_SIGNALS:
 
 private:
     void showMoment();
+    void showPicture(const lab::SnapshotPtr& snapshot);
 
     Panes m_panes;
     Playhead m_playhead;
     ViewHistory m_history;
+    StateHistory m_state;
+    int m_readStep = -1;
     lab::SnapshotPtr m_newest;
     TimeLine* m_timeLine;
     SequencePage* m_sequence;

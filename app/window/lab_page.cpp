@@ -185,6 +185,7 @@ void LabPage::connectStory()
     panes()->setStory(m_story);
     connect(&m_controller, &LabController::eventsArrived, m_story, &StepStory::add);
     connect(m_guide, &GuidePanel::stepRead, m_story, &StepStory::read);
+    connect(m_guide, &GuidePanel::stepRead, rewind(), &Rewind::readStep);
     connect(m_story, &StepStory::eventWanted, rewind(), &Rewind::goToEvent);
     connect(m_story, &StepStory::nodeChosen, this, [this](const QString& node) {
         select(node);
