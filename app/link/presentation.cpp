@@ -18,10 +18,12 @@ constexpr std::chrono::milliseconds leeway{300};
 /// What still comes after a pause has begun was under way before.
 constexpr std::chrono::milliseconds pauseSettles{500};
 
-/// Servers scrape each other, too. As long as that works the picture has no line for it.
+/// Servers scrape each other, too. While that works the picture has no line for it, unless it shows samples.
 bool isScrapeOfServer(const Event& event, const lab::Snapshot& snapshot)
 {
-    if (event.kind != kind::scrapeOk)
+    const auto& steps = snapshot.guide.steps;
+    const auto step = std::size_t(snapshot.guide.currentStep);
+    if (event.kind != kind::scrapeOk || (step < steps.size() && steps[step].picture.samples))
         return false;
     const auto target = std::ranges::find(snapshot.nodes, event.fieldText("to"), &lab::NodeView::name);
     // An app is a target, or is played by a receiver.
