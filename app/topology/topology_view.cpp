@@ -257,6 +257,7 @@ void TopologyView::layOut()
     m_ways = LinkWays(std::move(places), free.adjusted(4, -pictureEdge / 2, -4, pictureEdge / 2));
     placeMessages();
     invalidate();
+    Q_EMIT laidOut();
 }
 
 QPainterPath TopologyView::wayOf(const lab::LinkView& link) const

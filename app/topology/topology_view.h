@@ -90,6 +90,7 @@ Q_SIGNALS:
     void menuWanted(const QString& node, const QPoint& globalPosition);
     void linkMenuWanted(const QString& one, const QString& other, const QPoint& globalPosition);
     void stopWanted(const QString& node);
+    void laidOut(); ///< other nodes, other state or another size
 
 protected:
     void paintEvent(QPaintEvent* event) override;
