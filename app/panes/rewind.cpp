@@ -131,7 +131,9 @@ void Rewind::showMoment()
         std::make_shared<const PastMoment>(m_history, m_panes.events.model()->events(), m_playhead.moment());
     m_panes.inspector.showPast(moment);
     showPicture(moment->snapshot());
-    m_panes.picture.showMessages(messagesAt(m_panes.events.model()->events(), m_playhead.moment()));
+    // In a replay a message lands when its effect appears, as it does live.
+    const auto ahead = m_replay.isRunning() ? pastMessageTime : Duration{};
+    m_panes.picture.showMessages(messagesAt(m_panes.events.model()->events(), m_playhead.moment() + ahead));
     m_panes.table.showSnapshot(moment->snapshot());
     m_sequence->view()->showSnapshot(moment->snapshot());
 }

@@ -7,6 +7,7 @@
 #include "link/message_animator.h"
 #include "link/playhead.h"
 #include "link/view_history.h"
+#include "panes/replay.h"
 #include "topology/state_history.h"
 
 #include <QObject>
@@ -57,6 +58,8 @@ public:
     void goToEvent(EventId id);
     /// While somebody reads a finished step, from 0, the picture shows the state that this step is about. -1: none.
     void readStep(int step);
+    /// The last seconds once more.
+    void replay() { m_replay.start(); }
 
 Q_SIGNALS:
     void moved();
@@ -68,6 +71,7 @@ private:
 
     Panes m_panes;
     Playhead m_playhead;
+    Replay m_replay{m_playhead};
     ViewHistory m_history;
     StateHistory m_state;
     int m_readStep = -1;

@@ -9,6 +9,7 @@
 #include "sequence/sequence_view.h"
 #include "timeline/time_line.h"
 #include "topology/node_table.h"
+#include "topology/picture_legend.h"
 #include "topology/topology_view.h"
 
 #include <QStackedWidget>
@@ -48,6 +49,8 @@ void RunPanes::makeCanvas(QWidget* page)
     m_canvas->addWidget(m_topology);
     m_canvas->addWidget(m_table);
     m_canvasColumn->addWidget(m_canvas, 1);
+    m_legend = new PictureLegend(*m_topology, box);
+    m_canvasColumn->addWidget(m_legend);
 }
 
 void RunPanes::connectPanes()
@@ -56,6 +59,7 @@ void RunPanes::connectPanes()
     connect(m_topology, &TopologyView::nodeSelected, this, &RunPanes::choose);
     connect(m_topology, &TopologyView::nodePressed, this, &RunPanes::open);
     connect(m_topology, &TopologyView::clusterSelected, this, [this] { select({}); });
+    connect(m_legend, &PictureLegend::replayWanted, m_rewind, &Rewind::replay);
     connect(m_table, &NodeTable::nodeSelected, this, &RunPanes::select);
     connect(m_table, &NodeTable::clusterSelected, this, [this] { select({}); });
     connect(m_table, &NodeTable::activated, this, [this] { m_panes->showPage(QStringLiteral("node")); });
@@ -89,6 +93,7 @@ void RunPanes::setCalm(bool isCalm)
 {
     m_panes->setCalm(isCalm);
     m_inspector->setClosable(isCalm);
+    m_legend->setWanted(isCalm);
 }
 
 void RunPanes::clear()

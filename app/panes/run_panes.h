@@ -15,6 +15,7 @@ class InspectorPanel;
 class LabAccess;
 class LabPanes;
 class NodeTable;
+class PictureLegend;
 class Rewind;
 class TopologyView;
 
@@ -73,6 +74,7 @@ private:
     QStackedWidget* m_canvas = nullptr;
     TopologyView* m_topology = nullptr;
     NodeTable* m_table = nullptr;
+    PictureLegend* m_legend = nullptr;
     Rewind* m_rewind = nullptr;
     LabPanes* m_panes = nullptr;
     bool m_isTable = false;
