@@ -158,12 +158,12 @@ void TopologyView::paintLink(QPainter& painter, const lab::LinkView& link, const
         return;
     const auto& colors = Theme::instance().colors();
     const bool works = isAlive(*source) && isAlive(*target) && !link.cut, isActive = isBusy(*m_snapshot, link);
-    if (works && link.layer == lab::LinkLayer::Gossip && source->members < 2 && target->members < 2)
+    if (!link.cut && link.layer == lab::LinkLayer::Gossip && source->members < 2 && target->members < 2)
         return; // they do not know each other
     auto look = lineLook(link.layer, isActive);
     const float faint = 0.16F, quiet = Theme::instance().isDark() ? 0.5F : 0.34F, usual = 0.9F;
     if (!works)
-        look = {.color = link.cut ? colors.alert : colors.muted, .width = 1.4, .style = link.cut ? Qt::DotLine : Qt::SolidLine};
+        look = {.color = link.cut ? colors.alert : colors.muted, .width = 1.4, .style = link.cut ? Qt::DotLine : look.style};
     const bool isOther = !m_hovered.isEmpty() && !isLookedAt(link);
     look.color.setAlphaF(isOther ? faint : !works || !isActive || link.layer == lab::LinkLayer::Scrape ? quiet : usual);
     painter.setBrush(Qt::NoBrush);

@@ -109,6 +109,28 @@ private Q_SLOTS:
         expectOrder(view, *cluster);
     }
 
+    /// Whether they run or not.
+    void strangersHaveNoLineOfGossip()
+    {
+        for (const auto state : {lab::NodeState::Running, lab::NodeState::Stopped, lab::NodeState::Killed}) {
+            auto cluster = std::make_shared<lab::Snapshot>();
+            cluster->nodes = {test::sampleNode("a", lab::NodeKind::Alertmanager, lab::NodeState::Running, "ready"),
+                test::sampleNode("b", lab::NodeKind::Alertmanager, state, "ready")};
+            cluster->nodes[0].members = 1;
+            const auto painted = [&] {
+                TopologyView view;
+                view.resize(500, 400);
+                view.showSnapshot(cluster);
+                return view.grab().toImage();
+            };
+            const auto without = painted();
+            cluster->links = {{.from = "a", .to = "b", .layer = lab::LinkLayer::Gossip}};
+            QCOMPARE(painted(), without);
+            cluster->nodes[0].members = 2;
+            QVERIFY(painted() != without);
+        }
+    }
+
     void sameNewsIsNotPainted()
     {
         TopologyView view;
