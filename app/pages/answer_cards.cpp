@@ -170,6 +170,9 @@ QList<Card> silenceCards(const json::Value& silences, const lab::Snapshot& lab)
                   << CardRow{Mark::None, AnswerText::tr("created by"), textOf(silence["createdBy"])}
                   << timeRow(AnswerText::tr("from"), silence["startsAt"], lab)
                   << timeRow(card.chip == u"expired" ? AnswerText::tr("ended") : AnswerText::tr("until"), silence["endsAt"], lab);
+        const auto end = parseRfc3339(silence["endsAt"].text());
+        if (end && !isZero(lab.now) && end->instant > lab.now + std::chrono::minutes{1})
+            card.rows.back().right += u' ' + AnswerText::tr("(in %1)").arg(spanText(seconds(end->instant - lab.now)));
         if (card.chip != u"expired")
             card.actions << CardAction{QStringLiteral("expire"), AnswerText::tr("Expire"), AnswerText::tr("Expire silence %1").arg(card.title)};
         cards << card;

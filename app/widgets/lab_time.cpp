@@ -12,7 +12,8 @@ QString labTime(Time at, Time start)
         return QStringLiteral("–");
     const double total = std::max(0.0, std::floor(seconds(at - start) * 10) / 10);
     const int minutes = int(total / 60);
-    return QStringLiteral("%1:%2").arg(minutes, 2, 10, QLatin1Char('0')).arg(total - minutes * 60, 4, 'f', 1, QLatin1Char('0'));
+    const auto hours = minutes < 60 ? QString() : QStringLiteral("%1:").arg(minutes / 60);
+    return hours + QStringLiteral("%1:%2").arg(minutes % 60, 2, 10, QLatin1Char('0')).arg(total - minutes * 60, 4, 'f', 1, QLatin1Char('0'));
 }
 
 double secondsSince(Time now, Time since)

@@ -6,7 +6,7 @@
 
 namespace halab::app {
 
-/// "01:48.0": minutes and seconds since the lab began.
+/// "01:48.0": minutes and seconds since the lab began; after an hour "1:01:48.0".
 QString labTime(Time at, Time start);
 
 /// Seconds from `since` to `now`; 0 where `since` is not known or lies ahead.

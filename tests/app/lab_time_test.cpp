@@ -1,0 +1,34 @@
+// Times of the lab, as the window writes them.
+
+#include "app/sample_snapshot.h"
+#include "base/rfc3339.h"
+#include "pages/answer_cards.h"
+#include "support/registry.h"
+#include "widgets/lab_time.h"
+
+using namespace halab;
+using namespace halab::app;
+
+class LabTimeTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void hoursAreHours()
+    {
+        const Time start = test::sampleSnapshot()->startedAt;
+        QCOMPARE(labTime(start + std::chrono::seconds{3599}, start), QStringLiteral("59:59.0"));
+        QCOMPARE(labTime(start + std::chrono::seconds{7222}, start), QStringLiteral("2:00:22.0"));
+    }
+
+    void aSilenceSaysHowLongItLasts()
+    {
+        const auto lab = test::sampleSnapshot();
+        const auto silences = json::parse(R"([{"status":{"state":"active"},"endsAt":")" +
+            formatRfc3339Milli(lab->now + std::chrono::milliseconds{7'195'050}) + "\"}]");
+        QVERIFY(silences.has_value());
+        QCOMPARE(silenceCards(*silences, *lab).front().rows.back().right, QStringLiteral("2:01:48.9 (in 2 h)"));
+    }
+};
+
+HALAB_TEST(LabTimeTest, "lab_time")
+#include "lab_time_test.moc"
