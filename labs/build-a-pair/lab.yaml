@@ -9,6 +9,7 @@ objectives:
   - Prove it with a trial, and say what is still a single point of failure
 runtimes: [loopback, simulated]
 seed: 42
+picture: [phone]
 
 # For 15 minutes Prometheus repeats that an alert is resolved. Between two rounds it must not: an Alertmanager at position 1
 # would send "resolved" for the last outage in the middle of the next one. So resend-delay is longer than the rest between them.

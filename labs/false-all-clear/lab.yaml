@@ -9,6 +9,7 @@ objectives:
   - See how a second Prometheus prevents it
 runtimes: [loopback, simulated]
 seed: 42
+picture: [samples, phone]
 
 # halab: allow lone-restart (it is the lesson)
 timings:

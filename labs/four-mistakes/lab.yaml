@@ -9,6 +9,7 @@ objectives:
   - Know where each of them can be seen before something fails
 runtimes: [loopback, simulated]
 seed: 42
+picture: [phone]
 
 timings:
   workshop:

@@ -9,6 +9,7 @@ objectives:
   - Recognise an alert that is reported again although it is over
 runtimes: [loopback, simulated]
 seed: 42
+picture: [log, phone]
 
 # halab: allow short-group-interval (it is the lesson)
 timings:

@@ -9,6 +9,7 @@ objectives:
   - Know what a refused configuration does now, and what it does later at the next restart
 runtimes: [loopback, simulated]
 seed: 42
+picture: [log, phone]
 
 timings:
   workshop:

@@ -9,6 +9,7 @@ objectives:
   - Choose a peer timeout, and know what it costs
 runtimes: [loopback, simulated]
 seed: 42
+picture: [log, phone]
 
 # group_interval is long, so that the Alertmanagers keep trying while a person reads.
 timings:

@@ -9,6 +9,7 @@ objectives:
   - Explain why two Alertmanagers send only one notification
 runtimes: [loopback, simulated]
 seed: 42
+picture: [samples, phone]
 
 # The workshop's files are mounted as they are; "classroom" shortens these values in them.
 # halab: allow reminder-by-turns (the workshop has these values; no reminder falls into the lesson)
@@ -200,6 +201,7 @@ steps:
       - {after: 90s, say: "Add up the times: up to {{scrape}} until a scrape fails, up to {{evaluation}} until the rules are evaluated, {{hold}} pending, and {{group_wait}} in Alertmanager."}
 
   - id: one
+    picture: [log, phone]
     title: Why only one notification
     text: |-
       Both Alertmanagers had the alert, but {{not-sender}} did not send a notification.

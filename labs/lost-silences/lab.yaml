@@ -9,6 +9,7 @@ objectives:
   - Save silences to a file, and import them again
 runtimes: [loopback, simulated]
 seed: 42
+picture: [silences, phone]
 
 timings:
   workshop: {}

@@ -9,6 +9,7 @@ objectives:
   - Name the three places that must know the new address
 runtimes: [loopback, simulated]
 seed: 42
+picture: [silences, phone]
 
 timings:
   workshop:

@@ -9,6 +9,7 @@ objectives:
   - Know why a test with one restart proves nothing about a power failure
 runtimes: [loopback, simulated]
 seed: 42
+picture: [log, phone]
 
 timings:
   workshop: {}

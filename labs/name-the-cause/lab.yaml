@@ -9,6 +9,7 @@ objectives:
   - Know nine common reasons for a second notification
 runtimes: [loopback, simulated]
 seed: 42
+picture: [phone]
 
 timings:
   workshop:

@@ -9,6 +9,7 @@ objectives:
   - Find the label that turns one alert into two
 runtimes: [loopback, simulated]
 seed: 42
+picture: [phone]
 like: {alertmanager: "0.33", prometheus: "3.5"}
 
 # The two servers notice a failure up to one evaluation apart. group_wait is longer, so both alerts share a notification.

@@ -9,6 +9,7 @@ objectives:
   - Label a pair so that no samples are lost, and query it as one
 runtimes: [loopback, simulated]
 seed: 7
+picture: [samples]
 
 timings:
   workshop: {}

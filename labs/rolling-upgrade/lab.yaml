@@ -9,6 +9,7 @@ objectives:
   - Know what a restarted Alertmanager still has, and what Prometheus has to send again
 runtimes: [loopback, simulated]
 seed: 42
+picture: [phone]
 
 timings:
   workshop:

@@ -9,6 +9,7 @@ objectives:
   - Know that a silence also holds back the “resolved” notification
 runtimes: [loopback, simulated]
 seed: 42
+picture: [silences, phone]
 
 timings:
   workshop:

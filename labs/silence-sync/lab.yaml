@@ -9,6 +9,7 @@ objectives:
   - See how Alertmanagers share silences by gossip, without Prometheus
 runtimes: [loopback, simulated]
 seed: 42
+picture: [silences]
 
 # halab: allow reminder-by-turns (the workshop has these values; no reminder falls into the lesson)
 timings:

@@ -9,6 +9,7 @@ objectives:
   - Explain why a third Alertmanager would not prevent the duplicate
 runtimes: [loopback, simulated]
 seed: 42
+picture: [log, phone]
 
 # A lost peer is noticed late here, so that there is time to stop an app before that.
 timings:

@@ -9,6 +9,7 @@ objectives:
   - Know what Alertmanagers share with each other, and what they do not
 runtimes: [loopback, simulated]
 seed: 42
+picture: [phone]
 
 # The balancer begins with alertmanager-2, which is at position 1. Prometheus sends an alert again only after the group's
 # first wait, so that there is time to kill the Alertmanager that has it.

@@ -9,6 +9,7 @@ objectives:
   - Know why a proper stop causes no delay, and why a paused server sends a duplicate
 runtimes: [loopback, simulated]
 seed: 42
+picture: [log, phone]
 
 # By its name alertmanager-1 is always at position 0. A crash is noticed only after the notification is due, so that
 # alertmanager-2 waits its turn.

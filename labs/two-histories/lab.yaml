@@ -9,6 +9,7 @@ objectives:
   - Know what a second Prometheus gives you, and what it does not
 runtimes: [loopback, simulated]
 seed: 42
+picture: [samples]
 
 timings:
   workshop:

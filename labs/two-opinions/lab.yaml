@@ -9,6 +9,7 @@ objectives:
   - Find out which server sees what
 runtimes: [loopback, simulated]
 seed: 42
+picture: [samples, phone]
 
 timings:
   workshop:

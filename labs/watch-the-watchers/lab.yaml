@@ -9,6 +9,7 @@ objectives:
   - Know which metric reveals which fault
 runtimes: [loopback, simulated]
 seed: 42
+picture: [phone]
 
 timings:
   workshop:

@@ -9,6 +9,7 @@ objectives:
   - Know how long it takes to notice that the monitoring has failed
 runtimes: [loopback, simulated]
 seed: 42
+picture: [heartbeat]
 
 timings:
   workshop:

@@ -9,6 +9,7 @@ objectives:
   - Know why the second failure of an outage is reported later than the first
 runtimes: [loopback, simulated]
 seed: 42
+picture: [phone]
 
 timings:
   workshop:
