@@ -8,6 +8,7 @@
 #include "lab/nodes/wiring.h"
 #include "support/registry.h"
 #include "topology/sentence_banner.h"
+#include "topology/state_history.h"
 #include "topology/topology_view.h"
 
 #include <QDir>
@@ -30,6 +31,8 @@ lab::SnapshotPtr clusterOf(const QString& lab)
     for (const auto& spec : exercise->nodes)
         snapshot->nodes.push_back(test::sampleNode(spec.name.c_str(), spec.kind, lab::NodeState::Running, "ready"));
     snapshot->links = lab::wiringOf(*exercise);
+    for (const auto& step : exercise->steps)
+        snapshot->guide.steps.emplace_back().picture = step.picture.value_or(exercise->picture);
     return snapshot;
 }
 
@@ -86,6 +89,15 @@ private Q_SLOTS:
         if (text > 1 || size.height() < 400)
             test::saveScreenshot(view, QStringLiteral("picture-%1-%2").arg(lab).arg(text > 1 ? 150 : 100));
         expectOrder(view, *cluster);
+        lab::PictureParts seen;
+        for (const auto& step : cluster->guide.steps) {
+            if (std::exchange(seen, step.picture) == step.picture)
+                continue;
+            const auto state = StateHistory().at(*cluster, step.picture);
+            view.showSnapshot(cluster, state);
+            QVERIFY(view.showsState() || state.cards.empty() || size.width() < 1000);
+            expectOrder(view, *cluster);
+        }
     }
 
     /// Also those that one adds by hand.

@@ -1,0 +1,285 @@
+// What the picture says about the state of nodes is what the trace shows: from events made by hand, and in exercises
+// that the lab solves.
+
+#include "app/played_lab.h"
+#include "app/sample_snapshot.h"
+#include "base/rfc3339.h"
+#include "support/registry.h"
+#include "topology/state_history.h"
+#include "topology/state_texts.h"
+
+#include <algorithm>
+
+using namespace halab;
+using namespace halab::app;
+
+class StateHistoryTest : public QObject {
+    Q_OBJECT
+
+    using Kind = PhoneCall::Kind;
+    using Events = std::vector<Event>;
+
+    static Time timeAt(double second)
+    {
+        return Time{std::chrono::seconds{1'767'225'600}} + std::chrono::milliseconds{qRound64(second * 1000)};
+    }
+
+    static Event traced(
+        double second, const char* node, const char* what, const std::map<std::string, std::string>& texts = {})
+    {
+        Event out = test::sampleEvent(node, what, {texts.begin(), texts.end()});
+        out.at = timeAt(second);
+        return out;
+    }
+
+    static Event with(Event event, const char* key, const FieldValue& value)
+    {
+        event.fields.insert(event.fields.begin(), {key, value});
+        return event;
+    }
+
+    static Event arrival(double second, const char* from, const char* status, const char* reason = "first notification")
+    {
+        return traced(second, "hook", kind::notificationReceived,
+            {{"from", from}, {"status", status}, {"group", "g"}, {"alertname", "Down"}, {"instances", "app:80"},
+                {"reason_told", reason}});
+    }
+
+    static Event alert(double second, const char* server, const char* what, const char* fingerprint = "1")
+    {
+        return traced(
+            second, server, what, {{"alertname", "Down"}, {"instance", "app:80"}, {"fingerprint", fingerprint}});
+    }
+
+    static Event entry(double second, const char* node, const char* what, std::int64_t firing = 1)
+    {
+        return with(traced(second, node, what, {{"group", "g"}, {"from", "a"}}), "firing", firing);
+    }
+
+    static Event sent(double second, const char* node, const char* why)
+    {
+        auto out = traced(second, node, kind::notificationSent, {{"group", "g"}, {"to", "hook"}});
+        out.reason = why;
+        return out;
+    }
+
+    template <class History> static History after(const Events& events)
+    {
+        History history;
+        for (const auto& one : events)
+            history.add(one);
+        return history;
+    }
+
+    /// "ooxx|o": successful and failed samples, and folds, from the left.
+    static QString drawn(const SampleStrip& strip)
+    {
+        std::multimap<double, QChar> signs;
+        for (const auto& sample : strip.samples)
+            signs.emplace(sample.x, sample.isUp ? u'o' : u'x');
+        for (const double fold : strip.folds)
+            signs.emplace(fold, u'|');
+        QString out;
+        for (const auto& [x, sign] : signs)
+            out += x >= 0 && x <= 1 ? sign : QChar(u'?');
+        return out;
+    }
+
+private Q_SLOTS:
+    void theLastNotificationIsMarked_data()
+    {
+        QTest::addColumn<Events>("events");
+        QTest::addColumn<int>("mark");
+        const auto row = [](const char* name, Kind mark, const Events& events) {
+            QTest::newRow(name) << events << int(mark);
+        };
+        const auto first = arrival(1, "a", "firing"), second = arrival(4, "b", "firing");
+        const auto end = arrival(9, "a", "resolved", "all alerts resolved"), old = arrival(4, "b", "firing", "");
+        row("the first", Kind::Firing, {first});
+        row("the same from a peer", Kind::Duplicate, {first, second});
+        row("the same by another route", Kind::Duplicate, {first, with(second, "group", std::string("h"))});
+        row("“resolved” twice", Kind::Duplicate,
+            {end, entry(9, "a", kind::nflogLogged, 0), arrival(10, "b", "resolved", "all alerts resolved")});
+        row("a reminder", Kind::Reminder, {first, arrival(4, "a", "firing", "repeat interval elapsed")});
+        row("another instance", Kind::Firing, {first, with(second, "instances", std::string("shop:80"))});
+        row("other labels", Kind::Firing, {first, with(second, "labels", std::string("{disk=\"b\"}"))});
+        row("the next outage", Kind::Firing, {first, end, arrival(20, "a", "firing")});
+        row("the same without send_resolved", Kind::Firing, {first, entry(2, "a", kind::nflogLogged, 0), second});
+        row("no reason is known", Kind::Firing, {first, old});
+        row("its sender tells the reason", Kind::Duplicate, {first, old, sent(4, "b", reason::firstNotification)});
+        row("its sender says that it reminds", Kind::Reminder, {first, old, sent(4, "b", reason::repeatInterval)});
+
+        const auto fires = alert(0, "p", kind::alertFiring), stop = traced(2, "p", kind::nodeStopped);
+        row("resolved by Prometheus", Kind::Resolved, {fires, alert(5, "p", kind::alertResolved), end});
+        row("pending after a restart", Kind::FalseResolved, {fires, stop, alert(3, "p", kind::alertPending), end});
+        row("still firing", Kind::FalseResolved, {fires, end});
+        row("no server runs that could know", Kind::Resolved, {fires, stop, end});
+        row("pending for the next outage", Kind::Resolved,
+            {fires, alert(5, "p", kind::alertResolved), alert(6, "p", kind::alertPending), end});
+        row("one server is a moment late", Kind::Resolved,
+            {fires, alert(0, "q", kind::alertFiring), alert(5, "p", kind::alertResolved), end});
+        row("a similar alert fires", Kind::Resolved,
+            {fires, alert(5, "p", kind::alertResolved), alert(6, "p", kind::alertFiring, "2"), end});
+        row("not delivered", Kind::Failed, {first, traced(5, "a", kind::notificationFailed, {{"to", "hook"}})});
+    }
+
+    void theLastNotificationIsMarked()
+    {
+        QFETCH(const Events, events);
+        const auto phone = after<PhoneHistory>(events).at("hook", timeAt(60), false);
+        QVERIFY(!phone.calls.empty());
+        QTEST(int(phone.calls.front().kind), "mark");
+        QCOMPARE(phone.received, int(std::ranges::count(events, kind::notificationReceived, &Event::kind)));
+    }
+
+    void failuresInARowAreOneCall()
+    {
+        const auto fails = [](double second, const char* node) {
+            return traced(second, node, kind::notificationFailed, {{"to", "hook"}});
+        };
+        const auto history = after<PhoneHistory>(
+            {fails(1, "a"), arrival(2, "a", "firing"), fails(3, "a"), fails(4, "b"), fails(5, "a"), fails(6, "a")});
+        QStringList calls;
+        for (const auto& call : history.at("hook", timeAt(9), false).calls)
+            calls << StateText::callKind(call, {.start = timeAt(0)});
+        QCOMPARE(
+            calls.join(u'|'), QStringLiteral("failed 3× · 00:06|failed 1× · 00:04|firing · 00:02|failed 1× · 00:01"));
+        QVERIFY(history.at("hook", timeAt(3), false).isRinging && !history.at("hook", timeAt(6), false).isRinging);
+    }
+
+    void aHeartbeatIsMissingAfterTwoIntervals()
+    {
+        Events events;
+        for (const double second : {0, 4, 8, 40})
+            events.push_back(arrival(second, "a", "firing", "repeat interval elapsed"));
+        const auto history = after<PhoneHistory>(events);
+        QVERIFY(isZero(history.at("hook", timeAt(15), true).silentSince));
+        QVERIFY(history.at("hook", timeAt(17), true).silentSince == timeAt(8));
+        QVERIFY(isZero(history.at("hook", timeAt(17), false).silentSince));
+        QVERIFY(isZero(history.at("hook", timeAt(41), true).silentSince));
+    }
+
+    /// However long ago it was, the gap of one server stands beside the failure that the other has seen.
+    void twoHistoriesStayInSight()
+    {
+        constexpr int last = int(ScrapeHistory::scrapesMax) + 500, away = last - 600;
+        ScrapeHistory history;
+        for (int second = 0; second <= last; ++second) {
+            const bool isDown = second == away + 30 || second == away + 31;
+            if (second == away)
+                history.add(traced(second, "p", kind::nodeStopped));
+            if (second < away || second > away + 33)
+                history.add(traced(second, "p", kind::scrapeOk, {{"to", "app"}}));
+            history.add(traced(second + 0.5, "q", isDown ? kind::scrapeFailed : kind::scrapeOk, {{"to", "app"}}));
+        }
+        const auto strips = history.strips({"p", "q"}, "app", timeAt(last + 1));
+        QCOMPARE(drawn(strips[0]), QStringLiteral("oo|oo|oooooooo"));
+        QCOMPARE(drawn(strips[1]), QStringLiteral("oo|oxxooo|ooooooooo"));
+        QCOMPARE(history.count("p", "app", timeAt(last + 1)), last + 1 - 34);
+        QCOMPARE(history.count("q", "app", timeAt(last + 1)), last + 1 - 2);
+        QCOMPARE(history.count("p", "app", timeAt(away + 10)), away);
+        QCOMPARE(history.lastDown({"app"}, timeAt(away)), std::string());
+        QCOMPARE(history.lastDown({"app"}, timeAt(last)), std::string("app"));
+    }
+
+    void aLogSaysNothingAboutItsDisk()
+    {
+        const auto history = after<GossipHistory>({traced(0, "b", kind::nodeStarted), arrival(1, "a", "firing"),
+            entry(2, "b", kind::nflogMerged), entry(10, "b", kind::nflogLogged, 0), traced(20, "b", kind::nodeStarted),
+            traced(29, "b", kind::nodeWiped), traced(30, "b", kind::nodeStarted)});
+        const auto said = [&](double second) {
+            const auto log = history.log("b", timeAt(second));
+            return log.newest
+                ? StateText::recordTitle(*log.newest) + u'|' + StateText::recordOrigin(*log.newest, timeAt(0))
+                : StateText::noEntry(log);
+        };
+        QCOMPARE(said(1), QStringLiteral("empty"));
+        QCOMPARE(said(2), QStringLiteral("Down · app|from a · 00:02"));
+        QCOMPARE(said(11), QStringLiteral("resolved: Down · app|written here · 00:10"));
+        QCOMPARE(history.log("b", timeAt(11)).more, 0);
+        QCOMPARE(said(21), QStringLiteral("no entry since its start"));
+        QCOMPARE(said(31), QStringLiteral("empty"));
+    }
+
+    void aSilenceEndsAndARestartedNodeCountsItsOwn()
+    {
+        const auto history = after<GossipHistory>({traced(1, "a", kind::silenceCreated,
+                                                       {{"id", "1"}, {"matchers", "{a=\"b\"}"}, {"state", "active"},
+                                                           {"ends", formatRfc3339Milli(timeAt(10))}}),
+            traced(20, "a", kind::nodeStarted)});
+        auto node = test::sampleNode("a", lab::NodeKind::Alertmanager, lab::NodeState::Running, "");
+        QCOMPARE(StateText::recordTitle(*history.silences(node, timeAt(9)).newest), QStringLiteral("a=\"b\""));
+        QCOMPARE(
+            StateText::recordTitle(*history.silences(node, timeAt(10)).newest), QStringLiteral("expired: a=\"b\""));
+        QCOMPARE(StateText::noSilence(history.silences(node, timeAt(21))), QStringLiteral("none active"));
+        node.silencesActive = 2;
+        QCOMPARE(StateText::noSilence(history.silences(node, timeAt(21))), QStringLiteral("2 active"));
+    }
+
+    void onlyWhatWasSentIntoACutIsLost()
+    {
+        const auto link = [](double second, bool isCut) {
+            return with(traced(second, "student", kind::linkChanged, {{"from", "a"}, {"to", "b"}}), "cut", isCut);
+        };
+        const auto gossip = [](double second, const char* message, const char* transport) {
+            return traced(second, "a", kind::gossipSend, {{"to", "b"}, {"message", message}, {"transport", transport}});
+        };
+        const auto history = after<GossipHistory>({gossip(0, "nflog", "udp"), link(1, true), gossip(2, "ping", "udp"),
+            gossip(2, "nflog", "tcp"), gossip(4, "nflog", "udp"), link(6, false), gossip(7, "nflog", "udp")});
+        QVERIFY(history.lost(timeAt(3)).empty());
+        QVERIFY((history.lost(timeAt(5)) == std::vector<LostGossip>{{.from = "a", .to = "b"}}));
+        QVERIFY(history.lost(timeAt(8)).empty());
+    }
+
+    void anExerciseShowsItsPoint_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QStringList>("shown");
+        const auto row = [](const char* name, const QStringList& shown) { QTest::newRow(name) << name << shown; };
+        row("lose-one-prometheus", {"by prometheus-2", "its scrapes of prometheus-2", "from alertmanager-"});
+        row("silence-sync", {"written here", "from alertmanager-2", "expired: "});
+        row("split-brain", {"duplicate", "log entry lost"});
+        row("silence-in-a-split", {"silence lost"});
+        row("ill-pager", {"failed 2×", "duplicate"});
+        row("watchdog", {"no heartbeat"});
+        row("false-all-clear", {"false “resolved”"});
+        row("when-will-it-ring", {"reminder"});
+    }
+
+    /// It has no mark but those of its row, the phone counts as the card does, and the past is what was shown then.
+    void anExerciseShowsItsPoint()
+    {
+        QFETCH(const QString, name);
+        QFETCH(const QStringList, shown);
+        StateHistory history;
+        QString said;
+        std::vector<std::pair<lab::Snapshot, PictureState>> moments;
+        test::playLab(name, [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
+            history.add(events);
+            const auto state = history.at(snapshot, history.partsAt(snapshot.guide, snapshot.now));
+            for (const auto& node : snapshot.nodes) {
+                said += StateText::spoken(state, node) + u'\n';
+                if (const auto* card = state.of(node.name); card && card->phone)
+                    QCOMPARE(card->phone->received, node.notificationsSent);
+            }
+            moments.emplace_back(snapshot, state);
+        });
+        for (const auto& words : shown)
+            QVERIFY2(said.contains(words), qPrintable(words));
+        for (const QString mark : {"duplicate", "false “resolved”", "failed 2×", "no heartbeat"})
+            QVERIFY2(shown.contains(mark) || !said.contains(mark), qPrintable(mark));
+        for (const auto& [snapshot, then] : moments) {
+            const auto past = history.at(snapshot, then.parts);
+            QVERIFY(past.hasSameParts(then) && past.lost == then.lost);
+            for (const auto& [node, card] : then.cards) {
+                const auto& again = *past.of(node);
+                QVERIFY2(again.scrapes == card.scrapes && again.log == card.log && again.silences == card.silences &&
+                        again.phone == card.phone,
+                    node.c_str());
+            }
+        }
+    }
+};
+
+HALAB_TEST(StateHistoryTest, "state_history")
+#include "state_history_test.moc"
