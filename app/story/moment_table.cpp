@@ -117,7 +117,9 @@ MomentTable::MomentTable(QWidget* parent)
     setAccessibleName(tr("What happened, with its source"));
     setModel(m_model);
     makeRowTable(*this);
-    setTextElideMode(Qt::ElideMiddle);
+    setWordWrap(true);
+    setTextElideMode(Qt::ElideMiddle); // of one long word
+    setVerticalScrollMode(ScrollPerPixel);
     setHorizontalScrollMode(ScrollPerPixel);
     connect(selectionModel(), &QItemSelectionModel::currentRowChanged, this,
         [this](const QModelIndex& current) { Q_EMIT chosenChanged(current.isValid() ? current.row() : -1); });
@@ -178,17 +180,18 @@ int MomentTable::heightOf(int rows) const
 void MomentTable::fitColumns()
 {
     verticalHeader()->setDefaultSectionSize(Theme::letter() + 13);
-    for (const int column : {MomentModel::Time, MomentModel::Node, MomentModel::What})
-        resizeColumnToContents(column);
-    const int room = viewport()->width();
-    constexpr double whatShare = 0.42; // of the room, at most
-    if (columnWidth(MomentModel::What) > room * whatShare)
-        setColumnWidth(MomentModel::What, int(room * whatShare));
-    int used = 0;
-    for (const int column : {MomentModel::Time, MomentModel::Node, MomentModel::What})
-        used += columnWidth(column);
-    constexpr int howLetters = 14;
-    setColumnWidth(MomentModel::How, std::max(room - used, howLetters * Theme::letter()));
+    resizeColumnsToContents();
+    // What happened gets all the room that its source does not need, and wraps where that is too little.
+    constexpr double howShare = 0.4;
+    constexpr int lettersMin = 14;
+    const int least = lettersMin * Theme::letter();
+    const int room = viewport()->width() - columnWidth(MomentModel::Time) - columnWidth(MomentModel::Node);
+    const int how = std::min(columnWidth(MomentModel::How), int(room * howShare));
+    setColumnWidth(MomentModel::What, std::max(std::min(columnWidth(MomentModel::What), room - how), least));
+    setColumnWidth(MomentModel::How,
+        std::max(room - columnWidth(MomentModel::What), std::min(columnWidth(MomentModel::How), least)));
+    for (int row = 0; row < m_model->rowCount(); ++row)
+        setRowHeight(row, std::max(sizeHintForRow(row), verticalHeader()->defaultSectionSize()));
 }
 
 void MomentTable::resizeEvent(QResizeEvent* event)

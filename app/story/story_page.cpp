@@ -70,38 +70,16 @@ QString choiceOf(const Story& story, const Explanation& explanation)
     const auto& messages = story.messages;
     if (messages.empty())
         return story.uncertain > 0 ? StoryPage::tr("none accepted") : StoryPage::tr("none sent");
-    if (explanation.cause == "retries" || explanation.cause == "interrupted")
+    if (explanation.about.size() < 2)
         return StoryPage::tr("failed attempts");
-    const auto i = explanation.message;
-    if (!story.other.empty() || i == 0 || i >= messages.size())
-        return StoryPage::tr("2, %1 apart").arg(wordsOf(explain::spanWords(messages.back().at - messages.front().at)));
-    return StoryPage::tr("%1, %2 later, %3")
-        .arg(wordsOf(explain::ordinalWords(i + 1)), wordsOf(explain::spanWords(messages[i].at - messages[i - 1].at)),
-            wordsOf(explain::clockWords(messages[i].at).substr(0, 8)));
-}
-
-/// Which one of its messages somebody asks about.
-std::size_t messageAt(const Story& story, Time received)
-{
-    const auto distance = [&](const explain::Delivered& message) { return std::chrono::abs(message.at - received); };
-    return std::size_t(std::ranges::min_element(story.messages, {}, distance) - story.messages.begin());
-}
-
-/// What there is to explain about a message: itself, or one too many before it, since the group was last resolved.
-/// -1: nothing.
-int explanationOf(const Story& story, std::size_t message)
-{
-    const auto find = [&](std::size_t about, bool isExpected) {
-        const auto found = std::ranges::find_if(story.explanations,
-            [&](const Explanation& one) { return one.message == about && one.ruling.isExpected == isExpected; });
-        return found == story.explanations.end() ? -1 : int(found - story.explanations.begin());
-    };
-    for (auto i = message;; --i) {
-        if (const int found = find(i, false); found >= 0)
-            return found;
-        if (i == 0 || story.messages[i - 1].isOver)
-            return find(message, true);
-    }
+    const auto at = explanation.about.back().message->cameAt();
+    const auto later = wordsOf(explain::spanWords(at - explanation.about.front().message->cameAt()));
+    if (explanation.message == 0) // it follows one of another story
+        return StoryPage::tr("2, %1 apart").arg(later);
+    const auto text = StoryPage::tr("%1, %2 later, %3")
+                          .arg(wordsOf(explain::ordinalWords(explanation.message + 1)), later,
+                              wordsOf(explain::clockWords(at).substr(0, 8)));
+    return explanation.ruling.isExpected ? text : StoryPage::tr("%1 (unexpected)").arg(text);
 }
 
 /// Where nothing has to be explained.
@@ -205,6 +183,7 @@ void StoryPage::readEvents(std::vector<Event> events)
 
 void StoryPage::take(Account account)
 {
+    m_shown = {};
     m_account = std::move(account);
     QStringList names;
     const auto folder = commonFolder(m_account.files);
@@ -243,44 +222,25 @@ void StoryPage::fillGroups()
 
 void StoryPage::showStoryOf(const QString& group, const QString& receiver, const QString& received)
 {
-    const auto same = [&](const Story& story, const auto& groupOf) {
-        return shownLine(story.target.receiver) == receiver &&
-            groupOf(story.target.group) == groupOf(group.toStdString());
+    const auto key = group.toStdString();
+    const auto at = parseRfc3339(received.toStdString());
+    // Each integration of a receiver has a story: the one is meant that has the notification.
+    const auto distance = [&](const Story& story) {
+        auto out = Duration::max();
+        if (shownLine(story.target.receiver) != receiver)
+            return out;
+        for (const auto& message : story.messages)
+            if (message.group == key)
+                out = std::min(out, at ? std::chrono::abs(message.at - at->instant) : Duration{});
+        return out;
     };
     const auto& stories = m_account.stories;
-    const auto find = [&](const auto& groupOf) {
-        return std::ranges::find_if(stories, [&](const Story& story) { return same(story, groupOf); });
-    };
-    auto found = find([](const std::string& key) { return key; });
-    if (found == stories.end()) // one of many alike, of which the first one tells
-        found = find([](const std::string& key) { return explain::routeOfGroup(key); });
-    if (found == stories.end() || found - stories.begin() >= m_groups->count())
+    const auto found = std::ranges::min_element(stories, {}, distance);
+    if (found == stories.end() || distance(*found) == Duration::max() || found - stories.begin() >= m_groups->count())
         return;
     m_groups->setCurrentIndex(int(found - stories.begin()));
-    if (const auto at = parseRfc3339(received.toStdString()))
-        showNotification(at->instant);
-}
-
-/// A group that was notified of several times has old notifications to explain, too.
-void StoryPage::showNotification(Time received)
-{
-    const auto* one = story();
-    if (!one || one->messages.empty() || !one->other.empty()) // two groups have one explanation
-        return;
-    const int index = explanationOf(*one, messageAt(*one, received));
-    if (index < 0)
-        return;
-    m_messages->setCurrentIndex(index);
-    const auto& message = one->messages[one->explanations[std::size_t(index)].message];
-    const auto isBehind = [&](const explain::Moment& moment) {
-        return moment.kind == explain::What::Looked && moment.member == message.member && moment.at <= message.at;
-    };
-    const auto looked = std::find_if(one->moments.rbegin(), one->moments.rend(), isBehind);
-    if (looked == one->moments.rend())
-        return;
-    const int moment = int(one->moments.rend() - looked) - 1;
-    m_moments->choose(moment);
-    showMoment(moment);
+    if (const auto answer = at ? found->answerAbout(at->instant) : std::nullopt)
+        m_messages->setCurrentIndex(int(*answer));
 }
 
 const Story* StoryPage::story() const
@@ -307,30 +267,36 @@ void StoryPage::showStory()
         m_messages->setCurrentIndex(std::max(first, m_messages->count() > 0 ? 0 : -1));
     }
     m_messages->setEnabled(m_messages->count() > 1);
+    showExplanation();
+}
+
+void StoryPage::showMoments()
+{
+    const auto& moments = m_shown.moments;
     std::vector<std::string> members;
     for (const auto& [name, member] : m_account.members)
         if (member.hasLog)
             members.push_back(name);
-    m_lanes->show(*one, members);
-    m_moments->show(one->moments, commonFolder(m_account.files));
-    m_about->setText(members.size() == 1 ? tr("One group, one Alertmanager")
-                                         : tr("One group, %1 Alertmanagers").arg(members.size()));
-    m_date->setText(one->moments.empty()
+    m_lanes->show(m_shown, members);
+    m_moments->show(moments, commonFolder(m_account.files));
+    m_about->setText(tr("%1, %2").arg(wordsOf(explain::countWords(m_shown.others.size() + 1, "group")),
+        wordsOf(explain::countWords(members.size(), "Alertmanager"))));
+    m_date->setText(moments.empty()
             ? QString()
-            : tr("%1, UTC").arg(wordsOf(explain::dateWords(one->moments.front().at))) + clocksTold());
-    const auto observed = std::ranges::count(one->moments, true, &explain::Moment::isObserved);
-    const auto concluded = int(one->moments.size()) - int(observed);
+            : tr("%1, UTC").arg(wordsOf(explain::dateWords(moments.front().at))) + clocksTold());
+    const auto observed = std::ranges::count(moments, true, &explain::Moment::isObserved);
+    const auto concluded = int(moments.size()) - int(observed);
     m_counts->setText(m_isLive ? wordsOf(explain::countWords(std::size_t(observed), "event"))
                                : tr("%1, %2").arg(wordsOf(explain::countWords(std::size_t(observed), "log line")),
                                      wordsOf(explain::countWords(std::size_t(concluded), "conclusion"))));
     for (auto* chip : {m_observed, m_concluded})
         chip->setVisible(concluded > 0 || !m_isLive);
     showKinds();
-    showExplanation();
-    // What the answer is built on, or the last thing that happened.
-    const auto looked = std::ranges::find(one->moments, explain::What::Looked, &explain::Moment::kind);
-    m_moments->choose(looked == one->moments.end() ? -1 : int(looked - one->moments.begin()));
-    showMoment(looked == one->moments.end() ? -1 : int(looked - one->moments.begin()));
+    // What the answer is built on.
+    const auto looked = std::ranges::find(moments, explain::What::Looked, &explain::Moment::kind);
+    const int chosen = looked == moments.end() ? -1 : int(looked - moments.begin());
+    m_moments->choose(chosen);
+    showMoment(chosen);
 }
 
 /// Clocks that were put right, and lines that do not say whose they are.
@@ -353,7 +319,9 @@ void StoryPage::showExplanation()
     if (!one)
         return;
     const int index = m_messages->currentIndex();
-    const auto told = index < 0 ? toldOnce(*one) : one->explanations[std::size_t(index)];
+    m_shown = index < 0 ? *one : m_account.closeUp(*one, std::size_t(index));
+    showMoments();
+    const auto told = index < 0 ? toldOnce(*one) : m_shown.explanations.front();
     const auto& ruling = told.ruling;
     m_answer->setText(shownText(ruling.answer));
     m_because->setText(shownText(ruling.because));
@@ -390,6 +358,7 @@ void StoryPage::showExplanation()
     side(0, tr("How to prevent this"), shownText(ruling.advice), {}, plays);
     side(1, tr("Ruled out"), {}, rows(told.excluded, CardRow::Mark::Done));
     side(2, tr("Not known"), {}, rows(told.missing, CardRow::Mark::Todo));
+    m_side.front()->parentWidget()->setHidden(std::ranges::all_of(m_side, &QWidget::isHidden));
     arrange();
 }
 
@@ -414,18 +383,19 @@ void StoryPage::play(const QString& how)
 
 void StoryPage::showMoment(int moment)
 {
-    const auto* one = story();
+    const auto& moments = m_shown.moments;
     m_lanes->choose(moment);
-    if (!one || moment < 0 || moment >= int(one->moments.size())) {
-        m_line->setText(tr("Select a row or a mark to see its log line."));
+    if (moment < 0 || moment >= int(moments.size())) {
+        m_line->setText(m_isLive ? tr("Double-click a row to see that moment in the lab.")
+                                 : tr("Select a row or a mark to see its log line."));
         return;
     }
-    const auto& source = one->moments[std::size_t(moment)].source;
+    const auto& source = moments[std::size_t(moment)].source;
     if (source.event != 0 || m_isLive)
         m_line->setText(tr("Press Enter or double-click to see this moment in the lab."));
     else
         m_line->setText(source.line > 0 ? breakable(lineOf(source))
-                                        : tr("Concluded: %1").arg(shownText(one->moments[std::size_t(moment)].how)));
+                                        : tr("Concluded: %1").arg(shownText(moments[std::size_t(moment)].how)));
 }
 
 /// As it stands in the log, if that is still there.
@@ -445,14 +415,14 @@ QString StoryPage::lineOf(const explain::Source& source) const
 
 void StoryPage::openMoment(int moment)
 {
-    const auto* one = story();
-    if (!one || moment >= int(one->moments.size()))
+    const auto& moments = m_shown.moments;
+    if (moment >= int(moments.size()))
         return;
     // What was concluded has no event of its own: the one before it is the place.
-    while (moment >= 0 && one->moments[std::size_t(moment)].source.event == 0)
+    while (moment >= 0 && moments[std::size_t(moment)].source.event == 0)
         --moment;
     if (moment >= 0)
-        Q_EMIT eventWanted(one->moments[std::size_t(moment)].source.event);
+        Q_EMIT eventWanted(moments[std::size_t(moment)].source.event);
 }
 
 void StoryPage::showKinds()
@@ -464,10 +434,9 @@ void StoryPage::showKinds()
 
 QString StoryPage::text() const
 {
-    const auto* one = story();
     QString out;
-    if (one)
-        for (const auto& line : explain::writeText(m_account, *one))
+    if (story())
+        for (const auto& line : explain::writeText(m_account, m_shown))
             out += shownText(line) + u'\n';
     return out;
 }

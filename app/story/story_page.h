@@ -54,6 +54,8 @@ public:
 
     bool isReading() const { return m_isReading; }
     const explain::Account& account() const { return m_account; }
+    /// The story with the chosen explanation alone, and the moments that are drawn.
+    const explain::Story& shown() const { return m_shown; }
     StoryLanes* lanes() const { return m_lanes; }
     MomentTable* moments() const { return m_moments; }
 
@@ -86,7 +88,7 @@ private:
     void fillGroups();
     void showStory();
     void showExplanation();
-    void showNotification(Time received);
+    void showMoments();
     void play(const QString& how); ///< "playBetter", or "playAgain"
     void showMoment(int moment);
     QString lineOf(const explain::Source& source) const;
@@ -97,6 +99,7 @@ private:
     const explain::Story* story() const;
 
     explain::Account m_account;
+    explain::Story m_shown;
     QStringList m_paths;
     bool m_isReading = false, m_isLive = false; ///< live: of nodes that run here
     std::shared_ptr<char> m_alive = std::make_shared<char>(0); ///< gone with this page

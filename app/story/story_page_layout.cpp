@@ -133,7 +133,7 @@ QFrame* StoryPage::makeTopBar()
     m_theme = makeIconButton(bar, "storyTheme", tr("Light or dark"), QStringLiteral("Ctrl+T"));
     row->addWidget(m_back);
     row->addSpacing(4);
-    row->addWidget(m_title, 1);
+    row->addWidget(m_title);
     row->addWidget(makeChoice(), 2);
     row->addWidget(m_copy);
     row->addWidget(m_theme);

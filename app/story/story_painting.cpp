@@ -234,7 +234,8 @@ void StoryLanes::paintMark(QPainter& painter, const RunMarkPlace& mark) const
         drawGlyph(painter, mark.at, m_sizes.mark * 1.1, Glyph::LogEntry);
         break;
     case What::Sent:
-        if (moment.isOpen) { // no answer, no check mark
+    case What::Unconfirmed:
+        if (moment.isOpen || moment.kind == What::Unconfirmed) { // no answer, no check mark
             painter.setBrush(colors.panel);
             painter.setPen(QPen(colors.notification, 1.8));
             painter.drawEllipse(mark.at, r * 0.8, r * 0.8);
@@ -253,6 +254,7 @@ void StoryLanes::paintMark(QPainter& painter, const RunMarkPlace& mark) const
         disc(colors.muted, Symbol::Play);
         break;
     case What::Stopping:
+    case What::Killed:
         disc(colors.muted, Symbol::Stop);
         break;
     case What::Slept:

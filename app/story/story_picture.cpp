@@ -32,7 +32,9 @@ MarkWords wordsOf(const Moment& moment)
 {
     switch (moment.kind) {
     case What::AlertCame:
-        return {shownLine(moment.brief), QStringLiteral("alert")};
+        return {(moment.isResolved ? StoryText::tr("%1: resolved") : StoryText::tr("%1: firing"))
+                    .arg(shownLine(moment.brief)),
+            moment.isResolved ? QStringLiteral("ok") : QStringLiteral("alert")};
     case What::Flushed:
         return {StoryText::tr("flush"), {}};
     case What::Looked:
@@ -40,13 +42,19 @@ MarkWords wordsOf(const Moment& moment)
     case What::KeptSilent:
         return {StoryText::tr("stays quiet"), QStringLiteral("ok"), true};
     case What::EntryCame:
-        return {StoryText::tr("log entry: already sent"), QStringLiteral("gossip")};
+        return {StoryText::tr("log entry arrives"), QStringLiteral("gossip")};
     case What::AttemptFailed:
         return {StoryText::tr("failed"), QStringLiteral("alert")};
     case What::GaveUp:
         return {StoryText::tr("gives up"), QStringLiteral("alert")};
     case What::Started:
         return {StoryText::tr("started"), {}, true};
+    case What::Unconfirmed:
+        return {StoryText::tr("not confirmed"), QStringLiteral("alert")};
+    case What::ConfigLoaded:
+        return {StoryText::tr("loads its configuration"), {}, true};
+    case What::Killed:
+        return {StoryText::tr("killed"), {}, true};
     case What::Stopping:
         return {StoryText::tr("stopping"), {}, true};
     default:

@@ -17,7 +17,7 @@ namespace halab::app {
 
 /// What a member was at between two moments.
 struct Stretch {
-    enum class Doing { Gathers, Waits, Tells, Sleeps };
+    enum class Doing { Gathers, Waits, Retries, Tells, Sleeps };
 
     std::string member;
     Time from = zeroTime, until = zeroTime;

@@ -8,6 +8,7 @@
 
 #include <map>
 #include <optional>
+#include <utility>
 
 namespace halab::app {
 
@@ -22,18 +23,23 @@ struct StretchText {
 
 QString spanOf(Time from, Time until) { return QString::fromStdString(explain::spanWords(until - from)); }
 
-/// What a member did since its last message.
+/// What a member did since its last flush.
 struct Progress {
-    std::optional<Time> came, flushed, looked;
+    std::optional<Time> flushed, looked;
+    std::optional<Time> failing; ///< since its first attempt, which failed
+    std::optional<std::size_t> wait; ///< of the stretches: one that is known before it is over
 };
 
 class StretchReader {
 public:
     explicit StretchReader(const explain::Story& story)
         : m_receiver(shownLine(story.target.receiver))
+        , m_positions(story.positions)
     {
         for (const auto& moment : story.moments)
             take(moment);
+        for (auto moment = story.moments.rbegin(); moment != story.moments.rend(); ++moment)
+            endRetries(*moment, moment->at); // that go on
     }
 
     std::vector<Stretch> stretches;
@@ -60,38 +66,72 @@ private:
         add(moment, from, until, Stretch::Doing::Waits, StretchText::tr("waits for its turn: %1").arg(span), span);
     }
 
+    /// Logs do not tell of a wait. It is the time from the flush to the first attempt, except at position 0.
+    void concludeWait(const Moment& moment, Time until)
+    {
+        const auto& now = m_members[moment.member];
+        const auto position = m_positions.find(moment.member);
+        const bool isFirst = position != m_positions.end() && position->second == 0;
+        if (!isFirst && !now.looked && now.flushed && until - *now.flushed > std::chrono::milliseconds{100})
+            addWait(moment, *now.flushed, until);
+    }
+
+    void endRetries(const Moment& moment, Time until)
+    {
+        if (const auto since = std::exchange(m_members[moment.member].failing, std::nullopt))
+            add(moment, *since, until, Stretch::Doing::Retries,
+                StretchText::tr("tries again for %1").arg(spanOf(*since, until)), StretchText::tr("tries again"));
+    }
+
+    /// A reload, a stop or a kill ends what the member was at.
+    void cutShort(const Moment& moment)
+    {
+        endRetries(moment, moment.at);
+        auto& now = m_members[moment.member];
+        if (now.wait && stretches[*now.wait].until > moment.at) {
+            auto& wait = stretches[*now.wait];
+            wait.until = moment.at;
+            wait.text = wait.brief = StretchText::tr("waits for its turn");
+        }
+        now = {};
+    }
+
     void take(const Moment& moment)
     {
         auto& now = m_members[moment.member];
+        const auto took = moment.took.value_or(Duration{});
         switch (moment.kind) {
-        case What::AlertCame:
-            if (!now.came)
-                now.came = moment.at;
-            break;
         case What::Flushed:
-            if (now.came) {
-                const auto span = spanOf(*now.came, moment.at);
-                add(moment, *now.came, moment.at, Stretch::Doing::Gathers,
-                    StretchText::tr("collects alerts for %1").arg(span), span);
-            }
-            now = {.came = {}, .flushed = moment.at, .looked = {}};
+            endRetries(moment, moment.at);
+            add(moment, moment.at - took, moment.at, Stretch::Doing::Gathers,
+                StretchText::tr("collects alerts for %1").arg(spanOf(moment.at - took, moment.at)),
+                spanOf(moment.at - took, moment.at));
+            now = {.flushed = moment.at, .looked = {}, .failing = {}, .wait = {}};
             break;
         case What::Waited: // it begins here
-            addWait(moment, moment.at, moment.at + moment.took.value_or(Duration{}));
-            now.looked = moment.at + moment.took.value_or(Duration{});
+            if (took > Duration{})
+                now.wait = stretches.size();
+            addWait(moment, moment.at, moment.at + took);
+            now.looked = moment.at + took;
             break;
         case What::Looked:
-            if (!now.looked && now.flushed)
-                addWait(moment, *now.flushed, moment.at);
+            if (!moment.isObserved)
+                concludeWait(moment, moment.at);
             now.looked = moment.at;
+            break;
+        case What::AttemptFailed:
+            now.failing = now.failing.value_or(moment.at - took);
             break;
         case What::Sent:
             sent(moment, now);
             break;
+        case What::GaveUp:
+        case What::Stopping:
+        case What::Killed:
+            cutShort(moment);
+            break;
         case What::Slept:
-            if (moment.took)
-                add(moment, moment.at - *moment.took, moment.at, Stretch::Doing::Sleeps, StretchText::tr("suspended"),
-                    {});
+            add(moment, moment.at - took, moment.at, Stretch::Doing::Sleeps, StretchText::tr("suspended"), {});
             break;
         default:
             break;
@@ -100,10 +140,13 @@ private:
 
     void sent(const Moment& moment, Progress& now)
     {
-        const auto began =
-            moment.took ? moment.at - *moment.took : now.looked.value_or(now.flushed.value_or(moment.at));
-        if (!now.looked && now.flushed && began - *now.flushed > std::chrono::milliseconds{100})
-            addWait(moment, *now.flushed, began);
+        // Without its duration, only a first attempt is known to have begun with the member's turn.
+        auto began = moment.at - moment.took.value_or(Duration{});
+        if (!moment.took && moment.attempt == 1)
+            began = now.looked.value_or(now.flushed.value_or(moment.at));
+        if (moment.attempt == 1 && moment.source.event == 0)
+            concludeWait(moment, began);
+        endRetries(moment, began);
         const auto span = spanOf(began, moment.at);
         const auto receiver = m_receiver.isEmpty() ? StretchText::tr("the receiver") : m_receiver;
         const auto brief = StretchText::tr("notifies %1").arg(receiver);
@@ -113,6 +156,7 @@ private:
     }
 
     QString m_receiver;
+    std::map<std::string, int> m_positions;
     std::map<std::string, Progress> m_members;
 };
 
@@ -124,6 +168,8 @@ QString Stretch::meaning(Doing doing)
     case Doing::Gathers:
     case Doing::Waits:
         return QStringLiteral("pending");
+    case Doing::Retries:
+        return QStringLiteral("alert");
     case Doing::Tells:
         return QStringLiteral("notification");
     case Doing::Sleeps:

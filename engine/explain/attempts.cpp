@@ -31,11 +31,11 @@ Reach reachOf(const Fact& failure)
     static const Phrases neverLeft{"connection refused", "no such host", "no route to host", "network is unreachable",
         "dial tcp", "dial udp", "x509:", "tls:", "proxyconnect", "unsupported protocol", "template:"};
     static const Phrases answered{"status code", "status:", "unexpected status", "response code", "Bad Request"};
-    if (failure.source.event != 0 && !failure.arrived) // nodes that run here tell all
+    if (failure.source.event != 0) // nodes that run here tell what has arrived, and that is a message of its own
         return Reach::Never;
-    return hasOne(failure.text, answered)                     ? Reach::Answered
-        : !failure.arrived && hasOne(failure.text, neverLeft) ? Reach::Never
-                                                              : Reach::Perhaps;
+    if (hasOne(failure.text, answered))
+        return Reach::Answered;
+    return hasOne(failure.text, neverLeft) ? Reach::Never : Reach::Perhaps;
 }
 
 /// An error without what Alertmanager puts before it.
@@ -152,8 +152,7 @@ std::vector<Effort> effortsOf(const Record& record, const Cluster& cluster, cons
         if (fact->what == What::AttemptFailed) {
             failures.add(*fact);
         } else if (fact->what == What::GaveUp) {
-            const int made = fact->source.event != 0 ? 1 : fact->number; // nodes that run here tell of each one
-            if (const int attempts = std::max(made, failures.attempts()); attempts > 0) {
+            if (const int attempts = std::max(fact->number, failures.attempts()); attempts > 0) {
                 failures.end(*fact, attempts);
                 out.push_back(ended(*fact, failures, attempts, false));
                 out.back().interruption = interruptionOf(record, *fact);
@@ -182,9 +181,12 @@ Explanation explainRetries(const GroupHistory& history, const std::vector<Effort
     Explanation out{.cause = "retries"};
     out.ruling.is = Answer::Yes;
     out.ruling.isExpected = uncertain == 0;
+    const auto failure = std::ranges::find(history.facts, What::AttemptFailed, &Fact::what);
+    if (failure != history.facts.end())
+        out.ruling.facts = {*failure};
     if (uncertain == 0) {
-        out.ruling.answer =
-            filled(Words::tr("%1 could not be reached at first: %2 (%3)."), {receiver, error, whoTried(efforts)});
+        out.ruling.answer = filled(
+            Words::tr("Not every attempt to notify %1 succeeded: %2 (%3)."), {receiver, error, whoTried(efforts)});
         return out;
     }
     out.ruling.answer = filled(Words::tr("%1 may have received %2, because Alertmanager tried again: %3."),

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 #include <string_view>
 
 namespace halab::explain {
@@ -17,14 +18,17 @@ struct Cause {
     Ruling (*rule)(const Repeat& repeat);
 };
 
-constexpr std::array causes{
-    Cause{"overtaken", rulings::overtaken},
+/// Of two messages about one group.
+constexpr std::array withinGroup{
+    Cause{"servers-disagree", rulings::serversDisagree},
+    Cause{"ran-out", rulings::ranOut},
     Cause{"resolved-missed", rulings::resolvedMissed},
+    Cause{"overtaken", rulings::overtaken},
     Cause{"news", rulings::news},
     Cause{"reminder", rulings::reminder},
-    Cause{"two-configurations", rulings::twoConfigurations},
     Cause{"two-alerts", rulings::twoAlerts},
     Cause{"two-routes", rulings::twoRoutes},
+    Cause{"unconfirmed", rulings::unconfirmed},
     Cause{"forgotten", rulings::forgotten},
     Cause{"not-connected", rulings::apart},
     Cause{"udp-blocked", rulings::udpBlocked},
@@ -33,8 +37,34 @@ constexpr std::array causes{
     Cause{"slept", rulings::slept},
 };
 
+constexpr std::array acrossGroups{
+    Cause{"two-integrations", rulings::twoIntegrations},
+    Cause{"two-configurations", rulings::twoConfigurations},
+    Cause{"regrouped", rulings::regrouped},
+    Cause{"two-alerts", rulings::twoAlerts},
+    Cause{"two-routes", rulings::twoRoutes},
+};
+
+std::span<const Cause> causesOf(const Repeat& repeat)
+{
+    if (&repeat.history == &repeat.earlier)
+        return withinGroup;
+    return acrossGroups;
+}
+
+/// Of nodes that run here no log can be added.
+Ruling whatIsSeen(const Repeat& repeat)
+{
+    return {.answer = filled(Words::tr("%1 came from %2, %3 after one from %4. HA Lab does not know why."),
+                {rulings::theMessage(repeat), repeat.again.member,
+                    spanWords(repeat.again.cameAt() - repeat.before.cameAt()), repeat.before.member}),
+        .because = Words::tr("None of the causes that it knows fits the events below.")};
+}
+
 Ruling whatIsMissing(const Repeat& repeat)
 {
+    if (repeat.again.source.event != 0)
+        return whatIsSeen(repeat);
     const auto quiet = quietMembers(repeat.record);
     const bool isLogMissing = repeat.before.member.empty() || repeat.again.member.empty();
     return {
@@ -62,10 +92,21 @@ std::string rulings::theMessage(const Repeat& repeat)
     return filled(Words::tr("The %1 notification"), {ordinalWords(repeat.number)});
 }
 
+std::string rulings::networkAdvice()
+{
+    return Words::tr("Check the network between the Alertmanagers: the cluster port (9094 by default) must be open for "
+                     "UDP and TCP.");
+}
+
+std::string rulings::expectDuplicates()
+{
+    return Words::tr("No setting rules this out. A receiver should expect duplicates: they have the same groupKey.");
+}
+
 Explanation explainRepeat(const Repeat& repeat)
 {
     Explanation out;
-    for (const auto& cause : causes_detail::causes) {
+    for (const auto& cause : causes_detail::causesOf(repeat)) {
         auto ruling = cause.rule(repeat);
         if (ruling.is == Answer::Yes) {
             out.cause = cause.name;

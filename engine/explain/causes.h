@@ -6,6 +6,7 @@
 #include "explain/cluster.h"
 #include "explain/group_history.h"
 #include "explain/record.h"
+#include "explain/reports.h"
 
 #include <cstddef>
 #include <optional>
@@ -18,11 +19,12 @@ namespace halab::explain {
 struct Repeat {
     const Record& record;
     const Cluster& cluster;
+    const Reports& reports;
     const GroupHistory& history; ///< of `again`
     const GroupHistory& earlier; ///< of `before`: the same, unless another group was told of
     const Message& before;
     const Message& again;
-    std::size_t number = 2; ///< which message of its group came again
+    std::size_t number = 2; ///< which message of its story came again
 };
 
 /// When a member looked into its notification log. It follows from other lines, and stands in no log itself.
@@ -50,11 +52,13 @@ struct Ruling {
     bool isExpected = false; ///< nothing is wrong: it had news, or was a reminder
     std::vector<Conclusion> conclusions = {};
     std::optional<Replay> replay = {};
+    std::vector<const Fact*> facts = {}; ///< that it rests on, besides the flushes of its messages
 };
 
 struct Explanation {
     std::string cause = {}; ///< "short-turn"; "unknown" if none fits
     std::size_t message = 0; ///< which one of its story it is about; 0 for a story without messages
+    std::vector<Place> about = {}; ///< that message, after the one that it is compared with, if any
     Ruling ruling = {};
     std::vector<std::string> excluded = {}, missing = {};
 };

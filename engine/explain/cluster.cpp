@@ -5,40 +5,17 @@
 
 namespace halab::explain {
 
-namespace cluster_detail {
-
-bool hasOne(const std::map<std::string, std::vector<Time>>& times, const std::string& member, Time after, Time before)
-{
-    const auto own = times.find(member);
-    if (own == times.end())
-        return false;
-    const auto first = std::upper_bound(own->second.begin(), own->second.end(), after);
-    return first != own->second.end() && *first < before;
-}
-
-} // namespace cluster_detail
-
 Cluster::Cluster(const Record& record)
+    : m_links(record.links)
 {
-    for (const auto& [name, member] : record.members) {
-        if (!member.id.empty()) // a node that runs here: it is called what others call it
-            m_states[name].push_back({.since = member.from,
-                .own = member.id,
-                .isWhole = true,
-                .names = {member.id},
-                .counted = 0,
-                .position = {}});
-    }
     for (const auto& fact : record.facts)
         take(fact, record.members.contains(fact.member) && record.members.at(fact.member).tellsAll);
 }
 
 void Cluster::take(const Fact& fact, bool tellsAll)
 {
-    if (fact.what == What::Started)
-        m_starts[fact.member].push_back(fact.at);
-    if (fact.what == What::Stopping)
-        m_stops[fact.member].push_back(fact.at);
+    if (isOfLife(fact.what))
+        m_lives[fact.member].push_back(&fact);
     if (fact.what == What::Slept && fact.took)
         m_silences.push_back({.name = fact.member, .from = fact.at - *fact.took, .until = fact.at});
     if (fact.what == What::PeerSuspected)
@@ -58,6 +35,13 @@ void Cluster::take(const Fact& fact, bool tellsAll)
         next.counted = fact.number;
     if (fact.what == What::Started && fact.source.line > 0) {
         next = {.since = fact.at, .own = {}, .isWhole = tellsAll, .names = {}, .counted = 0, .position = {}};
+    } else if (fact.what == What::Started) { // a node that runs here: it is called what others call it
+        next = {.since = fact.at,
+            .own = fact.member,
+            .isWhole = true,
+            .names = {fact.member},
+            .counted = 0,
+            .position = {}};
     } else if (fact.what == What::PeerSeen) {
         if (next.own.empty() && next.names.empty() && next.isWhole)
             next.own = fact.peer; // a member that starts joins itself first
@@ -131,14 +115,55 @@ bool Cluster::wasUdpBlocked(const std::string& member, const std::string& other,
     });
 }
 
-bool Cluster::wasStarted(const std::string& member, Time after, Time before) const
+const std::vector<const Fact*>& Cluster::life(const std::string& member) const
 {
-    return cluster_detail::hasOne(m_starts, member, after, before);
+    static const std::vector<const Fact*> none;
+    const auto found = m_lives.find(member);
+    return found == m_lives.end() ? none : found->second;
 }
 
-bool Cluster::wasStopped(const std::string& member, Time after, Time before) const
+const Fact* Cluster::first(What what, const std::string& member, Time after, Time before) const
 {
-    return cluster_detail::hasOne(m_stops, member, after, before);
+    const auto& facts = life(member);
+    for (auto it = std::ranges::upper_bound(facts, after, {}, &Fact::at); it != facts.end() && (*it)->at < before; ++it)
+        if ((*it)->what == what)
+            return *it;
+    return nullptr;
+}
+
+bool Cluster::wasStarted(const std::string& member, Time after, Time before) const
+{
+    return first(What::Started, member, after, before) != nullptr;
+}
+
+const Fact* Cluster::lastLoad(const std::string& member, Time at) const
+{
+    const auto& facts = life(member);
+    const auto found = std::find_if(std::make_reverse_iterator(std::ranges::upper_bound(facts, at, {}, &Fact::at)),
+        facts.rend(), [](const Fact* fact) { return fact->what == What::Started || fact->what == What::ConfigLoaded; });
+    return found == facts.rend() ? nullptr : *found;
+}
+
+bool Cluster::wasDown(const std::string& member, Time at) const
+{
+    const auto* loaded = lastLoad(member, at);
+    const auto since = loaded == nullptr ? Time::min() : loaded->at;
+    return first(What::Stopping, member, since, at) != nullptr || first(What::Killed, member, since, at) != nullptr;
+}
+
+const Fact* Cluster::pause(const std::string& member, Time from, Time until) const
+{
+    const auto* next = first(What::Slept, member, from - Duration{1}, Time::max());
+    return next != nullptr && next->at - next->took.value_or(Duration{}) <= until ? next : nullptr;
+}
+
+const Link* Cluster::badLink(const std::string& member, const std::string& other, Time from, Time until) const
+{
+    const Link* out = nullptr;
+    for (const auto& link : m_links)
+        if (link.from == member && link.to == other && link.at <= until && (link.at <= from || !link.isHealthy))
+            out = link.isHealthy ? nullptr : &link;
+    return out;
 }
 
 std::optional<Time> Cluster::lostSince(const std::string& member, const std::string& other, Time at) const
@@ -151,7 +176,7 @@ std::optional<Time> Cluster::lostSince(const std::string& member, const std::str
     const auto& states = m_states.at(member);
     for (const auto* since = now; since != states.data(); --since)
         if (std::prev(since)->names.contains(its->own))
-            return since->names.empty() ? std::nullopt : std::optional(since->since);
+            return wasStarted(member, since->since - Duration{1}, at) ? std::nullopt : std::optional(since->since);
     return std::nullopt;
 }
 

@@ -16,6 +16,7 @@ namespace halab::explain {
 
 class Cluster {
 public:
+    /// `record` must live as long as this.
     explicit Cluster(const Record& record);
 
     /// From 0; nothing where the log does not tell.
@@ -33,8 +34,16 @@ public:
     bool wasUdpBlocked(const std::string& member, const std::string& other, Time after, Time before) const;
     /// Whether `member` was started between these times.
     bool wasStarted(const std::string& member, Time after, Time before) const;
-    /// Whether it was told to stop between these times: then it has saved what it knew.
-    bool wasStopped(const std::string& member, Time after, Time before) const;
+    /// The first time between these that something of its life happened to `member`; null for never.
+    const Fact* first(What what, const std::string& member, Time after, Time before) const;
+    /// Its last start or reload until then; null for none.
+    const Fact* lastLoad(const std::string& member, Time at) const;
+    /// Whether it had been stopped or killed, and not started again.
+    bool wasDown(const std::string& member, Time at) const;
+    /// A pause of a node that runs here, which lasts into these times; null for none.
+    const Fact* pause(const std::string& member, Time from, Time until) const;
+    /// What was wrong with the link from one node that runs here to another between these times; null for nothing.
+    const Link* badLink(const std::string& member, const std::string& other, Time from, Time until) const;
 
 private:
     struct State {
@@ -57,11 +66,13 @@ private:
 
     void take(const Fact& fact, bool tellsAll);
     const State* state(const std::string& member, Time at) const;
+    const std::vector<const Fact*>& life(const std::string& member) const;
 
     std::map<std::string, std::vector<State>> m_states;
     std::vector<Silence> m_silences;
     std::vector<Block> m_blocks; ///< of UDP
-    std::map<std::string, std::vector<Time>> m_starts, m_stops; ///< by member, in order
+    std::map<std::string, std::vector<const Fact*>> m_lives; ///< by member, in order
+    const std::vector<Link>& m_links;
 };
 
 } // namespace halab::explain

@@ -60,21 +60,40 @@ struct Turn {
 /// Messages by their time, so that entries find theirs.
 using Messages = std::multimap<Time, Message>;
 
+/// Alerts without fingerprints do not say their state.
+std::optional<bool> areAllResolved(const std::vector<AlertMark>& alerts)
+{
+    if (alerts.empty() || alerts.front().id.empty())
+        return std::nullopt;
+    return std::ranges::none_of(alerts, &AlertMark::isFiring);
+}
+
 void takeSent(const Fact& sent, const Turn& turn, Messages& messages)
 {
+    const bool isUnconfirmed = sent.what == What::Unconfirmed;
+    const bool namesItsAlerts = sent.source.event != 0 || turn.flush == nullptr;
     Message message{.member = sent.member,
-        .at = sent.at,
+        .at = isUnconfirmed ? *sent.arrived : sent.at,
         .arrived = sent.arrived,
         .flushed = turn.flush == nullptr ? std::nullopt : std::optional(turn.flush->at),
+        .looked = sent.began,
         .waited = turn.waited,
         .answered = sent.number <= 1 ? sent.took : std::nullopt,
         .attempts = std::max(sent.number, 1),
         .isOpen = sent.isOpen(),
-        .alerts = turn.flush == nullptr ? std::vector<AlertMark>() : turn.flush->alerts,
-        .reason = sent.text,
-        .source = sent.source};
+        .alerts = namesItsAlerts ? sent.alerts : turn.flush->alerts,
+        .to = sent.peer,
+        .source = sent.source,
+        .flush = turn.flush,
+        .sent = &sent};
     std::sort(message.alerts.begin(), message.alerts.end());
-    messages.emplace(sent.at, std::move(message));
+    message.isOver = sent.isOver ? sent.isOver : areAllResolved(message.alerts);
+    if (isUnconfirmed)
+        message.failure = sent.text;
+    else
+        message.reason = sent.text;
+    const auto at = message.at;
+    messages.emplace(at, std::move(message));
 }
 
 /// Entries tell more about messages that are known, and of messages whose log is not at hand. The same entry stands in
@@ -94,12 +113,12 @@ void takeEntry(const Fact& fact, Messages& messages)
             return;
         const bool isNearer =
             nearest == nullptr || std::chrono::abs(message.at - entry.at) < std::chrono::abs(nearest->at - entry.at);
-        if (!message.entry && isNearer && isOwn(message))
+        if (!message.entry && !message.failure && isNearer && isOwn(message))
             nearest = &message;
     }
     if (nearest != nullptr)
         nearest->entry = entry;
-    else
+    else if (fact.source.event == 0) // a trace tells of each message itself
         messages.emplace(
             entry.at, Message{.member = entry.writer, .at = entry.at, .entry = entry, .source = fact.source});
 }
@@ -122,7 +141,7 @@ std::vector<Message> messagesOf(const GroupHistory& history)
             turns[fact->member] = {.flush = fact, .waited = {}};
         else if (fact->what == What::Waited)
             turns[fact->member].waited = fact->took;
-        else if (fact->what == What::Sent)
+        else if (fact->what == What::Sent || fact->what == What::Unconfirmed)
             takeSent(*fact, turns[fact->member], messages);
     }
     for (const auto* fact : history.facts)
@@ -148,6 +167,40 @@ std::vector<GroupHistory> groupHistories(const Record& record)
         history.repeatInterval = repeatInterval(history.messages);
     }
     return out;
+}
+
+bool shareAnAlert(const Message& one, const Message& other)
+{
+    return std::ranges::any_of(one.alerts,
+        [&](const AlertMark& alert) { return !alert.id.empty() && std::ranges::binary_search(other.alerts, alert); });
+}
+
+std::vector<Place> arrivalsOf(const std::vector<const GroupHistory*>& histories)
+{
+    std::vector<Place> out;
+    for (const auto* history : histories)
+        for (const auto& message : history->messages)
+            out.push_back({.history = history, .message = &message});
+    std::ranges::stable_sort(out, {}, [](const Place& place) { return place.message->cameAt(); });
+    return out;
+}
+
+std::vector<std::string> differingLabels(const GroupKey& one, const GroupKey& other)
+{
+    std::vector<std::string> out;
+    for (const auto& [name, value] : one.values)
+        if (const auto its = other.values.find(name); its == other.values.end() || its->second != value)
+            out.push_back(name);
+    for (const auto& [name, value] : other.values)
+        if (!one.values.contains(name))
+            out.push_back(name);
+    return out;
+}
+
+bool namesItsSender(const std::string& label)
+{
+    return label.find("replica") != std::string::npos || label.find("prometheus") != std::string::npos ||
+        label == "monitor";
 }
 
 std::string routeOfGroup(const std::string& key)

@@ -5,8 +5,9 @@
 
 #include <algorithm>
 #include <chrono>
-#include <iterator>
+#include <map>
 #include <set>
+#include <utility>
 
 namespace halab::explain {
 
@@ -49,9 +50,19 @@ std::string momentWords(const Fact& fact)
         return Words::tr("started", "a program");
     case What::Stopping:
         return Words::tr("received the signal to stop");
+    case What::Killed:
+        return Words::tr("was killed", "a program");
+    case What::Wiped:
+        return Words::tr("lost the data on its disk");
+    case What::ConfigLoaded:
+        return Words::tr("loaded its configuration");
     case What::Slept:
         return filled(Words::tr("was suspended for %1"), {spanWords(fact.took.value_or(Duration{}))});
     case What::AlertCame:
+        if (!fact.peer.empty())
+            return filled(
+                saysFiring(fact) ? Words::tr("got %1 from %2, firing") : Words::tr("got %1 from %2, resolved"),
+                {alertWords(fact.alerts), fact.peer});
         return filled(fact.alerts.front().isFiring ? Words::tr("got %1, firing") : Words::tr("got %1, resolved"),
             {alertWords(fact.alerts)});
     case What::Flushed:
@@ -66,6 +77,8 @@ std::string momentWords(const Fact& fact)
         return filled(Words::tr("%1 accepted the notification%2%3"),
             {receiver, (fact.took >= shortAnswer ? filled(Words::tr(", after %1"), {spanWords(*fact.took)}) : ""),
                 (fact.number > 1 ? filled(Words::tr(", on attempt %1"), {std::to_string(fact.number)}) : "")});
+    case What::Unconfirmed:
+        return filled(Words::tr("%1 received the notification, but no confirmation came back"), {receiver});
     case What::AttemptFailed:
         return filled(Words::tr("an attempt to notify %1 failed: %2"), {receiver, fact.text});
     case What::GaveUp:
@@ -99,8 +112,14 @@ Moment momentOf(const Fact& fact)
     out.took = fact.took;
     out.isOpen = fact.isOpen();
     out.source = fact.source;
+    if (fact.what == What::Sent || fact.what == What::Unconfirmed || fact.what == What::AttemptFailed)
+        out.attempt = std::max(fact.number, 1);
+    if (fact.what == What::Unconfirmed) {
+        out.at = *fact.arrived;
+        out.took = out.at - fact.at;
+    }
     if (fact.what == What::AlertCame) {
-        out.brief = alertWords(fact.alerts);
+        out.brief = fact.peer.empty() ? alertWords(fact.alerts) : fact.peer;
         out.isResolved = !fact.alerts.front().isFiring;
     }
     if (fact.what == What::EntryCame) {
@@ -110,153 +129,155 @@ Moment momentOf(const Fact& fact)
     return out;
 }
 
-/// The times that a story is about: from the first flush that matters to what followed the last message.
-struct Span {
-    Time from = Time::max(), until = Time::min();
-
-    void take(Time at)
-    {
-        from = std::min(from, at);
-        until = std::max(until, at);
-    }
-};
-
-Span spanOf(const GroupHistory& history, const GroupHistory* other, const Story& story)
+/// What tells a fact from the same one of another history: the integration, the route or the labels.
+std::string wayWords(const Fact& fact, const GroupHistory& other)
 {
-    static constexpr Duration after = std::chrono::seconds{2};
-    Span out;
-    const auto take = [&](const Message& message) {
-        out.take(message.flushed.value_or(message.at));
-        out.take(message.at + after);
-    };
-    if (other != nullptr) {
-        take(history.messages.front());
-        for (const auto& message : other->messages)
-            if (message.cameAt() == story.messages.front().at)
-                take(message);
-        return out;
-    }
-    for (const auto& explanation : story.explanations) {
-        if (explanation.ruling.isExpected || explanation.message >= history.messages.size())
-            continue;
-        take(history.messages[explanation.message]);
-        if (explanation.cause == "interrupted")
-            for (const auto& conclusion : explanation.ruling.conclusions)
-                out.take(conclusion.at);
-        else if (explanation.message > 0 && explanation.cause != "retries")
-            take(history.messages[explanation.message - 1]);
-    }
-    if (out.from > out.until)
-        std::for_each(history.messages.begin(), history.messages.end(), take);
-    return out;
+    const auto& own = fact.target;
+    if (own.group == other.target.group)
+        return own.integration;
+    const auto key = readGroupKey(own.group);
+    return key.route == routeOfGroup(other.target.group) ? key.labels : key.route;
 }
-
-/// Where nobody was told, each flush repeats the first one.
-Span firstRound(const GroupHistory& history)
-{
-    Span out;
-    std::set<std::string> members;
-    for (const auto* fact : history.facts) {
-        if (fact->what == What::Flushed && !members.insert(fact->member).second)
-            break;
-        out.take(fact->at);
-    }
-    return out;
-}
-
-/// Flushes that found nothing new are the rule; those count that led to a message, or all where nobody was told. Of
-/// what a notification log keeps that counts which nothing else tells.
-class Telling {
-public:
-    explicit Telling(const GroupHistory& history)
-        : m_all(history.messages.empty())
-    {
-        for (const auto& message : history.messages) {
-            if (message.flushed)
-                m_flushes.emplace(message.member, *message.flushed);
-            if (isOnlyKept(message))
-                m_kept.emplace(message.source.file, message.at);
-        }
-    }
-    bool counts(const Fact& fact) const
-    {
-        if (fact.what == What::EntryKept)
-            return m_kept.contains({fact.source.file, fact.at});
-        return m_all || fact.what != What::Flushed || m_flushes.contains({fact.member, fact.at});
-    }
-
-private:
-    bool m_all;
-    std::set<std::pair<std::string, Time>> m_flushes, m_kept;
-};
 
 } // namespace moments_detail
 
-Moments::Moments(const Record& record)
-{
-    for (const auto& fact : record.facts) {
-        if (fact.what == What::Started || fact.what == What::Stopping || fact.what == What::Slept ||
-            fact.what == What::UdpBlocked)
-            m_lives.push_back(&fact);
-        if (fact.what != What::AlertCame)
-            continue;
-        for (const auto& alert : fact.alerts) {
-            auto& ofName = m_arrivals[fact.member + "\n" + alert.name];
-            if (!ofName.empty() && ofName.front()->alerts.front().id != alert.id)
-                m_ambiguous.insert(fact.member + "\n" + alert.name);
-            ofName.push_back(&fact);
-            if (!alert.id.empty())
-                m_arrivals[fact.member + "\n" + alert.name + "\n" + alert.id].push_back(&fact);
+/// Which facts are shown: those of some messages' rounds, and between them what is more than the routine.
+class Moments::Choice {
+public:
+    std::set<const GroupHistory*> histories;
+    std::set<const Fact*> evidence; ///< shown in any case
+    Time from = Time::max(), until = Time::min();
+
+    void add(const Place& place)
+    {
+        static constexpr Duration before = std::chrono::milliseconds{100}, after = std::chrono::seconds{2};
+        const auto& message = *place.message;
+        histories.insert(place.history);
+        addRound(message.flushed.value_or(message.at) - before, message.at + after);
+        if (message.flush != nullptr)
+            evidence.insert(message.flush);
+        if (isOnlyKept(message))
+            m_kept.emplace(message.source.file, message.at);
+    }
+
+    void add(const Explanation& explanation)
+    {
+        for (const auto& place : explanation.about)
+            add(place);
+        evidence.insert(explanation.ruling.facts.begin(), explanation.ruling.facts.end());
+        for (const auto& conclusion : explanation.ruling.conclusions)
+            addRound(conclusion.at, conclusion.at);
+    }
+
+    /// Where nobody was notified, each flush repeats the first one.
+    void addFirstRound(const GroupHistory& history)
+    {
+        histories.insert(&history);
+        std::set<std::string> members;
+        for (const auto* fact : history.facts) {
+            if (fact->what == What::Flushed && !members.insert(fact->member).second)
+                break;
+            evidence.insert(fact);
+            addRound(fact->at, fact->at);
         }
     }
+
+    /// A flush counts if it led to a message. Of what a notification log keeps, that counts which nothing else tells.
+    bool shows(const Fact& fact) const
+    {
+        if (evidence.contains(&fact))
+            return true;
+        if (fact.what == What::EntryKept)
+            return m_kept.contains({fact.source.file, fact.at});
+        if (fact.what == What::Waited || fact.what == What::KeptSilent) {
+            const auto round = m_rounds.lower_bound(fact.at);
+            return round != m_rounds.end() && round->second <= fact.at;
+        }
+        return fact.what != What::Flushed && fact.at >= from && fact.at <= until;
+    }
+
+private:
+    /// Rounds that overlap become one.
+    void addRound(Time begin, Time end)
+    {
+        for (auto it = m_rounds.lower_bound(begin); it != m_rounds.end() && it->second <= end;
+             it = m_rounds.erase(it)) {
+            begin = std::min(begin, it->second);
+            end = std::max(end, it->first);
+        }
+        m_rounds.emplace(end, begin);
+        from = std::min(from, begin);
+        until = std::max(until, end);
+    }
+
+    std::map<Time, Time> m_rounds; ///< the begin of each, by its end
+    std::set<std::pair<std::string, Time>> m_kept;
+};
+
+Moments::Moments(const Record& record, const Cluster& cluster, const Reports& reports)
+    : m_record(record)
+    , m_cluster(cluster)
+    , m_reports(reports)
+{
+    for (const auto& fact : record.facts)
+        if (isOfLife(fact.what) || fact.what == What::UdpBlocked)
+            m_lives.push_back(&fact);
 }
 
-const Fact* Moments::arrival(const Fact& flush) const
+const Fact* Moments::newsOf(const Fact& flush, const Fact* before) const
 {
     const Fact* out = nullptr;
     for (const auto& alert : flush.alerts) {
-        const auto key = flush.member + "\n" + alert.name + (alert.id.empty() ? "" : "\n" + alert.id);
-        const auto known = m_arrivals.find(key);
-        if (known == m_arrivals.end() || m_ambiguous.contains(key))
+        const auto* report = m_reports.lastChange(flush, alert, before);
+        if (report == nullptr)
             continue;
-        const auto after = std::upper_bound(known->second.begin(), known->second.end(), flush.at,
-            [](Time at, const Fact* fact) { return at < fact->at; });
-        if (after != known->second.begin() && (out == nullptr || (*std::prev(after))->at > out->at))
-            out = *std::prev(after);
+        const bool isNews = alert.id.empty() || saysFiring(*report) == alert.isFiring;
+        if (isNews && (out == nullptr || report < out))
+            out = report;
     }
     return out;
 }
 
-void Moments::gather(const GroupHistory& history, Time from, Time until, std::set<const Fact*>& facts) const
-{
-    const moments_detail::Telling telling(history);
-    for (const auto* fact : history.facts) {
-        if (fact->at < from || fact->at > until || !telling.counts(*fact))
-            continue;
-        facts.insert(fact);
-        if (const auto* came = fact->what == What::Flushed ? arrival(*fact) : nullptr)
-            facts.insert(came);
-    }
-}
-
-void Moments::tell(const GroupHistory& history, const GroupHistory* other, Story& story) const
+void Moments::write(const Choice& choice, Story& story) const
 {
     using namespace moments_detail;
-    const auto span = history.messages.empty() ? firstRound(history) : spanOf(history, other, story);
-    std::set<const Fact*> facts;
-    gather(history, span.from, span.until, facts);
-    if (other != nullptr)
-        gather(*other, span.from, span.until, facts);
+    std::map<const Fact*, Moment> moments; // in the order of the record
     std::set<std::string> members;
-    for (const auto* fact : facts)
-        members.insert(fact->member);
+    const auto add = [&](const Fact& fact) -> Moment& {
+        members.insert(fact.member);
+        return moments.insert_or_assign(&fact, momentOf(fact)).first->second;
+    };
+    for (const auto* fact : choice.evidence)
+        add(*fact);
+    for (const auto* history : choice.histories) {
+        const auto* other =
+            history == *choice.histories.begin() ? *choice.histories.rbegin() : *choice.histories.begin();
+        std::map<std::string, const Fact*> flushes; // the last one of each member
+        std::set<std::string> waiting; // whose wait is shown, and so its end, too
+        for (const auto* fact : history->facts) {
+            const auto* before = fact->what == What::Flushed ? std::exchange(flushes[fact->member], fact) : nullptr;
+            const bool endsWait = fact->what != What::EntryCame && waiting.erase(fact->member) > 0;
+            if (!choice.shows(*fact) && !(endsWait && fact->what == What::KeptSilent))
+                continue;
+            auto& moment = add(*fact);
+            if (fact->what == What::Waited)
+                waiting.insert(fact->member);
+            if (const auto way = other == history ? std::string() : wayWords(*fact, *other); !way.empty())
+                moment.what += " (" + way + ")";
+            if (const auto* news = fact->what == What::Flushed ? newsOf(*fact, before) : nullptr) {
+                moment.took = fact->at - news->at;
+                add(*news);
+            }
+        }
+    }
     std::set<std::string> warned; // once is enough
     for (const auto* fact : m_lives)
-        if (fact->at >= span.from && fact->at <= span.until && members.contains(fact->member) &&
+        if (choice.shows(*fact) && members.contains(fact->member) &&
             (fact->what != What::UdpBlocked || warned.insert(fact->member).second))
-            facts.insert(fact);
-    for (const auto* fact : facts)
-        if (auto moment = momentOf(*fact); !moment.what.empty())
+            add(*fact);
+    story.moments.clear();
+    for (auto& [fact, moment] : moments)
+        if (!moment.what.empty())
             story.moments.push_back(std::move(moment));
     for (const auto& explanation : story.explanations)
         for (const auto& conclusion : explanation.ruling.conclusions)
@@ -266,12 +287,52 @@ void Moments::tell(const GroupHistory& history, const GroupHistory* other, Story
                 .isObserved = conclusion.isObserved,
                 .how = conclusion.how,
                 .kind = What::Looked});
-    std::stable_sort(
-        story.moments.begin(), story.moments.end(), [](const Moment& a, const Moment& b) { return a.at < b.at; });
-    if (story.moments.size() > momentsMax) {
-        story.leftOut = story.moments.size() - momentsMax;
-        story.moments.resize(momentsMax);
+    std::ranges::stable_sort(story.moments, {}, &Moment::at);
+    story.leftOut = story.moments.size() - std::min(story.moments.size(), momentsMax);
+}
+
+void Moments::notePositions(Time at, Story& story) const
+{
+    story.positions.clear();
+    for (const auto& [name, member] : m_record.members)
+        if (const auto position = m_cluster.position(name, at))
+            story.positions[name] = *position;
+}
+
+void Moments::tell(const std::vector<const GroupHistory*>& matter, Story& story) const
+{
+    Choice choice;
+    for (const auto& explanation : story.explanations)
+        if (!explanation.ruling.isExpected)
+            choice.add(explanation);
+    if (choice.histories.empty())
+        for (const auto& place : arrivalsOf(matter))
+            choice.add(place);
+    if (choice.histories.empty())
+        choice.addFirstRound(*matter.front());
+    write(choice, story);
+    story.moments.resize(story.moments.size() - story.leftOut);
+    if (!story.moments.empty())
+        notePositions(story.moments.back().at, story);
+}
+
+void Moments::tellOf(const Explanation& explanation, Story& story) const
+{
+    Choice choice;
+    choice.add(explanation);
+    write(choice, story);
+    // The messages stand at the two ends, and their flushes stay in any case.
+    std::vector<Moment> kept;
+    auto surplus = story.leftOut;
+    for (auto& moment : story.moments) {
+        if (surplus > 0 && kept.size() >= moments_detail::momentsMax / 2 && moment.kind != What::Flushed)
+            --surplus;
+        else
+            kept.push_back(std::move(moment));
     }
+    story.moments = std::move(kept);
+    const auto& message = *explanation.about.back().message;
+    notePositions(message.flushed.value_or(message.at), story);
 }
 
 } // namespace halab::explain

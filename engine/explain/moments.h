@@ -2,30 +2,33 @@
 
 #include "explain/story.h"
 
-#include <map>
-#include <set>
-#include <string>
 #include <vector>
 
 namespace halab::explain {
 
-/// Fills in `story.moments`: what led to the messages that are explained, and what followed from them.
+/// Fills in the moments of a story and the positions at that time: what led to its messages, and what followed.
 class Moments {
 public:
-    explicit Moments(const Record& record);
+    Moments(const Record& record, const Cluster& cluster, const Reports& reports);
 
-    /// `other`: a group that belongs to the same matter; may be null.
-    void tell(const GroupHistory& history, const GroupHistory* other, Story& story) const;
+    /// Those of all that was not expected; of all messages where there is no such thing.
+    void tell(const std::vector<const GroupHistory*>& matter, Story& story) const;
+    /// Those of one explanation.
+    void tellOf(const Explanation& explanation, Story& story) const;
 
 private:
-    /// Adds the facts about a group within a span, and the arrivals before its flushes.
-    void gather(const GroupHistory& history, Time from, Time until, std::set<const Fact*>& facts) const;
-    /// The last arrival of one of these alerts at a member before a flush.
-    const Fact* arrival(const Fact& flush) const;
+    class Choice;
 
-    std::vector<const Fact*> m_lives; ///< starts, stops and sleeps of members
-    std::map<std::string, std::vector<const Fact*>> m_arrivals; ///< by member and alert
-    std::set<std::string> m_ambiguous; ///< of these, names that several alerts have
+    /// All of them; `story.leftOut` says how many are too many.
+    void write(const Choice& choice, Story& story) const;
+    void notePositions(Time at, Story& story) const;
+    /// The report that brought the news of a flush; null for none. `before`: the member's flush before it, or null.
+    const Fact* newsOf(const Fact& flush, const Fact* before) const;
+
+    const Record& m_record;
+    const Cluster& m_cluster;
+    const Reports& m_reports;
+    std::vector<const Fact*> m_lives; ///< starts, stops, reloads and sleeps of members
 };
 
 } // namespace halab::explain

@@ -50,6 +50,8 @@ struct Entry {
 enum class What {
     Started,
     Stopping,
+    Killed, ///< no log says it
+    Wiped, ///< its disk; likewise
     ConfigLoaded,
     JoinFailed,
     MembersCounted, ///< number
@@ -58,18 +60,27 @@ enum class What {
     PeerSuspected, ///< peer
     UdpBlocked, ///< peer: it answers over TCP, and not over UDP
     Slept, ///< nothing ran there: took
-    AlertCame, ///< alerts
+    AlertCame, ///< alerts; where they are told: peer, began, and took (until it ended on that peer)
     Flushed, ///< target.group, alerts, their number
     Waited, ///< for its turn: took
     Looked, ///< into its notification log, when its turn had come: concluded, no log says it
     KeptSilent, ///< text says why
     Sent, ///< number of attempts, 0 while it is not answered; took (the last one), and text (the sender's reason),
           ///< where they are told
+    Unconfirmed, ///< an attempt began that arrived and was never confirmed, as no log can know: number, arrived, and
+                 ///< text (its error; empty where its sender was killed)
     AttemptFailed, ///< text
     GaveUp, ///< text
     EntryCame, ///< by gossip: entry
     EntryKept, ///< in a snapshot: entry
 };
+
+/// What happens to a program of any kind.
+inline bool isOfLife(What what)
+{
+    return what == What::Started || what == What::Stopping || what == What::Killed || what == What::Wiped ||
+        what == What::ConfigLoaded || what == What::Slept;
+}
 
 /// Where it stands.
 struct Source {
@@ -88,12 +99,16 @@ struct Fact {
     Target target = {};
     std::vector<std::string> perhaps = {}; ///< groups of which it is about one, where nothing says which
     std::vector<AlertMark> alerts = {};
-    std::string peer = {}; ///< its name in the cluster
+    std::optional<bool> isOver = {}; ///< of a flush or a notification: whether all its alerts are resolved
+    /// A member's name in the cluster. Of an alert: the Prometheus that sent it. Of a notification: where it went.
+    std::string peer = {};
     std::string text = {};
     int number = 0;
     std::optional<int> position = {}; ///< of the member in its cluster, where the source says it
     std::optional<Duration> took = {};
     std::optional<Time> arrived = {}; ///< of what was sent, accepted or not: at the receiver, where the source says it
+    /// Of a notification: its first attempt. Of an alert: since when it fires on `peer`. Where the source says it.
+    std::optional<Time> began = {};
     std::optional<Entry> entry = {};
     Source source = {};
 
@@ -111,9 +126,17 @@ struct Member {
     Duration ahead{}; ///< of the first member's clock; taken off its times already
 };
 
+/// From this time on, between two nodes that run here.
+struct Link {
+    Time at = zeroTime;
+    std::string from = {}, to = {};
+    bool isHealthy = true, isCut = false;
+};
+
 struct Record {
     std::vector<Fact> facts; ///< in order of time
     std::map<std::string, Member> members;
+    std::vector<Link> links; ///< in order of time
     std::vector<alertmanager::Silence> silences;
     std::vector<std::string> files;
 

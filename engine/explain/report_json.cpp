@@ -39,7 +39,11 @@ void write(json::Writer& out, const Story& story)
         .key("messages")
         .beginArray();
     for (const auto& message : story.messages)
-        out.beginObject().field("at", formatRfc3339Milli(message.at)).field("member", message.member).endObject();
+        out.beginObject()
+            .field("at", formatRfc3339Milli(message.at))
+            .field("member", message.member)
+            .field("group", message.group)
+            .endObject();
     out.endArray().key("explanations").beginArray();
     for (const auto& explanation : story.explanations)
         write(out, explanation);

@@ -70,10 +70,13 @@ std::string headline(const Story& story)
     if (story.messages.empty())
         return silentHeadline(story);
     const auto group = groupWords(story.target);
-    const auto other = story.other.empty() ? group : groupWords({story.other, {}, {}});
+    std::set<std::string> others;
+    for (const auto& other : story.others)
+        others.insert(groupWords({other, {}, {}}));
+    others.erase(group);
     const auto span = story.messages.back().at - story.messages.front().at;
     return receiverWords(story.target) + " got " + countWords(story.messages.size(), "message") + " about " +
-        (other == group ? group : other + " and " + group) +
+        (others.empty() ? group : joined(others) + " and " + group) +
         (story.messages.size() > 2          ? " within " + spanWords(span)
                 : story.messages.size() > 1 ? ", " + spanWords(span) + " apart"
                                             : "") +
@@ -173,9 +176,8 @@ void addQuiet(const Story& story, Lines& lines)
         lines.push_back(line + story.explanations.front().ruling.answer);
         return;
     }
-    // Of two groups that are one matter this is about the second.
-    const bool isOnce = story.messages.size() == 1 || !story.other.empty();
-    const auto& first = story.other.empty() ? story.messages.front() : story.messages.back();
+    const bool isOnce = story.messages.size() == 1;
+    const auto& first = story.messages.front();
     line += first.isOnlyKept ? "last notified at "
         : isOnce             ? "notified once, at "
                              : countWords(story.messages.size(), "notification") + " since ";
@@ -222,16 +224,11 @@ std::vector<std::string> writeText(const Account& account)
     Lines lines;
     addMembers(account, lines);
     std::size_t quiet = 0;
-    std::set<Target> told; // groups that are part of another one's story
     for (const auto& story : account.stories) {
         if (story.isQuestion()) {
             addQuestion(story, lines);
-            if (!story.other.empty())
-                told.insert({story.other, story.target.receiver, story.target.integration});
             continue;
         }
-        if (story.messages.size() == 1 && told.contains(story.target))
-            continue;
         if (++quiet == 1)
             lines.emplace_back();
         if (quiet <= quietStoriesMax)

@@ -6,16 +6,25 @@
 
 namespace halab::explain::rulings {
 
-// What the messages say (rulings_content.cpp).
-Ruling overtaken(const Repeat& repeat);
+// Who reported the alerts (rulings_reports.cpp), and when (rulings_late.cpp).
+Ruling serversDisagree(const Repeat& repeat);
+Ruling ranOut(const Repeat& repeat);
 Ruling resolvedMissed(const Repeat& repeat);
+Ruling overtaken(const Repeat& repeat);
+
+// What the messages say (rulings_content.cpp).
 Ruling news(const Repeat& repeat);
 Ruling reminder(const Repeat& repeat);
+
+// Which way they took (rulings_groups.cpp).
+Ruling twoIntegrations(const Repeat& repeat);
 Ruling twoConfigurations(const Repeat& repeat);
+Ruling regrouped(const Repeat& repeat);
 Ruling twoAlerts(const Repeat& repeat);
 Ruling twoRoutes(const Repeat& repeat);
 
-// What happened between the members (rulings_cluster.cpp, rulings_gossip.cpp).
+// What happened between the members (rulings_cluster.cpp, rulings_gossip.cpp, rulings_turns.cpp).
+Ruling unconfirmed(const Repeat& repeat);
 Ruling forgotten(const Repeat& repeat);
 Ruling apart(const Repeat& repeat);
 Ruling udpBlocked(const Repeat& repeat);
@@ -25,6 +34,10 @@ Ruling slept(const Repeat& repeat);
 
 inline Ruling no(std::string why = {}) { return {.is = Answer::No, .text = std::move(why)}; }
 inline Ruling unknown(std::string what) { return {.is = Answer::Unknown, .text = std::move(what)}; }
+
+/// Advice that several causes share.
+std::string networkAdvice();
+std::string expectDuplicates();
 
 /// "The second message", of a group that was told more than once.
 std::string theMessage(const Repeat& repeat);

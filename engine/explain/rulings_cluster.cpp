@@ -1,54 +1,16 @@
+// The sender of the later message could not know of the earlier one.
+
 #include "base/words.h"
 #include "explain/rulings.h"
 #include "explain/turns.h"
 #include "explain/words.h"
+#include "host/vocabulary.h"
 
 #include <algorithm>
-#include <chrono>
 
 namespace halab::explain::rulings {
 
 namespace cluster_detail {
-
-using std::chrono::seconds;
-
-std::string waitWords(const Wait& wait, const Turns& turns)
-{
-    const bool isShort = turns.position && wait.span + slack < peerTimeoutDefault * *turns.position;
-    const bool isBound = wait.nearly == Words::tr("less than ", "a time");
-    return turns.position == 0 ? Words::tr("did not wait")
-                               : filled(isShort && !isBound ? Words::tr("waited only %1%2 for its turn")
-                                                            : Words::tr("waited %1%2 for its turn"),
-                                     {wait.nearly, spanWords(wait.span)});
-}
-
-/// Turns are whole or half seconds in practice; logs tell them with what the machine was late by.
-Duration rounded(Duration span, Duration step) { return std::max(step, (span + step / 2) / step * step); }
-
-Replay replayOf(const Repeat& repeat, const Turns& turns, Duration waited, Time arrived)
-{
-    const int position = std::max(turns.position.value_or(1), 1);
-    const auto needed = (arrived - *turns.second.flushed) / position;
-    const auto& alerts = repeat.again.alerts;
-    return {.members = static_cast<std::size_t>(position) + 1,
-        .turn = rounded(waited / position, std::chrono::milliseconds{500}),
-        .better = needed < peerTimeoutDefault ? peerTimeoutDefault : rounded(needed + seconds{5}, seconds{5}),
-        .answer = rounded(turns.answer.value_or(seconds{3}), std::chrono::milliseconds{500}),
-        .alert = alerts.empty() ? std::string() : alerts.front().name};
-}
-
-std::string turnAdvice(const Turns& turns, Time arrived)
-{
-    static const std::string flag = "--cluster.peer-timeout";
-    const auto due = *turns.second.flushed + peerTimeoutDefault * turns.position.value_or(1);
-    if (arrived < due)
-        return filled(Words::tr("Keep the default of %1, 15s, or use a longer time if your receivers are slow. %2 "
-                                "would then have found the entry at %3 and sent nothing."),
-            {flag, turns.second.member, clockWords(due).substr(0, 8)});
-    return filled(
-        Words::tr("Set %1 to more time than the receiver needs to answer. Here the entry arrived %2 after the flush."),
-        {flag, spanWords(arrived - *turns.second.flushed)});
-}
 
 /// Another member tells it again if nobody is left who knew.
 bool haveAllForgotten(const Repeat& repeat)
@@ -58,53 +20,90 @@ bool haveAllForgotten(const Repeat& repeat)
     });
 }
 
-std::string storageAdvice()
+/// The log is saved now and then, and at the end. A member that is killed loses the rest, whatever its disk.
+bool hasCrashed(const Repeat& repeat, const Fact& start)
 {
-    return Words::tr("Keep --storage.path on a disk that survives a restart of the process or its container.");
+    const auto happened = [&](What what) {
+        return repeat.cluster.first(what, start.member, repeat.before.at, start.at + Duration{1}) != nullptr;
+    };
+    return !happened(What::Stopping) && !happened(What::Wiped);
 }
 
-/// The log is saved now and then, and at the end. A member that is killed loses the rest, whatever its disk.
-Ruling afterCrash(const Repeat& repeat, const std::string& member)
+std::string crashWords()
 {
-    return {.is = Answer::Yes,
-        .answer = filled(Words::tr("%1 came because %2 had crashed or was killed, and started again."),
-            {theMessage(repeat), member}),
-        .because =
-            Words::tr("An Alertmanager saves its notification log only every 15 minutes and when it is stopped. So "
-                      "it had lost the latest entries."),
-        .advice = filled(Words::tr("Find out what ended %1, such as the memory limit of its container. In a cluster, "
-                                   "the other Alertmanagers keep the notification log."),
-            {member})};
+    return Words::tr("An Alertmanager saves its notification log only every 15 minutes and when it is stopped. So it "
+                     "had lost the latest entries.");
+}
+
+std::string restartAdvice(const Repeat& repeat, const Fact& start)
+{
+    return hasCrashed(repeat, start)
+        ? filled(Words::tr("Find out what ended %1, such as the memory limit of its container. In a cluster, the other "
+                           "Alertmanagers keep the notification log."),
+              {start.member})
+        : Words::tr("Keep --storage.path on a disk that survives a restart of the process or its container.");
+}
+
+std::string withoutGossip()
+{
+    return Words::tr("Without gossip, an Alertmanager does not know what the others have sent. So each one notifies "
+                     "every receiver.");
 }
 
 } // namespace cluster_detail
 
+Ruling unconfirmed(const Repeat& repeat)
+{
+    const auto& before = repeat.before;
+    if (!before.failure)
+        return no();
+    const auto& error = *before.failure;
+    auto answer = Words::tr("%1 came because the one before it had failed for %2, although it arrived: %3");
+    if (error.empty())
+        answer = Words::tr("%1 came because %2 was killed before it got the answer to the one before.");
+    else if (error.ends_with("context canceled"))
+        answer = Words::tr("%1 came because %2 was stopped or reloaded before it got the answer to the one before.");
+    return {.is = Answer::Yes,
+        .answer = filled(answer, {theMessage(repeat), before.member, error}),
+        .because = Words::tr("An Alertmanager only notes a notification in its log once the receiver has confirmed it. "
+                             "Without this entry, the notification is sent again."),
+        .advice = expectDuplicates()};
+}
+
 Ruling forgotten(const Repeat& repeat)
 {
     using namespace cluster_detail;
-    if (&repeat.history != &repeat.earlier)
-        return no();
     const auto& member = repeat.again.member;
-    const bool areSeveral = repeat.record.members.size() > 1;
-    if (areSeveral && haveAllForgotten(repeat))
+    const auto looked = repeat.again.looked.value_or(repeat.again.at);
+    const auto knew = entryArrived(repeat.history, repeat.before, member);
+    const auto* start = repeat.cluster.first(What::Started, member, knew.value_or(repeat.before.at), looked);
+    if (start == nullptr)
+        return isOneMember(repeat) ? unknown(filled(Words::tr("why %1 sent it again"), {member})) : no();
+    if (!knew) // then it matters how the writer of the entry lost it
+        start = repeat.cluster.first(What::Started, repeat.before.member, repeat.before.at, looked);
+    if (start == nullptr)
+        return no();
+    const bool isCrash = hasCrashed(repeat, *start);
+    // Nodes that run here say when they have no entry at all.
+    if (repeat.again.looked && !isCrash && repeat.again.reason != reason::firstNotification &&
+        repeat.cluster.first(What::Wiped, start->member, repeat.before.at, looked) == nullptr)
+        return no();
+    if (repeat.record.members.size() > 1 && haveAllForgotten(repeat))
         return {.is = Answer::Yes,
             .answer =
                 filled(Words::tr("%1 came because all Alertmanagers had restarted without their notification logs."),
                     {theMessage(repeat)}),
-            .because = Words::tr("None of them knew what had already been sent."),
-            .advice = storageAdvice()};
-    if (!isOneMember(repeat))
+            .because = isCrash ? crashWords() : Words::tr("None of them knew what had already been sent."),
+            .advice = restartAdvice(repeat, *start)};
+    if (!knew)
         return no();
-    if (!repeat.cluster.wasStarted(member, repeat.before.at, repeat.again.at))
-        return unknown(filled(Words::tr("why %1 sent it again"), {member}));
-    const bool isFromLog = repeat.again.source.event == 0; // nodes that run here lose what they are made to lose
-    if (isFromLog && !repeat.cluster.wasStopped(member, repeat.before.at, repeat.again.at))
-        return afterCrash(repeat, member);
     return {.is = Answer::Yes,
-        .answer = filled(
-            Words::tr("%1 came because %2 had restarted without its notification log."), {theMessage(repeat), member}),
-        .because = Words::tr("It no longer knew what it had sent, and no peer told it in time."),
-        .advice = storageAdvice()};
+        .answer = filled(isCrash ? Words::tr("%1 came because %2 had crashed or was killed, and started again.")
+                                 : Words::tr("%1 came because %2 had restarted without its notification log."),
+            {theMessage(repeat), member}),
+        .because =
+            isCrash ? crashWords() : Words::tr("It no longer knew what had been sent, and no peer told it in time."),
+        .advice = restartAdvice(repeat, *start)};
 }
 
 Ruling apart(const Repeat& repeat)
@@ -116,8 +115,18 @@ Ruling apart(const Repeat& repeat)
     const auto& again = repeat.again;
     if (const auto came = entryArrived(repeat.history, before, again.member); came && *came <= again.at)
         return no(Words::tr("The two saw each other"));
-    const auto there = repeat.cluster.saw(again.member, before.member, again.flushed.value_or(again.at));
-    const auto back = repeat.cluster.saw(before.member, again.member, before.flushed.value_or(before.at));
+    const auto flushed = again.flushed.value_or(again.at);
+    const auto there = repeat.cluster.saw(again.member, before.member, flushed);
+    if (there == Answer::No && repeat.cluster.wasDown(before.member, flushed))
+        return {.is = Answer::Yes,
+            .answer =
+                filled(Words::tr("%1 came because %2 was no longer running, and its log entry had not reached %3."),
+                    {theMessage(repeat), before.member, again.member}),
+            .because = Words::tr("Only a running Alertmanager can pass on what it has sent.")};
+    // It explains nothing that the first one did not see a member that has started since.
+    const auto back = repeat.cluster.wasStarted(again.member, before.flushed.value_or(before.at), flushed)
+        ? Answer::Unknown
+        : repeat.cluster.saw(before.member, again.member, before.flushed.value_or(before.at));
     if (there != Answer::No && back != Answer::No) {
         const auto size = repeat.cluster.size(again.member, again.at);
         return there == Answer::Yes || back == Answer::Yes
@@ -128,88 +137,25 @@ Ruling apart(const Repeat& repeat)
     const auto& blind = there == Answer::No ? again : before;
     const auto& unseen = there == Answer::No ? before : again;
     const auto began = blind.flushed.value_or(blind.at);
+    if (const auto* link = repeat.cluster.badLink(before.member, again.member, began, began);
+        link != nullptr && link->isCut)
+        return {.is = Answer::Yes,
+            .answer = filled(Words::tr("%1 came because the link from %2 to %3 was cut."),
+                {theMessage(repeat), before.member, again.member}),
+            .because = withoutGossip(),
+            .advice = networkAdvice()};
     if (const auto lost = repeat.cluster.lostSince(blind.member, unseen.member, began))
         return {.is = Answer::Yes,
             .answer = filled(Words::tr("%1 came because %2 had lost contact with %3 %4 earlier."),
                 {theMessage(repeat), blind.member, unseen.member, spanWords(began - *lost)}),
-            .because = Words::tr("Without gossip, an Alertmanager does not know what the others have sent. So each one "
-                                 "notifies every receiver."),
-            .advice = Words::tr("Check the network between the Alertmanagers: the cluster port (9094 by default) must "
-                                "be open for UDP and TCP.")};
+            .because = withoutGossip(),
+            .advice = networkAdvice()};
     return {.is = Answer::Yes,
         .answer = filled(Words::tr("%1 came because %2 did not see %3 in its cluster."),
             {theMessage(repeat), memberWords(blind.member), memberWords(unseen.member)}),
-        .because = Words::tr("Without gossip, an Alertmanager does not know what the others have sent. So each one "
-                             "notifies every receiver."),
+        .because = withoutGossip(),
         .advice = Words::tr("List all Alertmanagers in --cluster.peer on each of them, and open port 9094 between them "
                             "for TCP and UDP.")};
-}
-
-Ruling shortTurn(const Repeat& repeat)
-{
-    using namespace cluster_detail;
-    if (isOneMember(repeat) || repeat.again.at - repeat.before.at > oneRound)
-        return no();
-    const auto turns = turnsOf(repeat);
-    const auto& first = turns.first;
-    const auto& second = turns.second;
-    if (second.member.empty() || !second.flushed)
-        return unknown(filled(Words::tr("when %1 started to wait for its turn"), {memberWords(second.member)}));
-    if (hasSlept(repeat, turns))
-        return no();
-    const auto came = entryArrived(repeat.history, first, second.member);
-    const auto arrived = came.value_or(first.at); // not earlier
-    if (repeat.cluster.wasStarted(second.member, arrived, *second.flushed))
-        return no(); // whatever had come before that
-    const auto wait = waitOf(turns, arrived);
-    const auto looked = *second.flushed + wait.span;
-    if (looked > arrived + slack)
-        return came ? no(filled(Words::tr("The log entry of %1 had arrived when %2 checked"),
-                          {memberWords(first.member), second.member}))
-                    : unknown(filled(Words::tr("whether the log entry of %1 had reached %2"),
-                          {memberWords(first.member), second.member}));
-    const auto receiver = repeat.history.target.receiver;
-    const auto& answer = turns.answer;
-    const bool beganLate = first.flushed && *first.flushed > looked;
-    const auto other = beganLate ? filled(Words::tr("%1 flushed the group %2 later"),
-                                       {memberWords(first.member), spanWords(*first.flushed - *second.flushed)})
-        : answer && first.attempts > 1
-        ? filled(Words::tr("%1 accepted the notification of %2 only after %3, on attempt %4"),
-              {receiver, memberWords(first.member), spanWords(*answer), std::to_string(first.attempts)})
-        : answer && !first.isOpen
-        ? filled(Words::tr("%1 took %2 to answer %3"), {receiver, spanWords(*answer), memberWords(first.member)})
-        : filled(Words::tr("the notification of %1 was not delivered yet"), {memberWords(first.member)});
-    return {.is = Answer::Yes,
-        .answer = filled(&second == &repeat.again ? Words::tr("%1 came because %2 %3, and %4.")
-                                                  : Words::tr("Two notifications came because %2 %3, and %4."),
-            {theMessage(repeat), second.member, waitWords(wait, turns), other}),
-        .because = filled(Words::tr("When %1 checked its notification log, the entry of %2 had not arrived yet. So %1 "
-                                    "sent its own notification: two are better than none."),
-            {second.member, memberWords(first.member)}),
-        .advice = turnAdvice(turns, arrived),
-        .conclusions = {lookedInVain(turns, wait)},
-        .replay = replayOf(repeat, turns, wait.span, arrived)};
-}
-
-Ruling slept(const Repeat& repeat)
-{
-    using namespace cluster_detail;
-    if (isOneMember(repeat))
-        return no();
-    const auto turns = turnsOf(repeat);
-    const auto& first = turns.first;
-    const auto& second = turns.second;
-    if (!hasSlept(repeat, turns))
-        return unknown(Words::tr("whether one of them was suspended"));
-    return {.is = Answer::Yes,
-        .answer = filled(Words::tr("Two notifications came because %1 was suspended or overloaded when it had to "
-                                   "notify, and finished later."),
-            {first.member}),
-        .because = filled(Words::tr("Meanwhile, %1 found no log entry and notified the receiver, too."),
-            {memberWords(second.member)}),
-        .advice = filled(Words::tr("Find out what stopped %1 for so long. Common causes are a virtual machine that was "
-                                   "moved or saved, an overloaded processor, and a disk that did not answer."),
-            {first.member})};
 }
 
 } // namespace halab::explain::rulings

@@ -27,7 +27,7 @@ bool wouldTell(const Repeat& repeat, const Message& first, const Message& second
 
 std::optional<Lost> lostEntry(const Repeat& repeat)
 {
-    if (isOneMember(repeat) || &repeat.history != &repeat.earlier || repeat.again.at - repeat.before.at > oneRound)
+    if (isOneMember(repeat) || repeat.again.at - repeat.before.at > oneRound)
         return std::nullopt;
     const auto turns = turnsOf(repeat);
     const auto& first = turns.first;
@@ -37,8 +37,11 @@ std::optional<Lost> lostEntry(const Repeat& repeat)
         return std::nullopt;
     const auto came = entryArrived(repeat.history, first, second.member);
     auto wait = waitOf(turns, came.value_or(second.at));
-    const auto looked = *second.flushed + wait.span;
-    if (first.at + slack >= looked || (came && *came <= looked))
+    const auto looked = wait.looked;
+    const bool isHeldUp = repeat.cluster.badLink(first.member, second.member, first.at, looked) != nullptr ||
+        repeat.cluster.wasDown(first.member, looked);
+    if (first.failure || first.at + (isHeldUp && second.looked ? Duration{} : gossipTime(second)) >= looked ||
+        (came && *came <= looked))
         return std::nullopt;
     return Lost{.turns = turns, .wait = std::move(wait), .late = looked - first.at};
 }
@@ -49,6 +52,36 @@ bool isUdpBlocked(const Repeat& repeat)
     static constexpr Duration nearby = std::chrono::minutes{5};
     return repeat.cluster.wasUdpBlocked(
         repeat.before.member, repeat.again.member, repeat.before.at - nearby, repeat.again.at + nearby);
+}
+
+/// What is known to have held up the entry, and what helps against that.
+void explainDelay(const Repeat& repeat, const Lost& lost, Ruling& ruling)
+{
+    const auto& cluster = repeat.cluster;
+    const auto& writer = lost.turns.first.member;
+    const auto& reader = lost.turns.second.member;
+    const auto written = lost.turns.first.at, looked = lost.wait.looked;
+    const auto* pause = cluster.pause(writer, written, looked);
+    if (pause == nullptr)
+        pause = cluster.pause(reader, written, looked);
+    if (const auto* link = cluster.badLink(writer, reader, written, looked)) {
+        ruling.because = filled(link->isCut ? Words::tr("The link from %1 to %2 was cut.")
+                                            : Words::tr("The link from %1 to %2 was degraded."),
+            {writer, reader});
+        ruling.advice = link->isCut ? networkAdvice() : std::string();
+    } else if (pause != nullptr) {
+        ruling.because = filled(Words::tr("%1 was suspended in that time."), {pause->member});
+        ruling.facts = {pause};
+    } else if (cluster.wasDown(writer, looked)) {
+        ruling.because = filled(Words::tr("%1 was stopped or killed in that time."), {writer});
+    } else {
+        const auto until = lost.turns.second.at;
+        ruling.because = cluster.slept(writer, written, until) || cluster.slept(reader, written, until)
+            ? Words::tr("At that time they had lost contact: the network between them was down, or one of them was "
+                        "suspended.")
+            : Words::tr("Gossip usually takes less than a second. HA Lab does not know what held it up.");
+        ruling.advice = networkAdvice();
+    }
 }
 
 } // namespace gossip_detail
@@ -79,18 +112,12 @@ Ruling gossipLost(const Repeat& repeat)
         return no();
     const auto& first = lost->turns.first;
     const auto& second = lost->turns.second;
-    const bool hadContact = !repeat.cluster.slept(first.member, first.at, second.at) &&
-        !repeat.cluster.slept(second.member, first.at, second.at);
-    return {.is = Answer::Yes,
+    Ruling out{.is = Answer::Yes,
         .answer = filled(Words::tr("%1 came because the log entry of %2 had not reached %3 when %3 checked, %4 later."),
             {theMessage(repeat), first.member, second.member, spanWords(lost->late)}),
-        .because = hadContact
-            ? Words::tr("Gossip usually takes less than a second. The logs do not say what held it up.")
-            : Words::tr("At that time they had lost contact: the network between them was down, or one of them was "
-                        "suspended."),
-        .advice = Words::tr("Check the network between the Alertmanagers: the cluster port (9094 by default) must be "
-                            "open for UDP and TCP."),
         .conclusions = {lookedInVain(lost->turns, lost->wait)}};
+    gossip_detail::explainDelay(repeat, *lost, out);
+    return out;
 }
 
 } // namespace halab::explain::rulings

@@ -1,12 +1,14 @@
 #include "explain/trace.h"
 
-#include "base/rfc3339.h"
 #include "explain/deliveries.h"
+#include "explain/evidence.h"
+#include "explain/flushed_alerts.h"
 #include "host/reason_words.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <string_view>
 #include <utility>
 
@@ -14,14 +16,51 @@ namespace halab::explain {
 
 namespace trace_detail {
 
+/// The events of real programs are made from their logs, and tell no more than those.
+bool isFromLog(const Event& event) { return event.field(sourceField) != nullptr; }
+
+/// Nothing where the event does not count its alerts.
+std::optional<bool> areAllResolved(const Event& event)
+{
+    if (event.field("firing") == nullptr)
+        return std::nullopt;
+    return event.fieldInteger("firing") == 0;
+}
+
+/// Tells which notification an entry is about: the event only names who passed it on, and counts its alerts.
+class Entries {
+public:
+    void written(const Event& sent)
+    {
+        m_newest[sent.node] = m_sent.size();
+        m_sent.push_back(&sent);
+    }
+
+    /// Null where the trace begins after the notification.
+    const Event* merged(const Event& event)
+    {
+        const auto peer = m_newest.find(event.fieldText("from"));
+        for (auto i = peer == m_newest.end() ? m_sent.size() : peer->second + 1; i-- > 0;) {
+            const auto& sent = *m_sent[i];
+            if (sent.field("firing") != nullptr && sent.fieldInteger("firing") != event.fieldInteger("firing"))
+                continue;
+            m_newest[event.node] = i;
+            return &sent;
+        }
+        return nullptr;
+    }
+
+private:
+    std::vector<const Event*> m_sent;
+    std::map<std::string, std::size_t> m_newest; ///< of these, the one whose entry each member has
+};
+
 class Reader {
 public:
     void take(const Event& event)
     {
         m_now = event.at;
         m_attempt = m_deliveries.take(event).attempt;
-        if (event.kind == kind::notificationReceived && m_attempt)
-            m_arrived.push_back(m_attempt);
         const auto found = std::find_if(
             readers.begin(), readers.end(), [&](const auto& reader) { return reader.first == event.kind; });
         if (found == readers.end())
@@ -33,27 +72,41 @@ public:
 
     Record finish()
     {
-        // What has arrived is a message, though its receiver takes its time to answer.
-        for (const auto& attempt : m_arrived) {
-            if (attempt->answer)
-                continue;
-            auto fact = factOf(attempt->begin);
-            fact.at = m_now;
-            fact.what = What::Sent;
-            noteTimes(*attempt, fact);
-            m_record.facts.push_back(std::move(fact));
-        }
+        for (auto& one : m_tries)
+            if (one.fact.arrived && (!one.attempt->answer || one.attempt->isFailed()))
+                m_record.facts.push_back(unconfirmed(one));
+        for (const auto& [node, pause] : m_pauses)
+            m_record.facts.push_back(sleep(*pause));
+        m_record.sort();
+        // Nodes of all kinds have lives.
+        for (const auto& fact : m_record.facts)
+            if (!isOfLife(fact.what))
+                m_alertmanagers.insert(fact.member);
+        std::erase_if(m_record.facts, [&](const Fact& fact) { return !m_alertmanagers.contains(fact.member); });
         for (const auto& fact : m_record.facts) {
             auto& member = m_record.members[fact.member];
             if (!member.hasLog)
-                member = {.id = fact.member, .tellsAll = true, .hasLog = true, .from = fact.at, .until = fact.at};
-            member.until = fact.at;
+                member = {.id = fact.member, .tellsAll = true, .hasLog = true, .from = fact.at, .until = m_now};
         }
         return std::move(m_record);
     }
 
 private:
     using Read = bool (Reader::*)(const Event& event, Fact& fact);
+    using Way = std::pair<std::string, Target>; ///< of a member's notifications
+
+    /// An attempt, with what it said.
+    struct Try {
+        AttemptPtr attempt;
+        Fact fact;
+        bool isAbandoned = false; ///< its sender was killed
+    };
+
+    /// Of an alert on one Prometheus, as far as the trace tells.
+    struct Firing {
+        std::optional<Time> since = {}, until = {};
+        std::vector<std::size_t> reports = {}; ///< of the facts
+    };
 
     static Fact factOf(const Event& event)
     {
@@ -68,31 +121,110 @@ private:
         return fact;
     }
 
-    static void noteTimes(const Attempt& attempt, Fact& fact)
+    static std::string ruleOf(const std::string& server, const Event& alert)
     {
-        fact.took = fact.at - attempt.begin.at;
-        if (attempt.arrival)
-            fact.arrived = attempt.arrival->at;
+        return server + "\n" + alert.fieldText("alertname") + "\n" + alert.fieldText("instance");
+    }
+
+    /// What has arrived is a notification, whatever its sender knows of it.
+    Fact unconfirmed(Try& one) const
+    {
+        auto fact = std::move(one.fact);
+        const auto& answer = one.attempt->answer;
+        if (answer || one.isAbandoned) {
+            fact.what = What::Unconfirmed;
+            fact.text = answer ? answer->fieldText("error") : std::string();
+            return fact;
+        }
+        fact.what = What::Sent;
+        fact.number = 0;
+        fact.took = m_now - fact.at;
+        fact.at = m_now;
+        return fact;
+    }
+
+    /// From a pause until now.
+    Fact sleep(const Event& pause) const
+    {
+        auto fact = factOf(pause);
+        fact.what = What::Slept;
+        fact.at = m_now;
+        fact.took = m_now - pause.at;
+        return fact;
+    }
+
+    void wake(const std::string& node)
+    {
+        if (const auto pause = m_pauses.extract(node))
+            m_record.facts.push_back(sleep(*pause.mapped()));
+    }
+
+    /// What an attempt says: the alerts of its flush, unless some were muted or left out.
+    void describe(const Event& event, Fact& fact)
+    {
+        fact.number = static_cast<int>(event.fieldInteger("attempt", 1));
+        fact.peer = event.fieldText("to");
+        fact.isOver = areAllResolved(event);
+        fact.alerts = m_flushed[{event.node, fact.target.group}];
+        if (event.fieldInteger("resolved") == 0)
+            std::erase_if(fact.alerts, [](const AlertMark& alert) { return !alert.isFiring; });
+        if (std::ssize(fact.alerts) != event.fieldInteger("firing") + event.fieldInteger("resolved"))
+            fact.alerts.clear();
+        if (const auto looked = m_looked.find({event.node, fact.target}); looked != m_looked.end())
+            fact.began = looked->second;
     }
 
     bool started(const Event& event, Fact& fact)
     {
         fact.what = What::Started;
-        return event.fieldText("node_kind") == "alertmanager";
+        m_alerts.erase(event.node);
+        if (event.fieldText("node_kind") == "alertmanager")
+            m_alertmanagers.insert(event.node);
+        return true;
     }
 
-    bool paused(const Event& event, Fact&)
+    bool ended(const Event& event, Fact& fact)
     {
-        m_paused[event.node] = event.at;
+        fact.what = event.kind == kind::nodeKilled ? What::Killed : What::Stopping;
+        wake(event.node);
+        if (fact.what == What::Killed)
+            for (auto& one : m_tries)
+                one.isAbandoned = one.isAbandoned || one.fact.member == event.node;
+        return true;
+    }
+
+    bool wiped(const Event& /*event*/, Fact& fact)
+    {
+        fact.what = What::Wiped;
+        return true;
+    }
+
+    bool reloaded(const Event& event, Fact& fact)
+    {
+        fact.what = What::ConfigLoaded;
+        return event.fieldBool("ok");
+    }
+
+    bool paused(const Event& event, Fact& /*fact*/)
+    {
+        m_pauses[event.node] = &event;
         return false;
     }
 
-    bool resumed(const Event& event, Fact& fact)
+    bool resumed(const Event& event, Fact& /*fact*/)
     {
-        const auto since = m_paused.find(event.node);
-        fact.what = What::Slept;
-        fact.took = since == m_paused.end() ? Duration{} : event.at - since->second;
-        return true;
+        wake(event.node);
+        return false;
+    }
+
+    bool linkChanged(const Event& event, Fact& /*fact*/)
+    {
+        m_record.links.push_back({.at = event.at,
+            .from = event.fieldText("from"),
+            .to = event.fieldText("to"),
+            .isHealthy = event.fieldText("state") == "healthy",
+            .isCut = event.fieldBool("cut")});
+        return false;
     }
 
     bool peer(const Event& event, Fact& fact)
@@ -104,12 +236,39 @@ private:
         return true;
     }
 
+    bool fired(const Event& event, Fact& /*fact*/)
+    {
+        m_fired[ruleOf(event.node, event)] = {.since = event.at};
+        return false;
+    }
+
+    bool resolved(const Event& event, Fact& /*fact*/)
+    {
+        auto& firing = m_fired[ruleOf(event.node, event)];
+        firing.until = event.at;
+        for (const auto report : firing.reports)
+            m_record.facts[report].took = event.at - m_record.facts[report].at;
+        return false;
+    }
+
+    bool posted(const Event& event, Fact& /*fact*/)
+    {
+        m_servers.insert(event.node);
+        return false;
+    }
+
     bool received(const Event& event, Fact& fact)
     {
         fact.what = What::AlertCame;
-        fact.alerts = {{.name = event.fieldText("alertname"),
-            .id = event.fieldText("fingerprint").substr(0, 7),
-            .isFiring = event.fieldText("status") != "resolved"}};
+        fact.alerts = {m_alerts[event.node].received(event)};
+        if (const auto from = event.fieldText("from"); m_servers.contains(from))
+            fact.peer = from;
+        auto& firing = m_fired[ruleOf(fact.peer, event)];
+        fact.began = firing.since;
+        if (firing.until)
+            fact.took = *firing.until - event.at;
+        else
+            firing.reports.push_back(m_record.facts.size());
         return true;
     }
 
@@ -117,6 +276,9 @@ private:
     {
         fact.what = What::Flushed;
         fact.number = static_cast<int>(event.fieldInteger("alerts"));
+        fact.alerts = m_alerts[event.node].flushed(event);
+        fact.isOver = areAllResolved(event);
+        m_flushed[{event.node, fact.target.group}] = fact.alerts;
         if (event.field("position") != nullptr)
             fact.position = static_cast<int>(event.fieldInteger("position"));
         return true;
@@ -135,17 +297,43 @@ private:
         const auto outcome = event.fieldText("outcome");
         fact.what = outcome == "failed" ? What::GaveUp : What::KeptSilent;
         fact.text = outcome == "failed" ? event.fieldText("error") : reasonAsCause(event.reason);
+        fact.number = static_cast<int>(event.fieldInteger("attempts", isFromLog(event) ? 1 : 0));
         return outcome != "sent";
+    }
+
+    bool tried(const Event& event, Fact& fact)
+    {
+        if (!m_attempt || fact.target.receiver.empty())
+            return false;
+        if (m_attempt->number() == 1 && !isFromLog(event))
+            m_looked[{event.node, fact.target}] = event.at;
+        describe(event, fact);
+        m_tries.push_back({.attempt = m_attempt, .fact = std::move(fact)});
+        return false;
+    }
+
+    /// A receiver that stood still also handles requests that their senders have given up.
+    bool arrived(const Event& event, Fact& fact)
+    {
+        const auto isIt = [&](const Try& one) {
+            const auto& its = one.fact;
+            if (m_attempt && m_attempt->begin.fieldText("status") == event.fieldText("status"))
+                return one.attempt == m_attempt;
+            return !its.arrived && its.peer == event.node && its.member == event.fieldText("from") &&
+                its.target.group == fact.target.group && its.isOver == areAllResolved(event);
+        };
+        if (const auto found = std::find_if(m_tries.rbegin(), m_tries.rend(), isIt); found != m_tries.rend())
+            found->fact.arrived = event.at;
+        return false;
     }
 
     bool sent(const Event& event, Fact& fact)
     {
         fact.what = What::Sent;
-        fact.number = static_cast<int>(event.fieldInteger("attempt", 1));
         fact.text = event.reason;
-        if (m_attempt)
-            noteTimes(*m_attempt, fact);
-        m_lastSent[fact.target] = {event.node, event.at};
+        describe(event, fact);
+        noteTimes(fact);
+        m_entries[fact.target].written(event);
         return true;
     }
 
@@ -154,48 +342,67 @@ private:
         fact.what = What::AttemptFailed;
         fact.number = static_cast<int>(event.fieldInteger("attempt", 1));
         fact.text = event.fieldText("error");
-        if (m_attempt && m_attempt->arrival)
-            fact.arrived = m_attempt->arrival->at;
+        noteTimes(fact);
         return true;
     }
 
-    bool merged(const Event&, Fact& fact)
+    void noteTimes(Fact& answer) const
     {
-        const auto writer = m_lastSent.find(fact.target);
-        if (writer == m_lastSent.end())
+        if (!m_attempt)
+            return;
+        answer.took = answer.at - m_attempt->begin.at;
+        if (m_attempt->arrival)
+            answer.arrived = m_attempt->arrival->at;
+    }
+
+    bool merged(const Event& event, Fact& fact)
+    {
+        const auto* sent = m_entries[fact.target].merged(event);
+        if (sent == nullptr)
             return false;
         fact.what = What::EntryCame;
-        fact.entry = Entry{.target = fact.target,
-            .at = writer->second.second,
-            .firing = {},
-            .resolved = {},
-            .writer = writer->second.first};
+        fact.entry = Entry{.target = fact.target, .at = sent->at, .firing = {}, .resolved = {}, .writer = sent->node};
         return true;
     }
 
-    static const std::array<std::pair<const char*, Read>, 14> readers;
+    static const std::array<std::pair<const char*, Read>, 24> readers;
 
     Record m_record;
-    std::map<std::string, Time> m_paused;
+    Time m_now = zeroTime; ///< of the last event
+    std::set<std::string> m_alertmanagers, m_servers; ///< the latter: of Prometheus
+    std::map<std::string, const Event*> m_pauses; ///< by node
+    std::map<std::string, Firing> m_fired; ///< by server and alert
+    std::map<std::string, FlushedAlerts> m_alerts; ///< by member
+    std::map<std::pair<std::string, std::string>, std::vector<AlertMark>> m_flushed; ///< last, by member and group
     Deliveries m_deliveries;
     AttemptPtr m_attempt; ///< of the event at hand
-    std::vector<AttemptPtr> m_arrived;
-    Time m_now = zeroTime; ///< of the last event
-    std::map<Target, std::pair<std::string, Time>> m_lastSent;
+    std::vector<Try> m_tries;
+    std::map<Way, Time> m_looked; ///< when the first attempt of the last notification began
+    std::map<Target, Entries> m_entries;
 };
 
-const std::array<std::pair<const char*, Reader::Read>, 14> Reader::readers{{
+const std::array<std::pair<const char*, Reader::Read>, 24> Reader::readers{{
     {kind::nodeStarted, &Reader::started},
+    {kind::nodeStopping, &Reader::ended},
+    {kind::nodeKilled, &Reader::ended},
+    {kind::nodeWiped, &Reader::wiped},
+    {kind::configReloaded, &Reader::reloaded},
     {kind::nodePaused, &Reader::paused},
     {kind::nodeResumed, &Reader::resumed},
+    {kind::linkChanged, &Reader::linkChanged},
     {kind::memberJoined, &Reader::peer},
     {kind::memberLeft, &Reader::peer},
     {kind::memberFailed, &Reader::peer},
     {kind::memberSuspected, &Reader::peer},
+    {kind::alertFiring, &Reader::fired},
+    {kind::alertResolved, &Reader::resolved},
+    {kind::alertPost, &Reader::posted},
     {kind::alertReceived, &Reader::received},
     {kind::groupFlush, &Reader::flushed},
     {kind::notifyWait, &Reader::waited},
     {kind::decision, &Reader::decided},
+    {kind::notificationSend, &Reader::tried},
+    {kind::notificationReceived, &Reader::arrived},
     {kind::notificationSent, &Reader::sent},
     {kind::notificationFailed, &Reader::failed},
     {kind::nflogMerged, &Reader::merged},

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
 namespace halab::explain {
 
@@ -12,12 +13,14 @@ namespace turns_detail {
 
 std::optional<int> positionOf(const Repeat& repeat, const Message& message)
 {
-    return repeat.cluster.position(message.member, message.flushed.value_or(message.at));
+    return repeat.cluster.position(message.member, message.looked.value_or(message.flushed.value_or(message.at)));
 }
 
 /// Of a member that does not wait it is the time from its flush.
 std::optional<Duration> answerTo(const Repeat& repeat, const Message& message)
 {
+    if (message.looked)
+        return message.at - *message.looked;
     if (message.answered || !message.flushed)
         return message.answered;
     return positionOf(repeat, message).value_or(0) == 0 ? std::optional(message.at - *message.flushed) : std::nullopt;
@@ -44,7 +47,8 @@ Turns turnsOf(const Repeat& repeat)
     using namespace turns_detail;
     const auto before = positionOf(repeat, repeat.before);
     const auto again = positionOf(repeat, repeat.again);
-    const bool isTurned = before && again && *again < *before;
+    const auto began = repeat.again.looked ? repeat.again.looked : repeat.again.flushed;
+    const bool isTurned = before && again && *again < *before && began <= repeat.before.at + gossipTime(repeat.again);
     const auto& first = isTurned ? repeat.again : repeat.before;
     return {.first = first,
         .second = isTurned ? repeat.before : repeat.again,
@@ -57,8 +61,20 @@ bool isOneMember(const Repeat& repeat)
     return !repeat.before.member.empty() && repeat.before.member == repeat.again.member;
 }
 
+Duration gossipTime(const Message& looking) { return looking.looked ? Duration(slack) / 2 : slack; }
+
+bool knewOfTheEarlier(const Repeat& repeat)
+{
+    const auto& again = repeat.again;
+    const auto looked = again.looked.value_or(again.at);
+    const auto came = entryArrived(repeat.history, repeat.before, again.member);
+    return came && *came <= looked && !repeat.cluster.wasStarted(again.member, *came, looked);
+}
+
 std::optional<Time> entryArrived(const GroupHistory& history, const Message& message, const std::string& member)
 {
+    if (!member.empty() && member == message.member)
+        return message.isOpen || message.failure ? std::nullopt : std::optional(message.at);
     const auto begin = std::lower_bound(history.facts.begin(), history.facts.end(), message.at - slack,
         [](const Fact* fact, Time at) { return fact->at < at; });
     for (auto it = begin; it != history.facts.end() && (*it)->at < message.at + oneRound; ++it)
@@ -71,34 +87,37 @@ std::optional<Time> entryArrived(const GroupHistory& history, const Message& mes
 Wait waitOf(const Turns& turns, Time arrived)
 {
     const auto& second = turns.second;
-    if (second.waited)
-        return {.span = *second.waited, .nearly = {}, .how = Words::tr("recorded as an event")};
+    if (second.looked)
+        return {.span = second.waited.value_or(Duration{}),
+            .looked = *second.looked,
+            .nearly = {},
+            .how = Words::tr("recorded as an event")};
+    const auto concluded = [&](Duration span, std::string nearly, std::string how) {
+        return Wait{.span = span, .looked = *second.flushed + span, .nearly = std::move(nearly), .how = std::move(how)};
+    };
     const auto all = second.at - *second.flushed;
     if (second.answered)
-        return {.span = std::max(all - *second.answered, Duration{}),
-            .nearly = {},
-            .how = filled(Words::tr("from its flush to its notification, minus %1 for the receiver's answer"),
-                {spanWords(*second.answered)})};
+        return concluded(std::max(all - *second.answered, Duration{}), {},
+            filled(Words::tr("from its flush to its notification, minus %1 for the receiver's answer"),
+                {spanWords(*second.answered)}));
     if (const auto& answer = turns.answer; answer && *answer <= all)
-        return {.span = all - *answer,
-            .nearly = Words::tr("about ", "a time"),
-            .how = filled(
+        return concluded(all - *answer, Words::tr("about ", "a time"),
+            filled(
                 Words::tr("%1 from its flush to its notification, minus %2 for the receiver's answer to the other one"),
-                {spanWords(all), spanWords(*answer)})};
-    return {.span = std::min(arrived, second.at) - *second.flushed,
-        .nearly = Words::tr("less than ", "a time"),
-        .how = Words::tr("its notification was already on its way when the entry arrived")};
+                {spanWords(all), spanWords(*answer)}));
+    return concluded(std::min(arrived, second.at) - *second.flushed, Words::tr("less than ", "a time"),
+        Words::tr("its notification was already on its way when the entry arrived"));
 }
 
 Conclusion lookedInVain(const Turns& turns, const Wait& wait)
 {
-    return {.at = *turns.second.flushed + wait.span,
+    return {.at = wait.looked,
         .member = turns.second.member,
         .what = filled(Words::tr("%1waited %2%3, found no log entry"),
             {(turns.position ? filled(Words::tr("position %1: "), {std::to_string(*turns.position)}) : std::string()),
                 wait.nearly, spanWords(wait.span)}),
         .how = wait.how,
-        .isObserved = turns.second.waited.has_value()};
+        .isObserved = turns.second.looked.has_value()};
 }
 
 bool hasSlept(const Repeat& repeat, const Turns& turns)
@@ -107,6 +126,9 @@ bool hasSlept(const Repeat& repeat, const Turns& turns)
     const auto& first = turns.first;
     const auto& second = turns.second;
     const auto from = std::min(first.flushed.value_or(first.at), second.flushed.value_or(second.at));
+    if (second.looked) // nodes that run here tell of their pauses
+        return first.at > *second.looked &&
+            repeat.cluster.pause(first.member, *second.looked, *second.looked) != nullptr;
     const auto missed = repeat.cluster.timesMissed(first.member, from, first.at);
     // A request that is on its way when its sender stands still seems to take that much longer.
     const auto answered = missed > 1 ? Duration{} : first.answered.value_or(Duration{});

@@ -18,7 +18,7 @@ constexpr Duration slack = std::chrono::seconds{1};
 /// Messages that lie apart were not meant by the same flush; no turn explains them.
 constexpr Duration oneRound = std::chrono::minutes{5};
 
-/// The two messages in the order in which their members take their turns.
+/// The two messages in the order in which their members take their turns; as they came, if they are not of one round.
 struct Turns {
     const Message& first;
     const Message& second;
@@ -29,12 +29,19 @@ Turns turnsOf(const Repeat& repeat);
 
 bool isOneMember(const Repeat& repeat);
 
-/// When the entry of a message was in the log of another member; nothing where no line tells of it.
+/// By how much gossip may be late before that needs an explanation. The times in logs are less exact.
+Duration gossipTime(const Message& looking);
+
+/// Whether the sender of the later message had the entry of the earlier one, when it looked into its log.
+bool knewOfTheEarlier(const Repeat& repeat);
+
+/// When the entry of a message was in the log of a member; nothing where no line tells of it.
 std::optional<Time> entryArrived(const GroupHistory& history, const Message& message, const std::string& member);
 
 /// How long a member waited before it looked into its log.
 struct Wait {
     Duration span{};
+    Time looked = zeroTime;
     std::string nearly; ///< "about " or "less than ", where it is not exact
     std::string how;
 };

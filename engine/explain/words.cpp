@@ -4,6 +4,7 @@
 #include "base/gotext.h"
 #include "base/rfc3339.h"
 #include "base/words.h"
+#include "explain/group_history.h"
 
 #include <array>
 #include <chrono>
@@ -58,6 +59,7 @@ std::string countWords(std::size_t number, const std::string& noun)
     static const std::map<std::string_view, const char*> known{
         {"alert", Words::marked("%n alert|%n alerts", nullptr, 1)},
         {"more alert", Words::marked("%n more alert|%n more alerts", nullptr, 1)},
+        {"group", Words::marked("%n group|%n groups", nullptr, 1)},
         {"sample", Words::marked("%n sample|%n samples", nullptr, 1)},
         {"Alertmanager", Words::marked("%n Alertmanager|%n Alertmanagers", nullptr, 1)},
         {"notification", Words::marked("%n notification|%n notifications", nullptr, 1)},
@@ -72,6 +74,11 @@ std::string countWords(std::size_t number, const std::string& noun)
     if (const auto found = known.find(noun); found != known.end())
         return Words::tr(found->second, nullptr, static_cast<int>(number));
     return std::to_string(number) + " " + noun + (number == 1 ? "" : "s");
+}
+
+std::string groupWords(const std::string& key, const std::string& other)
+{
+    return routeOfGroup(key) == routeOfGroup(other) ? readGroupKey(key).labels : key;
 }
 
 std::string memberWords(const std::string& member)

@@ -19,6 +19,8 @@ std::string dateWords(Time at);
 std::string ordinalWords(std::size_t number);
 /// "1 alert", "3 alerts"
 std::string countWords(std::size_t number, const std::string& noun);
+/// A group beside another one: its labels, and its route if that differs.
+std::string groupWords(const std::string& key, const std::string& other);
 /// An Alertmanager whose log is not at hand has no name.
 std::string memberWords(const std::string& member);
 

@@ -1,10 +1,13 @@
 // "Why did two notifications come?": from the logs of others, and from nodes that run here.
 
 #include "app/lab_window.h"
+#include "base/rfc3339.h"
 #include "cluster/fire_panel.h"
 #include "events/event_model.h"
 #include "events/events_panel.h"
 #include "explain/alertmanager_log.h"
+#include "explain/played.h"
+#include "explain/words.h"
 #include "host/vocabulary.h"
 #include "story/moment_table.h"
 #include "story/story_lanes.h"
@@ -96,7 +99,7 @@ private Q_SLOTS:
         auto* page = open(lab, student, logs.pair());
         QVERIFY(answer(student).contains(QStringLiteral("because alertmanager-2 waited only about 1 s for its turn")));
         QCOMPARE(page->lanes()->picture().lanes().size(), std::size_t{3});
-        const auto& moments = page->account().stories.front().moments;
+        const auto& moments = page->shown().moments;
         QCOMPARE(page->lanes()->picture().marks().size(), moments.size());
         QCOMPARE(page->moments()->model()->rowCount(), int(moments.size()));
         const int looked = page->lanes()->chosen(); // what the sentence is built on
@@ -130,9 +133,10 @@ private Q_SLOTS:
         page->showStoryOf(
             QStringLiteral("{}:{job=\"app\"}"), QStringLiteral("team"), QStringLiteral("2026-12-18T10:05:26.001Z"));
         QVERIFY2(answer(student).startsWith(QStringLiteral("The fourth notification")), qPrintable(answer(student)));
-        const auto& moments = page->account().stories.front().moments;
-        const auto& looked = moments[std::size_t(page->lanes()->chosen())];
-        QVERIFY(looked.kind == What::Looked && looked.at > moments.front().at + std::chrono::minutes{5});
+        const auto& story = page->shown();
+        const auto& looked = story.moments[std::size_t(page->lanes()->chosen())];
+        QVERIFY(looked.kind == What::Looked && looked.at > story.messages.front().at + std::chrono::minutes{4});
+        QCOMPARE(drawn(*page), QStringLiteral("third notification, fourth notification"));
     }
 
     void byKeyboard()
@@ -151,7 +155,7 @@ private Q_SLOTS:
         student.key(Qt::Key_End);
         student.key(Qt::Key_Plus);
         QVERIFY(page->lanes()->isZoomed());
-        QVERIFY(page->lanes()->picture().marks().size() < page->account().stories.front().moments.size());
+        QVERIFY(page->lanes()->picture().marks().size() < page->shown().moments.size());
         student.key(Qt::Key_Minus);
         student.key(Qt::Key_Minus);
         QVERIFY(!page->lanes()->isZoomed());
@@ -262,6 +266,77 @@ private Q_SLOTS:
         QVERIFY(page->isVisible());
     }
 
+    void aSurpriseIsDrawn_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("said");
+        QTest::newRow("flapping") << "flapping"
+                                  << "two Prometheus servers disagree";
+        QTest::newRow("two routes") << "routes"
+                                    << "two routes lead to team";
+        QTest::newRow("a pager that is down") << "down"
+                                              << "on attempt";
+    }
+
+    /// Somebody asks about the last notification: the picture has the two that the answer is about, and no sentence of
+    /// the table is cut.
+    void aSurpriseIsDrawn()
+    {
+        using namespace std::chrono_literals;
+        QFETCH(const QString, name);
+        QFETCH(const QString, said);
+        const TwoLogs logs;
+        test::Played played;
+        if (name == u"flapping")
+            played.act("partition", "prom-1", "app")
+                .act("partition", "prom-2", "app")
+                .pass(2min)
+                .act("heal", "prom-1", "app")
+                .pass(2min);
+        else if (name == u"routes")
+            played.configure({.routes = "{matchers: [job=app], continue: true}, {matchers: [alertname=AppDown]}"})
+                .act("stop", "app")
+                .pass(15s)
+                .act("start", "app")
+                .pass(15s);
+        else
+            played.configure({.interval = "45s"})
+                .act("stop", "pager")
+                .act("stop", "app")
+                .await(kind::notificationFailed, "am-2")
+                .pass(1s)
+                .act("start", "pager")
+                .pass(15s);
+        const auto last =
+            std::ranges::find(played.events.rbegin(), played.events.rend(), kind::notificationReceived, &Event::kind);
+        for (const QSize size : {QSize(1440, 900), QSize(1366, 768)}) {
+            LabWindow lab(size);
+            Student student(lab.window());
+            auto* page = open(lab, student, logs.pair());
+            page->readEvents(played.events);
+            page->showStoryOf(QString::fromStdString(last->fieldText("group")), QStringLiteral("team"),
+                QString::fromStdString(formatRfc3339Milli(last->at)));
+            lab.pictures(QStringLiteral("story-%1-%2").arg(name).arg(size.width()));
+            QVERIFY2(answer(student).contains(said), qPrintable(answer(student)));
+            const auto chosen = page->shown().explanations.front().message;
+            QVERIFY2(drawn(*page).contains(QString::fromStdString(explain::ordinalWords(chosen + 1) + " notification")),
+                qPrintable(drawn(*page)));
+            for (const auto& stretch : page->lanes()->picture().stretches())
+                QVERIFY2(stretch.member != "am-1" || stretch.doing != Stretch::Doing::Waits, "position 0 never waits");
+            QCOMPARE(std::ranges::count(page->lanes()->picture().stretches(), Stretch::Doing::Retries, &Stretch::doing),
+                name == u"down" ? 2 : 0);
+            const auto* table = page->moments();
+            for (int row = 0; row < table->model()->rowCount(); ++row) {
+                const auto cell = table->model()->index(row, MomentModel::What);
+                const auto needed = table->fontMetrics().boundingRect(
+                    QRect(0, 0, table->columnWidth(cell.column()), 0), Qt::TextWordWrap, cell.data().toString());
+                QVERIFY2(
+                    needed.height() <= table->rowHeight(row) && needed.width() <= table->columnWidth(cell.column()),
+                    qPrintable(cell.data().toString()));
+            }
+        }
+    }
+
     void pictures_data()
     {
         QTest::addColumn<QSize>("size");
@@ -296,6 +371,16 @@ private:
         auto* page = lab.window().explainer().page();
         [&] { QVERIFY(student.waitFor([&] { return !page->isReading(); })); }();
         return page;
+    }
+
+    /// The notifications that have their name in the picture.
+    static QString drawn(const StoryPage& page)
+    {
+        QStringList out;
+        for (const auto& label : page.lanes()->picture().labels())
+            if (label.text.endsWith(u" notification"))
+                out << label.text;
+        return out.join(QStringLiteral(", "));
     }
 
     static QString answer(const Student& student)

@@ -1,0 +1,121 @@
+// "Resolved" and "firing" that do not follow from what happened to the alert, but from who reported it.
+
+#include "base/words.h"
+#include "explain/rulings.h"
+#include "explain/turns.h"
+#include "explain/words.h"
+
+#include <algorithm>
+
+namespace halab::explain::rulings {
+
+namespace reports_detail {
+
+/// An alert that one of two messages calls firing, and the other one resolved.
+struct Change {
+    const AlertMark& alert; ///< as the later message has it
+    const Fact& flush; ///< that led to "resolved"
+    const Fact& believed; ///< the last report before that flush
+    const Fact& latest; ///< the last one before the flush of the later message
+};
+
+/// Those that Prometheus servers reported.
+std::vector<Change> changesOf(const Repeat& repeat)
+{
+    std::vector<Change> out;
+    if (repeat.before.flush == nullptr || repeat.again.flush == nullptr)
+        return out;
+    for (const auto& alert : repeat.again.alerts) {
+        const AlertMark opposite{.name = alert.name, .id = alert.id, .isFiring = !alert.isFiring};
+        if (!std::ranges::binary_search(repeat.before.alerts, opposite))
+            continue;
+        const auto& flush = alert.isFiring ? *repeat.before.flush : *repeat.again.flush;
+        const auto* believed = repeat.reports.last(flush, alert);
+        const auto* latest = repeat.reports.last(*repeat.again.flush, alert);
+        if (believed != nullptr && latest != nullptr && !believed->peer.empty() && !latest->peer.empty())
+            out.push_back({.alert = alert, .flush = flush, .believed = *believed, .latest = *latest});
+    }
+    return out;
+}
+
+bool wasFiringAt(const Fact& report, Time at)
+{
+    return saysFiring(report) && report.began <= at && (!report.took || report.at + *report.took > at);
+}
+
+/// A report of another server, which shows that the alert was firing there at the flush; null for none. Servers notice
+/// the end of an alert a moment apart. So it only counts if it came after the first server had reported the end.
+const Fact* objection(const Repeat& repeat, const Change& change)
+{
+    const auto& server = change.believed.peer;
+    const auto isOthers = [&](const Fact* report) { return !report->peer.empty() && report->peer != server; };
+    const auto later = repeat.reports.after(change.flush, change.alert);
+    if (const auto next = std::ranges::find_if(later, isOthers); next != later.end())
+        return wasFiringAt(**next, change.flush.at) ? *next : nullptr;
+    const auto earlier = repeat.reports.before(change.flush, change.alert);
+    const auto last = std::find_if(earlier.rbegin(), earlier.rend(), isOthers);
+    const auto own = std::find_if(last, earlier.rend(), [&](const Fact* report) { return report->peer == server; });
+    return own != earlier.rend() && !saysFiring(**own) && wasFiringAt(**last, change.flush.at) ? *last : nullptr;
+}
+
+} // namespace reports_detail
+
+Ruling serversDisagree(const Repeat& repeat)
+{
+    using namespace reports_detail;
+    for (const auto& change : changesOf(repeat)) {
+        const auto* firing = saysFiring(change.believed) ? nullptr : objection(repeat, change);
+        if (firing == nullptr ||
+            (change.alert.isFiring &&
+                (change.latest.peer != firing->peer || !wasFiringAt(change.latest, change.flush.at))))
+            continue;
+        return {.is = Answer::Yes,
+            .answer = filled(change.alert.isFiring
+                    ? Words::tr("%1 says that %2 is firing again, because two Prometheus servers disagree: %3 "
+                                "reported it as resolved, %4 as firing.")
+                    : Words::tr("%1 says that %2 is resolved, because two Prometheus servers disagree: %3 reported it "
+                                "as resolved, %4 as firing."),
+                {theMessage(repeat), change.alert.name, change.believed.peer, firing->peer}),
+            .because = filled(Words::tr("Both send the alert with the same labels, and an Alertmanager believes the "
+                                        "latest report. When %1 flushed the group, that was the report of %2."),
+                {repeat.again.member, change.latest.peer}),
+            .advice = Words::tr("Find out why the two servers see different things. Compare their targets, and run the "
+                                "expression of the alert on both."),
+            .facts = {&change.believed, &change.latest, firing}};
+    }
+    return no();
+}
+
+Ruling ranOut(const Repeat& repeat)
+{
+    using namespace reports_detail;
+    for (const auto& change : changesOf(repeat)) {
+        const auto& last = change.believed;
+        const bool wasRenewed = change.latest.at > last.at && repeat.again.at - repeat.before.at <= oneRound;
+        if (!saysFiring(last) || (change.alert.isFiring && !wasRenewed))
+            continue;
+        Ruling out{.is = Answer::Yes,
+            .answer = filled(change.alert.isFiring
+                    ? Words::tr("%1 says that %2 is firing again. The “resolved” before it only meant that the alert "
+                                "had run out on %3.")
+                    : Words::tr("%1 says that %2 is resolved, but the alert only ran out: the last report that %3 had "
+                                "got said “firing”."),
+                {theMessage(repeat), change.alert.name, last.member}),
+            .because = filled(Words::tr("An alert counts as resolved when it is not sent again in time. %1 last "
+                                        "received it %2 before its flush, from %3."),
+                {last.member, spanWords(change.flush.at - last.at), last.peer}),
+            .facts = {&last, &change.latest}};
+        if (const auto* pause = repeat.cluster.pause(last.member, last.at, change.flush.at)) {
+            out.because += " " + filled(Words::tr("%1 was suspended in that time."), {last.member});
+            out.facts.push_back(pause);
+        } else {
+            out.advice = filled(Words::tr("Find out why %1 stopped sending the alert to %2. Check whether it was down, "
+                                          "had restarted, or could not reach %2."),
+                {last.peer, last.member});
+        }
+        return out;
+    }
+    return no();
+}
+
+} // namespace halab::explain::rulings
