@@ -1,5 +1,6 @@
 #include "explain/sent_groups.h"
 
+#include "explain/receiver_routes.h"
 #include "explain/timetable.h"
 
 #include <algorithm>
@@ -132,6 +133,46 @@ std::map<std::string, std::set<std::string>> groupsOfReceivers(const Record& rec
     return out;
 }
 
+/// The groups that a receiver's notification may be about. A group's first one comes before anything names the two
+/// together, and a log may end right after it.
+class Candidates {
+public:
+    explicit Candidates(const Record& record)
+    {
+        ReceiverRoutes routes;
+        const auto known = groupsOfReceivers(record);
+        for (const auto& [receiver, groups] : known)
+            for (const auto& group : groups)
+                routes.learn({.group = group, .receiver = receiver, .integration = {}});
+        std::set<std::string> flushed;
+        for (const auto& fact : record.facts)
+            if (fact.what == What::Flushed && !fact.target.group.empty() && flushed.insert(fact.target.group).second)
+                for (const auto& [receiver, groups] : known)
+                    m_groups[receiver][routes.leads(fact.target.group, receiver)].insert(fact.target.group);
+    }
+
+    /// A flush on a route that leads to the receiver. Where all these have had their outcome, one on an unknown route.
+    const Fact* flushOf(const Fact& outcome, const Flushes& flushes, const std::set<const Fact*>& done) const
+    {
+        const auto own = m_groups.find(outcome.target.receiver);
+        if (own == m_groups.end())
+            return flushes.last({}, done);
+        const auto last = [&](Answer leads) {
+            const auto groups = own->second.find(leads);
+            return groups == own->second.end() ? nullptr : flushes.last(groups->second, done);
+        };
+        const auto* sure = last(Answer::Yes);
+        if (sure != nullptr && !done.contains(sure))
+            return sure;
+        const auto* other = last(Answer::Unknown);
+        return other != nullptr && !done.contains(other) ? other : sure;
+    }
+
+private:
+    std::map<std::string, std::map<Answer, std::set<std::string>>>
+        m_groups; ///< by receiver, and whether they lead there
+};
+
 } // namespace sent_groups_detail
 
 void nameSentGroups(Record& record)
@@ -141,8 +182,7 @@ void nameSentGroups(Record& record)
     for (const auto& fact : record.facts)
         if (fact.entry)
             entries.add({fact.target.receiver, fact.target.integration}, fact.entry->at, &*fact.entry);
-    const auto groups = groupsOfReceivers(record);
-    const std::set<std::string> any;
+    const Candidates candidates(record);
     std::map<std::string, Flushes> flushes; // by member
     std::set<std::pair<std::string, Time>> named; // entries: each is of one notification, also where two come at once
     Done done;
@@ -159,13 +199,15 @@ void nameSentGroups(Record& record)
         if (entry != nullptr) {
             fact.target.group = entry->target.group;
             named.emplace(entry->target.group, entry->at);
+            done.note(fact, flushes[fact.member].last({fact.target.group}, done.of(fact)));
             continue;
         }
-        const auto known = groups.find(fact.target.receiver);
-        const auto* possible = known == groups.end() ? &any : &known->second;
-        if (!fact.alerts.empty()) // lines of groups that are flushed at once stand in any order
-            possible = flushes[fact.member].groupsWith(fact.alerts.front());
-        const auto* flush = possible == nullptr ? nullptr : flushes[fact.member].last(*possible, done.of(fact));
+        const auto& own = flushes[fact.member];
+        const Fact* flush = nullptr;
+        if (fact.alerts.empty())
+            flush = candidates.flushOf(fact, own, done.of(fact));
+        else if (const auto* groups = own.groupsWith(fact.alerts.front())) // lines of one moment stand in any order
+            flush = own.last(*groups, done.of(fact));
         fact.target.group = flush == nullptr ? std::string() : flush->target.group;
         if (flush != nullptr)
             done.note(fact, flush);

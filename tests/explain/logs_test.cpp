@@ -1,6 +1,7 @@
 // Why a message came twice, or not at all: small logs, and the cause that is named.
 
 #include "base/json.h"
+#include "base/text.h"
 #include "explain/alertmanager_log.h"
 #include "explain/files.h"
 #include "explain/report.h"
@@ -241,6 +242,15 @@ private Q_SLOTS:
         row("alerts that are only counted",
             {{"a.log", counted("A").text()}, {"b.log", AlertmanagerLog().start(1, "B").text()}}, "news",
             "The second notification says that all alerts");
+        row("a reload that changes the group",
+            {{"a.log",
+                member("A", "")
+                    .sent(70.1)
+                    .line(80, R"(msg="Completed loading of configuration file")")
+                    .flush(80.1, R"({}/{job="app"}:{job="app"})", down)
+                    .sent(80.2)
+                    .text()}},
+            "regrouped", "a loaded a configuration that puts the alert into another group");
         row("refused at first",
             {{"a.log", member("A", "B").sent(74, "team", 3).entry(75.2, 75, appGroup).text()},
                 {"b.log", member("B", "A").entry(74.1, 74, appGroup).sent(75).text()}},
@@ -424,6 +434,34 @@ private Q_SLOTS:
         };
         QCOMPARE(mutedGroups(twoGroups().line(70, muted(down))), std::string(R"({}/{job="app"}:{job="app"})"));
         QCOMPARE(mutedGroups(twoGroups().line(70, muted("Other[7654321][active]"))), std::string());
+    }
+
+    /// Up to 0.27 "Notify success" names no group, and the entry that does comes a moment later.
+    static void aLogThatEndsAfterItsNotification_data()
+    {
+        QTest::addColumn<HistoryLogs>("logs");
+        const std::string other = "Other[1234567][active]";
+        const std::string sameRoute = R"({}:{job="db"})", otherRoute = R"({}/{job="db"}:{job="db"})";
+        const auto first = [] { return member("A", "B").sent(70.05); };
+        const auto second = [] { return member("B", "A").entry(70.2, 70.05, appGroup); };
+        const auto more = [&](AlertmanagerLog log, const std::string& group) {
+            return log.alert(90, other).flush(100, group, other).sent(115).text();
+        };
+        QTest::newRow("a new group") << HistoryLogs{{"a.log", more(first(), sameRoute)}, {"b.log", second().text()}};
+        QTest::newRow("a new route") << HistoryLogs{{"a.log", more(first(), otherRoute)}, {"b.log", second().text()}};
+        QTest::newRow("the other member")
+            << HistoryLogs{{"a.log", first().text()}, {"b.log", more(second(), sameRoute)}};
+        QTest::newRow("one alone") << HistoryLogs{{"a.log", more(first(), sameRoute)}};
+    }
+
+    static void aLogThatEndsAfterItsNotification()
+    {
+        QFETCH(HistoryLogs, logs);
+        const auto account = explained(logs);
+        const auto page = halab::joined(history::writeText(account), "\n");
+        QVERIFY2(account.stories.size() == 2, page.c_str());
+        for (const auto& story : account.stories)
+            QVERIFY2(story.messages.size() == 1 && story.explanations.empty(), page.c_str());
     }
 
     static void whatIsNoLogIsRefused()
