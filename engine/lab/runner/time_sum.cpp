@@ -1,11 +1,15 @@
 #include "lab/runner/time_sum.h"
 
 #include "base/words.h"
+#include "explain/deliveries.h"
+#include "explain/evidence.h"
 #include "host/vocabulary.h"
 #include "lab/predicates/notification.h"
 #include "lab/words/event_words.h"
 
 #include <algorithm>
+#include <map>
+#include <optional>
 
 namespace halab::lab {
 
@@ -52,7 +56,8 @@ const Event* deedBefore(const Event& seen, bool resolved, Evidence& evidence)
     return latest;
 }
 
-/// From the failure to the alert: seen, noticed by the rule, held for long enough. Latest first.
+/// From the failure to the alert at the Alertmanager that flushed: seen, noticed by the rule, held for long enough,
+/// sent. Latest first.
 void alertMarks(const Judge& judge, const Notification& wanted, const Event& flush, bool resolved, Evidence& evidence,
     std::vector<Mark>& out)
 {
@@ -64,9 +69,29 @@ void alertMarks(const Judge& judge, const Notification& wanted, const Event& flu
     };
     const auto& events = evidence.events();
     const auto since = judge.anchor().event;
-    const auto* told = events.first(resolved ? kind::alertResolved : kind::alertFiring, since, isWanted);
+    const auto* change = resolved ? kind::alertResolved : kind::alertFiring;
+    const auto* told = events.first(change, since, isWanted);
     if (!told)
         return;
+    const auto* received = events.first(kind::alertReceived, told->id, [&](const Event& event) {
+        return event.node == flush.node && (event.fieldText("status") == "resolved") == resolved && isWanted(event);
+    });
+    if (received) {
+        // Of two servers, the one counts whose alert got through.
+        const auto* own = events.first(change, since, [&](const Event& event) {
+            return event.id < received->id && event.node == received->fieldText("from") && isWanted(event);
+        });
+        told = own ? own : told;
+        const auto isLoss = [&](const Event& event) {
+            const auto to = event.fieldText("to");
+            return event.id < received->id && event.node == told->node && (to.empty() || to == flush.node);
+        };
+        const bool wasLost = events.first(kind::alertLost, told->id, isLoss) != nullptr ||
+            events.first(kind::alertPostFailed, told->id, isLoss) != nullptr;
+        out.push_back({received,
+            wasLost ? Words::marked("until the lost alert is sent again") : Words::marked("until the alert arrives"),
+            "alert"});
+    }
     const auto* noticed = told;
     const auto* pending = resolved ? nullptr : events.last(kind::alertPending, [&](const Event& event) {
         return event.id < told->id && event.node == told->node &&
@@ -91,44 +116,99 @@ void alertMarks(const Judge& judge, const Notification& wanted, const Event& flu
         out.push_back({deed, resolved ? Words::marked("until the start") : Words::marked("until the stop"), ""});
 }
 
-/// A new group waits for more alerts; later ones wait for its next flush.
-const char* waitBefore(const Event& flush, Evidence& evidence)
+/// What the sender of a notification had done about its group when it arrived; nothing without a flush.
+std::optional<explain::GroupState> groupOf(const Event& end, const EventLog& events)
 {
-    const auto isEarlier = [&](const Event& event) {
-        return event.id < flush.id && event.node == flush.node &&
-            event.fieldText("group") == flush.fieldText("group") &&
-            event.fieldText("receiver") == flush.fieldText("receiver");
-    };
-    const auto* created = evidence.events().last(kind::groupCreated, isEarlier);
-    const auto* before = evidence.events().last(kind::groupFlush, isEarlier);
-    const bool isFirst = !before || (created && created->id > before->id);
-    if (isFirst && created && created->field("start_delay"))
-        return Words::marked("start delay");
-    return isFirst ? Words::marked("group wait") : Words::marked("group interval");
+    const auto sender = end.fieldText("from"), group = end.fieldText("group");
+    std::map<EventId, const Event*> own;
+    for (const char* kind : {kind::groupCreated, kind::groupFlush, kind::notifyWait, kind::notificationSend,
+             kind::notificationSent, kind::notificationFailed, kind::decision})
+        for (const auto& event : events.of(kind))
+            if (event.id < end.id && event.node == sender && event.fieldText("group") == group)
+                own.emplace(event.id, &event);
+    explain::Deliveries deliveries;
+    const explain::GroupState* flushed = nullptr;
+    for (const auto& [id, event] : own)
+        if (const auto place = deliveries.take(*event); event->kind == kind::groupFlush)
+            flushed = place.group;
+    const auto* arrived = deliveries.take(end).group; // real programs do not tell of their attempts
+    const auto* found = arrived ? arrived : flushed;
+    return found && found->flush ? std::optional(*found) : std::nullopt;
 }
 
-/// In order of time.
-std::vector<Mark> marksOf(const Judge& judge, const Notification& wanted, const Event& end, Evidence& evidence)
+/// From the flush to the receiver. Latest first.
+void deliveryMarks(const explain::GroupState& group, const Event& end, const EventLog& events, std::vector<Mark>& out)
 {
-    std::vector<Mark> out;
-    const auto isOfGroup = [&](const Event& event) {
-        return event.id < end.id && event.node == end.fieldText("from") &&
-            event.fieldText("group") == end.fieldText("group");
-    };
-    const auto& events = evidence.events();
-    const auto* flush = events.last(kind::groupFlush, isOfGroup);
-    if (!flush || flush->id < judge.anchor().event)
-        return out;
-    const auto* turn =
-        events.last(kind::notifyWait, [&](const Event& event) { return event.id > flush->id && isOfGroup(event); });
-    out.push_back({&end, turn ? Words::marked("wait for the peer") : Words::marked("delivery"),
-        turn ? "gossip" : "notification"});
-    const auto* settled = events.last(kind::clusterSettled,
-        [&](const Event& event) { return event.id > flush->id && event.id < end.id && event.node == flush->node; });
+    out.push_back({&end, Words::marked("delivery"), "notification"});
+    for (const auto& [integration, delivery] : group.deliveries) {
+        const auto& attempts = delivery.attempts;
+        if (attempts.empty() || !attempts.back()->arrival || attempts.back()->arrival->id != end.id)
+            continue;
+        if (attempts.size() > 1)
+            out.push_back({&attempts.back()->begin, Words::marked("failed attempts"), "alert"});
+        if (delivery.wait)
+            out.push_back({&attempts.front()->begin, Words::marked("wait for the peer"), "gossip"});
+    }
+    // A real program does not say when its wait ends.
+    if (out.size() == 1 && group.flush->field(explain::sourceField))
+        out.back().text = Words::marked("from the flush to the receiver");
+    const auto* settled = events.last(kind::clusterSettled, [&](const Event& event) {
+        return event.id > group.flush->id && event.id < end.id && event.node == group.flush->node;
+    });
     if (settled) // before that, an Alertmanager notifies nobody
         out.push_back({settled, Words::marked("wait for the cluster"), "gossip"});
-    out.push_back({flush, waitBefore(*flush, evidence), "notification"});
-    alertMarks(judge, wanted, *flush, end.fieldText("status") == "resolved", evidence, out);
+}
+
+/// Why an earlier flush did not bring the notification.
+const char* inVain(const explain::GroupState& earlier)
+{
+    for (const auto& [integration, delivery] : earlier.deliveries) {
+        if (std::ranges::any_of(delivery.attempts, [](const auto& attempt) { return attempt->isFailed(); }))
+            return Words::marked("failed attempts");
+        const auto why = delivery.decision ? delivery.decision->reason : std::string();
+        if (why == reason::silenced || why == reason::inhibited || why == reason::timeMuted ||
+            why == reason::outsideActiveTime)
+            return Words::marked("while muted");
+    }
+    return Words::marked("earlier flushes");
+}
+
+/// A new group waits for more alerts, from its creation on; an older one for the interval after its last flush.
+/// Latest first.
+void groupMarks(const explain::GroupState& group, std::vector<Mark>& out)
+{
+    const auto& created = group.created;
+    const auto* earlier = group.before && group.before->flush ? group.before.get() : nullptr;
+    if (earlier && !(created && created->id > earlier->flush->id)) {
+        out.push_back({&*group.flush, Words::marked("group interval"), "notification"});
+        out.push_back({&*earlier->flush, inVain(*earlier), "pending"});
+        return;
+    }
+    const bool isDelayed = created && created->field("start_delay");
+    out.push_back(
+        {&*group.flush, isDelayed ? Words::marked("start delay") : Words::marked("group wait"), "notification"});
+    if (created)
+        out.push_back({&*created, Words::marked("until the group is created"), "pending"});
+}
+
+/// In order of time. They point into `group`.
+std::vector<Mark> marksOf(const Judge& judge, const Notification& wanted, const explain::GroupState& group,
+    const Event& end, Evidence& evidence)
+{
+    const auto since = judge.anchor().event;
+    const auto& flush = *group.flush;
+    // The timers of a node that stood still do not say what they took.
+    const auto isOwn = [&](const Event& event) { return event.id < end.id && event.node == flush.node; };
+    if (flush.id < since || evidence.events().first(kind::nodeResumed, since, isOwn))
+        return {};
+    std::vector<Mark> out, ofAlert;
+    deliveryMarks(group, end, evidence.events(), out);
+    groupMarks(group, out);
+    alertMarks(judge, wanted, flush, end.fieldText("status") == "resolved", evidence, ofAlert);
+    // What the group did before the alert came took none of its time.
+    const auto came = ofAlert.empty() ? since : ofAlert.front().event->id;
+    std::erase_if(out, [&](const Mark& mark) { return mark.event->id < came; });
+    out.insert(out.end(), ofAlert.begin(), ofAlert.end());
     std::ranges::reverse(out);
     return out;
 }
@@ -165,13 +245,14 @@ std::vector<SumPart> timeSum(const Judge& judge, Evidence& evidence)
     if ((judge.verdict() != Verdict::Pass && !judge.isRightSoFar()) || !wanted)
         return {};
     const auto* end = detail::foundBy(judge, evidence);
-    if (!end)
+    const auto group = end ? detail::groupOf(*end, evidence.events()) : std::nullopt;
+    if (!group)
         return {};
     std::vector<SumPart> out;
     auto at = judge.anchor().at;
     auto before = judge.anchor().event;
     std::string words = Words::tr("the clock starts");
-    for (const auto& mark : detail::marksOf(judge, *wanted, *end, evidence)) {
+    for (const auto& mark : detail::marksOf(judge, *wanted, *group, *end, evidence)) {
         const auto now = detail::inWords(*mark.event);
         words += " → ";
         words += now;
