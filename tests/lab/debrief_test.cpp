@@ -132,6 +132,10 @@ private Q_SLOTS:
                                                          << "c8"
                                                          << "group interval"
                                                          << "group wait";
+        QTest::newRow("an alert that a new Prometheus sends to nobody") << "watchdog"
+                                                                        << "c4"
+                                                                        << "until the lost alert is sent again"
+                                                                        << "group wait";
         QTest::newRow("a rule without “for”") << "watchdog"
                                               << ""
                                               << ""
