@@ -268,15 +268,34 @@ QList<Card> ruleAlertCards(const json::Value& answer, const lab::Snapshot& lab)
     return cards;
 }
 
+/// What a notification means after the one before it about the same group; `before` is that one's status, if any.
+static QString notificationTitle(const QString& alert, const QString& status, const QString& before)
+{
+    if (status == u"resolved")
+        return (before == status ? AnswerText::tr("%1 is still resolved") : AnswerText::tr("%1 is resolved")).arg(alert);
+    if (before == u"resolved")
+        return AnswerText::tr("%1 is firing again").arg(alert);
+    return (before == status ? AnswerText::tr("%1 is still firing") : AnswerText::tr("%1 is firing")).arg(alert);
+}
+
 QList<Card> notificationCards(const json::Value& notifications, const lab::Snapshot& lab)
 {
     QList<Card> cards;
     QMap<QString, int> told; // by group, how often
-    const auto groupOf = [](const json::Value& notification) {
-        return textOf(notification["receiver"]) + u'\n' + textOf(notification["groupKey"]);
+    QMap<QString, QString> sameAs; // groups that begin with the same alert count as the first of them
+    const auto groupOf = [&](const json::Value& notification) {
+        const auto receiver = textOf(notification["receiver"]) + u'\n';
+        const auto group = receiver + textOf(notification["groupKey"]);
+        const auto alert = receiver + labelsText(notification["alerts"].at(0)["labels"], {});
+        if (!sameAs.contains(group))
+            sameAs[group] = sameAs.value(alert, group);
+        if (!sameAs.contains(alert))
+            sameAs[alert] = sameAs.value(group);
+        return sameAs.value(group);
     };
     forEach(notifications, [&](const json::Value& notification) { ++told[groupOf(notification)]; });
     QMap<QString, int> seen;
+    QMap<QString, QString> statuses; // the last one of each group
     forEach(notifications, [&](const json::Value& notification) {
         Card card;
         card.key = QString::number(cards.size());
@@ -301,6 +320,8 @@ QList<Card> notificationCards(const json::Value& notifications, const lab::Snaps
                 std::size_t(count) == notifications.size() ? AnswerText::tr("%1 notifications. Why?").arg(count)
                                                            : AnswerText::tr("%1 about this alert. Why?").arg(count),
                 AnswerText::tr("Why were %1 notifications sent for %2?").arg(count).arg(card.title)};
+        if (alerts.size() > 0 && !card.chip.isEmpty())
+            card.title = notificationTitle(card.title, card.chip, std::exchange(statuses[group], card.chip));
         cards.prepend(card); // the newest first
     });
     if (cards.size() > 1)
