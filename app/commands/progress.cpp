@@ -5,6 +5,7 @@
 #include "host/vocabulary.h"
 #include "lab/checks/judge.h"
 #include "lab/words/event_words.h"
+#include "lab/exercise/code_blocks.h"
 #include "lab/exercise/exercise.h"
 #include "lab/runner/runner.h"
 
@@ -57,6 +58,21 @@ std::string wrapped(const std::string& text, std::size_t width)
         line += (line.empty() ? "" : " ") + word;
     }
     return out + line;
+}
+
+/// A lab's text for a terminal: its words wrapped, its blocks of code line by line.
+std::string laidOut(const std::string& text, std::size_t width)
+{
+    std::string out;
+    std::size_t at = 0;
+    for (const auto& block : lab::codeBlocksIn(text)) {
+        if (const auto before = wrapped(plain(text.substr(at, block.begin - at)), width); !before.empty())
+            out += before + "\n";
+        for (const auto& line : block.lines)
+            out += "    " + line + "\n";
+        at = block.end;
+    }
+    return out + wrapped(plain(text.substr(at)), width);
 }
 
 std::string whole(Duration d) { return std::to_string(static_cast<long long>(seconds(d))) + " s"; }
@@ -191,7 +207,7 @@ void Progress::steps(const lab::GuideView& guide)
         if (begun && static_cast<int>(i) > m_step) {
             m_step = static_cast<int>(i);
             terminal::line("▶ " + std::to_string(i + 1) + " " + step.title);
-            terminal::lines("    ", progress_detail::wrapped(progress_detail::plain(step.text), 96));
+            terminal::lines("    ", progress_detail::laidOut(step.text, 96));
             for (const auto& check : step.checks) {
                 for (const auto& question : check.questions) {
                     terminal::line("    ? " + question.ask +
@@ -283,7 +299,7 @@ void Progress::end()
                 terminal::line("  " + std::string(progress_detail::mark(check.verdict)) + " " + check.title + (check.text.empty() ? "" : ": " + check.text));
     }
     if (guide.finished)
-        terminal::lines("", progress_detail::wrapped(progress_detail::plain(guide.finishText), 100));
+        terminal::lines("", progress_detail::laidOut(guide.finishText, 100));
     terminal::line("Score " + std::to_string(guide.score) + " of " + std::to_string(guide.scoreMax));
 }
 

@@ -187,6 +187,14 @@ private Q_SLOTS:
         QVERIFY(lab.error().message.find("has 91 words; the limit is 90") != std::string::npos);
     }
 
+    void aBlockOfCodeHasNoWords()
+    {
+        std::string text = "\"";
+        for (int i = 0; i < 90; ++i)
+            text += "word ";
+        QVERIFY(lt::load(lt::with(lt::smallLab(), "What did it do?", text + "\\n```yaml\\na: b\\n```\"")).has_value());
+    }
+
     void aTimingReplacesValuesAndNothingElse()
     {
         const std::string text = "global:\n  scrape_interval: 30s # often\n  scrape_timeout: '10s'\nlist:\n- a: {b: 1, c: 2}\n";

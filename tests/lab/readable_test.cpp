@@ -75,6 +75,7 @@ private Q_SLOTS:
         row(with(". alertmanager-1 waits.").c_str(), "");
         row(with(" (e.g. five six).").c_str(), "long-sentence:one");
         row(with(" “five?” six").c_str(), "");
+        row(with(":\n```yaml\nfive: six\n```\nseven eight. Wait for the beat.").c_str(), "better-word:beat.");
 
         row("Who has a new file needs a Reload, who has a new flag a Restart.", "missing-noun:Who");
         row("Stop it. What was lost ends between the lanes.", "missing-noun:What");

@@ -3,6 +3,7 @@
 #include "base/durations.h"
 #include "base/gotext.h"
 #include "base/text.h"
+#include "lab/exercise/code_blocks.h"
 
 #include <algorithm>
 #include <cmath>
@@ -115,7 +116,7 @@ bool readText(const yaml::Node& node, std::string_view what, Reading& reading, s
     if (!readString(node, what, reading, out))
         return false;
     reading.texts.push_back({.text = out, .line = node.line});
-    if (const auto words = map_reader_detail::countWords(out); words > wordsMax)
+    if (const auto words = map_reader_detail::countWords(withoutCodeBlocks(out)); words > wordsMax)
         reading.complain(node, std::string(what) + " has " + std::to_string(words) + " words; the limit is 90");
     for (std::size_t at = out.find("{{"); at != std::string::npos; at = out.find("{{", at + 2)) {
         const auto end = out.find("}}", at);

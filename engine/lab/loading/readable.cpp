@@ -1,6 +1,7 @@
 #include "lab/loading/readable.h"
 
 #include "base/ascii.h"
+#include "lab/exercise/code_blocks.h"
 
 #include <algorithm>
 #include <array>
@@ -174,7 +175,7 @@ void betterWord(const Sentence& sentence, std::vector<HardPlace>& out)
 std::vector<HardPlace> hardPlacesIn(std::string_view text)
 {
     std::vector<HardPlace> out;
-    for (const auto& sentence : readable_detail::sentencesOf(text))
+    for (const auto& sentence : readable_detail::sentencesOf(withoutCodeBlocks(text)))
         for (const auto rule :
             {readable_detail::longSentence, readable_detail::missingNoun, readable_detail::betterWord})
             rule(sentence, out);
