@@ -81,6 +81,8 @@ QString withoutMarks(QString markdown)
     static const QRegularExpression emphasis(QStringLiteral("\\*\\*([^*]+)\\*\\*|\\*([^*]+)\\*|`([^`]+)`"));
     static const QRegularExpression entry(
         QStringLiteral("^\\s*(?:-|\\d+\\.)\\s+"), QRegularExpression::MultilineOption);
+    static const QRegularExpression fence(QStringLiteral("^ *```+[^`\\n]*$"), QRegularExpression::MultilineOption);
+    markdown.remove(fence);
     return markdown.replace(emphasis, QStringLiteral("\\1\\2\\3")).replace(entry, QStringLiteral("\n")).simplified();
 }
 

@@ -1,5 +1,6 @@
 #include "present/moment_texts.h"
 
+#include "lab/exercise/code_blocks.h"
 #include "widgets/shown_text.h"
 
 #include <QRegularExpression>
@@ -37,7 +38,9 @@ Moment toldMoment(Moment::Kind kind, int step, const lab::CheckView& check)
 Moment stepMoment(const lab::GuideView& guide, int step)
 {
     const auto& view = guide.steps[std::size_t(step)];
-    const auto about = firstSentence(withoutMarks(shownText(view.text)));
+    const auto blocks = lab::codeBlocksIn(view.text); // a block ends the sentence before it
+    const auto words = view.text.substr(0, blocks.empty() ? std::string::npos : blocks.front().begin);
+    const auto about = firstSentence(withoutMarks(shownText(words)));
     const auto title = shownLine(view.title);
     return {
         .kind = Moment::Kind::Step, .step = step, .text = about.first.isEmpty() ? title : about.first, .key = title};

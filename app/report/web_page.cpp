@@ -32,6 +32,7 @@ td.deed { font-weight: 600; }
 img { display: block; width: 100%; height: auto; margin: 18px 0 0; border: 1px solid var(--line); border-radius: 10px; }
 .caption { font-size: 14px; margin: 6px 0 18px; }
 code { font-family: ui-monospace, monospace; font-size: 0.92em; }
+pre { margin: 6px 0; padding: 8px 12px; border: 1px solid var(--line); border-radius: 6px; overflow-x: auto; }
 footer { margin-top: 48px; color: var(--muted); font-size: 14px; }
 @media print {
   :root { --ground: #fff; --text: #000; --muted: #555; --line: #ccc; --good: #1f7a4d; }

@@ -1,5 +1,8 @@
 #include "widgets/markup.h"
 
+#include "base/text.h"
+#include "lab/exercise/code_blocks.h"
+#include "theme/theme.h"
 #include "widgets/shown_text.h"
 
 #include <QDialog>
@@ -43,9 +46,18 @@ QString markOf(const QTextList& list, const QTextBlock& item)
                                                                 : list.itemText(item).toHtmlEscaped();
 }
 
-QString htmlOf(const QTextDocument& document)
+/// Stands for a block of code while Qt reads the words around it. Qt would number a list from 1 again after a block.
+constexpr QChar blockMark(0xE000);
+
+QString paragraph(const QString& line, bool isFirst)
 {
     constexpr int gap = 6;
+    return QStringLiteral("<p style=\"margin:%1px 0 0 0\">%2</p>").arg(isFirst ? 0 : gap).arg(line);
+}
+
+/// `blocks` take the places of their marks.
+QString htmlOf(const QTextDocument& document, QStringList blocks)
+{
     QString html;
     for (auto block = document.begin(); block.isValid(); block = block.next()) {
         QString line;
@@ -53,37 +65,59 @@ QString htmlOf(const QTextDocument& document)
             line += pieceOf(piece.fragment().charFormat(), piece.fragment().text());
         if (auto* list = block.textList())
             line = markOf(*list, block) + QStringLiteral("&nbsp;") + line;
-        html += QStringLiteral("<p style=\"margin:%1px 0 0 0\">%2</p>").arg(html.isEmpty() ? 0 : gap).arg(line);
+        const auto parts = line.split(blockMark);
+        for (qsizetype i = 0; i < parts.size(); ++i) {
+            if (i > 0 && !blocks.isEmpty())
+                html += QStringLiteral("<pre><code>%1</code></pre>").arg(blocks.takeFirst().toHtmlEscaped());
+            if (parts.size() == 1 || !parts[i].trimmed().isEmpty())
+                html += paragraph(parts[i], html.isEmpty());
+        }
     }
     return html;
+}
+
+/// In a box and in the letters of the editor. The grey is transparent, and so it fits all themes.
+QString withBoxes(QString html)
+{
+    const auto mono = Theme::mono();
+    const auto begin = QStringLiteral("<table width=\"100%\" cellspacing=\"0\" cellpadding=\"6\" bgcolor=\"#22808080\" "
+                                      "style=\"margin-top:6px\"><tr><td><pre style=\"margin:0; white-space:pre-wrap; "
+                                      "font-size:") +
+        QString::number(mono.pointSizeF()) + QStringLiteral("pt\">");
+    return html.replace(QStringLiteral("<pre>"), begin)
+        .replace(QStringLiteral("</pre>"), QStringLiteral("</pre></td></tr></table>"));
 }
 
 } // namespace
 
 QString labTextAsHtml(std::string_view markdown)
 {
+    QString words;
+    QStringList blocks;
+    std::size_t at = 0;
+    for (const auto& block : lab::codeBlocksIn(markdown)) {
+        const auto before = markdown.substr(at, block.begin - at);
+        words += shownText(before.substr(0, before.find_last_not_of(asciiSpace) + 1)) + u' ' + blockMark;
+        blocks << shownText(joined(block.lines, "\n"));
+        at = block.end;
+    }
     QTextDocument document;
-    document.setMarkdown(shownText(markdown),
+    document.setMarkdown(words + shownText(markdown.substr(at)),
         QTextDocument::MarkdownFeatures(QTextDocument::MarkdownDialectGitHub) | QTextDocument::MarkdownNoHTML);
-    return htmlOf(document);
+    return htmlOf(document, blocks);
 }
 
 /// Code that is longer than a line breaks, because it may have to be typed.
-void showLabText(QLabel* label, std::string_view markdown, int lineHeight)
+void showLabText(QLabel* label, std::string_view markdown, int lineHeight, int codeLetters)
 {
     static const QRegularExpression code(QStringLiteral("(?<=<code>)[^<]+(?=</code>)"));
     auto html = labTextAsHtml(markdown);
     if (lineHeight != 100)
         html.replace(QStringLiteral("<p style=\""), QStringLiteral("<p style=\"line-height:%1%; ").arg(lineHeight));
-    QString shown;
-    qsizetype end = 0;
-    for (auto found = code.globalMatch(html); found.hasNext();) {
-        const auto match = found.next();
-        shown += html.mid(end, match.capturedStart() - end) + breakable(match.captured());
-        end = match.capturedEnd();
-    }
+    const auto shown =
+        withEachMatch(html, code, [codeLetters](const QString& one) { return withWholeNames(one, codeLetters); });
     label->setTextFormat(Qt::RichText);
-    label->setText(shown + html.mid(end));
+    label->setText(withBoxes(shown));
 }
 
 QString plainLabText(std::string_view markdown)

@@ -2,6 +2,8 @@
 
 // The only markup that the window shows: the texts of labs, and pages of our own.
 
+#include "widgets/shown_text.h"
+
 #include <QString>
 
 #include <string_view>
@@ -12,10 +14,10 @@ class QWidget;
 
 namespace halab::app {
 
-/// A lab's text: paragraphs, lists, emphasis and code, as Markdown writes them. Anybody may have written the lab, so
-/// nothing else counts: tags are text, a picture is its name, and a link is its words with the address behind them.
-/// `lineHeight` is in percent.
-void showLabText(QLabel* label, std::string_view markdown, int lineHeight = 100);
+/// A lab's text: paragraphs, lists, emphasis, code and blocks of code, as Markdown writes them. Anybody may have
+/// written the lab, so nothing else counts: tags are text, a picture is its name, and a link is its words with the
+/// address behind them. `lineHeight` is in percent; `codeLetters` fit into a line of the label.
+void showLabText(QLabel* label, std::string_view markdown, int lineHeight = 100, int codeLetters = codeLettersMax);
 /// The same without its emphasis, to be read aloud.
 QString plainLabText(std::string_view markdown);
 

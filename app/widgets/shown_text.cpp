@@ -8,6 +8,8 @@
 #include <QLabel>
 #include <QRegularExpression>
 
+#include <array>
+
 namespace halab::app {
 
 namespace {
@@ -47,6 +49,48 @@ QString breakable(QString text)
     return text;
 }
 
+QString withEachMatch(
+    const QString& text, const QRegularExpression& pattern, const std::function<QString(QString)>& change)
+{
+    QString out;
+    qsizetype end = 0;
+    for (auto matches = pattern.globalMatch(text); matches.hasNext();) {
+        const auto match = matches.next();
+        out += text.mid(end, match.capturedStart() - end) + change(match.captured());
+        end = match.capturedEnd();
+    }
+    return out + text.mid(end);
+}
+
+namespace {
+
+/// Qt would break a line after each of these signs.
+QString inOnePiece(QString word)
+{
+    static const QRegularExpression sign(QStringLiteral("([-/?!|}])(?=.)"));
+    return word.replace(sign, QStringLiteral("\\1") + noBreakHere);
+}
+
+QString inPiecesThatFit(const QString& word, int lettersMax, std::size_t level = 0)
+{
+    static const std::array places{QRegularExpression(QStringLiteral("(?<=[,=({])")),
+        QRegularExpression(QStringLiteral("(?<=\\w[/:])(?!/)")), QRegularExpression(QStringLiteral("(?<=\\w[_.-])"))};
+    if (word.size() <= lettersMax || level == places.size())
+        return inOnePiece(word);
+    QStringList pieces;
+    for (const auto& piece : word.split(places[level], Qt::SkipEmptyParts))
+        pieces << inPiecesThatFit(piece, lettersMax, level + 1);
+    return pieces.join(breakHere);
+}
+
+} // namespace
+
+QString withWholeNames(const QString& code, int lettersMax)
+{
+    static const QRegularExpression word(QStringLiteral("\\S+"));
+    return withEachMatch(code, word, [lettersMax](const QString& one) { return inPiecesThatFit(one, lettersMax); });
+}
+
 QString withUnits(QString text)
 {
     static const QRegularExpression gap(
@@ -55,10 +99,12 @@ QString withUnits(QString text)
     return text.replace(gap, QString(QChar(QChar::Nbsp)));
 }
 
-QString unbroken(QString text)
+QString unbroken(const QString& text)
 {
-    static const QRegularExpression flag(QStringLiteral("(?<![\\w-])--(?=\\w)"));
-    return withUnits(text.replace(flag, QStringLiteral("--") + noBreakHere));
+    static const QRegularExpression flag(QStringLiteral("(?<![\\w-])--\\w[\\w.-]*"));
+    static const QRegularExpression hyphen(QStringLiteral("-(?=\\w)"));
+    return withUnits(withEachMatch(
+        text, flag, [](QString name) { return name.replace(hyphen, QStringLiteral("-") + noBreakHere); }));
 }
 
 void takeTextsAsTheyAre()

@@ -7,7 +7,10 @@
 
 #include <QString>
 
+#include <functional>
 #include <string_view>
+
+class QRegularExpression;
 
 namespace halab::app {
 
@@ -25,11 +28,23 @@ QString shownName(const QString& text);
 /// The same text, whose long words may break after a comma, /, = or _; copied out of a label it is as before.
 QString breakable(QString text);
 
+/// The text with each match of `pattern` as `change` makes it.
+QString withEachMatch(
+    const QString& text, const QRegularExpression& pattern, const std::function<QString(QString)>& change);
+
+/// So many letters of code fit into a line of any pane.
+inline constexpr int codeLettersMax = 26;
+
+/// Code whose names are not broken at the end of a line. Only a word with more than `lettersMax` letters breaks: after
+/// = or a comma if that is enough, else after /, and inside a name only if the name alone is too long. Copied as
+/// before.
+QString withWholeNames(const QString& code, int lettersMax = codeLettersMax);
+
 /// The same text, whose numbers stay in one line with their units; copied out of a label it is as before.
 QString withUnits(QString text);
 
-/// The same text, whose numbers stay in one line with their units, and flags with their hyphens; copied as before.
-QString unbroken(QString text);
+/// The same text, whose numbers stay in one line with their units, and whose flags stay whole; copied as before.
+QString unbroken(const QString& text);
 
 /// From now on every label, tooltip and message box of the program takes its text as it is, unless it was told
 /// otherwise: Qt's own default is to look for tags.

@@ -5,8 +5,11 @@
 #include "widgets/markup.h"
 #include "widgets/term_marks.h"
 
+#include <QFontMetricsF>
 #include <QHelpEvent>
 #include <QToolTip>
+
+#include <algorithm>
 
 namespace halab::app {
 
@@ -68,9 +71,24 @@ void TermLabel::showText(std::string_view markdown, const QSet<int>& terms, int 
 
 void TermLabel::render()
 {
-    showLabText(this, m_markdown, m_lineHeight);
+    m_codeLetters = codeLetters();
+    showLabText(this, m_markdown, m_lineHeight, m_codeLetters);
     if (!m_terms.isEmpty())
-        setText(withTerms(text(), m_terms));
+        setText(withTerms(QLabel::text(), m_terms));
+}
+
+int TermLabel::codeLetters() const
+{
+    auto code = Theme::mono();
+    code.setPixelSize(std::max(1, fontInfo().pixelSize()));
+    return int(contentsRect().width() / QFontMetricsF(code).horizontalAdvance(u'0')) - 1; // a full stop may follow
+}
+
+void TermLabel::resizeEvent(QResizeEvent* event)
+{
+    if (m_markdown.find('`') != std::string::npos && codeLetters() != m_codeLetters)
+        render();
+    WrapLabel::resizeEvent(event);
 }
 
 bool TermLabel::event(QEvent* event)

@@ -21,14 +21,17 @@ public:
 
 protected:
     bool event(QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     void render();
+    int codeLetters() const; ///< that fit into a line
     void explain(const QPoint& where);
 
     std::string m_markdown;
     QSet<int> m_terms;
     int m_lineHeight = 100;
+    int m_codeLetters = 0; ///< for which the text was made
     QString m_pointedAt; ///< a link
 };
 

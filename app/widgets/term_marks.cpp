@@ -28,7 +28,7 @@ QString changeWords(const QString& text, const Change& change)
 /// Code may have places for a line break in it.
 QString changeCode(const QString& code, const Change& change)
 {
-    const auto plain = QString(code).remove(QChar(0x200B));
+    const auto plain = QString(code).remove(QChar(0x200B)).remove(QChar(QChar::ByteOrderMark));
     const auto uses = Glossary::instance().usesIn(plain);
     return uses.size() == 1 && uses.first().size == plain.size() ? change(code, uses.first().term, true) : code;
 }
