@@ -120,7 +120,7 @@ QWidget* LintList::row(const lab::LintFinding& finding)
     place->setFont(Theme::font(0.9));
     place->setAccessibleName(whereText(finding));
     place->setFocusPolicy(Qt::StrongFocus);
-    place->setToolTip(tr("Show this place in the configuration, with advice: %1").arg(whereText(finding)));
+    place->setToolTip(tr("Show this place in the configuration: %1").arg(whereText(finding)));
     place->setAccessibleDescription(text->text());
     connect(place, &QToolButton::clicked, this,
         [this, node = QString::fromStdString(finding.node), file = QString::fromStdString(finding.file),

@@ -113,7 +113,8 @@ void ProductionCard::resizeEvent(QResizeEvent* event)
 void ProductionCard::fit()
 {
     const int room = contentsRect().width() - layout()->contentsMargins().left() - layout()->contentsMargins().right();
-    m_text->setText(m_low ? m_text->fontMetrics().elidedText(m_command, Qt::ElideRight, room) : breakable(m_command));
+    m_text->setText(
+        m_low ? m_text->fontMetrics().elidedText(m_command, Qt::ElideRight, room) : withWholeNames(m_command));
     m_text->setToolTip(m_low ? m_command : QString());
     m_text->setTextInteractionFlags(m_low ? Qt::NoTextInteraction : Qt::TextSelectableByMouse); // "Copy" has all of it
 }

@@ -28,6 +28,7 @@ StepHelp::StepHelp(QWidget* parent)
     auto* hintLayout = new QVBoxLayout(m_hintBox);
     hintLayout->setContentsMargins(12, 9, 12, 9);
     m_hints = new WrapLabel(m_hintBox);
+    m_hints->setTextInteractionFlags(Qt::TextSelectableByMouse); // a hint may have lines to copy
     hintLayout->addWidget(m_hints);
     m_state = new WrapLabel(this);
     m_state->setTextFormat(Qt::PlainText);
