@@ -233,6 +233,20 @@ struct StepView {
     PictureParts picture = {};
 };
 
+/// A line or a flag of a node that a step is about.
+struct SettingView {
+    std::string node;
+    std::string file = {}; ///< empty: a flag
+    int line = 0; ///< from 1; 0 = not known
+    std::string flag = {}; ///< without dashes; the node may not have it yet
+};
+
+/// What the window's forms propose.
+struct FormsView {
+    std::vector<SettingView> settings; ///< of the current step: where the editor opens
+    std::string silence; ///< matchers: of the last step so far that creates one, else of the first that will
+};
+
 struct GuideView {
     std::string labId;
     std::string title;
@@ -247,6 +261,7 @@ struct GuideView {
     Verdict verdict = Verdict::Unknown;
     std::string finishText;
     std::vector<ForkView> forks; ///< in a finished exercise
+    FormsView forms = {};
     std::vector<std::string> warnings; ///< invariants that do not hold
     std::vector<Obstacle> obstacles;   ///< why the lab does not go on, with the cure
     int hintCost = 0;                  ///< points that hints have taken

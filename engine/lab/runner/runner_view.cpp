@@ -7,6 +7,7 @@
 #include "host/vocabulary.h"
 #include "lab/evidence/given_answers.h"
 #include "lab/nodes/linter.h"
+#include "lab/runner/step_forms.h"
 
 #include <algorithm>
 #include <iterator>
@@ -163,6 +164,7 @@ GuideView Runner::view() const
     out.solving = m_isSolving;
     out.obstacles = obstacles();
     out.currentStep = m_current;
+    out.forms = formsFor(out.currentStep, m_evidence);
     out.score = score();
     out.scoreMax = scoreMax();
     out.ready = m_ready;

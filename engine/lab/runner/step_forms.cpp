@@ -1,0 +1,104 @@
+#include "lab/runner/step_forms.h"
+
+#include "base/text.h"
+#include "lab/evidence/evidence.h"
+#include "lab/exercise/choice_place.h"
+#include "lab/exercise/exercise.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::lab {
+
+namespace step_forms_detail {
+
+struct Line {
+    std::string text;
+    int number = 0; ///< from 1
+};
+
+/// Without comments and empty lines.
+std::vector<Line> linesOf(const std::string& file)
+{
+    std::vector<Line> lines;
+    int number = 0;
+    for (const auto& line : splitAt(file, '\n')) {
+        ++number;
+        const auto text = trimmed(std::string_view(line).substr(0, line.find(" #")), lineSpace);
+        if (!text.empty() && !text.starts_with('#'))
+            lines.push_back({.text = std::string(text), .number = number});
+    }
+    return lines;
+}
+
+/// The first line that the solution changes or deletes, or below which it adds lines; 0 = there is none.
+int firstChangedLine(const std::string& file, const std::string& solution)
+{
+    const auto now = linesOf(file), wanted = linesOf(solution);
+    const auto [line, other] = std::ranges::mismatch(now, wanted, {}, &Line::text, &Line::text);
+    if (now.empty() || (line == now.end() && other == wanted.end()))
+        return 0;
+    const bool isAdded = line == now.end() ||
+        (wanted.size() > now.size() && std::ranges::find(other, wanted.end(), line->text, &Line::text) != wanted.end());
+    return isAdded && line != now.begin() ? std::prev(line)->number : line->number;
+}
+
+std::vector<SettingView> settingsOf(const Step& step, const Evidence& evidence)
+{
+    std::vector<SettingView> settings;
+    for (const auto& action : step.solve) {
+        const auto& deed = action.deed;
+        const auto* node = evidence.exercise().node(resolveName(deed.node, evidence).value_or(std::string()));
+        if (!node || !action.when.empty())
+            continue;
+        if (!deed.flags.empty())
+            settings.push_back({.node = node->name, .flag = deed.flags.begin()->first});
+        const auto file = node->files.find(deed.file);
+        if (file == node->files.end())
+            continue;
+        const int line = deed.path.empty()
+            ? firstChangedLine(file->second, deed.text)
+            : lineOf({.node = node->name, .file = deed.file, .path = deed.path}, evidence.exercise());
+        settings.push_back({.node = node->name, .file = deed.file, .line = line});
+    }
+    return settings;
+}
+
+/// Of the first silence that the step creates; empty if it creates none.
+std::string matchersOf(const Step& step, const Evidence& evidence)
+{
+    const auto action = std::ranges::find_if(
+        step.solve, [](const Action& one) { return one.kind == Action::Kind::SilenceCreate && one.when.empty(); });
+    if (action == step.solve.end())
+        return {};
+    std::vector<std::string> matchers;
+    for (const auto& [name, written] : action->labels) {
+        auto value = resolveValue(written, evidence).value_or(written);
+        replaceAll(value, "\\", "\\\\");
+        replaceAll(value, "\"", "\\\"");
+        matchers.push_back(name + "=\"" + value + '"');
+    }
+    if (!action->value.empty())
+        matchers.emplace_back(trimmed(action->value, " {}"));
+    return joined(matchers);
+}
+
+} // namespace step_forms_detail
+
+FormsView formsFor(int step, const Evidence& evidence)
+{
+    const auto& steps = evidence.exercise().steps;
+    FormsView forms;
+    for (int i = 0; i < std::ssize(steps); ++i) {
+        const auto& one = steps[static_cast<std::size_t>(i)];
+        if (i == step && one.kind != "diagnose")
+            forms.settings = step_forms_detail::settingsOf(one, evidence);
+        if (i > step && !forms.silence.empty())
+            break;
+        if (auto matchers = step_forms_detail::matchersOf(one, evidence); !matchers.empty())
+            forms.silence = std::move(matchers);
+    }
+    return forms;
+}
+
+} // namespace halab::lab
