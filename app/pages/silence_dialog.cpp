@@ -22,6 +22,36 @@ namespace halab::app {
 /// What is said of the matchers wraps at most once.
 constexpr int previewLines = 2;
 
+namespace silence_dialog {
+
+/// Nobody wants to silence the heartbeat.
+void addMatcher(QStringList& matchers, const std::string& alert)
+{
+    if (!alert.empty() && alert != "Watchdog" && alert.find_first_of("\"\\") == std::string::npos)
+        matchers << QStringLiteral("alertname=\"%1\"").arg(shownLine(alert));
+}
+
+/// One for each alerting rule of the lab's Prometheus servers.
+QStringList matchersOfRules(const lab::Snapshot& snapshot)
+{
+    QStringList matchers;
+    for (const auto& answer : snapshot.answers) {
+        if (answer.path != "/api/v1/rules" || !answer.body)
+            continue;
+        const auto all = json::parse(*answer.body).value_or(json::Value());
+        const auto& groups = all["data"]["groups"];
+        for (std::size_t group = 0; group < groups.size(); ++group) {
+            const auto& rules = groups.at(group)["rules"];
+            for (std::size_t i = 0; i < rules.size(); ++i)
+                if (rules.at(i)["type"].text() == "alerting")
+                    addMatcher(matchers, rules.at(i)["name"].text());
+        }
+    }
+    return matchers;
+}
+
+} // namespace silence_dialog
+
 bool parseFormMatchers(const QString& text, QList<FormMatcher>& matchers, QString& error)
 {
     static const QRegularExpression one(
@@ -70,7 +100,8 @@ SilenceDialog::SilenceDialog(LabAccess& controller, const QString& node, QWidget
     form->setVerticalSpacing(10);
     form->setHorizontalSpacing(14);
     form->setLabelAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    m_matchers = new QLineEdit(QStringLiteral("alertname=\"InstanceDown\""), this);
+    m_matchers = new QLineEdit(this);
+    m_matchers->setPlaceholderText(QStringLiteral("alertname=\"…\""));
     m_matchers->setObjectName(QStringLiteral("matchers"));
     m_matchers->setFont(Theme::mono());
     m_span = new ComboBox(this);
@@ -108,19 +139,23 @@ SilenceDialog::SilenceDialog(LabAccess& controller, const QString& node, QWidget
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_matchers, &QLineEdit::textChanged, this, &SilenceDialog::preview);
     preview();
-    proposeAlert();
+    propose();
 }
 
-/// An alert that the node has now is what one wants to silence; the heartbeat is not.
-void SilenceDialog::proposeAlert()
+/// What the exercise needs; else an alert that the node has now; else one that a rule could fire.
+void SilenceDialog::propose()
 {
+    const auto snapshot = m_controller.snapshot();
+    if (!snapshot)
+        return;
+    if (const auto& needed = snapshot->guide.forms.silence; !needed.empty())
+        return m_matchers->setText(shownLine(needed));
+    m_matchers->setText(silence_dialog::matchersOfRules(*snapshot).value(0));
     const auto onAnswer = [this, before = m_matchers->text()](const LabAccess::Answer& answer) {
         const auto alerts = json::parse(answer.body.toStdString());
         QStringList texts;
         for (std::size_t i = 0; answer.status == 200 && alerts && i < alerts->size(); ++i)
-            if (const auto name = QString::fromStdString(alerts->at(i)["labels"]["alertname"].text());
-                name != u"Watchdog" && !name.contains(u'"') && !name.contains(u'\\'))
-                texts << QStringLiteral("alertname=\"%1\"").arg(name);
+            silence_dialog::addMatcher(texts, alerts->at(i)["labels"]["alertname"].text());
         if (m_matchers->text() == before && !texts.isEmpty() && !texts.contains(before))
             m_matchers->setText(texts.first());
     };

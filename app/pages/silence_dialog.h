@@ -11,8 +11,8 @@ namespace halab::app {
 class LabAccess;
 class WrapLabel;
 
-/// "New silence" on one Alertmanager. Filled in so that it can be created at once; says how many
-/// of the node's alerts it would silence, and what is wrong with the matchers.
+/// "New silence" on one Alertmanager. Proposes the silence of the exercise, or else one for an alert of the lab. Says
+/// how many of the node's alerts it would silence, and what is wrong with the matchers.
 class SilenceDialog : public QDialog {
     Q_OBJECT
 
@@ -25,7 +25,7 @@ Q_SIGNALS:
 private:
     void create();
     void preview();
-    void proposeAlert();
+    void propose();
     QByteArray body() const;
 
     LabAccess& m_controller;

@@ -32,6 +32,9 @@ void SilencesPage::show(const Inspected& what)
     AnswerPage::show(what);
 }
 
+/// The next lab has nodes of the same names.
+void SilencesPage::clear() { m_tools->setNode({}); }
+
 void SilencesPage::trigger(const QString& card, const QString& action)
 {
     if (action != u"expire")

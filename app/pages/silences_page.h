@@ -15,6 +15,7 @@ public:
 
     void open(const Inspected& what) override;
     void show(const Inspected& what) override;
+    void clear() override;
 
 protected:
     void trigger(const QString& card, const QString& action) override;
