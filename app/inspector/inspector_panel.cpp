@@ -163,8 +163,16 @@ const lab::NodeView* InspectorPanel::view() const
     return found == snapshot->nodes.end() ? nullptr : &*found;
 }
 
+bool InspectorPanel::showsApp() const
+{
+    const auto* node = view();
+    return node && isApp(*(m_past ? m_past->snapshot() : m_snapshot), *node);
+}
+
 Subject InspectorPanel::subject() const
 {
+    if (showsApp())
+        return lab::NodeKind::Target;
     const auto* node = view();
     return node ? Subject(node->kind) : theCluster;
 }
@@ -203,7 +211,7 @@ void InspectorPanel::showSubject()
     QList<TabStrip::Tab> tabs;
     if (m_snapshot && !isGuest)
         for (const auto& entry : inspectorPages())
-            if (isPageOf(entry, subject()) && entry.where != other)
+            if (isPageOf(entry, subject()) && entry.where != other && !(entry.isEditor && showsApp()))
                 tabs << TabStrip::Tab{entry.id, entry.title, entry.about};
     {
         const QSignalBlocker quiet(m_tabs);
@@ -215,6 +223,7 @@ void InspectorPanel::showSubject()
     showHeader();
     if (!tabs.isEmpty())
         return showPage(m_tabs->current());
+    Q_EMIT tallWanted(false);
     say(isGuest && isWatched ? tr("HA Lab does not ask this server. It only knows it from the other servers.")
             : isGuest ? tr("This Alertmanager is not part of the lab. It joined by gossip and shares silences and the "
                      "notification log with its peers. Stop it where you started it.")
@@ -230,8 +239,7 @@ void InspectorPanel::showHeader()
     const auto* node = view();
     if (!node)
         return; // a guest that has gone
-    const auto& shown = m_past ? m_past->snapshot() : m_snapshot;
-    m_head->showNode(*node, isApp(*shown, *node) ? lab::NodeKind::Target : node->kind, m_past != nullptr);
+    m_head->showNode(*node, *subject(), m_past != nullptr);
     const auto& guide = m_snapshot->guide;
     const auto text = guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size())
         ? QString::fromStdString(guide.steps[std::size_t(guide.currentStep)].text)
@@ -255,6 +263,7 @@ void InspectorPanel::showPage(const QString& id)
         return;
     m_page = &*found;
     m_lastPage[subject()] = id;
+    Q_EMIT tallWanted(m_page->entry->isEditor);
     noteOpened();
     showHeader();
     m_page->view->open(inspected());
@@ -264,8 +273,9 @@ void InspectorPanel::showPage(const QString& id)
 void InspectorPanel::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
     const bool isFirst = !m_snapshot;
+    const bool wasApp = showsApp();
     m_snapshot = snapshot;
-    if (isFirst)
+    if (isFirst || (view() && showsApp() != wasApp))
         return showSubject();
     if (m_past)
         return;

@@ -60,6 +60,7 @@ Q_SIGNALS:
     void momentWanted(Time at, EventId event);
     void marksWanted(const halab::app::NodeMarks& marks);
     void wideWanted(bool wide); ///< more room, at the cost of the panes beside
+    void tallWanted(bool tall); ///< the whole height of the window, while an editor is open
     void closeWanted();
 
 protected:
@@ -81,7 +82,8 @@ private:
     void noteOpened();
     void say(const QString& text); ///< in the place of a page
     const lab::NodeView* view() const;
-    Subject subject() const;
+    bool showsApp() const;
+    Subject subject() const; ///< an app is a target, as in the picture
     Inspected inspected() const;
 
     LabAccess& m_controller;

@@ -142,6 +142,7 @@ std::vector<PageEntry> makePages()
             .events = {"config.", kind::flagsChanged},
             .make = makePage<ConfigurationPage>,
             .isLarge = true,
+            .isEditor = true,
             .notInPast = PageText::tr("This page shows only the current files. Go back to live first."),
             .where = PageEntry::Where::Lab},
         {.id = QStringLiteral("loaded"),

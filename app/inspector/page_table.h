@@ -36,6 +36,9 @@ struct PageEntry {
     std::function<InspectorPage*(LabAccess&, QWidget* parent)> make;
     int (*count)(const lab::NodeView&) = nullptr; ///< a number beside the title, where it is not 0
     bool isLarge = false; ///< a chart or an editor: scrolls as a whole, and has the room of the verbs in a low window
+    /// It edits files and flags. It gets the whole height of the window. An app does not have it: that is a receiver
+    /// which is only scraped, so its flags would change nothing.
+    bool isEditor = false;
     QString notInPast = {}; ///< why there is nothing to see of a moment that is over; empty: there is
     enum class Where {
         Anywhere,

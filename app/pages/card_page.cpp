@@ -4,7 +4,6 @@
 #include "link/lab_access.h"
 #include "link/read_only.h"
 #include "pages/answer_cards.h"
-#include "theme/kind_looks.h"
 #include "widgets/card_list.h"
 #include "widgets/shown_text.h"
 
@@ -107,18 +106,11 @@ void AnswerPage::show(const Inspected& what)
                 return;
             const auto json = json::parse(answer.body.toStdString());
             if (answer.status == 200 && json)
-                showCards(what, m_toCards(*json, *what.snapshot), nothingOf(what));
+                showCards(what, m_toCards(*json, *what.snapshot), m_nothing);
             else
                 say(tr("%1 does not answer: %2")
                         .arg(what.node, shownText(QString::fromUtf8(answer.body).left(refusalShown))));
         });
-}
-
-/// An app is a receiver by its kind, and waits for nothing.
-QString AnswerPage::nothingOf(const Inspected& what) const
-{
-    return isApp(*what.snapshot, *what.view) ? tr("Prometheus scrapes %1. No Alertmanager sends notifications to it.")
-                                             : m_nothing;
 }
 
 void AnswerPage::showPast(const Inspected& what)
@@ -127,7 +119,7 @@ void AnswerPage::showPast(const Inspected& what)
     const auto body = what.past->answer(what.node, m_target);
     const auto json = body ? json::parse(body->toStdString()) : json::Value();
     if (body && json)
-        showCards(what, m_toCards(*json, *what.snapshot), nothingOf(what));
+        showCards(what, m_toCards(*json, *what.snapshot), m_nothing);
     else
         say(tr("This page of %1 was not recorded at that time.").arg(what.node));
 }

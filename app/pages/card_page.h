@@ -67,7 +67,6 @@ protected:
 
 private:
     void showPast(const Inspected& what);
-    QString nothingOf(const Inspected& what) const;
 
     LabAccess& m_controller;
     QByteArray m_target;

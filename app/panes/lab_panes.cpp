@@ -29,6 +29,7 @@ constexpr double pictureMin = 20, nodeHeightMin = 21;
 // Of the calm view, whose guide has a foot of three buttons, and whose inspector one of five.
 constexpr double calmGuideUsual = 27.5, calmGuideMin = 22, calmInspectorMin = 26, calmPictureMin = 28;
 constexpr double storyUsual = 17, storyMin = 6, storyAndNodeFrom = 50;
+constexpr double lowerPaneMin = 40; ///< the width of the history or the story, beside a tall inspector
 constexpr double sizeMax = 200;
 /// Of a wide inspector, in the whole width; of the history, at most, in the whole height.
 constexpr double wideShare = 0.6, historyShare = 0.42, storyShare = 0.27;
@@ -81,7 +82,10 @@ LabPanes::LabPanes(QWidget* guide, QWidget* picture, QWidget* inspector, History
     m_restColumn->setSpacing(0);
     m_rows = makeSplitter(Qt::Vertical, m_rest);
     m_middle = makeSplitter(Qt::Horizontal, m_rows);
-    m_middle->addWidget(picture);
+    m_pictureRows = makeSplitter(Qt::Vertical, m_middle);
+    m_pictureRows->addWidget(picture);
+    m_pictureRows->setStretchFactor(0, 1);
+    m_middle->addWidget(m_pictureRows);
     m_middle->addWidget(inspector);
     m_middle->setStretchFactor(0, 1);
     m_rows->addWidget(m_middle);
@@ -111,7 +115,7 @@ LabPanes::LabPanes(QWidget* guide, QWidget* picture, QWidget* inspector, History
     m_tabRow->hide();
 
     history->setFolded(QSettings().value(QStringLiteral("panes/historyFolded"), false).toBool());
-    for (auto* splitter : {m_columns, m_middle, m_rows})
+    for (auto* splitter : {m_columns, m_middle, m_rows, m_pictureRows})
         connect(splitter, &QSplitter::splitterMoved, this, &LabPanes::keepSizes);
     connect(history, &HistoryPanel::foldedChanged, this, [this](bool folded) {
         QSettings().setValue(QStringLiteral("panes/historyFolded"), folded);
@@ -149,7 +153,7 @@ bool LabPanes::isRoomy() const
 void LabPanes::setStory(QWidget* story)
 {
     m_story = story;
-    m_rows->addWidget(story);
+    rows()->addWidget(story);
     fillTabs();
     showPanes();
 }
@@ -243,6 +247,33 @@ void LabPanes::widenInspector(bool wide)
     showPanes();
 }
 
+void LabPanes::heightenInspector(bool tall)
+{
+    if (std::exchange(m_wantsTall, tall) != tall)
+        arrange();
+}
+
+/// In the other folds it has the height anyway.
+bool LabPanes::isTall() const { return m_wantsTall && m_fold == Fold::Nothing && !m_inspector->isHidden(); }
+
+bool LabPanes::hasRoomBelow() const
+{
+    return !isTall() || width() - guideWidth() - inspectorWidth() >= pixels(lowerPaneMin);
+}
+
+/// They move, not the inspector: it keeps its place and the keyboard.
+void LabPanes::placeLowerPanes()
+{
+    for (auto* pane : {static_cast<QWidget*>(m_history), m_story}) {
+        if (!pane || pane->parentWidget() == rows())
+            continue;
+        auto* focus = QApplication::focusWidget();
+        rows()->addWidget(pane);
+        if (pane->isAncestorOf(focus))
+            focus->setFocus(Qt::OtherFocusReason);
+    }
+}
+
 QList<QWidget*> LabPanes::stops() const
 {
     const auto page = m_tabs->current();
@@ -274,7 +305,7 @@ QList<QWidget*> LabPanes::stops() const
 /// A low window has no room for both the story and a node.
 bool LabPanes::hasStory() const
 {
-    if (!m_isCalm || !m_story)
+    if (!m_isCalm || !m_story || !hasRoomBelow())
         return false;
     return isTabbed() ? m_tabs->current() == u"story" : !m_isNodeOpen || height() >= pixels(storyAndNodeFrom);
 }
@@ -338,7 +369,7 @@ void LabPanes::showPanes()
     m_guide->setVisible(alone ? page == u"guide" : !(m_fold == Fold::Pages && m_isWide && page == u"node"));
     m_rest->setVisible(!alone || page != u"guide");
     m_middle->setVisible(!inHistory && !(isTabbed() && page == u"story"));
-    m_picture->setVisible(!isTabbed() || page == u"picture");
+    m_pictureRows->setVisible(!isTabbed() || page == u"picture");
     m_inspector->setVisible(floats ? m_edge->isChecked() : isTabbed() ? page == u"node" : !m_isCalm || m_isNodeOpen);
     m_edge->setVisible(floats);
     arrange();
@@ -378,27 +409,37 @@ void LabPanes::arrange()
     // In a very low window a node needs the room of the time line, which the picture keeps.
     const bool hasTimeLine =
         m_history->timeLine() && (m_tabs->current() == u"picture" || height() >= pixels(nodeHeightMin));
-    m_history->setVisible(!m_isCalm && (m_history->look() != HistoryPanel::Look::TimeLine || hasTimeLine));
+    placeLowerPanes();
+    m_history->setVisible(
+        !m_isCalm && hasRoomBelow() && (m_history->look() != HistoryPanel::Look::TimeLine || hasTimeLine));
     if (m_story)
         m_story->setVisible(hasStory());
-    const int inspectorLeast = pixels(m_isCalm ? calmInspectorMin : inspectorMin);
     m_guide->setMinimumWidth(leastGuide());
-    m_inspector->setMinimumWidth(m_fold == Fold::Nothing ? inspectorLeast : 0);
-    const double guideLetters = isRoomy() ? (m_isCalm ? m_calmGuideLetters : m_guideLetters) : 0;
-    const int guide = std::min(std::max(pixels(guideLetters), leastGuide()), width() / 2);
-    m_columns->setSizes({guide, std::max(1, width() - guide)});
-    const int middle = std::max(1, width() - guide);
-    if (m_fold == Fold::Nothing) {
-        const int inspectorMost = std::max(inspectorLeast, middle - pixels(m_isCalm ? calmPictureMin : pictureMin));
-        const int inspector = m_isWide ? int(width() * wideShare)
-            : isRoomy()                ? std::min(pixels(m_inspectorLetters), inspectorMost)
-                                       : inspectorLeast;
-        m_middle->setSizes({std::max(1, middle - inspector), inspector});
-    }
+    m_inspector->setMinimumWidth(m_fold == Fold::Nothing ? leastInspector() : 0);
+    const int guide = guideWidth(), middle = std::max(1, width() - guide);
+    m_columns->setSizes({guide, middle});
+    if (m_fold == Fold::Nothing)
+        m_middle->setSizes({std::max(1, middle - inspectorWidth()), inspectorWidth()});
     const int history = m_isCalm ? 0 : historyHeight(), story = m_isCalm ? storyHeight() : 0;
-    m_rows->setSizes({std::max(1, height() - history - story), history, story});
+    rows()->setSizes({std::max(1, height() - history - story), history, story});
     placeInspector();
 }
+
+int LabPanes::guideWidth() const
+{
+    const double letters = isRoomy() ? (m_isCalm ? m_calmGuideLetters : m_guideLetters) : 0;
+    return std::min(std::max(pixels(letters), leastGuide()), width() / 2);
+}
+
+int LabPanes::inspectorWidth() const
+{
+    if (m_isWide)
+        return int(width() * wideShare);
+    const int most = width() - guideWidth() - pixels(m_isCalm ? calmPictureMin : pictureMin);
+    return isRoomy() ? std::min(pixels(m_inspectorLetters), std::max(leastInspector(), most)) : leastInspector();
+}
+
+int LabPanes::leastInspector() const { return pixels(m_isCalm ? calmInspectorMin : inspectorMin); }
 
 /// The fields and signs of the guide do not shrink with the letters.
 int LabPanes::leastGuide() const
@@ -441,9 +482,9 @@ void LabPanes::keepSizes()
                  : keep("guide", m_guideLetters, m_guide->width());
     else if (sender() == m_middle && isRoomy())
         keep("inspector", m_inspectorLetters, m_inspector->width());
-    else if (sender() == m_rows && m_isCalm && hasStory())
+    else if (sender() == rows() && m_isCalm && hasStory())
         keep("story", m_storyLetters, m_story->height());
-    else if (sender() == m_rows && !m_isCalm && !m_history->isFolded() && !isTabbed())
+    else if (sender() == rows() && !m_isCalm && !m_history->isFolded() && !isTabbed())
         keep("history", m_historyLetters, m_history->height() - timeLineHeight());
     placeInspector();
 }

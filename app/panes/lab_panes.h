@@ -17,6 +17,8 @@ class TabStrip;
 ///
 /// The calm view of an exercise has guide | (picture / story). There the inspector opens beside the picture, and
 /// closes.
+///
+/// An inspector with an editor has the whole height: guide | (picture / history or story) | inspector.
 class LabPanes : public QWidget {
     Q_OBJECT
 
@@ -51,6 +53,8 @@ public:
     void setNode(const QString& name);
     /// More room for the inspector, at the cost of the others.
     void widenInspector(bool wide);
+    /// The whole height for the inspector: what stood below it moves below the picture.
+    void heightenInspector(bool tall);
     /// What can be seen, in the order of reading: for the way from pane to pane.
     QList<QWidget*> stops() const;
     TabStrip* tabs() const { return m_tabs; }
@@ -78,7 +82,14 @@ private:
     bool isTabbed() const { return m_fold == Fold::Pages || m_fold == Fold::Everything; }
     bool isHistory(const QString& page) const;
     bool hasStory() const;
+    bool isTall() const; ///< the inspector has the whole height, beside the picture
+    bool hasRoomBelow() const; ///< for the history or the story
+    QSplitter* rows() const { return isTall() ? m_pictureRows : m_rows; } ///< where these two stand
+    void placeLowerPanes();
     int leastGuide() const;
+    int leastInspector() const;
+    int guideWidth() const;
+    int inspectorWidth() const;
     int historyHeight() const;
     int storyHeight() const;
     void keepSizes();
@@ -96,6 +107,7 @@ private:
     QVBoxLayout* m_restColumn = nullptr;
     QSplitter* m_rows = nullptr; ///< picture and inspector / history or story
     QSplitter* m_middle = nullptr; ///< picture | inspector
+    QSplitter* m_pictureRows = nullptr; ///< picture / history or story, beside a tall inspector
     EdgeTab* m_edge = nullptr;
     QWidget* m_tabRow = nullptr;
     TabStrip* m_tabs = nullptr;
@@ -104,7 +116,7 @@ private:
     Fold m_fold = Fold::Nothing;
     double m_guideLetters, m_inspectorLetters, m_historyLetters;
     double m_calmGuideLetters, m_storyLetters;
-    bool m_isWide = false, m_isCalm = false, m_isNodeOpen = false;
+    bool m_isWide = false, m_wantsTall = false, m_isCalm = false, m_isNodeOpen = false;
 };
 
 } // namespace halab::app

@@ -69,6 +69,7 @@ void RunPanes::connectPanes()
     connect(m_inspector, &InspectorPanel::momentWanted, &m_rewind->playhead(), &Playhead::goTo);
     connect(m_inspector, &InspectorPanel::marksWanted, m_topology, &TopologyView::setMarks);
     connect(m_inspector, &InspectorPanel::wideWanted, m_panes, &LabPanes::widenInspector);
+    connect(m_inspector, &InspectorPanel::tallWanted, m_panes, &LabPanes::heightenInspector);
     connect(m_inspector, &InspectorPanel::closeWanted, this, &RunPanes::closeNode);
     connect(m_panes, &LabPanes::closeWanted, this, &RunPanes::closeNode);
     connect(m_panes, &LabPanes::foldChanged, this,
