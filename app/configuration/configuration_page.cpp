@@ -2,15 +2,16 @@
 
 #include "configuration/file_editor.h"
 #include "configuration/flag_list.h"
+#include "configuration/plain_sentence.h"
 #include "expression/series_names.h"
 #include "host/vocabulary.h"
-#include "lab/nodes/kinds.h"
 #include "link/lab_controller.h"
 #include "platform/aside.h"
 #include "platform/engine_thread.h"
 #include "theme/kind_looks.h"
 #include "theme/theme.h"
 #include "widgets/lab_time.h"
+#include "widgets/settled_layout.h"
 #include "widgets/shown_text.h"
 #include "widgets/tab_strip.h"
 #include "widgets/wrap_label.h"
@@ -54,12 +55,21 @@ QString featuresOf(const Draft& draft)
     return out.join(u',');
 }
 
-/// Whether the current step has the linter speak.
-bool asksLinter(const lab::GuideView& guide)
+/// Null where there is none.
+const lab::StepView* stepBeingEdited(const lab::GuideView& guide)
 {
     const auto step = std::size_t(std::max(guide.currentStep, 0));
-    return guide.currentStep >= 0 && step < guide.steps.size() &&
-        std::ranges::any_of(guide.steps[step].checks, [](const auto& check) { return check.lintWish.has_value(); });
+    return guide.currentStep >= 0 && step < guide.steps.size() ? &guide.steps[step] : nullptr;
+}
+
+std::vector<lab::LintWish> lintWishesOf(const lab::StepView* step)
+{
+    std::vector<lab::LintWish> wishes;
+    if (step)
+        for (const auto& check : step->checks)
+            if (check.lintWish)
+                wishes.push_back(*check.lintWish);
+    return wishes;
 }
 
 } // namespace
@@ -102,11 +112,8 @@ void ConfigurationPage::show(const Inspected& what)
         m_given->setText(hasFiles ? tr("Reset all") : tr("Reset flags"));
         m_editor->setVisible(hasFiles);
         m_about->setVisible(!hasFiles);
-        const auto about = hasFiles       ? QString()
-            : isApp(*what.snapshot, node) ? tr("Prometheus only scrapes %1. These flags are for receivers of "
-                                               "notifications, so they change nothing here.")
-                                          : QCoreApplication::translate("KindLabel", settings);
-        m_about->setText(hasFiles ? about : about.arg(shownLine(name)));
+        m_about->setText(
+            hasFiles ? QString() : QCoreApplication::translate("KindLabel", settings).arg(shownLine(name)));
         m_reload->setVisible(hasFiles);
         m_flags->begin(node.kind, !hasFiles);
         m_files->setTabs({});
@@ -115,8 +122,12 @@ void ConfigurationPage::show(const Inspected& what)
     showState();
     const auto& guide = what.snapshot->guide;
     m_isExercise = !guide.steps.empty() && !guide.finished;
-    if (const bool isQuiet = m_isExercise && !asksLinter(guide); isQuiet != m_isQuiet) {
+    const auto* step = stepBeingEdited(guide);
+    m_hasAdvice = !step || std::ranges::all_of(step->hints, &lab::HintView::shown);
+    const auto wishes = lintWishesOf(step);
+    if (const bool isQuiet = m_isExercise && wishes.empty(); isQuiet != m_isQuiet || wishes != m_wishes) {
         m_isQuiet = isQuiet;
+        m_wishes = wishes;
         m_asked.clear();
         m_linted.clear();
     }
@@ -171,8 +182,9 @@ void ConfigurationPage::lintSoon()
         return; // it looks again when it is back, or when nobody types
     m_isLinting = true;
     m_asked = written;
-    workAside([page = QPointer<ConfigurationPage>(this), folder = m_controller.options().labFolder, written] {
-        auto linted = lint(folder, written);
+    workAside([page = QPointer<ConfigurationPage>(this), folder = m_controller.options().labFolder, written,
+                  wishes = m_wishes] {
+        auto linted = lint(folder, written, wishes);
         auto said = lintForGuide(folder, written);
         const auto bring = [page, written, linted = std::move(linted), said = std::move(said)] {
             if (!page)
@@ -202,6 +214,8 @@ QList<Finding> ConfigurationPage::allFindings(Kept& kept, const Draft::File& fil
             findings << one;
             if (m_isExercise)
                 findings.back().repair.reset(); // a click would learn nothing
+            if (!m_hasAdvice)
+                findings.back().help.clear();
         }
     std::ranges::stable_sort(findings, {}, &Finding::line);
     return findings;
@@ -224,6 +238,7 @@ void ConfigurationPage::take(const lab::NodeSettings& settings)
     m_flags->show(kept.draft);
     showState();
     goToWanted();
+    goToStep();
 }
 
 /// In another node first the file of the same name: one compares them.
@@ -252,12 +267,33 @@ void ConfigurationPage::goToWanted()
     if (!m_wanted || m_wanted->node != name || m_kept[name].draft.files().isEmpty())
         return;
     const auto place = *std::exchange(m_wanted, std::nullopt);
+    if (const auto snapshot = m_controller.snapshot())
+        m_kept[name].step = snapshot->guide.currentStep; // the step's own place would lead away from here
     m_flags->fold()->setChecked(place.file.isEmpty());
     if (!m_kept[name].draft.file(place.file))
         return;
     m_files->setCurrent(place.file);
     showFile();
     m_editor->goToLine(place.line - 1);
+}
+
+void ConfigurationPage::goToStep()
+{
+    const auto snapshot = m_controller.snapshot();
+    auto& kept = m_kept[QString::fromStdString(m_node.name)];
+    if (!snapshot || std::exchange(kept.step, snapshot->guide.currentStep) == snapshot->guide.currentStep)
+        return;
+    const auto& settings = snapshot->guide.forms.settings;
+    const auto setting = std::ranges::find(settings, m_node.name, &lab::SettingView::node);
+    const bool isWriting = kept.draft.hasUnsentFiles() || kept.draft.hasUnsentFlags() || m_editor->hasFocus();
+    if (setting == settings.end() || isWriting)
+        return;
+    if (setting->file.empty())
+        return m_flags->goTo(QString::fromStdString(setting->flag));
+    m_files->setCurrent(QString::fromStdString(setting->file));
+    settleLayouts(); // the editor may have been opened a moment ago
+    if (setting->line > 0)
+        m_editor->pointAt(setting->line - 1);
 }
 
 /// The current file as it is written, with what is known about it.
@@ -348,14 +384,12 @@ ConfigurationPage::Said ConfigurationPage::stateOf(Kept& kept) const
     const auto fault = firstFault(kept);
     const bool isUnsent = kept.draft.hasUnsentFiles();
     // The node's own answer may be long. It stands at its line already.
-    const auto refusal = fault.isEmpty() ? kept.refusal : tr("error in %1.").arg(fault);
+    const auto refusal = fault.isEmpty() ? withPlainSentence(kept.refusal) : tr("error in %1.").arg(fault);
     if (m_node.state == lab::NodeState::Paused)
         return {tr("%1 is paused. Resume it to load your changes.").arg(name)};
     if (kept.draft.hasUnsentFlags())
-        if (const auto checked = lab::kindOf(m_node.kind).check(argumentsOf(kept.draft.flags())); !checked)
-            return {tr("The node would not start with these flags: %1")
-                        .arg(QString::fromStdString(checked.error().toString())),
-                true};
+        if (const auto wrong = kept.draft.flagsRefusal(m_node.kind); !wrong.isEmpty())
+            return {tr("The node would not start with these flags: %1").arg(wrong), true};
     if (!isUp()) {
         if (!kept.refusal.isEmpty() && !isUnsent && !kept.draft.hasUnsentFlags())
             return {tr("%1 did not start: %2").arg(name, refusal), true};
@@ -366,7 +400,7 @@ ConfigurationPage::Said ConfigurationPage::stateOf(Kept& kept) const
     if (!kept.refusal.isEmpty() && !isUnsent)
         return {tr("Reload failed: %1").arg(refusal) + since, true};
     if (isUnsent && !fault.isEmpty())
-        return {tr("A reload would fail: error in %1.").arg(fault) + since, true};
+        return {tr("A reload would fail: error in %1.").arg(fault), true};
     if (kept.draft.hasUnsentFlags() || kept.areFlagsUnread)
         return {tr("Restart %1 to apply the changed flags.").arg(name)};
     if (isUnsent || (kept.isFileUnread && !kept.isAsked))
@@ -391,7 +425,7 @@ void ConfigurationPage::showState()
     auto& kept = m_kept[QString::fromStdString(m_node.name)];
     const auto said = stateOf(kept);
     setLook(m_state, "role", said.isError ? QStringLiteral("error") : QStringLiteral("muted"));
-    m_state->setText(breakable(shownText(said.text)));
+    m_state->setText(withWholeNames(shownText(said.text)));
     m_restart->setText(isUp() ? tr("Restart") : tr("Start"));
     const bool isForFlags = lookOf(m_node.kind).settings || kept.draft.hasUnsentFlags() || kept.areFlagsUnread;
     setLook(m_restart, "kind", isForFlags ? QStringLiteral("primary") : QString());
@@ -402,6 +436,7 @@ void ConfigurationPage::showState()
     enable(m_given, !kept.draft.isAsGiven());
     if (kept.draft.files().isEmpty())
         m_difference->setText(kept.draft.isAsGiven() ? tr("same as in the lab") : tr("differs from the lab"));
+    arrange(); // the buttons may have other texts
 }
 
 void ConfigurationPage::add(const lab::EventBatch& events)

@@ -76,6 +76,7 @@ private:
     struct Kept {
         Draft draft;
         QString file; ///< the one that is shown
+        int step = -1; ///< in which it was shown last
         Time readAt = zeroTime; ///< when the node took what it uses
         QString refusal; ///< its answer to the last reload or start
         bool isAsked = false; ///< its answer is awaited
@@ -99,6 +100,8 @@ private:
     /// What is wrong with the file itself, and then what the linter says about it.
     QList<Finding> allFindings(Kept& kept, const Draft::File& file) const;
     void goToWanted();
+    /// The first time in a step that a node is shown: to the line or the flag that the step is about.
+    void goToStep();
     void showFile();
     void showState();
     void enable(QPushButton* button, bool on);
@@ -135,10 +138,11 @@ private:
     std::vector<lab::LintFinding> m_said; ///< by the linter, for the guide
     std::optional<std::vector<lab::LintFinding>> m_told; ///< to it
     bool m_isExercise = true;
+    bool m_hasAdvice = false; ///< how to mend what the linter finds: in a step with hints it comes with the last one
+    std::vector<lab::LintWish> m_wishes; ///< what the step asks the linter
     bool m_isQuiet = true; ///< an exercise's own mistakes are for the student to find, unless its step asks the linter
 
-    QBoxLayout* m_head = nullptr;
-    QWidget* m_headRow = nullptr;
+    QBoxLayout* m_buttons = nullptr;
     TabStrip* m_files = nullptr;
     QLabel* m_difference = nullptr;
     QPushButton* m_undo = nullptr;

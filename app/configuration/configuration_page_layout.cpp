@@ -6,8 +6,8 @@
 #include "configuration/noted_layout.h"
 #include "expression/series_names.h"
 #include "link/lab_access.h"
-#include "theme/shapes.h"
 #include "theme/theme.h"
+#include "widgets/elided_label.h"
 #include "widgets/small_pieces.h"
 #include "widgets/tab_strip.h"
 #include "widgets/wrap_label.h"
@@ -15,7 +15,6 @@
 #include <QFrame>
 #include <QLabel>
 #include <QPushButton>
-#include <QToolButton>
 #include <QVBoxLayout>
 
 namespace halab::app {
@@ -24,12 +23,9 @@ namespace {
 
 /// After the last key: who types on is not told of what he has not finished.
 constexpr int judgeAfterMs = 300;
-/// A narrower page has its files above what is said of them.
-constexpr int pageWideLetters = 44;
-/// A lower page is scrolled.
-constexpr int linesMin = 9;
-/// While the flags are open as well: the buttons below them stay in sight.
-constexpr int linesBesideFlags = 5;
+/// The editor gives way down to so many lines, to keep the buttons below it in sight. A lower page is scrolled.
+constexpr int linesMin = 5;
+constexpr int besidePage = 16, betweenButtons = 6;
 
 QPushButton* makeButton(const QString& text, const char* name, const QString& about, QWidget* parent)
 {
@@ -103,7 +99,6 @@ ConfigurationPage::ConfigurationPage(LabAccess& controller, QWidget* parent)
         m_flags->show(draft);
         showState();
     });
-    connect(m_flags->fold(), &QToolButton::toggled, this, &ConfigurationPage::arrange);
     connect(m_flags, &FlagList::startWanted, this, &ConfigurationPage::restart);
     connect(m_reload, &QPushButton::clicked, this, &ConfigurationPage::reload);
     connect(m_restart, &QPushButton::clicked, this, &ConfigurationPage::restart);
@@ -121,62 +116,68 @@ ConfigurationPage::ConfigurationPage(LabAccess& controller, QWidget* parent)
 
 void ConfigurationPage::makeHead(QVBoxLayout* column)
 {
-    m_headRow = new QWidget(this);
-    m_headRow->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    m_head = new QBoxLayout(QBoxLayout::LeftToRight, m_headRow);
-    m_head->setContentsMargins(16, 8, 16, 8);
-    m_head->setSpacing(8);
-    m_files = new TabStrip(m_headRow, TabStrip::Look::Segments);
+    auto* head = new QHBoxLayout;
+    head->setContentsMargins(besidePage, 3, besidePage, 3);
+    head->setSpacing(8);
+    m_files = new TabStrip(this, TabStrip::Look::Segments);
     m_files->setObjectName(QStringLiteral("configurationFiles"));
     m_files->setAccessibleName(tr("Files"));
-    m_head->addWidget(m_files);
-    auto* changes = new QHBoxLayout;
-    changes->setSpacing(6);
-    m_difference = new QLabel(m_headRow);
+    head->addWidget(m_files);
+    m_difference = new ElidedLabel(this);
     m_difference->setObjectName(QStringLiteral("configurationDifference"));
     m_difference->setProperty("role", "muted");
     m_difference->setToolTip(tr("Compared with the lab's file"));
-    m_difference->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    changes->addWidget(m_difference, 1);
-    m_undo = makeButton(
-        tr("Undo"), "configurationUndo", tr("Takes back the last change that was sent to the node"), m_headRow);
-    m_given = makeButton(
-        tr("Reset all"), "configurationGiven", tr("Resets all files and flags to the lab's versions"), m_headRow);
-    changes->addWidget(m_undo);
-    changes->addWidget(m_given);
-    m_head->addLayout(changes, 1);
-    column->addWidget(m_headRow);
+    m_difference->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    head->addWidget(m_difference, 1);
+    column->addLayout(head);
     column->addWidget(makeHairline(this));
 }
 
+/// What is said stands above the buttons, so that they stay where they are while it grows.
 void ConfigurationPage::makeFoot(QVBoxLayout* column)
 {
-    auto* foot = new QHBoxLayout;
-    foot->setContentsMargins(16, 8, 16, 8);
-    foot->setSpacing(6);
+    auto* foot = new QVBoxLayout;
+    foot->setContentsMargins(besidePage, 4, besidePage, 6);
+    foot->setSpacing(4);
     m_state = new WrapLabel(this);
     m_state->setObjectName(QStringLiteral("configurationState"));
     m_state->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    foot->addWidget(m_state, 1);
+    foot->addWidget(m_state);
+    m_undo =
+        makeButton(tr("Undo"), "configurationUndo", tr("Takes back the last change that was sent to the node"), this);
+    m_given =
+        makeButton(tr("Reset all"), "configurationGiven", tr("Resets all files and flags to the lab's versions"), this);
     m_restart =
         makeButton(tr("Restart"), "configurationRestart", tr("Restarts the node with these files and flags"), this);
     m_reload = makeButton(
         tr("Reload"), "configurationReload", tr("Makes the node load its files again, like SIGHUP (Ctrl+Enter)"), this);
     m_reload->setProperty("kind", "primary");
-    for (auto* button : {m_restart, m_reload}) // they stay where they are while the text beside them grows
-        foot->addWidget(button, 0, Qt::AlignBottom);
+    auto* back = new QHBoxLayout;
+    back->addWidget(m_undo);
+    back->addWidget(m_given);
+    back->addStretch(1);
+    auto* forward = new QHBoxLayout;
+    forward->addStretch(1);
+    forward->addWidget(m_restart);
+    forward->addWidget(m_reload);
+    m_buttons = new QBoxLayout(QBoxLayout::LeftToRight);
+    m_buttons->setSpacing(betweenButtons);
+    m_buttons->addLayout(back);
+    m_buttons->addLayout(forward);
+    foot->addLayout(m_buttons);
     column->addLayout(foot);
 }
 
+/// The four buttons stand in one row if they fit, else in two.
 void ConfigurationPage::arrange()
 {
-    const bool isWide = width() >= pageWideLetters * Theme::letter();
-    m_head->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    const auto color = Theme::instance().colors().text;
-    m_undo->setIcon(isWide ? symbolIcon(Symbol::Undo, color) : QIcon());
-    m_restart->setIcon(isWide ? symbolIcon(Symbol::Reset, color) : QIcon());
-    const int lines = m_flags->fold()->isChecked() ? linesBesideFlags : linesMin;
-    m_editor->setMinimumHeight(lines * (QFontMetrics(Theme::mono()).height() + NotedLayout::gap));
+    int needed = 2 * besidePage - betweenButtons;
+    for (const auto* button : {m_undo, m_given, m_restart, m_reload})
+        needed += button->isHidden() ? 0 : button->sizeHint().width() + betweenButtons;
+    // Its own width is no measure: a scroll area makes it as wide as the row needs.
+    const int room = parentWidget() ? parentWidget()->width() : width();
+    m_buttons->setDirection(needed <= room ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_editor->setMinimumHeight(linesMin * (QFontMetrics(Theme::mono()).height() + NotedLayout::gap));
 }
 
 void ConfigurationPage::resizeEvent(QResizeEvent* event)

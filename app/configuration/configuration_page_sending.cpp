@@ -3,7 +3,6 @@
 #include "configuration/configuration_page.h"
 #include "configuration/file_editor.h"
 #include "configuration/flag_list.h"
-#include "lab/nodes/kinds.h"
 #include "link/lab_controller.h"
 #include "widgets/shown_text.h"
 
@@ -51,10 +50,9 @@ QString ConfigurationPage::wrongFlags() const
 QString ConfigurationPage::wrongFlagsOf(const std::string& node, lab::NodeKind kind) const
 {
     const auto draft = m_kept.value(QString::fromStdString(node)).draft;
-    const auto checked = draft.hasUnsentFlags() ? lab::kindOf(kind).check(argumentsOf(draft.flags())) : Status();
-    return checked
-        ? QString()
-        : tr("%1 would not start with its flags: %2").arg(shownLine(node), shownText(checked.error().toString()));
+    const auto wrong = draft.hasUnsentFlags() ? draft.flagsRefusal(kind) : QString();
+    return wrong.isEmpty() ? QString()
+                           : tr("%1 would not start with its flags: %2").arg(shownLine(node), shownText(wrong));
 }
 
 void ConfigurationPage::performWithEdits(const lab::Deed& deed)
@@ -101,7 +99,7 @@ void ConfigurationPage::restart()
     if (!m_restart->isEnabled())
         return;
     const auto& draft = m_kept[QString::fromStdString(m_node.name)].draft;
-    if (!lab::kindOf(m_node.kind).check(argumentsOf(draft.flags()))) {
+    if (!draft.flagsRefusal(m_node.kind).isEmpty()) {
         m_editor->showAllFindings();
         return showState(); // which says why
     }

@@ -1,5 +1,7 @@
 #include "configuration/draft.h"
 
+#include "configuration/plain_sentence.h"
+#include "lab/nodes/kinds.h"
 #include "widgets/shown_text.h"
 
 #include <algorithm>
@@ -49,7 +51,7 @@ QList<FlagText> flagsOf(const std::vector<std::string>& arguments)
 std::vector<std::string> argumentsOf(const QList<FlagText>& flags)
 {
     std::vector<std::string> arguments;
-    for (const auto& [name, value] : flags)
+    for (const auto& [name, value, refusal] : flags)
         arguments.push_back(value == u"true" ? "--" + name.toStdString()
                 : value == u"false"          ? "--no-" + name.toStdString()
                                              : "--" + name.toStdString() + "=" + value.toStdString());
@@ -98,6 +100,15 @@ bool Draft::hasUnsentFiles() const
 }
 
 bool Draft::hasUnsentFlags() const { return valuesOf(m_flags) != valuesOf(m_mountedFlags); }
+
+QString Draft::flagsRefusal(lab::NodeKind kind) const
+{
+    for (const auto& flag : m_flags)
+        if (!flag.refusal.isEmpty())
+            return flag.refusal;
+    const auto checked = lab::kindOf(kind).check(argumentsOf(m_flags));
+    return checked ? QString() : withPlainSentence(QString::fromStdString(checked.error().toString()));
+}
 
 bool Draft::isAsGiven() const
 {

@@ -17,6 +17,7 @@ namespace halab::app {
 /// One flag with one of its values: "cluster.peer", "alertmanager-2:9094".
 struct FlagText {
     QString name, value;
+    QString refusal = {}; ///< why this cannot be used as a flag; then name and value are as they were typed
     bool operator==(const FlagText&) const = default;
 };
 
@@ -46,6 +47,8 @@ public:
 
     bool hasUnsentFiles() const;
     bool hasUnsentFlags() const;
+    /// Why a node of this kind would not start with the flags that are written; empty if it would.
+    QString flagsRefusal(lab::NodeKind kind) const;
     bool isAsGiven() const;
 
     /// What would bring all that is written to the node, which does not have it yet.

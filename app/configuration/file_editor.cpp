@@ -11,6 +11,7 @@
 #include <QTextBlock>
 
 #include <algorithm>
+#include <utility>
 
 namespace halab::app {
 
@@ -92,6 +93,7 @@ QString FileEditor::text() const
 void FileEditor::showText(const QString& text)
 {
     m_known = text;
+    m_pointedLine = -1;
     m_writtenLine = -1;
     showFindings({});
     showDifference({});
@@ -120,6 +122,8 @@ void FileEditor::textEdited()
     if (now == m_known)
         return; // other colours are a change of the document too
     m_known = now;
+    if (std::exchange(m_pointedLine, -1) >= 0)
+        viewport()->update();
     m_writtenLine = textCursor().blockNumber();
     openAtCursor();
     setViewportMargins(gutterWidth(), 0, 0, 0);
@@ -294,6 +298,16 @@ void FileEditor::goToLine(int line)
     centerCursor();
 }
 
+void FileEditor::pointAt(int line)
+{
+    QTextCursor cursor(document()->findBlockByNumber(std::min(line, document()->blockCount() - 1)));
+    cursor.movePosition(QTextCursor::EndOfBlock);
+    setTextCursor(cursor);
+    centerCursor();
+    m_pointedLine = cursor.blockNumber();
+    viewport()->update();
+}
+
 int FileEditor::gutterWidth() const
 {
     const int digits = std::max(2, int(QString::number(document()->blockCount()).size()));
@@ -432,10 +446,11 @@ void FileEditor::paintEvent(QPaintEvent* event)
     {
         QPainter painter(viewport());
         eachLine([&](const QTextBlock& block, const QRectF& place) {
-            if (m_difference.changed.contains(block.blockNumber()))
+            const bool isPointedAt = block.blockNumber() == m_pointedLine;
+            if (isPointedAt || m_difference.changed.contains(block.blockNumber()))
                 painter.fillRect(QRect(0, int(place.top()) - NotedLayout::gap / 2, viewport()->width(),
                                      m_layout->textHeight(block) + NotedLayout::gap),
-                    theme.colors().accentSoft);
+                    isPointedAt ? theme.soft(theme.colors().pending) : theme.colors().accentSoft);
         });
     }
     QPlainTextEdit::paintEvent(event);

@@ -37,7 +37,9 @@ public:
     void showAllFindings();
     /// To the next message, or with −1 to the one before.
     void goToFinding(int by);
-    void goToLine(int line); ///< from 0; it is marked
+    void goToLine(int line); ///< from 0; it is selected
+    /// The line that a step is about, from 0: it has a colour until the text changes, and the cursor at its end.
+    void pointAt(int line);
     /// Blocks of which only the first line is seen. They open where the cursor goes into them.
     LineFolds folds() const { return foldsOf(*document()); }
     void setFolds(const LineFolds& folds);
@@ -117,6 +119,7 @@ private:
     QList<LineNote*> m_notes; ///< a finding each
     LineDifference m_difference;
     QString m_known; ///< the text that edited() was last told of
+    int m_pointedLine = -1;
     int m_writtenLine = -1; ///< which nobody judges until it is left
     bool m_isWalking = false; ///< the cursor goes past what is folded
     std::function<FileCompletions(int, int)> m_completions;

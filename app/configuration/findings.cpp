@@ -4,6 +4,7 @@
 #include "base/yaml.h"
 #include "configuration/known_keys.h"
 #include "configuration/likely_word.h"
+#include "configuration/plain_sentence.h"
 #include "configuration/yaml_place.h"
 #include "prometheus/config/config.h"
 #include "prometheus/config/passing_over.h"
@@ -81,7 +82,8 @@ QList<Finding> findingsOf(const Error& error, const QStringList& lines)
     const auto add = [&](int line, int column, const QString& text) {
         Finding finding{.line = std::clamp(line - 1, 0, int(lines.size()) - 1),
             .column = std::max(0, column - 1),
-            .text = shownLine(text)};
+            .text = shownLine(text),
+            .help = plainSentence(shownLine(text))};
         const bool isTold =
             std::any_of(findings.begin(), findings.end(), [&](const Finding& one) { return one.line == finding.line; });
         findWord(finding, lines[finding.line]);

@@ -29,9 +29,9 @@ struct Finding {
     QString text;
     bool isError = true; ///< else the file is taken, and does not do what it seems to
     QString fix{}; ///< what the word should be; empty = nobody knows
+    QString help{}; ///< what it means, or what to do about it
     // Of the linter, which looks at all nodes together:
     bool isHint = false; ///< worth knowing, no more
-    QString help{}; ///< what to do about it
     std::optional<Repair> repair{};
 
     bool operator==(const Finding&) const = default;

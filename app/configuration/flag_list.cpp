@@ -3,6 +3,7 @@
 #include "lab/nodes/kinds.h"
 #include "theme/shapes.h"
 #include "theme/theme.h"
+#include "widgets/elided_label.h"
 #include "widgets/settled_layout.h"
 
 #include <QHBoxLayout>
@@ -20,7 +21,7 @@ namespace halab::app {
 namespace {
 
 /// Beside a file, the list takes so many rows; more are scrolled to.
-constexpr int rowsBesideFile = 4;
+constexpr int rowsBesideFile = 3;
 
 /// The list scrolls, and so does the page around it.
 void bringIntoSight(QWidget* widget)
@@ -28,7 +29,7 @@ void bringIntoSight(QWidget* widget)
     settleLayouts(); // what was added a moment ago has no place yet
     for (auto* above = widget->parentWidget(); above; above = above->parentWidget())
         if (auto* area = qobject_cast<QScrollArea*>(above))
-            area->ensureWidgetVisible(widget);
+            area->ensureWidgetVisible(widget, 0, 0);
 }
 
 } // namespace
@@ -37,7 +38,7 @@ FlagList::FlagList(QWidget* parent)
     : QWidget(parent)
 {
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 6, 16, 6);
+    column->setContentsMargins(16, 2, 16, 2);
     column->setSpacing(4);
     auto* head = new QHBoxLayout;
     head->setSpacing(8);
@@ -51,7 +52,7 @@ FlagList::FlagList(QWidget* parent)
     m_fold->setText(tr("Flags"));
     m_fold->setToolTip(tr("The node reads its flags only when it starts"));
     head->addWidget(m_fold);
-    m_changed = new QLabel(this);
+    m_changed = new ElidedLabel(this);
     m_changed->setProperty("role", "muted");
     m_changed->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     head->addWidget(m_changed, 1);
@@ -107,7 +108,11 @@ FlagRow* FlagList::addRow(const FlagText& flag)
     m_column->insertWidget(int(m_rows.size()), row);
     row->setVisible(true); // a layout shows it later, and a hidden one has no place that could be brought into sight
     m_rows << row;
-    connect(row, &FlagRow::edited, this, &FlagList::edited);
+    connect(row, &FlagRow::edited, this, [this, row] {
+        Q_EMIT edited();
+        arrange(); // it may have got a note
+        bringIntoSight(row);
+    });
     connect(row, &FlagRow::entered, this, &FlagList::startWanted);
     connect(row, &FlagRow::removed, this, [this, row] {
         const auto name = row->flag().name;
@@ -139,14 +144,21 @@ void FlagList::rebuild(const QList<FlagText>& flags)
     arrange();
 }
 
-/// A row without a name is not written yet, one without a value is not given.
 QList<FlagText> FlagList::flags() const
 {
     QList<FlagText> flags;
     for (const auto* row : m_rows)
-        if (const auto flag = row->flag(); !flag.name.isEmpty() && row->isGiven())
-            flags << flag;
+        if (row->isGiven())
+            flags << row->flag();
     return flags;
+}
+
+void FlagList::goTo(const QString& name)
+{
+    m_fold->setChecked(true);
+    const auto row = std::ranges::find_if(m_rows, [&](const FlagRow* one) { return one->flag().name == name; });
+    if (row != m_rows.end())
+        bringIntoSight(*row);
 }
 
 void FlagList::show(const Draft& draft)
@@ -158,15 +170,16 @@ void FlagList::show(const Draft& draft)
         given[flag.name] << flag.value;
     int changed = 0;
     for (auto* row : m_rows) {
-        const auto [name, value] = row->flag();
+        const auto [name, value, refusal] = row->flag();
         const auto was = given[name].isEmpty() ? QString() : given[name].takeFirst();
         const bool differs = value != was;
         changed += differs ? 1 : 0;
-        row->setNote(!differs || name.isEmpty() ? QString() : was.isEmpty() ? tr("new") : tr("was %1").arg(was));
+        const bool hasNote = differs && refusal.isEmpty();
+        row->setNote(!hasNote ? QString() : was.isEmpty() ? tr("new") : tr("was %1").arg(was));
     }
     for (const auto& left : given)
         changed += int(left.size());
-    m_changed->setText(changed > 0 ? tr("%n changed", nullptr, changed) : tr("read only at start"));
+    m_changed->setText(changed > 0 ? tr("%n changed", nullptr, changed) : tr("changes need a restart"));
 }
 
 void FlagList::arrange()
@@ -183,8 +196,16 @@ void FlagList::arrange()
         height += row->sizeHint().height() + m_column->spacing();
     }
     m_area->setMinimumHeight(std::min(height, widest)); // the buttons below come first
-    m_area->setMaximumHeight(m_isAll ? QWIDGETSIZE_MAX : std::min(height, widest * rowsBesideFile));
+    m_rowsHeight = std::min(height, m_rows.isEmpty() ? 0 : height * rowsBesideFile / int(m_rows.size()));
+    m_area->setMaximumHeight(m_isAll ? QWIDGETSIZE_MAX : std::max(m_rowsHeight, m_area->minimumHeight()));
     updateGeometry();
+}
+
+/// A scroll area remembers the size of its first content, and that had no rows.
+QSize FlagList::sizeHint() const
+{
+    const int more = m_fold->isChecked() ? std::max(0, m_rowsHeight - m_area->minimumHeight()) : 0;
+    return minimumSizeHint() + QSize(0, more);
 }
 
 void FlagList::resizeEvent(QResizeEvent* event)

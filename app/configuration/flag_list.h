@@ -25,8 +25,11 @@ public:
     void begin(lab::NodeKind kind, bool isAll);
     void show(const Draft& draft);
     QList<FlagText> flags() const;
+    /// Opens the list, with this flag in sight if it is there.
+    void goTo(const QString& name);
     QToolButton* fold() const { return m_fold; }
     const QList<FlagRow*>& rows() const { return m_rows; }
+    QSize sizeHint() const override;
 
 Q_SIGNALS:
     void edited();
@@ -42,6 +45,7 @@ private:
 
     QMap<QString, FlagRow::Known> m_known; ///< all flags of the program
     bool m_isAll = false;
+    int m_rowsHeight = 0; ///< of those that should be in sight
     QList<FlagRow*> m_rows;
     QToolButton* m_fold = nullptr;
     QLabel* m_changed = nullptr;

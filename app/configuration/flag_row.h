@@ -4,6 +4,8 @@
 
 #include <QWidget>
 
+#include <optional>
+
 class QBoxLayout;
 class QLabel;
 class QLineEdit;
@@ -21,12 +23,13 @@ public:
         QString about;
     };
 
-    /// Without a name, the name is written too; `names` are offered.
+    /// A flag without a name, or one that was refused, has a field for its name, too; `names` are offered there.
     FlagRow(const FlagText& flag, const QStringList& names, QWidget* parent);
 
+    /// What is typed (typed_flag.h). Of a row that is not given, the name at most.
     FlagText flag() const;
+    bool isGiven() const { return typed().has_value(); }
     /// It is given, also without a value: an empty one may mean something.
-    bool isGiven() const;
     void setGiven(bool given) { m_isGiven = given; }
     void show(const Known& known);
     /// "was 5s", "new"; empty where nothing differs.
@@ -41,9 +44,13 @@ Q_SIGNALS:
     void entered(); ///< Enter in a field
 
 private:
+    void makeNameField(const FlagText& flag, const QStringList& names);
+    std::optional<FlagText> typed() const;
+    void tidy();
+
     QBoxLayout* m_row = nullptr;
     bool m_isGiven = false;
-    QString m_name;
+    FlagText m_first; ///< with which it was made
     QLabel* m_nameLabel = nullptr;
     QLineEdit* m_nameField = nullptr; ///< of a new flag
     QLineEdit* m_value = nullptr;

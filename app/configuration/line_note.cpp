@@ -15,7 +15,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr int besideText = 10, aboveText = 7, noteGap = 8, iconSize = 14;
+constexpr int besideText = 10, aboveText = 5, noteGap = 8, iconSize = 14;
 /// A narrower note has its button below the text.
 constexpr int noteWideLetters = 30;
 
@@ -64,7 +64,7 @@ void LineNote::show(const Finding& finding)
     const bool canRepair = !finding.fix.isEmpty() || finding.repair;
     // What a button does need not be said as well.
     const auto said = canRepair || finding.help.isEmpty() ? finding.text : finding.text + u'\n' + finding.help;
-    m_text->setText(breakable(shownText(said)));
+    m_text->setText(withWholeNames(shownText(said)));
     m_text->setToolTip(shownText(finding.help));
     m_text->setAccessibleName((finding.isError ? tr("Error: %1")
             : finding.isHint                   ? tr("Hint: %1")

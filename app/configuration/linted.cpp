@@ -83,9 +83,19 @@ Finding shownFinding(const deploy::lint::Finding& finding, const QStringList& li
     return out;
 }
 
+bool isWished(const deploy::lint::Finding& finding, const std::vector<lab::LintWish>& wishes)
+{
+    using Weight = lab::LintFinding::Weight;
+    lab::LintFinding told{.rule = finding.rule, .weight = Weight::Warning, .message = {}, .fix = {}};
+    if (finding.severity != Severity::Warning)
+        told.weight = finding.severity == Severity::Error ? Weight::Error : Weight::Hint;
+    return wishes.empty() || std::ranges::any_of(wishes, [&](const lab::LintWish& wish) { return wish.wants(told); });
+}
+
 } // namespace
 
-LintedFiles lint(const std::string& labFolder, const QList<WrittenNode>& nodes)
+LintedFiles lint(
+    const std::string& labFolder, const QList<WrittenNode>& nodes, const std::vector<lab::LintWish>& wishes)
 {
     const auto machine = makeMachineHost();
     const auto specs = lab::loadNodes(machine->host().disk(), labFolder).value_or(std::vector<lab::NodeSpec>());
@@ -99,7 +109,7 @@ LintedFiles lint(const std::string& labFolder, const QList<WrittenNode>& nodes)
     LintedFiles out;
     for (const auto& finding : deploy::lint::check(readNodes(specs, nodes))) {
         const auto file = files.find(finding.place.file);
-        if (file != files.end())
+        if (file != files.end() && isWished(finding, wishes))
             out[file->second] << shownFinding(finding, lines[finding.place.file]);
     }
     return out;

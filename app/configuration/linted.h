@@ -30,8 +30,9 @@ struct WrittenNode {
 using WrittenFile = std::pair<QString, QString>; // node, path
 using LintedFiles = QMap<WrittenFile, QList<Finding>>;
 
-/// `labFolder` tells the nodes' environment.
-LintedFiles lint(const std::string& labFolder, const QList<WrittenNode>& nodes);
+/// `labFolder` tells the nodes' environment. With `wishes`, only what one of them asks for.
+LintedFiles lint(
+    const std::string& labFolder, const QList<WrittenNode>& nodes, const std::vector<lab::LintWish>& wishes = {});
 /// The same with what is about flags, as the guide tells it.
 std::vector<lab::LintFinding> lintForGuide(const std::string& labFolder, const QList<WrittenNode>& nodes);
 

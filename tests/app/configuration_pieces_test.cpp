@@ -5,6 +5,7 @@
 #include "configuration/findings.h"
 #include "configuration/likely_word.h"
 #include "configuration/line_difference.h"
+#include "configuration/typed_flag.h"
 #include "support/registry.h"
 
 #include <QTest>
@@ -110,6 +111,113 @@ private Q_SLOTS:
         QCOMPARE(found.front().line, line);
         if (!word.isEmpty())
             QCOMPARE(text.split(u'\n')[line].mid(found.front().column, found.front().length), word);
+    }
+
+    void plainSentences_data()
+    {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("message");
+        QTest::addColumn<QString>("sentence");
+        const auto row = [](const char* name, const char* text, const char* message, const char* sentence) {
+            QTest::newRow(name) << QString::fromUtf8(text) << QString::fromUtf8(message) << QString::fromUtf8(sentence);
+        };
+        row("a missing dash", "alerting:\n  alert_relabel_configs:\n    action: labeldrop\n",
+            "line 3: cannot unmarshal !!map into []*relabel.Config", "Start each item with a dash");
+        row("a list with a name", "alerting:\n  alertmanagers:\n    scheme: http\n", "!!map into",
+            "A list is expected");
+        row("a value for a list", "rule_files: rules.yml\n", "!!str `rules.yml` into []string", "not one value");
+        row("a list for keys", "global:\n- scrape_interval: 1s\n", "!!seq into", "Remove the dash");
+        row("a list for labels", "global:\n  external_labels: [a]\n", "!!seq into", "Remove the dash");
+        row("no space after the colon", "global:\n  scrape_interval:1s\n", "!!str", "a space after the colon");
+        row("a list for a value", "scrape_configs:\n- job_name: [a]\n", "!!seq into string", "not a list");
+        row("keys for a value", "scrape_configs:\n- job_name: {a: b}\n", "!!map into string", "put it in quotes");
+        row("text for a number", "scrape_configs:\n- {job_name: a, sample_limit: many}\n", "`many`", "A whole number");
+        row("text for a switch", "scrape_configs:\n- {job_name: a, honor_labels: maybe}\n", "bool", "true or false");
+        row("no unit", "global:\n  scrape_interval: 15\n", "duration", "a whole number and a unit");
+        row("another unit", "global:\n  scrape_interval: 15sec\n", "duration", "a whole number and a unit");
+        row("a tab", "global:\n\tscrape_interval: 1s\n", "cannot start any token", "not with tabs");
+        row("a tab after a value", "global:\n  scrape_interval: 1s\n\ta: b\n", "a tab character", "not with tabs");
+        row("an open bracket", "rule_files: [a\nglobal: {}\n", "',' or ']'", "A closing ] or a comma");
+        row("an open brace", "global: {scrape_interval: 1s\n", "',' or '}'", "A closing } or a comma");
+        row("an open quote", "rule_files: [\"a]\n", "end of stream", "never closed");
+        row("no colon", "global:\n  scrape_interval: 1s\n  scrape_timeout 1s\nrule_files: []\n", "':'", "no colon");
+        row("too far left", "global:\n  scrape_interval: 1s\n scrape_timeout: 1s\n", "expected key", "indentation");
+        row("too far right", "global:\n  scrape_interval: 1s\n   scrape_timeout: 1s\n", "mapping values",
+            "indentation");
+        row("a dash after a key", "rule_files: - a\n", "block sequence", "on a new line");
+        row("a key twice", "global: {}\nglobal: {}\n", "already set", "The key global is written twice");
+        row("a label twice", "global:\n  external_labels: {a: b, a: c}\n", "already set", "The key a is written twice");
+        row("a key at the wrong level", "scrape_interval: 1s\n", "not found", "There is no key scrape_interval here");
+        row("plain already", "global: {scrape_interval: 1s, scrape_timeout: 2s}\n", "greater than", "");
+    }
+
+    /// The message stays as the program has it.
+    void plainSentences()
+    {
+        QFETCH(QString, text);
+        QFETCH(QString, message);
+        QFETCH(QString, sentence);
+        const auto found = findingsOf({.path = "/c.yml", .text = text});
+        QVERIFY(!found.isEmpty());
+        const auto said = found.front().text + u'\n' + found.front().help;
+        QVERIFY2(found.front().text.contains(message) && found.front().help.contains(sentence), qPrintable(said));
+        QCOMPARE(found.front().help.isEmpty(), sentence.isEmpty());
+    }
+
+    void typedFlags_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("value");
+        QTest::addColumn<QString>("meant"); // the argument, or a part of the refusal
+        const auto row = [](const char* name, const char* value, const char* meant) {
+            QTest::addRow("%s|%s", name, value)
+                << QString::fromUtf8(name) << QString::fromUtf8(value) << QString::fromUtf8(meant);
+        };
+        for (const char* typed : {"--cluster.label=a", "-cluster.label=a", "--cluster.label a", "--cluster.label = a",
+                 "--cluster.label=\"a\"", "--cluster.label 'a'", "  --cluster.label=a \\", "- '--cluster.label=a'",
+                 "`--cluster.label=a`", "--\ufeffcluster.label=\u200ba\u00a0"}) {
+            row(typed, "", "--cluster.label=a");
+            row("cluster.label", typed, "--cluster.label=a");
+            row("", typed, "--cluster.label=a");
+        }
+        row("cluster.label=a", "", "--cluster.label=a");
+        row("–cluster.label=a", "", "--cluster.label=a");
+        row("--cluster.label", " \"a\" \\", "--cluster.label=a");
+        row("--cluster.label=", "a", "--cluster.label=a");
+        row("--cluster.label=a", "a", "--cluster.label=a");
+        row("--cluster.label", "x=y", "--cluster.label=x=y");
+        row("--cluster.label", "-1", "--cluster.label=-1");
+        row("--cluster.label='a --b'", "", "--cluster.label=a --b");
+        row("--cluster.listen-address=", "", "--cluster.listen-address=");
+        row("--data.snapshots-only", "", "--data.snapshots-only");
+        row("--no-data.snapshots-only", "", "--no-data.snapshots-only");
+        row(" ", "", "");
+        row("", "12s", "no name");
+        row("--cluster.label", "", "--cluster.label needs a value");
+        row("--cluster.lable=a", "", "unknown long flag");
+        row("--cluster.label=a", "b", "a value in both fields");
+        row("--cluster.label=a --log.level=info", "", "two flags");
+        row("cluster.label", "--log.level=info", "two flags");
+        row("--cluster.peer-timeout=4", "", "a whole number and a unit");
+        row("--storage.path=/b", "", "--storage.path is in the list twice");
+    }
+
+    /// Each row becomes an argument or is refused. None is left out.
+    void typedFlags()
+    {
+        QFETCH(QString, name);
+        QFETCH(QString, value);
+        QFETCH(QString, meant);
+        const auto flag = typedFlag(name, value);
+        QCOMPARE(flag.has_value(), !meant.isEmpty());
+        if (!flag)
+            return;
+        Draft draft;
+        draft.writeFlags({{.name = "storage.path", .value = "/a"}, *flag});
+        if (const auto refusal = draft.flagsRefusal(lab::NodeKind::Alertmanager); !refusal.isEmpty())
+            QVERIFY2(refusal.contains(meant), qPrintable(refusal));
+        else
+            QCOMPARE(QString::fromStdString(argumentsOf({*flag}).front()), meant);
     }
 
     /// An address at which nobody takes an alert is no mistake of the file, and is told all the same.

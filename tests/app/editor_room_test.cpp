@@ -1,0 +1,391 @@
+// A student follows a step that changes files and flags: the lines to type are a block, the editor has room and opens
+// at the right place, and the forms propose what the step needs.
+
+#include "app/clipped.h"
+#include "app/lab_window.h"
+#include "configuration/configuration_page.h"
+#include "configuration/file_editor.h"
+#include "configuration/flag_list.h"
+#include "pages/silence_tools.h"
+#include "panes/history_panel.h"
+#include "panes/lab_panes.h"
+#include "support/registry.h"
+#include "widgets/term_label.h"
+
+#include <QClipboard>
+#include <QDialog>
+#include <QDir>
+#include <QFile>
+#include <QLineEdit>
+#include <QProcess>
+#include <QTextBlock>
+
+#include <algorithm>
+
+using namespace halab;
+using namespace halab::app;
+using test::LabWindow;
+using test::Student;
+
+namespace editor_room {
+
+constexpr auto labText = R"lab(halab: 1
+id: edit
+title: Edit
+runtimes: [simulated]
+timings: {classroom: {}}
+topology:
+  defaults:
+    prometheus: {args: {config.file: /prometheus.yml}}
+    alertmanager:
+      files: {/config.yml: alertmanager.yml}
+      args: {config.file: /config.yml, cluster.gossip-interval: 50ms, log.level: info, storage.path: /a}
+  nodes:
+    prometheus-1: {kind: prometheus, files: {/prometheus.yml: a.yml, /rules.yml: rules.yml}}
+    prometheus-2: {kind: prometheus, files: {/prometheus.yml: b.yml, /rules.yml: rules.yml}}
+    alertmanager-1: {kind: alertmanager, args: {cluster.peer: "alertmanager-2:9094"}}
+    alertmanager-2: {kind: alertmanager, args: {cluster.peer: "alertmanager-1:9094"}}
+    app: {kind: receiver}
+    webhook: {kind: receiver}
+ready:
+  - {id: r, title: ready, am.cluster: {at: alertmanager-1, status: ready}, eventually: {within: 60s}}
+steps:
+  - id: change
+    title: Change the configuration
+    text: |-
+      1. Open *Configuration* and add `alert_relabel_configs` below `alerting`:
+
+         ```yaml
+         alert_relabel_configs:
+         - action: labeldrop
+           regex: replica
+         ```
+
+      2. Set `--storage.path=/data-2` on **alertmanager-1**.
+    kind: repair
+    solve:
+      - config.set: {node: prometheus-1, file: /prometheus.yml, source: a-mended.yml}
+      - config.set: {node: prometheus-2, file: /prometheus.yml, source: b-mended.yml}
+      - args.set: {node: alertmanager-1, args: {storage.path: /data-2}}
+      - config.set: {node: alertmanager-2, file: /config.yml, path: route.group_interval, value: 1m}
+    checks:
+      - {id: c, title: No label, points: 50, lint: {rules: replica-label-in-alerts}}
+    hints: [{after: 1h, say: Drop the label.}]
+  - id: silence
+    title: Silence it
+    text: Create a silence.
+    kind: do
+    solve: [{silence.create: {at: alertmanager-1, match: {alertname: Backup, instance: "app:8080"}}}]
+    checks:
+      - {id: s, title: Silenced, points: 50, event: {kind: silence.created}}
+finish: {text: Done.}
+)lab";
+
+constexpr auto prometheusText = R"(global:
+  scrape_interval: 15s
+  scrape_timeout: 5s
+  external_labels:
+    replica: a
+
+alerting:
+  alertmanagers:
+  - static_configs:
+    - targets:
+      - alertmanager-1:9093
+      - alertmanager-2:9093
+
+rule_files:
+- rules.yml
+
+scrape_configs:
+- job_name: app
+  static_configs:
+  - targets:
+    - app:8080
+- job_name: prometheus
+  static_configs:
+  - targets:
+    - prometheus-1:9090
+    - prometheus-2:9090
+)";
+
+constexpr auto alertmanagerText = R"(route:
+  receiver: w
+  group_interval: 5m
+receivers:
+- name: w
+  webhook_configs:
+  - url: http://webhook:8080/
+)";
+
+const QString block = QStringLiteral("alert_relabel_configs:\n- action: labeldrop\n  regex: replica");
+
+} // namespace editor_room
+
+class EditorRoomTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        LabWindow::useOwnSettings();
+        const QByteArray first = editor_room::prometheusText;
+        const auto second = QByteArray(first).replace("replica: a", "replica: b");
+        const auto mended = [](QByteArray text) {
+            text.replace("alerting:\n", "alerting:\n  alert_relabel_configs: [{action: labeldrop, regex: replica}]\n");
+            return text.prepend("# A comment is no change.\n");
+        };
+        write("lab.yaml", editor_room::labText);
+        write("a.yml", first);
+        write("b.yml", second);
+        write("a-mended.yml", mended(first));
+        write("b-mended.yml", mended(second).replace("  scrape_timeout: 5s\n", ""));
+        write("rules.yml", "groups: [{name: g, rules: [{alert: AppDown, expr: up == 0}]}]\n");
+        write("alertmanager.yml", editor_room::alertmanagerText);
+        QSettings().setValue(QStringLiteral("details"), false);
+        m_lab = std::make_unique<LabWindow>(QSize(1366, 768), m_folder.path());
+        m_student = std::make_unique<Student>(m_lab->window());
+        m_lab->open(QStringLiteral("edit"));
+    }
+    void cleanupTestCase()
+    {
+        m_student.reset();
+        m_lab.reset();
+    }
+
+    void itOpensAtTheLineOfTheStep_data()
+    {
+        QTest::addColumn<QString>("node");
+        QTest::addColumn<QString>("line");
+        QTest::newRow("lines are added below it") << "prometheus-1"
+                                                  << "alerting:";
+        QTest::newRow("it is deleted") << "prometheus-2"
+                                       << "  scrape_timeout: 5s";
+        QTest::newRow("its value changes") << "alertmanager-2"
+                                           << "  group_interval: 5m";
+    }
+    void itOpensAtTheLineOfTheStep()
+    {
+        QFETCH(QString, node);
+        look(node);
+        QTEST(editor().textCursor().block().text(), "line");
+        QVERIFY(editor().viewport()->rect().contains(editor().cursorRect()));
+        QVERIFY2(!editor().textCursor().hasSelection(), "the first key would replace the line");
+    }
+
+    void eighteenLinesAreInSight()
+    {
+        look(QStringLiteral("prometheus-1"));
+        const auto right = editor().text();
+        const auto hasRoom = [&](const QString& picture, int lines) {
+            m_lab->pictures(QStringLiteral("room-") + picture);
+            QVERIFY2(linesInSight(editor()) >= lines, qPrintable(picture + QString::number(linesInSight(editor()))));
+            QVERIFY(isInSight(find("configurationReload")) && isInSight(find("configurationRestart")));
+            QCOMPARE(test::clipped(m_lab->window()), QStringList());
+        };
+        editor().replaceText(QString(right).replace(QStringLiteral("alerting:\n"),
+            QStringLiteral("alerting:\n  alert_relabel_configs:\n    action: labeldrop\n")));
+        QVERIFY(says("A reload would fail"));
+        QVERIFY(m_student->waitFor([&] { return noted().contains(QStringLiteral("[]*relabel.Config\nA list is")); }));
+        hasRoom(QStringLiteral("error"), 18);
+        m_student->click(find("configurationReload"));
+        QVERIFY(says("Reload failed"));
+        hasRoom(QStringLiteral("refused"), 18);
+        editor().replaceText(QString(right).replace(QStringLiteral("replica: a"), QStringLiteral("replica: b")));
+        QVERIFY(m_student->waitFor([&] { return editor().findings().isEmpty(); }));
+        hasRoom(QStringLiteral("right"), 22);
+        QVERIFY2(m_lab->page().panes()->story()->isVisible(), "the story has gone");
+        m_lab->page().setDetails(true);
+        hasRoom(QStringLiteral("details"), 18);
+        QVERIFY(m_lab->page().history()->isVisible());
+        m_lab->page().setDetails(false);
+        m_student->click(find("configurationGiven"));
+        QVERIFY(says("In use"));
+    }
+
+    /// The linter says what the step asks it. How to mend that comes with the step's last hint.
+    void theRepairIsAHint()
+    {
+        look(QStringLiteral("prometheus-1"));
+        QVERIFY(m_student->waitFor([&] { return noted().contains(QStringLiteral("differ in the label replica")); }));
+        QCOMPARE(editor().findings().size(), 1);
+        QVERIFY2(!noted().contains(QStringLiteral("labeldrop")), qPrintable(noted()));
+        m_lab->pictures(QStringLiteral("room-linter"));
+        m_lab->window().controller().showHint(0);
+        QVERIFY(m_student->waitFor([&] { return noted().contains(QStringLiteral("labeldrop")); }));
+    }
+
+    void itOpensAtTheFlagOfTheStep()
+    {
+        look(QStringLiteral("alertmanager-1"));
+        m_lab->pictures(QStringLiteral("room-flags"));
+        QVERIFY(isInSight(find("flag:storage.path")));
+        QVERIFY(editor().height() >= 12 * editor().cursorRect().height());
+        QVERIFY(isInSight(find("configurationRestart")));
+        auto* first = page().flags()->rows().first();
+        QVERIFY(!isInSight(first->valueField()));
+        first->valueField()->setFocus(Qt::OtherFocusReason);
+        m_student->type(QStringLiteral("1"));
+        QVERIFY2(isInSight(first->valueField()), "what is typed is out of sight");
+        m_student->click(find("configurationGiven"));
+    }
+
+    /// Into a new row and into the field of a value. What cannot be used keeps the node from a restart.
+    void aFlagAsTheGuidePrintsIt()
+    {
+        look(QStringLiteral("alertmanager-1"));
+        auto* path = qobject_cast<QLineEdit*>(find("flag:storage.path"));
+        path->setFocus(Qt::OtherFocusReason);
+        path->selectAll();
+        m_student->type(QStringLiteral("--storage.path=/data-2"));
+        m_student->click(find("addFlag"));
+        QCOMPARE(path->text(), QStringLiteral("/data-2"));
+        m_student->type(QStringLiteral("--cluster.peer-timeout=12s --cluster.label=a"));
+        m_student->click(find("configurationRestart"));
+        QVERIFY(says("One row holds two flags"));
+        m_lab->pictures(QStringLiteral("room-flag-refused"));
+        look(QStringLiteral("alertmanager-2"));
+        look(QStringLiteral("alertmanager-1"));
+        QVERIFY(says("One row holds two flags"));
+        QVERIFY(!hasFlag("--storage.path=/data-2"));
+        auto* name = page().flags()->rows().last()->nameField();
+        name->setFocus(Qt::OtherFocusReason);
+        name->selectAll();
+        m_student->type(QStringLiteral("--cluster.peer-timeout=12s"));
+        m_student->key(Qt::Key_Return);
+        QVERIFY(says("In use since"));
+        QVERIFY(hasFlag("--cluster.peer-timeout=12s") && hasFlag("--storage.path=/data-2"));
+    }
+
+    void theLinesOfAStepCanBeCopied()
+    {
+        auto* label = m_student->find<TermLabel>({}, m_lab->page().guide());
+        QVERIFY(label);
+        label->setFocus(Qt::OtherFocusReason);
+        QTextDocument shown;
+        shown.setHtml(label->QLabel::text());
+        label->setSelection(0, shown.characterCount() - 1);
+        QTest::keyClick(label, Qt::Key_C, Qt::ControlModifier);
+        const auto copied = QGuiApplication::clipboard()->text();
+        QVERIFY2(copied.contains(editor_room::block), qPrintable(copied));
+        QVERIFY2(copied.contains(QStringLiteral("2. Set --storage.path=/data-2 on")), qPrintable(copied));
+    }
+
+    void aTerminalKeepsTheLines()
+    {
+        QProcess program;
+        program.start(qEnvironmentVariable("HALAB_BIN_DIR") + QStringLiteral("/halab"),
+            {QStringLiteral("run"), m_folder.filePath(QStringLiteral("edit")), QStringLiteral("--solve"),
+                QStringLiteral("--runtime=simulated")});
+        QVERIFY(program.waitForFinished(test::patience));
+        const auto out = QString::fromUtf8(program.readAllStandardOutput());
+        const auto lines = QStringLiteral("alerting:\n") + editor_room::block;
+        QVERIFY2(out.contains(QString(lines).replace(u'\n', QStringLiteral("\n        "))), qPrintable(out));
+    }
+
+    void anAppHasNoPagesOfAReceiver()
+    {
+        auto* tabs = m_lab->page().inspector()->tabs();
+        m_lab->page().select(QStringLiteral("app"));
+        QVERIFY(!tabs->button(QStringLiteral("notifications")) && !tabs->button(QStringLiteral("config")));
+        QCOMPARE(tabs->current(), QStringLiteral("log"));
+        m_lab->page().select(QStringLiteral("webhook"));
+        QCOMPARE(tabs->current(), QStringLiteral("notifications"));
+        QVERIFY(tabs->button(QStringLiteral("config")));
+    }
+
+    void theSilenceOfTheExerciseIsProposed()
+    {
+        showSilences();
+        m_student->click(find("newSilence"));
+        auto* dialog = m_student->find<QDialog>(QStringLiteral("silenceDialog"));
+        QVERIFY(dialog);
+        QCOMPARE(dialog->findChild<QLineEdit*>(QStringLiteral("matchers"))->text(),
+            QStringLiteral("alertname=\"Backup\", instance=\"app:8080\""));
+        dialog->reject();
+    }
+
+    /// Without a silence in the exercise, an alert of its rules. What was said about silences goes with its lab.
+    void theNextLabHasItsOwnSilences()
+    {
+        auto* tools = m_lab->page().inspector()->findChild<SilenceTools*>();
+        tools->importFrom(m_folder.filePath(QStringLiteral("missing.json")));
+        QVERIFY(!tools->said().isEmpty());
+        const QByteArray lab = editor_room::labText;
+        write("lab.yaml", lab.left(lab.indexOf("  - id: silence")).replace("points: 50", "points: 100"));
+        m_lab->window().goHome();
+        m_lab->open(QStringLiteral("edit"));
+        showSilences();
+        QCOMPARE(tools->said(), QString());
+        m_student->click(find("newSilence"));
+        const auto* matchers = m_student->find<QLineEdit>(QStringLiteral("matchers"));
+        QVERIFY(matchers);
+        QCOMPARE(matchers->text(), QStringLiteral("alertname=\"AppDown\""));
+    }
+
+private:
+    static bool isInSight(const QWidget* widget)
+    {
+        return widget && widget->visibleRegion().boundingRect() == widget->rect();
+    }
+
+    /// Lines of the file whose text can be seen. Notes between them do not count.
+    static int linesInSight(const FileEditor& editor)
+    {
+        const auto sight = editor.viewport()->rect();
+        int count = 0;
+        for (auto line = editor.document()->begin(); line.isValid(); line = line.next())
+            count += sight.contains(editor.cursorRect(QTextCursor(line))) ? 1 : 0;
+        return isInSight(&editor) ? count : 0;
+    }
+
+    void write(const char* name, const QByteArray& text) const
+    {
+        QVERIFY(QDir(m_folder.path()).mkpath(QStringLiteral("edit")));
+        QFile file(m_folder.filePath(QStringLiteral("edit/") + QLatin1String(name)));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(text) == text.size());
+    }
+
+    ConfigurationPage& page() const { return *m_lab->page().inspector()->configuration(); }
+    FileEditor& editor() const { return *page().editor(); }
+    QWidget* find(const char* name) const { return m_student->find(QString::fromLatin1(name)); }
+
+    void showPage(const QString& node, const QString& id)
+    {
+        m_student->comeBack();
+        m_student->clickNode(node);
+        m_lab->page().inspector()->tabs()->setCurrent(id);
+        m_student->rest();
+    }
+    void look(const QString& node) { showPage(node, QStringLiteral("config")); }
+    void showSilences() { showPage(QStringLiteral("alertmanager-2"), QStringLiteral("silences")); }
+
+    bool says(const char* text) const
+    {
+        return m_student->waitFor([&] { return page().state().contains(QLatin1String(text)); });
+    }
+
+    /// What stands below the lines of the file.
+    QString noted() const
+    {
+        QString text;
+        for (const auto* note : editor().findChildren<WrapLabel*>(QStringLiteral("lineNoteText")))
+            text += note->text().remove(QChar(0x200B));
+        return text;
+    }
+
+    bool hasFlag(const std::string& flag)
+    {
+        std::optional<lab::NodeSettings> told;
+        m_lab->window().controller().settings(
+            QStringLiteral("alertmanager-1"), this, [&](const lab::NodeSettings& settings) { told = settings; });
+        return m_student->waitFor([&] { return told.has_value(); }) && std::ranges::count(told->flags, flag) == 1;
+    }
+
+    QTemporaryDir m_folder;
+    std::unique_ptr<LabWindow> m_lab; ///< one for all: a lab takes seconds to start
+    std::unique_ptr<Student> m_student;
+};
+
+HALAB_TEST(EditorRoomTest, "editor_room")
+#include "editor_room_test.moc"
