@@ -50,6 +50,8 @@ public:
     /// then; later where writing takes long, so that it never takes more than a twentieth of the time. Where it fails
     /// it is tried again until it succeeds, and the log says both.
     void storeSoon(const Marshal& marshal);
+    /// False: a change stays in memory until the next maintenance.
+    bool holdsChanges() const { return m_file.holdsChanges; }
 
     Time now() const { return m_host.clock().now(); }
     Duration elapsed() const { return m_host.clock().elapsed(); }

@@ -34,6 +34,14 @@ bool isOnTheWay(std::string_view kind)
     return std::ranges::find(kinds, kind) != kinds.end();
 }
 
+/// An Alertmanager writes its notification log to the disk at each maintenance, and when it is stopped.
+bool savesLog(const Event& event)
+{
+    return event.kind == kind::nodeStopped ||
+        (event.kind == kind::log && event.fieldText("component") == "nflog" &&
+            event.fieldText("msg") == "Maintenance done");
+}
+
 template <class T> void keep(std::deque<T>& all, T one, std::size_t most)
 {
     all.push_back(std::move(one));
@@ -112,15 +120,22 @@ Deliveries::Place Deliveries::take(const Event& event)
 void Deliveries::noteMember(const Event& event)
 {
     if (event.kind == kind::nodeStarted) {
-        auto log = std::move(m_members[event.node].log); // its disk has kept it; all else is forgotten
+        auto saved = std::move(m_members[event.node].savedLog); // all else is forgotten
         m_members[event.node] = {};
-        m_members[event.node].log = std::move(log);
+        m_members[event.node].log = m_members[event.node].savedLog = std::move(saved);
+    } else if (deliveries_detail::savesLog(event)) {
+        m_members[event.node].savedLog = m_members[event.node].log;
+    } else if (event.kind == kind::nodeKilled) {
+        m_members[event.node].log = m_members[event.node].savedLog;
     } else if (event.kind == kind::nodeWiped) {
         m_members[event.node].log.clear();
+        m_members[event.node].savedLog.clear();
     } else if (event.kind == kind::clusterSettled) {
         m_members[event.node].settled = event;
     } else if (event.kind == kind::nflogLogged || event.kind == kind::nflogMerged) {
         m_members[event.node].log[deliveries_detail::keyOf(event)] = event;
+        if (!event.fieldBool("unsaved"))
+            m_members[event.node].savedLog[deliveries_detail::keyOf(event)] = event;
     }
 }
 

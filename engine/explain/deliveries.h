@@ -46,6 +46,7 @@ struct GroupState {
 struct MemberState {
     std::map<std::string, GroupState> groups; ///< by group key and receiver
     std::map<std::string, Event> log; ///< the youngest entry of its notification log, likewise
+    std::map<std::string, Event> savedLog; ///< the same on its disk: what a kill leaves
     std::optional<Event> settled; ///< cluster.settled
     std::deque<AttemptPtr> requests; ///< the last ones that went out, in order
 

@@ -138,6 +138,8 @@ EventId NotificationLog::trace(std::string_view kind, const LogEntry& entry, con
         {"firing", static_cast<std::int64_t>(entry.firing.size())},
         {"resolved", static_cast<std::int64_t>(entry.resolved.size())}};
     fields.insert(fields.end(), extra.begin(), extra.end());
+    if (!m_upkeep.holdsChanges())
+        fields.emplace_back("unsaved", true);
     return m_host.trace().record(kind, std::move(fields));
 }
 
