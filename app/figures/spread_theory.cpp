@@ -2,6 +2,7 @@
 
 #include "alertmanager/options.h"
 #include "host/random.h"
+#include "lab/nodes/alertmanager_defaults.h"
 #include "memberlist/transmit_queue.h"
 
 #include <queue>
@@ -131,7 +132,7 @@ QList<QPointF> averageOf(const std::vector<std::vector<double>>& times, double e
 
 GossipMember gossipMemberOf(const std::vector<std::string>& flags)
 {
-    const alertmanager::Options unread(alertmanager::usualRelease());
+    const auto unread = lab::alertmanagerDefaults();
     auto options = unread;
     Flags reader("", "");
     alertmanager::bindFlags(reader, options);

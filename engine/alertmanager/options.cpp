@@ -267,8 +267,8 @@ void bindFlags(Flags& flags, Options& options)
         "Interval between garbage collection and snapshotting to disk of the silences and the notification logs.");
     flags.boolean("data.snapshots-only", options.snapshotsOnly,
         "Save silences and the notification log only at each --data.maintenance-interval and at a graceful stop, as "
-        "version 0.25 does. A crash then loses all changes since the last save, even silences that were created with "
-        "status 200. Without this flag, a new silence is saved before the request is answered.");
+        "the real program does. A crash then loses all changes since the last save, even silences that were created "
+        "with status 200. With --no-data.snapshots-only, a new silence is saved before the request is answered.");
     flags.goDuration("alerts.gc-interval", options.alertGcInterval, "Interval between alert GC.");
     flags.boolean("web.systemd-socket", options.systemdSocket, "Not supported: this program opens its own sockets.");
     flags.strings("web.listen-address", options.webListenAddresses,

@@ -238,7 +238,7 @@ Result<deploy::ClusterFiles> Twin::make(const std::string& title)
     std::string comments;
     for (const std::string& note : m_notes)
         comments += "# - " + visibleLine(note) + "\n"; // a job's name may hold anything
-    lab.insert(lab.find("halab: 1\n"), comments);
+    lab.insert(lab.find("\nhalab: ") + 1, comments);
     if (const auto silences = setup(); !silences.empty())
         lab.insert(lab.find("\ntopology:\n"), "\n" + silences);
     for (std::string& note : out->notes)

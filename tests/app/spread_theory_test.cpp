@@ -95,9 +95,9 @@ class SpreadTheoryTest : public QObject {
 private Q_SLOTS:
     void flagsSayHowAMemberGossips()
     {
-        QCOMPARE(gossipMemberOf({}), (GossipMember{.interval = 200ms, .fanOut = 3, .isInTurn = true}));
-        QCOMPARE(gossipMemberOf({"--cluster.gossip-interval=50ms", "--no-cluster.thorough-gossip"}),
-            (GossipMember{.interval = 50ms, .fanOut = 3, .isInTurn = false}));
+        QCOMPARE(gossipMemberOf({}), (GossipMember{.interval = 200ms, .fanOut = 3, .isInTurn = false}));
+        QCOMPARE(gossipMemberOf({"--cluster.gossip-interval=50ms", "--cluster.thorough-gossip"}),
+            (GossipMember{.interval = 50ms, .fanOut = 3, .isInTurn = true}));
         const std::vector<std::string> manyPeers(10, "--cluster.peer=a:9094");
         QCOMPARE(gossipMemberOf(manyPeers).fanOut, 5);
         QCOMPARE(gossipMemberOf({"--no-such-flag"}).interval, Duration(200ms));

@@ -215,7 +215,7 @@ std::map<std::string, std::string> labFiles(const ClusterHead& head, const std::
     std::string text = "# A cluster of your own. `halab FOLDER` opens it in the window, and `halab run FOLDER` runs it "
                        "in a terminal.\n"
                        "# `halab check` and `halab export` accept the folder, too.\n" +
-        notes + "halab: 1\nid: " + idFor(head.title) + "\ntitle: " + word(title) + "\n" +
+        notes + "halab: 2\nid: " + idFor(head.title) + "\ntitle: " + word(title) + "\n" +
         (head.timings.empty() ? "" : "\n" + head.timings) + "\ntopology:\n";
     if (!defaults.empty())
         text += "  defaults: # settings for all nodes of a kind\n" + defaults;

@@ -4,6 +4,7 @@
 #include "base/words.h"
 #include "lab/exercise/lab_files.h"
 #include "lab/loading/loading.h"
+#include "lab/nodes/kinds.h"
 
 #include <algorithm>
 #include <set>
@@ -23,12 +24,41 @@ bool isIdentifier(const std::string& text)
 /// With steps; without them it is a cluster to play with.
 bool isExercise(const yaml::Node& root) { return root.find("steps") != nullptr; }
 
-void head(MapReader& fields, Exercise& out, Reading& reading)
+int formatVersion(MapReader& fields, Reading& reading)
 {
     int version = 0;
-    if (fields.required("halab") && fields.integer("halab", version, 0, 1000) && version != 1)
-        reading.complain(
-            fields.node(), "format version " + std::to_string(version) + " is not supported; use version 1");
+    if (fields.required("halab") && fields.integer("halab", version, 0, 1000) && version != 1 && version != 2)
+        reading.complain(fields.node(),
+            "format version " + std::to_string(version) + " is not supported; this HA Lab reads versions 1 and 2");
+    return version;
+}
+
+/// Version 1 of the format has another default for this flag of Alertmanager. Its nodes get that value as a flag, so
+/// they run as they always did, and show and save it. Nothing else has to know the version.
+void keepDefault(const std::string& flag, const std::string& value, Exercise& out)
+{
+    for (auto& node : out.nodes) {
+        const bool isGiven = withFlags(node.arguments, {{flag, {}}}) != node.arguments;
+        if (node.kind == NodeKind::Alertmanager && !isGiven)
+            node.arguments.push_back(asArgument(flag, value));
+    }
+    const auto replaceRemovals = [&](std::vector<Action>& actions) {
+        for (auto& action : actions) {
+            if (const auto set = action.deed.flags.find(flag); set != action.deed.flags.end() && set->second.empty())
+                set->second = {value};
+        }
+    };
+    replaceRemovals(out.setup);
+    for (auto& step : out.steps) {
+        replaceRemovals(step.solve);
+        replaceRemovals(step.play);
+    }
+    for (auto& fork : out.forks)
+        replaceRemovals(fork.actions);
+}
+
+void head(MapReader& fields, Exercise& out, Reading& reading)
+{
     fields.required("id");
     if (fields.string("id", out.id) && !isIdentifier(out.id))
         reading.complain(*fields.optional("id"), "an id can contain only lowercase letters, digits and dashes");
@@ -236,6 +266,7 @@ Result<Exercise> loadExercise(const Disk& disk, const std::string& folder, const
         return tl::unexpected(root.error());
     Reading reading(out.file);
     MapReader fields(*root, "the exercise", reading);
+    const int version = loader_detail::formatVersion(fields, reading);
     loader_detail::head(fields, out, reading);
     HALAB_TRY(loader_detail::chooseTiming(fields, timing, out, reading));
     loader_detail::body(*root, fields, files, out, reading);
@@ -246,6 +277,10 @@ Result<Exercise> loadExercise(const Disk& disk, const std::string& folder, const
         loading::checkReferences(*root, out, reading);
     if (!reading.complaints.empty())
         return tl::unexpected(reading.asError());
+    if (version == 1) {
+        loader_detail::keepDefault("cluster.thorough-gossip", "true", out);
+        loader_detail::keepDefault("data.snapshots-only", "false", out);
+    }
     out.material = files.taken();
     return out;
 }

@@ -2,6 +2,7 @@
 
 #include "alertmanager/server.h"
 #include "base/url.h"
+#include "lab/nodes/alertmanager_defaults.h"
 #include "lab/nodes/balancer.h"
 #include "lab/nodes/names.h"
 #include "lab/nodes/store.h"
@@ -27,7 +28,7 @@ std::string listenAddress(const NodeSpec& spec) { return ":" + std::to_string(sp
 /// Before any flag is read. Who names no release has the usual one.
 template <typename Options> Options begun() { return {}; }
 template <> prometheus::Options begun() { return prometheus::Options(prometheus::usualRelease()); }
-template <> alertmanager::Options begun() { return alertmanager::Options(alertmanager::usualRelease()); }
+template <> alertmanager::Options begun() { return alertmanagerDefaults(); }
 
 /// Reads a program's flags into its options.
 template <typename Options, void (*bind)(Flags&, Options&)>
@@ -82,12 +83,8 @@ template <typename Options, void (*bind)(Flags&, Options&)> std::vector<FlagInfo
 Result<std::unique_ptr<Node>> makeAlertmanager(const NodeSpec& spec, Host& host)
 {
     auto options = begun<alertmanager::Options>();
-    options.cluster = {};
     options.environment = spec.environment;
-    Flags flags("alertmanager", "");
-    alertmanager::bindFlags(flags, options);
-    options.cluster.listenAddress = ":9094"; // a program of its own would listen on 127.0.0.1 only
-    HALAB_TRY(flags.parse(spec.arguments));
+    HALAB_TRY((read<alertmanager::Options, alertmanager::bindFlags>(spec.arguments, options)));
     if (options.webListenAddresses.empty())
         options.webListenAddresses = {listenAddress(spec)};
     return alertmanager::makeServer(host, std::move(options));
