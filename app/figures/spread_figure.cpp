@@ -110,8 +110,8 @@ QString ruleText(const std::vector<GossipMember>& members)
     if (std::ranges::any_of(members, [&](const auto& other) { return other != one; }))
         return SpreadText::tr("The Alertmanagers gossip with different settings. Compare their flags.");
     const int others = std::min(one.fanOut, int(members.size()) - 1);
-    return others == 1 ? SpreadText::tr("Each one sends it to the other within %1.").arg(every)
-                       : SpreadText::tr("Each one sends it to %1 others every %2.").arg(others).arg(every);
+    return others == 1 ? SpreadText::tr("Each one usually sends it to the other within %1.").arg(every)
+                       : SpreadText::tr("Each one sends it to up to %1 others every %2.").arg(others).arg(every);
 }
 
 QList<SpreadStep> stepsOf(const Spread& spread, Time until, double together)

@@ -77,7 +77,7 @@ private Q_SLOTS:
         QCOMPARE(figure.steps[2].event, EventId{3});
         QVERIFY2(figure.summary.startsWith(QStringLiteral("All 3 had it after 150 ms (expected: ")),
             qPrintable(figure.summary));
-        QCOMPARE(figure.rule, QStringLiteral("Each one sends it to 2 others every 200 ms."));
+        QCOMPARE(figure.rule, QStringLiteral("Each one sends it to up to 2 others every 200 ms."));
         const auto table = figure.table();
         QCOMPARE(table.rows[0].cells, (QStringList{"1", "created", "am-2"}));
         QCOMPARE(table.rows[2].cells, (QStringList{"3", "150 ms", "am-3"}));
