@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: build-a-pair
 title: Build a highly available pair
 locale: en

@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: false-all-clear
 title: A false “resolved” after a restart
 locale: en

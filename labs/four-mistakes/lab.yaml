@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: four-mistakes
 title: Four mistakes in valid files
 locale: en

@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: ghost
 title: The alert that came back
 locale: en

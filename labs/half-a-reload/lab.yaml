@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: half-a-reload
 title: Change the configuration of a pair
 locale: en

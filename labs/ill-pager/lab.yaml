@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: ill-pager
 title: A receiver that is down or slow
 locale: en

@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: lose-one-prometheus
 title: Lose one Prometheus
 locale: en

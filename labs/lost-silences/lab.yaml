@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: lost-silences
 title: Where Alertmanager keeps its silences
 locale: en

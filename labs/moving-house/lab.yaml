@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: moving-house
 title: Move an Alertmanager to a new address
 locale: en

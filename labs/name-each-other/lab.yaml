@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: name-each-other
 title: Find each other after a restart
 locale: en

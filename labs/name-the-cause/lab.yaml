@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: name-the-cause
 title: Find the cause of a duplicate
 locale: en

@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: one-label-too-many
 title: One label too many
 locale: en

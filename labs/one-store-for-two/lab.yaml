@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: one-store-for-two
 title: One store for two servers
 locale: en

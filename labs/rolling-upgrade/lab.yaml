@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: rolling-upgrade
 title: Restart a cluster step by step
 locale: en

@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: silence-in-a-split
 title: A silence on the wrong side
 locale: en

@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: silence-sync
 title: One silence for all Alertmanagers
 locale: en

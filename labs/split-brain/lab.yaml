@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: split-brain
 title: Two halves, two notifications
 locale: en

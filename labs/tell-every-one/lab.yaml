@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: tell-every-one
 title: Send alerts to every Alertmanager
 locale: en

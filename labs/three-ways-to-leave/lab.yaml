@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: three-ways-to-leave
 title: Three ways to lose an Alertmanager
 locale: en

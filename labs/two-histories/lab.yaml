@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: two-histories
 title: Two servers, two histories
 locale: en

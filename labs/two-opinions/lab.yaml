@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: two-opinions
 title: Two servers, two opinions
 locale: en

@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: watch-the-watchers
 title: Who watches the watchers?
 locale: en

@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: watchdog
 title: A heartbeat for your monitoring
 locale: en

@@ -1,4 +1,4 @@
-halab: 1
+halab: 2
 id: when-will-it-ring
 title: When does a notification arrive?
 locale: en
