@@ -30,7 +30,7 @@ topology:
   defaults:
     alertmanager:
       files: {/etc/alertmanager/config.yml: ../../conf/course/alertmanager.yml}
-      args: {config.file: /etc/alertmanager/config.yml, storage.path: /alertmanager, data.snapshots-only: true, data.maintenance-interval: 4h}
+      args: {config.file: /etc/alertmanager/config.yml, storage.path: /alertmanager, data.maintenance-interval: 4h}
   nodes:
     alertmanager-1:
       kind: alertmanager

@@ -147,8 +147,8 @@ texts:
     de: Dasselbe Flag darf mehrmals vorkommen, mit einer Zeile für jede Adresse.
   - en: Break the other app
     de: Die andere App fällt aus
-  - en: Stop **app-2**, and count the notifications again.
-    de: Stoppe **app-2** und zähle die Benachrichtigungen noch einmal.
+  - en: Stop **app-2**, and count the notifications about it. The alert about app-1 may be sent again, because a kill loses the unsaved part of the notification log.
+    de: Stoppe **app-2** und zähle die Benachrichtigungen dazu. Der Alarm zu app-1 kann erneut gesendet werden, weil beim Abschießen der ungespeicherte Teil des Benachrichtigungsprotokolls verloren geht.
   - en: One notification
     de: Eine Benachrichtigung
   - en: '{{from}} sent it {{elapsed}} after the stop. The other Alertmanager found it in the notification log.'

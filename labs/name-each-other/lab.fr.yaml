@@ -147,8 +147,8 @@ texts:
     fr: La même option peut figurer plusieurs fois, avec une ligne par adresse.
   - en: Break the other app
     fr: L'autre app tombe en panne
-  - en: Stop **app-2**, and count the notifications again.
-    fr: Arrêtez **app-2** et comptez de nouveau les notifications.
+  - en: Stop **app-2**, and count the notifications about it. The alert about app-1 may be sent again, because a kill loses the unsaved part of the notification log.
+    fr: Arrêtez **app-2** et comptez les notifications à son sujet. L'alerte sur app-1 peut être renvoyée, car un Alertmanager tué perd la partie non enregistrée du journal des notifications.
   - en: One notification
     fr: Une seule notification
   - en: '{{from}} sent it {{elapsed}} after the stop. The other Alertmanager found it in the notification log.'

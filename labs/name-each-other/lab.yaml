@@ -307,7 +307,7 @@ steps:
 
   - id: once
     title: Break the other app
-    text: Stop **app-2**, and count the notifications again.
+    text: Stop **app-2**, and count the notifications about it. The alert about app-1 may be sent again, because a kill loses the unsaved part of the notification log.
     kind: do
     anchor: {kind: node.stopped, at: app-2}
     solve:

@@ -72,9 +72,11 @@ narration:
     once: false
     say: "alertmanager-2 received AppDown. Prometheus sends it again in {{slow}}."
   - on: {kind: node.started, at: alertmanager-1}
+    when: {not: {any: [{event: {kind: node.killed, at: alertmanager-1}}, {event: {kind: node.wiped, at: alertmanager-1}}]}}
     once: false
     say: alertmanager-1 has its silences and its notification log again. It has no alerts until Prometheus sends them.
   - on: {kind: node.started, at: alertmanager-2}
+    when: {not: {any: [{event: {kind: node.killed, at: alertmanager-2}}, {event: {kind: node.wiped, at: alertmanager-2}}]}}
     once: false
     say: alertmanager-2 has its silences and its notification log again. It has no alerts until Prometheus sends them.
 
