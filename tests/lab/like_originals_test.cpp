@@ -1,0 +1,256 @@
+// In a lab an Alertmanager loses what the real one loses: unsaved changes at a kill, and gossip by chance. Labs,
+// clusters and recordings in version 1 of the format keep the kinder nodes that they were made with.
+
+#include "base/rfc3339.h"
+#include "deploy/cluster/cluster.h"
+#include "deploy/sources/source.h"
+#include "explain/deliveries.h"
+#include "host/vocabulary.h"
+#include "lab/recording/go_on.h"
+#include "lab/runner/posted_alerts.h"
+#include "lab/support.h"
+#include "support/registry.h"
+
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+using namespace std::chrono_literals;
+
+namespace halab::test::like_originals {
+
+using halab::lab::NodeKind;
+using halab::lab::Session;
+using Files = std::map<std::string, std::string>;
+
+constexpr auto configuration = "route: {receiver: team, group_wait: 1s}\n"
+                               "receivers: [{name: team, webhook_configs: [{url: 'http://webhook:8080/'}]}]\n";
+
+/// A cluster that somebody has written by hand. `flags` are further `args` of all Alertmanagers.
+Files written(int version, const std::string& flags = {}, int members = 2)
+{
+    std::string peers;
+    std::string nodes;
+    for (int i = 1; i <= members; ++i) {
+        peers += "am-" + std::to_string(i) + ":9094, ";
+        nodes += "    am-" + std::to_string(i) + ": {kind: alertmanager}\n";
+    }
+    const auto text = "halab: " + std::to_string(version) +
+        "\nid: mine\ntitle: Mine\ntopology:\n  defaults:\n    alertmanager:\n      files: {/am.yml: am.yml}\n"
+        "      args: {config.file: /am.yml, cluster.peer: [" +
+        peers + "], " + flags + "}\n  nodes:\n    webhook: {kind: receiver}\n" + nodes;
+    return {{"lab.yaml", text}, {"am.yml", configuration}};
+}
+
+/// A lab that runs in the simulated world, and whose Alertmanagers have found each other.
+class Cluster {
+public:
+    explicit Cluster(const Files& files)
+    {
+        const auto machine = makeMachineHost();
+        const auto folder = m_folder.path().toStdString();
+        if (!deploy::writeCluster(machine->host().disk(), folder, {.files = files, .notes = {}}))
+            qFatal("the lab cannot be written");
+        auto session = Session::open(
+            {.labFolder = folder, .runtime = "simulated", .headless = true, .listener = [this](const Event& event) {
+                 hear(event);
+             }});
+        if (!session)
+            qFatal("%s", session.error().toString().c_str());
+        m_session = std::move(*session);
+        for (const auto& node : m_session->exercise().nodes) {
+            if (node.kind == NodeKind::Alertmanager)
+                m_members.push_back(node.name);
+        }
+        pass(20s);
+    }
+
+    Session& session() { return *m_session; }
+    const std::vector<std::string>& members() const { return m_members; }
+    int count(const std::string& kind) { return m_counts[kind]; }
+    /// What the window shows as the notification log of the first Alertmanager.
+    std::size_t entriesShown() const { return m_deliveries.member(m_members.front())->log.size(); }
+
+    void pass(Duration span)
+    {
+        (void)m_session->world().runUntil([] { return false; }, span);
+    }
+
+    void createSilence()
+    {
+        const auto now = m_session->world().now();
+        ask("POST",
+            R"({"matchers":[{"name":"team","value":"db","isRegex":false}],"createdBy":"me","comment":"work",)"
+            R"("startsAt":")" +
+                formatRfc3339Nano(now) + R"(","endsAt":")" + formatRfc3339Nano(now + 2h) + R"("})");
+    }
+    bool hasSilence() { return ask("GET", {}).find("createdBy") != std::string::npos; }
+
+    void doToAll(const std::string& fault)
+    {
+        for (const auto& member : m_members) {
+            if (const auto done = lab::act(*m_session, fault, member); !done)
+                qFatal("%s", done.error().toString().c_str());
+        }
+        pass(15s);
+    }
+
+private:
+    void hear(const Event& event)
+    {
+        ++m_counts[event.kind];
+        m_deliveries.take(event);
+    }
+
+    std::string ask(const std::string& method, const std::string& body)
+    {
+        http::Request request;
+        request.method = method;
+        request.path = "/api/v2/silences";
+        request.headers.set("Content-Type", "application/json");
+        request.body = body;
+        std::string answer;
+        m_session->request(m_members.front(), request, 1s, [&](const Result<http::Response>& response) {
+            if (response && response->status == 200)
+                answer = response->body;
+        });
+        if (!m_session->world().runUntil([&] { return !answer.empty(); }, 2s))
+            qFatal("%s of silences has failed", method.c_str());
+        return answer;
+    }
+
+    QTemporaryDir m_folder;
+    std::map<std::string, int> m_counts;
+    explain::Deliveries m_deliveries;
+    std::vector<std::string> m_members;
+    std::unique_ptr<Session> m_session;
+};
+
+} // namespace halab::test::like_originals
+
+class LikeOriginalsTest : public QObject {
+    Q_OBJECT
+
+    using Cluster = halab::test::like_originals::Cluster;
+    using Files = halab::test::like_originals::Files;
+
+private Q_SLOTS:
+    static void whatOutlivesAllAlertmanagers_data()
+    {
+        using halab::test::like_originals::written;
+        QTest::addColumn<Files>("files");
+        QTest::addColumn<int>("minutes"); // from the silence and the notification to the fault
+        QTest::addColumn<QString>("fault");
+        QTest::addColumn<bool>("isKept");
+        QTest::newRow("killed") << written(2) << 1 << "kill" << false;
+        QTest::newRow("stopped") << written(2) << 1 << "stop" << true;
+        QTest::newRow("killed before the snapshot") << written(2) << 14 << "kill" << false;
+        QTest::newRow("killed after the snapshot") << written(2) << 15 << "kill" << true;
+        QTest::newRow("a flag saves at once") << written(2, "data.snapshots-only: false") << 1 << "kill" << true;
+        QTest::newRow("version 1") << written(1) << 1 << "kill" << true;
+        QTest::newRow("version 1 with a flag") << written(1, "data.snapshots-only: true") << 1 << "kill" << false;
+        QTest::newRow("version 1, saved again") << Cluster(written(1)).session().asLabFiles() << 1 << "kill" << true;
+        QTest::newRow("built") << halab::deploy::buildCluster({.prometheus = 1}).files << 1 << "kill" << false;
+        const auto reading =
+            halab::deploy::readDeployment(Files{{"alertmanager.yml", halab::test::like_originals::configuration}});
+        const auto opened = halab::deploy::clusterOf(reading.deployment, "Opened");
+        QVERIFY(opened.has_value());
+        QTest::newRow("opened") << opened->files << 1 << "kill" << false;
+    }
+
+    static void whatOutlivesAllAlertmanagers()
+    {
+        QFETCH(const Files, files);
+        QFETCH(const int, minutes);
+        QFETCH(const QString, fault);
+        QFETCH(const bool, isKept);
+        Cluster cluster(files);
+        cluster.createSilence();
+        const halab::lab::PostedAlert alert{
+            .nodes = cluster.members(), .labels = {{"alertname", "Fire"}}, .every = 10s};
+        QVERIFY(cluster.session().fire(alert, [](const halab::Status& /*status*/) {}).has_value());
+        cluster.pass(std::chrono::minutes{minutes});
+        QCOMPARE(cluster.count(halab::kind::notificationReceived), 1);
+        QVERIFY(cluster.hasSilence());
+        QCOMPARE(cluster.entriesShown(), std::size_t{1});
+
+        cluster.doToAll(fault.toStdString());
+        QCOMPARE(cluster.entriesShown(), std::size_t{isKept ? 1U : 0U});
+        cluster.doToAll("start");
+        cluster.pass(45s);
+        QCOMPARE(cluster.hasSilence(), isKept);
+        QCOMPARE(cluster.count(halab::kind::notificationReceived), isKept ? 1 : 2);
+    }
+
+    static void whomGossipReaches_data()
+    {
+        QTest::addColumn<int>("version");
+        QTest::addColumn<int>("members");
+        QTest::addColumn<bool>("reachesAll");
+        QTest::newRow("a pair") << 2 << 2 << true;
+        QTest::newRow("three") << 2 << 3 << true;
+        QTest::newRow("seven") << 2 << 7 << false;
+        QTest::newRow("seven, version 1") << 1 << 7 << true;
+    }
+
+    /// Of seven, about one silence in eleven misses somebody. Full exchanges would hide that.
+    static void whomGossipReaches()
+    {
+        QFETCH(const int, version);
+        QFETCH(const int, members);
+        QFETCH(const bool, reachesAll);
+        constexpr int silences = 150;
+        Cluster cluster(halab::test::like_originals::written(version, "cluster.pushpull-interval: 24h", members));
+        for (int i = 0; i < silences; ++i) {
+            cluster.createSilence();
+            cluster.pass(500ms);
+        }
+        cluster.pass(5s);
+        QCOMPARE(cluster.count(halab::kind::silenceMerged) == silences * (members - 1), reachesAll);
+    }
+
+    static void anActionOfVersionOneRemovesAFlag()
+    {
+        namespace lt = halab::test::lab;
+        auto text = lt::with(lt::smallLab(), "spare: {kind: receiver}",
+            "spare: {kind: alertmanager, args: {data.snapshots-only: true}}");
+        text = lt::with(
+            text, "solve: [{stop", "solve: [{args.set: {node: spare, args: {data.snapshots-only: null}}}, {stop");
+        const auto exercise = lt::load(text);
+        QVERIFY2(exercise.has_value(), exercise ? "" : exercise.error().toString().c_str());
+        const halab::lab::FlagValues oldDefault{{"data.snapshots-only", {"false"}}};
+        QVERIFY(exercise->steps.front().solve.front().deed.flags == oldDefault);
+    }
+
+    static void noExerciseIsKinder()
+    {
+        const auto machine = halab::makeMachineHost();
+        const auto& disk = machine->host().disk();
+        for (const auto& lab : halab::lab::listExercises(disk, halab::test::lab::sourceFolder() + "/labs")) {
+            QVERIFY2(lab.error.empty(), lab.error.c_str());
+            for (const auto* flag : {"--no-data.snapshots-only", "--cluster.thorough-gossip"})
+                QVERIFY2(lab.configuration.find(flag) == std::string::npos, lab.folder.c_str());
+        }
+    }
+
+    /// The exercise kills all Alertmanagers twice. The file holds the lab of that time, and the run is repeated in it.
+    static void aRecordingOfVersionOneGoesOn()
+    {
+        const auto machine = halab::makeMachineHost();
+        auto& disk = machine->host().disk();
+        const auto recording = halab::lab::readRecordingFile(
+            disk, halab::test::lab::sourceFolder() + "/tests/lab/recordings/killed-in-version-1.halab");
+        QVERIFY2(recording.has_value(), recording ? "" : recording.error().toString().c_str());
+        const QTemporaryDir folder;
+        const auto lab = halab::lab::layOutLab(disk, folder.path().toStdString(), recording->lab);
+        QVERIFY(lab.has_value());
+        const auto run = halab::lab::goOnFrom(*recording, recording->result.at, {.labFolder = *lab});
+        QVERIFY2(run.has_value(), run ? "" : run.error().toString().c_str());
+        QCOMPARE((*run)->snapshot().guide.score, recording->result.score);
+        QCOMPARE(recording->result.score, 100);
+    }
+};
+
+HALAB_TEST(LikeOriginalsTest, "like_originals")
+#include "like_originals_test.moc"
