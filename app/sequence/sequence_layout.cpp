@@ -140,17 +140,6 @@ void placeMessage(PlacedItem& one, const std::vector<Lane>& lanes, const Sequenc
 
 } // namespace
 
-qreal TimeScale::xOf(Time at) const
-{
-    const double whole = std::max(1e-9, seconds(to - from));
-    return left + seconds(at - from) / whole * (right - left);
-}
-
-Time TimeScale::timeAt(qreal x) const
-{
-    return from + Duration(Duration::rep(double((to - from).count()) * (x - left) / std::max(1.0, right - left)));
-}
-
 SequenceSizes SequenceSizes::ofTheme(bool isNarrow)
 {
     SequenceSizes sizes;

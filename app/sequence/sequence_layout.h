@@ -4,6 +4,7 @@
 
 #include "lab/exercise/snapshot.h"
 #include "sequence/sequence_item.h"
+#include "sequence/time_scale.h"
 
 #include <QFont>
 #include <QLineF>
@@ -14,15 +15,6 @@
 #include <vector>
 
 namespace halab::app {
-
-/// The part of the run that is shown, over `left` to `right`.
-struct TimeScale {
-    Time from = zeroTime, to = zeroTime;
-    qreal left = 0, right = 1;
-
-    qreal xOf(Time at) const;
-    Time timeAt(qreal x) const;
-};
 
 /// A node's row; several that are quiet share one.
 struct Lane {
@@ -41,6 +33,9 @@ struct PlacedItem {
     int lane = 0;
     int peer = -1; ///< where a message or a link goes
     int count = 1; ///< so many of a kind in one
+    QLineF distance = {}; ///< of a notification: from the one before it
+    QString distanceText = {}; ///< "3.0 s apart", where there is room for it
+    QRectF distanceBox = {};
 };
 
 struct SequenceSizes {

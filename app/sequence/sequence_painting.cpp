@@ -12,7 +12,6 @@
 #include <QScrollBar>
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 
 namespace halab::app {
@@ -23,24 +22,6 @@ using Kind = SequenceItem::Kind;
 
 constexpr qreal faded = 0.25; ///< what has nothing to do with the thing under the mouse
 constexpr qreal later = 0.5; ///< what came after the playhead
-
-/// Seconds between two times of the ruler that stand at least `distance` apart.
-double rulerStep(double secondsAPixel, double distance)
-{
-    constexpr std::array steps{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 2.0, 5.0, 10.0, 15.0, 30.0,
-        60.0, 120.0, 300.0, 600.0, 1800.0, 3600.0};
-    const auto* fits = std::ranges::lower_bound(steps, secondsAPixel * distance);
-    return fits == steps.end() ? 7200 : *fits;
-}
-
-QString rulerText(double since, double step)
-{
-    const int minutes = int(since / 60);
-    const int digits = step >= 1 ? 0 : step >= 0.1 ? 1 : step >= 0.01 ? 2 : 3;
-    return QStringLiteral("%1:%2")
-        .arg(minutes, 2, 10, QLatin1Char('0'))
-        .arg(since - minutes * 60, digits > 0 ? digits + 3 : 2, 'f', digits, QLatin1Char('0'));
-}
 
 } // namespace
 
@@ -102,21 +83,13 @@ void SequenceView::paintRuler(QPainter& painter) const
 {
     const auto& colors = Theme::instance().colors();
     const QFontMetricsF metrics(m_sizes.font);
-    const double width = seconds(m_scale.to - m_scale.from);
-    const double step =
-        rulerStep(width / (m_scale.right - m_scale.left), metrics.horizontalAdvance(QStringLiteral("00:00.000")) + 24);
-    const double from = std::max(0.0, seconds(m_scale.from - m_playhead.start()));
+    const qreal distance = metrics.horizontalAdvance(QStringLiteral("00:00.000")) + 24;
     auto hair = colors.hairline;
     hair.setAlphaF(0.6F);
-    const auto first = std::lround(std::ceil(from / step - 1e-6));
-    const auto last = std::lround(std::floor(seconds(m_scale.to - m_playhead.start()) / step));
-    for (auto i = first; i <= last; ++i) {
-        const double at = double(i) * step;
-        const qreal x = m_scale.xOf(m_playhead.start() + Duration(Duration::rep(at * 1e9)));
+    for (const auto& [x, text] : rulerOf(m_scale, m_playhead.start(), distance)) {
         painter.setPen(QPen(hair, 1));
         painter.drawLine(QPointF(x, rulerHeight()), QPointF(x, viewport()->height()));
         painter.setPen(colors.muted);
-        const auto text = rulerText(at, step);
         const qreal wide = metrics.horizontalAdvance(text) + 2; // the last one ends with the view
         const qreal left = std::min(x - wide / 2, viewport()->width() - wide);
         painter.drawText(QRectF(left, 0, wide, rulerHeight()), Qt::AlignCenter, text);
@@ -281,30 +254,19 @@ void SequenceView::paintMessage(QPainter& painter, const PlacedItem& one) const
         paintDistance(painter, one);
 }
 
-/// Between two messages of one group: what a student should not have to reckon.
 void SequenceView::paintDistance(QPainter& painter, const PlacedItem& one) const
 {
-    const auto before = std::ranges::find_if(m_placed, [&](const PlacedItem& other) {
-        return other.item->to == one.item->previous && other.item->topic == one.item->topic &&
-            other.item->peer == one.item->peer;
-    });
-    const qreal from = before == m_placed.end() ? m_scale.xOf(one.item->previous) : before->line.x2(),
-                to = one.line.x2();
-    const auto text = tr("%1 apart").arg(distanceText(one.item->to - one.item->previous));
-    const qreal room = QFontMetricsF(m_sizes.font).horizontalAdvance(text) + 10;
-    const qreal y = one.line.y2() + m_sizes.lane * 0.3;
-    painter.drawLine(QPointF(to, y - 4), QPointF(to, y + 4));
-    const qreal seenFrom = std::max(from, m_scale.left);
-    if (to - seenFrom < room + 12) { // beside it, where there is no room between them
-        painter.drawText(QRectF(to + 5, y - 10, room, 20), Qt::AlignVCenter | Qt::AlignLeft, text);
-        painter.drawLine(QPointF(from, y), QPointF(to, y));
-        return;
+    const auto& line = one.distance;
+    for (const auto& end : {line.p1(), line.p2()})
+        painter.drawLine(end - QPointF(0, 4), end + QPointF(0, 4));
+    const auto& box = one.distanceBox;
+    if (one.distanceText.isEmpty() || box.left() > line.x2()) {
+        painter.drawLine(line);
+    } else {
+        painter.drawLine(line.p1(), QPointF(box.left(), line.y1()));
+        painter.drawLine(QPointF(box.right(), line.y1()), line.p2());
     }
-    const qreal middle = (seenFrom + to) / 2;
-    painter.drawLine(QPointF(from, y - 4), QPointF(from, y + 4));
-    painter.drawLine(QPointF(from, y), QPointF(middle - room / 2, y));
-    painter.drawLine(QPointF(middle + room / 2, y), QPointF(to, y));
-    painter.drawText(QRectF(middle - room / 2, y - 10, room, 20), Qt::AlignCenter, text);
+    painter.drawText(box, Qt::AlignCenter, one.distanceText);
 }
 
 void SequenceView::paintDecision(QPainter& painter, const PlacedItem& one) const

@@ -2,6 +2,7 @@
 
 #include "widgets/lab_time.h"
 
+#include <QCoreApplication>
 #include <QFontMetricsF>
 
 #include <algorithm>
@@ -50,6 +51,73 @@ std::optional<qreal> placeText(const std::vector<Extent>& row, std::vector<Exten
     return mayBeLeft && left - textGap >= before ? std::optional(left) : std::nullopt;
 }
 
+struct SequenceText {
+    Q_DECLARE_TR_FUNCTIONS(SequenceView)
+};
+
+/// Between two messages of one group: what a student should not have to reckon. Its text is beside the line where there
+/// is no room on it.
+void placeDistance(
+    PlacedItem& one, const std::vector<PlacedItem>& placed, const TimeScale& scale, const SequenceSizes& sizes)
+{
+    const auto& item = *one.item;
+    const auto before = std::ranges::find_if(placed, [&](const PlacedItem& other) {
+        return other.item->to == item.previous && other.item->topic == item.topic && other.item->peer == item.peer;
+    });
+    const qreal from = before == placed.end() ? scale.xOf(item.previous) : before->line.x2(), to = one.line.x2();
+    const qreal y = one.line.y2() + sizes.lane * 0.3, seenFrom = std::max(from, scale.left);
+    const QFontMetricsF metrics(sizes.font);
+    one.distance = QLineF(from, y, to, y);
+    one.distanceText = SequenceText::tr("%1 apart").arg(distanceText(item.to - item.previous));
+    const qreal room = metrics.horizontalAdvance(one.distanceText) + 10;
+    const qreal left = to - seenFrom < room + 12 ? to + 5 : (seenFrom + to - room) / 2;
+    one.distanceBox = QRectF(left, y - metrics.height() / 2, room, metrics.height());
+}
+
+/// Where its text is painted; empty where it has none.
+QRectF textBoxOf(const PlacedItem& one, const TimeScale& scale, const QFontMetricsF& metrics)
+{
+    const auto kind = one.item->kind;
+    if (one.text.isEmpty() || (kind == Kind::Message && !one.item->isLost))
+        return {};
+    const qreal width = metrics.horizontalAdvance(one.text);
+    const qreal seenMiddle = (std::max(one.box.left(), scale.left) + std::min(one.box.right(), scale.right)) / 2;
+    const qreal left = kind == Kind::Wait || kind == Kind::Decision ? seenMiddle - width / 2 : one.textX;
+    return {left, one.box.center().y() - metrics.height() / 2, width, metrics.height()};
+}
+
+/// Things of one lane may happen at the same time, as the waits of two groups do. The first text keeps its place.
+void dropOverprinted(std::vector<PlacedItem>& placed, const TimeScale& scale, const SequenceSizes& sizes)
+{
+    const QFontMetricsF metrics(sizes.font);
+    std::vector<QRectF> taken;
+    const auto takes = [&](const QRectF& box) {
+        const bool isFree = std::ranges::none_of(taken, [&](const QRectF& other) { return other.intersects(box); });
+        if (isFree)
+            taken.push_back(box);
+        return isFree;
+    };
+    for (auto& one : placed) {
+        if (one.item->kind != Kind::Decision)
+            continue;
+        const auto isOnIt = [&](const PlacedItem& other) {
+            return &other > &one && other.item->kind == Kind::Decision && other.box.intersects(one.box);
+        };
+        if (std::ranges::any_of(placed, isOnIt)) { // it is painted later
+            one.text.clear();
+            one.box.setWidth(sizes.decision);
+        }
+        taken.push_back(one.box);
+    }
+    for (auto& one : placed) {
+        const auto box = textBoxOf(one, scale, metrics);
+        if (one.item->kind != Kind::Decision && !box.isEmpty() && !takes(box))
+            one.text.clear();
+        if (!one.distanceText.isEmpty() && !takes(one.distanceBox))
+            one.distanceText.clear();
+    }
+}
+
 } // namespace
 
 bool isLasting(const SequenceItem& item) { return item.kind == Kind::Absence || item.kind == Kind::Cut; }
@@ -61,7 +129,7 @@ QStringList waitTexts(const SequenceItem& item, Time now)
     const bool isOver = !isZero(item.to); // while it runs the number does not jump
     const auto text =
         isOver && whole >= 1 && std::abs(span - whole) < soWhole ? QStringLiteral("%1 s").arg(whole) : spanText(span);
-    QStringList texts{item.text + u' ' + text};
+    QStringList texts{SequenceText::tr("%1: %2", "waits for position 0: 3 s").arg(item.text, text)};
     if (!item.brief.isEmpty())
         texts << item.brief + u' ' + text;
     return texts << text;
@@ -103,6 +171,10 @@ void fitTexts(std::vector<PlacedItem>& placed, const TimeScale& scale, const Seq
         one.box.setRight(std::max(one.box.right(), *at + wanted));
         *own = {one.box.left(), one.box.right()};
     }
+    for (auto& one : placed)
+        if (!isZero(one.item->previous))
+            placeDistance(one, placed, scale, sizes);
+    dropOverprinted(placed, scale, sizes);
 }
 
 } // namespace halab::app

@@ -14,7 +14,7 @@ bool isLasting(const SequenceItem& item);
 /// What a wait says, the longest first.
 QStringList waitTexts(const SequenceItem& item, Time now);
 
-/// A text stands beside its picture as far as the next thing in the lane leaves room.
+/// A text stands beside its picture as far as the next thing in the lane leaves room. None lies on another.
 void fitTexts(std::vector<PlacedItem>& placed, const TimeScale& scale, const SequenceSizes& sizes);
 
 } // namespace halab::app

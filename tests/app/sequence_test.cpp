@@ -1,5 +1,6 @@
 // The lanes: which events are one message, one wait, one decision, and how a student gets from one to the other.
 
+#include "app/painted_texts.h"
 #include "app/sample_snapshot.h"
 #include "app/screenshots.h"
 #include "events/event_filter.h"
@@ -322,6 +323,39 @@ private Q_SLOTS:
             }
         }
         QVERIFY(texts > 0);
+    }
+
+    /// Two failures at nearly the same time: each lane has two of everything.
+    void noTextIsPrintedOverAnother()
+    {
+        auto events = TwoMessages().events;
+        const auto count = events.size();
+        for (std::size_t i = 1; i < count; ++i) { // without the cut
+            auto again = events[i];
+            again.id += count;
+            again.cause += again.cause == 0 ? 0 : count;
+            again.at += again.kind == kind::decision ? 0ms : 200ms;
+            for (auto& [name, value] : again.fields)
+                if (name == "group" || name == "fingerprint")
+                    value = Text("another");
+            events.push_back(again);
+        }
+        std::ranges::stable_sort(events, {}, &Event::at);
+        Shown shown;
+        shown.events.clear();
+        shown.events.add(std::make_shared<const std::vector<Event>>(events));
+        shown.view.rebuild();
+        test::saveScreenshot(shown.view, QStringLiteral("sequence-two-failures"));
+        test::SpiedWindow spied(shown.view);
+        shown.view.render(&spied);
+        QStringList texts;
+        for (const auto& one : spied.texts()) {
+            texts << one.text;
+            for (const auto& other : spied.texts())
+                QVERIFY2(&one == &other || !one.place.adjusted(0, 1, 0, -1).intersects(other.place),
+                    qPrintable(one.text + QStringLiteral(" and ") + other.text));
+        }
+        QVERIFY2(texts.contains(QStringLiteral("waits for position 0: 3 s")), qPrintable(texts.join(u'\n')));
     }
 
     /// A message ends where what it brings begins.
