@@ -48,7 +48,7 @@ ProjectorView::ProjectorView(LabController& controller, Presenter& presenter, QW
     , m_picture(new TopologyView(m_stack))
     , m_pairView(new PairView(controller, m_stack))
     , m_question(new QuestionView(m_stack))
-    , m_story(new StepStoryView(m_stack))
+    , m_story(new StepStoryView(m_reader, m_stack))
     , m_sentence(new SentenceView(m_content))
     , m_steps(new StepRow(m_content))
 {
@@ -128,9 +128,7 @@ void ProjectorView::showStory(const lab::Snapshot& snapshot)
         return;
     m_told = m_reader.revision();
     m_toldAt = second;
-    auto sections = storySections(m_reader, snapshot.guide, snapshot.now);
-    sections.erase(sections.begin(), sections.end() - 1);
-    m_story->showSections(std::move(sections), snapshot.startedAt);
+    m_story->showPart(storyPart(m_reader, snapshot, snapshot.now), snapshot);
 }
 
 void ProjectorView::showMoment()

@@ -56,6 +56,7 @@ private:
     void showPointer();
 
     Presenter& m_presenter;
+    lab::StoryReader m_reader;
     QWidget* m_content;
     QWidget* m_head;
     QLabel* m_title;
@@ -68,7 +69,6 @@ private:
     StepStoryView* m_story;
     SentenceView* m_sentence;
     StepRow* m_steps;
-    lab::StoryReader m_reader;
     std::uint64_t m_told = 0; ///< its revision that is shown
     Time m_toldAt = zeroTime;
     std::optional<Pair> m_pair;

@@ -1,10 +1,8 @@
 #include "sequence/step_story.h"
 
-#include "sequence/step_story_view.h"
 #include "theme/theme.h"
 #include "widgets/elided_label.h"
 #include "widgets/lab_time.h"
-#include "widgets/shown_text.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -52,51 +50,37 @@ bool asksAboutStory(const lab::StepView& step)
 }
 
 /// Something began in it.
-bool hasNews(const lab::StoryReader& reader, const StorySection& section)
+bool hasNews(const lab::StoryReader& reader, Time from, Time until)
 {
-    return std::ranges::any_of(reader.blocks(section.from, section.to),
-        [&](const lab::StoryBlock& block) { return block.from > section.from; });
+    return std::ranges::any_of(
+        reader.blocks(from, until), [&](const lab::StoryBlock& block) { return block.from > from; });
 }
 
 } // namespace
 
-std::vector<StorySection> storySections(
-    const lab::StoryReader& reader, const lab::GuideView& guide, Time now, const std::string& last)
+StoryPart storyPart(const lab::StoryReader& reader, const lab::Snapshot& snapshot, Time now, const std::string& last)
 {
-    std::vector<StorySection> out;
-    int number = 0;
+    std::vector<const lab::StoryReader::Step*> told;
+    Time until = now;
     bool isLast = false;
     for (const auto& step : reader.steps()) {
-        ++number;
         if (step.from > now)
             break;
         if (isLast) { // until the next but one, what happens still comes of it
             if (&step != &reader.steps().back())
-                out.back().to = step.from;
+                until = step.from;
             break;
         }
         isLast = step.id == last;
-        if (!out.empty() && onlyAsks(guide, step.id))
-            continue;
-        if (!out.empty())
-            out.back().to = step.from;
-        const auto title = QStringLiteral("%1  %2").arg(number).arg(shownLine(step.title));
-        out.push_back({.title = title, .from = step.from, .to = now, .rows = {}});
+        if (told.empty() || !onlyAsks(snapshot.guide, step.id))
+            told.push_back(&step);
     }
-    if (out.empty())
-        out.push_back({.title = {}, .from = zeroTime, .to = now, .rows = {}});
-    const bool isOver = guide.finished || !last.empty();
-    while (isOver && out.size() > 1 && !hasNews(reader, out.back())) { // what it asks for was done a step early
-        const auto to = out.back().to;
-        out.pop_back();
-        out.back().to = to;
-    }
-    out.back().title.clear();
-    out.back().isOver = isOver;
-    for (auto& section : out)
-        section.rows = reader.rows(section.from, section.to);
-    std::erase_if(out, [&](const StorySection& one) { return &one != &out.back() && one.rows.empty(); });
-    return out;
+    if (told.empty())
+        return {.from = snapshot.startedAt, .until = now};
+    const bool isOver = snapshot.guide.finished || !last.empty();
+    while (isOver && told.size() > 1 && !hasNews(reader, told.back()->from, until))
+        told.pop_back(); // what it asks for was done a step early
+    return {.from = told.back()->from, .passedAt = told.back()->passedAt, .until = until};
 }
 
 StepStory::StepStory(QWidget* parent)
@@ -104,7 +88,7 @@ StepStory::StepStory(QWidget* parent)
     , m_title(new QLabel(tr("The story of this step"), this))
     , m_note(new ElidedLabel(this))
     , m_clock(new QLabel(this))
-    , m_view(new StepStoryView(this))
+    , m_view(new StepStoryView(m_reader, this))
 {
     setObjectName(QStringLiteral("stepStory"));
     auto* head = new QHBoxLayout;
@@ -189,7 +173,7 @@ void StepStory::refresh()
 {
     refreshHead();
     if (!m_snapshot)
-        return m_view->showSections({}, zeroTime);
+        return m_view->clear();
     // What goes on grows by the second; else only news change the picture.
     const auto now = isHeld() ? m_heldAt : m_snapshot->now;
     const auto second = std::chrono::floor<std::chrono::seconds>(now);
@@ -199,14 +183,14 @@ void StepStory::refresh()
     m_toldAt = second;
     const auto& steps = m_snapshot->guide.steps;
     const auto last = m_read >= 0 && m_read < int(steps.size()) ? steps[std::size_t(m_read)].id : std::string();
-    m_view->showSections(storySections(m_reader, m_snapshot->guide, now, last), m_snapshot->startedAt);
+    m_view->showPart(storyPart(m_reader, *m_snapshot, now, last), *m_snapshot);
 }
 
 void StepStory::refreshHead()
 {
     const auto timeOf = [this](Time at) { return m_snapshot ? labTime(at, m_snapshot->startedAt) : QString(); };
     const auto note = isHeld() ? tr("stopped at %1 until you answer the question").arg(timeOf(m_heldAt))
-                               : tr("main events only · scroll up for earlier steps");
+                               : tr("main events only · scroll left for earlier steps");
     if (m_note->text() != note)
         m_note->setText(note);
     const auto time = m_snapshot ? timeOf(m_snapshot->now) : QString();

@@ -1,11 +1,11 @@
 #pragma once
 
-// The story of the current step below the picture: only the nodes and events that matter here, as blocks with words. It
+// The story of the current step below the picture: a row for each node, on a time axis to scale. It
 // stands still while a question asks about it.
 
 #include "lab/exercise/snapshot.h"
 #include "lab/words/step_story.h"
-#include "sequence/step_story_layout.h"
+#include "sequence/step_story_view.h"
 
 #include <QTimer>
 #include <QWidget>
@@ -15,7 +15,6 @@ class QLabel;
 namespace halab::app {
 
 class ElidedLabel;
-class StepStoryView;
 
 class StepStory : public QWidget {
     Q_OBJECT
@@ -62,10 +61,10 @@ private:
     Time m_toldAt = zeroTime;
 };
 
-/// The steps of a run as sections, the one that is told at `now` last. A step that only asks goes on with the story of
-/// the one before it, and so does a finished one in which nothing began.
-/// `last`: the id of the last one to be told; empty: all.
-std::vector<StorySection> storySections(
-    const lab::StoryReader& reader, const lab::GuideView& guide, Time now, const std::string& last = {});
+/// The part of a run that is told at `now`. A step that only asks goes on with the story of the one before it, and so
+/// does a finished one in which nothing began.
+/// `last`: the id of the step to be told; empty: the current one.
+StoryPart storyPart(
+    const lab::StoryReader& reader, const lab::Snapshot& snapshot, Time now, const std::string& last = {});
 
 } // namespace halab::app

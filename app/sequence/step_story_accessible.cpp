@@ -30,7 +30,7 @@ public:
     }
 
 private:
-    const StepStoryView::Shown& there() const { return view()->shown()[std::size_t(place())]; }
+    const PlacedBlock& there() const { return view()->shown()[std::size_t(place())]; }
 };
 
 } // namespace

@@ -1,5 +1,5 @@
-// The story of a step below the picture: nothing on top of anything else, and it stands still while a question asks
-// about it.
+// The story of a step below the picture: to scale, nothing on top of anything else, and it stands still while a
+// question asks about it.
 
 #include "app/painted_texts.h"
 #include "app/sample_snapshot.h"
@@ -13,6 +13,9 @@
 #include <QLabel>
 #include <QScrollBar>
 #include <QSignalSpy>
+
+#include <algorithm>
+#include <random>
 
 using namespace halab;
 using namespace halab::app;
@@ -45,6 +48,8 @@ public:
         happens(20s, "alertmanager-2", kind::notifyWait, group({{"position", std::int64_t{1}}, {"wait", 3.0}}));
         happens(20s, "alertmanager-1", kind::notificationSend,
             group({{"to", StoryText("webhook")}, {"status", StoryText("firing")}}));
+        happens(20005ms, "webhook", kind::notificationReceived,
+            group({{"from", StoryText("alertmanager-1")}, {"status", StoryText("firing")}}));
         happens(20010ms, "alertmanager-1", kind::notificationSent, group({{"to", StoryText("webhook")}}),
             reason::firstNotification);
         happens(20010ms, "alertmanager-1", kind::decision, group({{"outcome", StoryText("sent")}}),
@@ -97,7 +102,7 @@ lab::SnapshotPtr storySnapshot(Duration at, bool isAsked = false, lab::Verdict a
 struct ShownStory {
     explicit ShownStory(int width = 1030, Duration until = 24s)
     {
-        story.resize(width, 175);
+        story.resize(width, 200);
         static_cast<QWidget&>(story).show();
         story.add(std::make_shared<const std::vector<Event>>(told.events));
         story.show(storySnapshot(until));
@@ -106,14 +111,107 @@ struct ShownStory {
     {
         QStringList out;
         for (const auto& one : story.view()->shown())
-            out << one.text;
+            if (one.shape != PlacedBlock::Shape::Tick)
+                out << story.view()->spoken(one);
         return out;
+    }
+    QStringList names() const
+    {
+        QStringList out;
+        for (const auto& one : story.view()->rows())
+            out << QString::fromStdString(one.row->node);
+        return out;
+    }
+    /// One more event, which is told at once.
+    void goesOn(Duration at, const char* node, const char* kind, Fields fields)
+    {
+        told.happens(at, node, kind, std::move(fields));
+        story.add(std::make_shared<const std::vector<Event>>(1, told.events.back()));
+        story.show(storySnapshot(at + 1s));
+        story.hide();
+        static_cast<QWidget&>(story).show();
+    }
+    void nextStepBegins(Duration at)
+    {
+        goesOn(at, "student", kind::stepStarted, {{"step", StoryText("back")}, {"title", StoryText("Bring it back")}});
     }
     QString clock() const { return story.findChild<QLabel*>(QStringLiteral("storyClock"))->text(); }
 
     OneStory told;
     StepStory story;
 };
+
+/// Rows of blocks of every kind, in crowds and alone, also before and after the 30 seconds from `start`.
+std::vector<lab::StoryRow> randomStory(std::mt19937& random, Time start)
+{
+    const auto below = [&](int end) { return int(random() % unsigned(end)); };
+    std::vector<lab::StoryRow> rows(std::size_t(below(9)) + 1);
+    for (auto& row : rows) {
+        auto at = start - 5s;
+        for (int left = below(40); left > 0; --left) {
+            at += std::chrono::milliseconds{below(below(2) == 0 ? 100 : 5000)};
+            const auto kind = lab::StoryBlock::Kind(below(int(lab::StoryBlock::Kind::Scrape) + 1));
+            const auto end = below(8) == 0 ? zeroTime : at + std::chrono::milliseconds{below(8000)};
+            row.blocks.push_back({.kind = kind,
+                .from = at,
+                .to = lab::isLasting(kind) ? end : at,
+                .node = "node",
+                .about = std::to_string(below(3)),
+                .text = StoryText(std::size_t(below(30)) + 1, 'n'),
+                .brief = StoryText(std::size_t(below(6)), 'b'),
+                .isCounted = lab::isWait(kind)});
+        }
+    }
+    return rows;
+}
+
+/// What is wrong with the place of a block; empty: nothing.
+QString faultOfPlace(const PlacedBlock& one, const TimeScale& scale, Time now, const StepStorySizes& sizes)
+{
+    constexpr qreal exact = 1e-6;
+    const auto& block = one.block();
+    const qreal x =
+        scale.left + (scale.right - scale.left) * seconds(block.from - scale.from) / seconds(scale.to - scale.from);
+    const auto box = one.box;
+    if (one.shape == PlacedBlock::Shape::Bar) {
+        const auto end = std::min(block.isOpen() ? std::max(now, block.from) : block.to, scale.to);
+        if (std::abs(box.left() - std::max(x, scale.left)) > exact || std::abs(box.right() - scale.xOf(end)) > exact)
+            return QStringLiteral("a bar is not to scale");
+    } else if (one.shape == PlacedBlock::Shape::Tick) {
+        if (std::abs(box.center().x() - x) > exact)
+            return QStringLiteral("a tick is not at its time");
+    } else {
+        const qreal least = block.kind == lab::StoryBlock::Kind::Back ? x - sizes.mark : x;
+        if (box.left() < least - exact || box.left() > x + marksShiftMax * sizes.mark + exact)
+            return QStringLiteral("a mark is not at its time");
+    }
+    const auto whole = one.label.isEmpty() ? box : box.united(one.labelBox);
+    if (whole.left() < scale.left - sizes.tick || whole.right() > scale.right + sizes.margin())
+        return QStringLiteral("it leaves the view");
+    auto labels = lab::storyLabels(block, now);
+    labels.insert(labels.end(), {StoryText(), block.text});
+    if (std::ranges::find(labels, one.label.toStdString()) == labels.end() ||
+        QFontMetricsF(sizes.font).horizontalAdvance(one.label) > one.labelBox.width())
+        return QStringLiteral("its label is cut");
+    return {};
+}
+
+/// Only a mark may lie on a bar, and a label on the bar that it knows as its ground.
+QString faultOfPair(const PlacedBlock& one, const PlacedBlock& other)
+{
+    const auto meet = [](const QRectF& a, const QRectF& b) { return a.intersected(b).width() > 1e-6; };
+    const bool isOnBar = (one.shape == PlacedBlock::Shape::Mark && other.shape == PlacedBlock::Shape::Bar) ||
+        (other.shape == PlacedBlock::Shape::Mark && one.shape == PlacedBlock::Shape::Bar);
+    if (!isOnBar && meet(one.box, other.box))
+        return QStringLiteral("two blocks overlap");
+    if (one.label.isEmpty())
+        return {};
+    if (!other.label.isEmpty() && meet(one.labelBox, other.labelBox))
+        return QStringLiteral("two labels overlap");
+    if (one.ground != &other.block() && meet(one.labelBox, other.box))
+        return QStringLiteral("a label lies on a block");
+    return {};
+}
 
 } // namespace
 
@@ -126,48 +224,78 @@ private Q_SLOTS:
     void tellsTheStep()
     {
         const ShownStory shown;
-        QCOMPARE(shown.texts().join(u'\n'),
-            QStringLiteral(
-                "prometheus-2 is down: pending 4 s\nfiring\nstopped by you\ngroup waits 2 s\nnotifies webhook\n"
-                "group waits 2 s\nwaits for position 0\nnot sent: already notified"));
+        QCOMPARE(shown.texts(),
+            QStringLiteral("00:14.0, prometheus-1, prometheus-2 is down: pending 4 s\n"
+                           "00:18.0, prometheus-1, prometheus-2 is down: firing\n"
+                           "00:12.0, prometheus-2, stopped by you\n"
+                           "00:18.0, alertmanager-1, group waits 2 s\n"
+                           "00:20.0, alertmanager-1, notifies webhook\n"
+                           "00:18.0, alertmanager-2, group waits 2 s\n"
+                           "00:20.0, alertmanager-2, waits for position 0: 3 s\n"
+                           "00:23.0, alertmanager-2, not sent: already notified\n"
+                           "00:20.0, webhook, firing from alertmanager-1")
+                .split(u'\n'));
         QCOMPARE(shown.clock(), QStringLiteral("● live 00:24.0"));
     }
 
-    /// "Yet" would promise something that can no longer come.
-    void aFinishedStepCanBeEmpty()
+    void theLayoutHoldsForAnyStory()
     {
-        StepStoryView view;
-        view.resize(600, 175);
-        for (const bool isOver : {false, true}) {
-            view.showSections({{.title = {}, .rows = {}, .isOver = isOver}}, zeroTime);
-            test::SpiedWindow spied(view);
-            view.render(&spied);
-            QCOMPARE(spied.texts().size(), 1);
-            QCOMPARE(spied.texts().front().text,
-                isOver ? QStringLiteral("Nothing happened in this step")
-                       : QStringLiteral("Nothing has happened in this step yet"));
+        const auto sizes = StepStorySizes::ofFont(Theme::font());
+        const auto start = test::sampleSnapshot()->startedAt;
+        const auto first = unsigned(std::max(1, qEnvironmentVariableIntValue("HALAB_SEED")));
+        for (auto seed = first; seed < first + 200; ++seed) {
+            std::mt19937 random(seed);
+            const auto rows = randomStory(random, start);
+            const TimeScale scale{.from = start, .to = start + 30s, .left = 100, .right = 150 + qreal(random() % 1500)};
+            const qreal height = 40 + qreal(random() % 600);
+            const auto now = start + 1min;
+            const auto layout = layoutStory(rows, scale, now, height, sizes);
+            const auto told = [seed](const StoryText& fault) { return "seed " + std::to_string(seed) + ": " + fault; };
+            QVERIFY2(layout.linesInSight * layout.line <= height, told("a row is half hidden").c_str());
+            QVERIFY2(std::ranges::is_sorted(layout.rows, {}, &PlacedRow::row), told("rows change their order").c_str());
+            std::vector<const lab::StoryBlock*> placed;
+            for (const auto& one : layout.blocks) {
+                auto fault = faultOfPlace(one, scale, now, sizes);
+                for (const auto& other : layout.blocks)
+                    if (&other != &one && std::abs(other.line - one.line) < 2)
+                        fault += faultOfPair(one, other);
+                QVERIFY2(fault.isEmpty(), told(fault.toStdString()).c_str());
+                QVERIFY2(one.box.top() >= one.line * layout.line && one.box.bottom() <= (one.line + 1) * layout.line,
+                    told("a block leaves its line").c_str());
+                placed.insert(placed.end(), one.blocks.begin(), one.blocks.end());
+            }
+            for (const auto& row : rows)
+                for (const auto& block : row.blocks)
+                    QVERIFY2(
+                        block.from < scale.from || block.from > scale.to || std::ranges::count(placed, &block) == 1,
+                        told("a block has not exactly one place").c_str());
         }
     }
 
-    void nothingLiesOnAnythingElse_data()
+    void rowsStayFromStepToStep()
     {
-        QTest::addColumn<int>("width");
-        for (const int width : {300, 640, 1030, 1900})
-            QTest::addRow("%d pixels", width) << width;
+        ShownStory shown;
+        const auto rows = QStringLiteral("prometheus-1 prometheus-2 alertmanager-1 alertmanager-2 webhook").split(u' ');
+        QCOMPARE(shown.names(), rows);
+        shown.nextStepBegins(25s);
+        QCOMPARE(shown.names(), rows);
+        shown.goesOn(30s, "alertmanager-2", kind::nodeKilled, {{"by", StoryText("student")}});
+        QCOMPARE(shown.names(), rows);
     }
 
-    void nothingLiesOnAnythingElse()
+    void scrapesAreShownWhileThereIsNoAlert()
     {
-        QFETCH(int, width);
-        const ShownStory shown(width);
-        const auto& all = shown.story.view()->shown();
-        QVERIFY(!all.empty());
-        for (const auto& one : all)
-            for (const auto& other : all)
-                QVERIFY2(&one == &other || !one.box.intersects(other.box), qPrintable(one.text + u'/' + other.text));
-        const auto leftOf = [&](int index) { return all[std::size_t(index)].box.left(); };
-        QVERIFY(leftOf(0) < leftOf(1) && leftOf(1) <= leftOf(3)); // pending, firing, then the groups
-        QCOMPARE(leftOf(3), leftOf(5)); // at one moment
+        ShownStory shown;
+        const auto scrapes = [view = shown.story.view()] {
+            return std::ranges::count(
+                view->shown(), lab::StoryBlock::Kind::Scrape, [](const PlacedBlock& one) { return one.block().kind; });
+        };
+        shown.goesOn(24s, "prometheus-1", kind::scrapeOk, {{"to", StoryText("app")}});
+        QCOMPARE(scrapes(), 0);
+        shown.story.clear();
+        for (const auto at : {1s, 2s, 3s})
+            shown.goesOn(at, "prometheus-1", kind::scrapeOk, {{"to", StoryText("app")}});
+        QCOMPARE(scrapes(), 3);
     }
 
     void standsStillForAQuestion()
@@ -192,7 +320,7 @@ private Q_SLOTS:
         story.hide();
         static_cast<QWidget&>(story).show();
         QVERIFY(!story.isHeld());
-        QVERIFY(shown.texts().contains(QStringLiteral("killed by you")));
+        QVERIFY(shown.texts().contains(QStringLiteral("00:30.0, alertmanager-1, killed by you")));
     }
 
     /// What came of a step can be read until the student goes on, also when the next one has begun.
@@ -200,17 +328,11 @@ private Q_SLOTS:
     {
         ShownStory shown;
         const auto before = shown.texts();
-        OneStory more;
-        more.happens(
-            25s, "student", kind::stepStarted, {{"step", StoryText("back")}, {"title", StoryText("Bring it back")}});
         shown.story.read(1);
-        shown.story.add(std::make_shared<const std::vector<Event>>(1, more.events.back()));
-        shown.story.show(storySnapshot(26s));
-        shown.story.hide();
-        static_cast<QWidget&>(shown.story).show(); // tells it at once
+        shown.nextStepBegins(25s);
         QCOMPARE(shown.texts(), before);
         shown.story.read(-1);
-        QVERIFY2(shown.story.view()->verticalScrollBar()->value() > 0, "the next step is told below");
+        QVERIFY(shown.story.view()->scale().from > test::sampleSnapshot()->startedAt + 24s);
     }
 
     /// What it asks for was done a step early, and so it has passed at once.
@@ -222,67 +344,53 @@ private Q_SLOTS:
         for (const auto& event : told.events)
             reader.take(event);
         const auto snapshot = storySnapshot(26s);
-        QCOMPARE(
-            storySections(reader, snapshot->guide, snapshot->now).back().rows.size(), std::size_t(1)); // still away
-        const auto finished = storySections(reader, snapshot->guide, snapshot->now, "back");
-        QCOMPARE(finished.size(), std::size_t(1));
-        QCOMPARE(finished.back().rows.size(), std::size_t(4));
+        QVERIFY(storyPart(reader, *snapshot, snapshot->now).from == snapshot->startedAt + 25s);
+        QVERIFY(storyPart(reader, *snapshot, snapshot->now, "back").from == snapshot->startedAt + 10s);
     }
 
     void theNewestEventIsInSight()
     {
         ShownStory shown;
-        shown.story.resize(1030, 90);
+        shown.story.resize(1030, 100);
         const auto& view = *shown.story.view();
         QVERIFY(view.verticalScrollBar()->maximum() > 0);
-        const auto box = view.boxOf(view.shown().back());
+        const auto newest =
+            std::ranges::max_element(view.shown(), {}, [](const PlacedBlock& one) { return one.block().event; });
+        const auto box = view.boxOf(*newest);
         QVERIFY(box.top() >= 0 && box.bottom() <= view.viewport()->height());
         view.verticalScrollBar()->triggerAction(QScrollBar::SliderToMinimum);
-        shown.story.resize(1031, 90);
+        shown.story.resize(1031, 100);
         QVERIFY2(view.verticalScrollBar()->value() == 0, "who has scrolled stays there");
     }
 
-    /// A node with two groups has two rows, and the first may be scrolled away.
-    void theTopmostRowHasAName()
+    void whatDoesNotFitIsLeftToTheTooltip()
     {
-        StepStoryView view;
-        view.resize(600, 40);
-        const lab::StoryRow first{.node = "alertmanager-1", .peer = {}, .group = "app-1", .blocks = {}};
-        auto second = first;
-        second.group = "app-2";
-        view.showSections({{.title = {}, .rows = {first, second, second, second}}}, zeroTime);
-        view.show();
-        view.verticalScrollBar()->setValue(2 * view.verticalScrollBar()->singleStep());
+        const ShownStory shown(360);
+        auto& view = *shown.story.view();
+        QCOMPARE(test::badlyPainted(view), QStringList());
         test::SpiedWindow spied(view);
         view.render(&spied);
-        QCOMPARE(spied.texts().size(), 1);
-        QCOMPARE(spied.texts().front().text, QStringLiteral("alertmanager-1"));
+        for (const auto& one : spied.texts())
+            QVERIFY2(!one.text.contains(u'…'), qPrintable(one.text));
+        const auto wait = std::ranges::find(
+            view.shown(), lab::StoryBlock::Kind::TurnWait, [](const PlacedBlock& one) { return one.block().kind; });
+        QCOMPARE(wait->label, QStringLiteral("3 s"));
+        QVERIFY(view.toolTipOf(*wait).startsWith(QStringLiteral("00:20.0  waits for position 0: 3 s\n")));
     }
 
-    void noWordsHideBehindTheNames()
+    void earlierStepsLieToTheLeft()
     {
-        const ShownStory shown(520);
+        ShownStory shown;
         auto& view = *shown.story.view();
-        QVERIFY(view.horizontalScrollBar()->value() > 0);
-        QCOMPARE(test::badlyPainted(view), QStringList());
-    }
-
-    /// A wide step that is over takes no room from the one that is told.
-    void onlyStepsInSightAreScrolled()
-    {
-        ShownStory shown(300);
-        const auto& view = *shown.story.view();
-        QVERIFY(view.horizontalScrollBar()->maximum() > 0);
-        OneStory more;
-        more.happens(
-            25s, "student", kind::stepStarted, {{"step", StoryText("back")}, {"title", StoryText("Bring it back")}});
-        shown.story.add(std::make_shared<const std::vector<Event>>(1, more.events.back()));
-        shown.story.show(storySnapshot(26s));
-        shown.story.hide();
-        static_cast<QWidget&>(shown.story).show(); // tells it at once
-        QCOMPARE(view.horizontalScrollBar()->maximum(), 0);
-        view.verticalScrollBar()->triggerAction(QScrollBar::SliderToMinimum);
-        QTRY_VERIFY_WITH_TIMEOUT(view.horizontalScrollBar()->maximum() > 0, test::patience);
+        const auto notification = QStringLiteral("00:20.0, webhook, firing from alertmanager-1");
+        shown.nextStepBegins(25s);
+        QVERIFY(!shown.texts().contains(notification));
+        QTest::keyClick(&view, Qt::Key_PageUp);
+        QVERIFY(shown.texts().contains(notification));
+        shown.goesOn(27s, "prometheus-2", kind::nodeStarted, {{"by", StoryText("student")}});
+        QVERIFY2(shown.texts().contains(notification), "who has scrolled stays there");
+        QTest::keyClick(&view, Qt::Key_End);
+        QVERIFY(shown.texts().contains(QStringLiteral("00:27.0, prometheus-2, started by you")));
     }
 
     void tellsWhatArrivesLater_data()
@@ -312,19 +420,15 @@ private Q_SLOTS:
     }
 
     /// What happens now is in sight first.
-    void whoHasBeenAwayStandsBelow()
+    void aLowViewLeavesOutRowsWithoutNews()
     {
-        OneStory told;
-        told.happens(
-            24s, "student", kind::stepStarted, {{"step", StoryText("back")}, {"title", StoryText("Bring it back")}});
-        told.happens(30s, "alertmanager-1", kind::nodeKilled, {{"by", StoryText("student")}});
-        lab::StoryReader reader;
-        for (const auto& event : told.events)
-            reader.take(event);
-        QStringList nodes;
-        for (const auto& row : reader.rows(reader.steps().back().from))
-            nodes << QString::fromStdString(row.node);
-        QCOMPARE(nodes, QStringList({QStringLiteral("alertmanager-1"), QStringLiteral("prometheus-2")}));
+        ShownStory shown;
+        shown.nextStepBegins(25s);
+        shown.goesOn(30s, "alertmanager-1", kind::nodeKilled, {{"by", StoryText("student")}});
+        shown.story.resize(1030, 100);
+        QVERIFY(shown.names().contains(QStringLiteral("alertmanager-1")));
+        QVERIFY(!shown.names().contains(QStringLiteral("prometheus-2")));
+        QCOMPARE(shown.story.view()->verticalScrollBar()->maximum(), 0);
     }
 
     void leadsToEventsAndNodes()
@@ -333,11 +437,11 @@ private Q_SLOTS:
         auto& view = *shown.story.view();
         QSignalSpy events(&shown.story, &StepStory::eventWanted), nodes(&shown.story, &StepStory::nodeChosen);
         QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, view.boxOf(view.shown().front()).center().toPoint());
-        QCOMPARE(events.takeFirst().front().toULongLong(), view.shown().front().block->event);
-        QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, view.nameOf(0).center().toPoint());
+        QCOMPARE(events.takeFirst().front().toULongLong(), view.shown().front().block().event);
+        QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, view.nameOf(view.rows().front()).center().toPoint());
         QCOMPARE(nodes.takeFirst().front().toString(), QStringLiteral("prometheus-1"));
         QTest::keyClick(&view, Qt::Key_Right);
-        QVERIFY2(view.accessibleDescription().endsWith(QStringLiteral("prometheus-1, firing")),
+        QVERIFY2(view.accessibleDescription().endsWith(QStringLiteral("prometheus-1, prometheus-2 is down: firing")),
             qPrintable(view.accessibleDescription()));
         QTest::keyClick(&view, Qt::Key_Down);
         QTest::keyClick(&view, Qt::Key_Down);
@@ -348,7 +452,7 @@ private Q_SLOTS:
         const auto* list = QAccessible::queryAccessibleInterface(&view);
         QCOMPARE(list->childCount(), int(view.shown().size()));
         QCOMPARE(list->child(list->childCount() - 1)->text(QAccessible::Name),
-            QStringLiteral("00:23.0, alertmanager-2, not sent: already notified"));
+            QStringLiteral("00:20.0, webhook, firing from alertmanager-1"));
     }
 
     void pictures_data()

@@ -2,14 +2,17 @@
 
 #include "base/rfc3339.h"
 #include "host/vocabulary.h"
-#include "lab/support.h"
+#include "lab/solved.h"
 #include "lab/words/step_story.h"
 #include "support/registry.h"
 
+#include <algorithm>
 #include <functional>
+#include <map>
 
 using namespace std::chrono_literals;
 using halab::lab::Session;
+using halab::lab::StoryBlock;
 using halab::lab::StoryReader;
 namespace lt = halab::test::lab;
 
@@ -114,17 +117,20 @@ public:
         session->request("am-1", request, 5s, [](const auto& answer) { QVERIFY(answer && answer->status == 200); });
     }
 
-    /// "am-2: group waits 2 s | notifies pager", a line a row.
+    /// "am-2: group waits 2 s | notifies pager", a line for each row that has more than ticks.
     QString text() const
     {
         QStringList lines;
-        for (const auto& row : reader.rows(reader.steps().back().from)) {
+        const auto now = session->world().now();
+        const std::vector<std::string> nodes{"app-1", "app-2", "prometheus-1", "am-1", "am-2", "pager"};
+        for (const auto& row : reader.rows(nodes, {.from = reader.steps().back().from, .to = now}, now)) {
             QStringList blocks;
             for (const auto& block : row.blocks)
-                blocks << QString::fromStdString(storyWords(block, session->world().now()));
+                if (!isTick(block.kind))
+                    blocks << QString::fromStdString(storyLabels(block, now).front());
             const auto peer = row.peer.empty() ? std::string() : " – " + row.peer;
-            const auto group = row.group.empty() ? std::string() : " (" + row.group + ")";
-            lines << QString::fromStdString(row.node + peer + group + ": ") + blocks.join(QStringLiteral(" | "));
+            if (!blocks.isEmpty())
+                lines << QString::fromStdString(row.node + peer + ": ") + blocks.join(QStringLiteral(" | "));
         }
         return lines.join(u'\n');
     }
@@ -141,6 +147,57 @@ private:
 
     lt::LabFolder m_folder;
     std::set<std::pair<std::string, std::string>> m_last;
+};
+
+/// An exercise that is played by its own solutions, with its story and what the trace says of the same things.
+class Played {
+public:
+    Played(const QString& folder, const QString& timing)
+    {
+        auto opened = Session::open({.labFolder = folder.toStdString(),
+            .runtime = "simulated",
+            .timing = timing.toStdString(),
+            .headless = true,
+            .solveCounts = true,
+            .listener = [this](const halab::Event& event) {
+                reader.take(event);
+                if (event.kind.starts_with("notif") || event.kind == halab::kind::groupFlush)
+                    events[event.kind][event.id] = event;
+            }});
+        if (!opened)
+            qFatal("%s", opened.error().toString().c_str());
+        m_session = std::move(*opened);
+        if (!lt::playSolved(*m_session, 60min))
+            qFatal("it does not end: %s", lt::describe(*m_session).constData());
+    }
+
+    std::vector<StoryBlock> all() const
+    {
+        return blocksOf({.from = m_session->startedAt(), .to = m_session->world().now()}, m_session->world().now());
+    }
+
+    /// What the time axis of a step holds when the step has passed.
+    std::vector<StoryBlock> of(const std::string& id) const
+    {
+        const auto step = std::ranges::find(reader.steps(), id, &StoryReader::Step::id);
+        if (step == reader.steps().end())
+            return {};
+        return blocksOf(reader.period(step->from, step->passedAt, step->passedAt), step->passedAt);
+    }
+
+    StoryReader reader;
+    std::map<std::string, std::map<halab::EventId, halab::Event>> events; ///< by kind
+
+private:
+    std::vector<StoryBlock> blocksOf(const halab::lab::StoryPeriod& period, halab::Time until) const
+    {
+        std::vector<StoryBlock> out;
+        for (const auto& row : reader.rows({}, period, until))
+            out.insert(out.end(), row.blocks.begin(), row.blocks.end());
+        return out;
+    }
+
+    std::unique_ptr<Session> m_session;
 };
 
 using Play = std::function<void(Told&)>;
@@ -169,9 +226,10 @@ private Q_SLOTS:
                 told.runs(30s);
             },
             "app-1: stopped by you\n"
-            "prometheus-1: app-1 is down: pending 4 s | firing\n"
+            "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing\n"
             "am-1: group waits 2 s | notifies pager\n"
-            "am-2: group waits 2 s | waits for position 0 | not sent: already notified");
+            "am-2: group waits 2 s | waits for position 0: 3 s | receives the log entry | not sent: already notified\n"
+            "pager: firing from am-1");
         row(
             "and comes back",
             [](Told& told) {
@@ -181,10 +239,11 @@ private Q_SLOTS:
                 told.runs(30s);
             },
             "app-1: stopped by you | started by you\n"
-            "prometheus-1: app-1 is down: pending 4 s | firing | resolved\n"
+            "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing | app-1: resolved\n"
             "am-1: group waits 2 s | notifies pager | notifies pager: resolved\n"
-            "am-2: group waits 2 s | waits for position 0 | not sent: already notified | waits for position 0 | "
-            "not sent: already notified");
+            "am-2: group waits 2 s | waits for position 0: 3 s | receives the log entry | not sent: already notified | "
+            "waits for position 0: 3 s | receives the log entry | not sent: already notified\n"
+            "pager: firing from am-1 | resolved from am-1");
         row(
             "its resolved alert is repeated",
             [](Told& told) {
@@ -194,10 +253,11 @@ private Q_SLOTS:
                 told.runs(4min);
             },
             "app-1: stopped by you | started by you\n"
-            "prometheus-1: app-1 is down: pending 4 s | firing | resolved\n"
+            "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing | app-1: resolved\n"
             "am-1: group waits 2 s | notifies pager | notifies pager: resolved\n"
-            "am-2: group waits 2 s | waits for position 0 | not sent: already notified | waits for position 0 | "
-            "not sent: already notified");
+            "am-2: group waits 2 s | waits for position 0: 3 s | receives the log entry | not sent: already notified | "
+            "waits for position 0: 3 s | receives the log entry | not sent: already notified\n"
+            "pager: firing from am-1 | resolved from am-1");
         row(
             "an Alertmanager is killed while its group waits",
             [](Told& told) {
@@ -208,9 +268,10 @@ private Q_SLOTS:
                 told.runs(4500ms);
             },
             "app-1: stopped by you\n"
-            "prometheus-1: app-1 is down: pending 4 s | firing\n"
-            "am-1: group waited 1 s | killed by you\n"
-            "am-2: group waits 2 s | waits for position 0 | notifies pager");
+            "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing\n"
+            "am-1: group waited 1 s | killed by you: it loses the alerts that were waiting\n"
+            "am-2: group waits 2 s | waits for position 0: 3 s | notifies pager: no entry in its log\n"
+            "pager: firing from am-2");
         row(
             "a split cluster",
             [](Told& told) {
@@ -219,10 +280,11 @@ private Q_SLOTS:
                 told.runs(12s);
             },
             "app-1: stopped by you\n"
-            "prometheus-1: app-1 is down: pending 4 s | firing\n"
-            "am-1: group waits 2 s | am-2 does not answer | notifies pager\n"
+            "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing\n"
+            "am-1: group waits 2 s | am-2 does not answer | notifies pager | log entry for am-2 is lost at the cut\n"
             "am-1 – am-2: cut by you\n"
-            "am-2: group waits 2 s | am-1 does not answer | notifies pager");
+            "am-2: group waits 2 s | am-1 does not answer | notifies pager | log entry for am-1 is lost at the cut\n"
+            "pager: firing from am-1 | duplicate from am-2");
         row(
             "two groups",
             [](Told& told) {
@@ -233,12 +295,13 @@ private Q_SLOTS:
             },
             "app-1: stopped by you\n"
             "app-2: stopped by you\n"
-            "prometheus-1: app-1 is down: pending 4 s | app-2 is down: pending 4 s | app-1 is down: firing | "
-            "app-2 is down: firing\n"
-            "am-1 (app-1): group waits 2 s | notifies pager\n"
-            "am-1 (app-2): group waits 2 s | notifies pager\n"
-            "am-2 (app-1): group waits 2 s | waits for position 0 | not sent: already notified\n"
-            "am-2 (app-2): group waits 2 s | waits for position 0 | not sent: already notified");
+            "prometheus-1: app-1 is down: pending 4 s | app-2 is down: pending 4 s | app-1 is down: firing | app-2 is "
+            "down: firing\n"
+            "am-1: app-1: group waits 2 s | app-2: group waits 2 s | app-1: notifies pager | app-2: notifies pager\n"
+            "am-2: app-1: group waits 2 s | app-2: group waits 2 s | app-1: waits for position 0: 3 s | receives the "
+            "log entry | app-2: waits for position 0: 3 s | receives the log entry | app-1: not sent: already notified "
+            "| app-2: not sent: already notified\n"
+            "pager: app-1: firing from am-1 | app-2: firing from am-1");
         row(
             "a silence",
             [](Told& told) {
@@ -248,7 +311,7 @@ private Q_SLOTS:
                 told.runs(30s);
             },
             "app-1: stopped by you\n"
-            "prometheus-1: app-1 is down: pending 4 s | firing\n"
+            "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing\n"
             "am-1: new silence | group waits 2 s | not sent: silenced\n"
             "am-2: receives the silence | group waits 2 s | not sent: silenced");
         row(
@@ -262,10 +325,26 @@ private Q_SLOTS:
                 told.runs(3s);
             },
             "app-1: stopped by you\n"
-            "prometheus-1: app-1 is down: pending 4 s | firing\n"
-            "am-1: group waits 2 s | paused by you | resumed by you | notifies pager\n"
-            "am-2: group waits 2 s | waits for position 0 | notifies pager | am-1 does not answer | "
-            "am-1 answers again");
+            "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing\n"
+            "am-1: group waits 8 s | paused by you | resumed by you | notifies pager\n"
+            "am-2: group waits 2 s | waits for position 0: 3 s | notifies pager: no entry in its log | am-1 does not "
+            "answer | am-1 answers again\n"
+            "pager: firing from am-2 | duplicate from am-1");
+        row(
+            "a firing alert outlives a reload",
+            [](Told& told) {
+                told.act("stop", "app-1");
+                told.runs(15s);
+                told.act("reload", "prometheus-1");
+                told.runs(70s);
+                QVERIFY(std::ranges::any_of(told.reader.blocks(),
+                    [](const auto& block) { return block.kind == StoryBlock::Kind::Firing && block.isOpen(); }));
+            },
+            "app-1: stopped by you\n"
+            "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing | configuration reloaded\n"
+            "am-1: group waits 2 s | notifies pager\n"
+            "am-2: group waits 2 s | waits for position 0: 3 s | receives the log entry | not sent: already notified\n"
+            "pager: firing from am-1");
         row(
             "a link is cut and restored",
             [](Told& told) {
@@ -285,6 +364,100 @@ private Q_SLOTS:
         play(told);
         const auto text = told.text();
         QVERIFY2(text == story, qPrintable(text)); // QCOMPARE would cut it short
+    }
+
+    /// At position 0 it has no turn to wait for.
+    void whoTriesAgainDoesNotWaitForItsTurn()
+    {
+        using enum StoryBlock::Kind;
+        Told told;
+        told.act("stop", "pager");
+        told.act("stop", "app-1");
+        told.runsUntil(halab::kind::notificationFailed, "am-1");
+        told.runs(2s);
+        told.act("start", "pager");
+        told.runsUntil(halab::kind::notificationSent, "am-1");
+        auto blocks = told.reader.blocks();
+        std::erase_if(blocks, [](const StoryBlock& block) { return block.node != "am-1"; });
+        QVERIFY2(std::ranges::equal(
+                     blocks, std::vector{GroupWait, Notification, Retry, Notification}, {}, &StoryBlock::kind),
+            qPrintable(told.text()));
+        QVERIFY(blocks[1].isFailed && !blocks[3].isFailed);
+        QCOMPARE(blocks[2].text, std::string("could not notify pager, tries again"));
+        QVERIFY(blocks[2].from == blocks[1].to && blocks[2].to == blocks[3].from);
+    }
+
+    void theAxisLeavesOutTheTimeOfReading()
+    {
+        Told told;
+        told.runs(5min);
+        const auto stoppedAt = told.session->world().now();
+        told.act("stop", "app-1");
+        told.runs(5min);
+        const auto since = told.reader.steps().back().from;
+        const auto period = told.reader.period(since, stoppedAt + 11s, told.session->world().now());
+        QVERIFY(period.from <= stoppedAt && period.from > stoppedAt - 1s);
+        QVERIFY(period.to - period.from == 15s);
+    }
+
+    void marksAgreeWithTheTrace_data() { lt::labsAndTimings(); }
+
+    /// Each notification and each flush has one mark, in the row of its node and at its time. So has nothing else.
+    void marksAgreeWithTheTrace()
+    {
+        using enum StoryBlock::Kind;
+        QFETCH(QString, lab);
+        QFETCH(QString, timing);
+        Played played(lab, timing);
+        const std::map<StoryBlock::Kind, std::string> sources{{Received, halab::kind::notificationReceived},
+            {Duplicate, halab::kind::notificationReceived}, {Flush, halab::kind::groupFlush},
+            {TurnWait, halab::kind::notifyWait}, {Notification, halab::kind::notificationSend},
+            {Retry, halab::kind::notificationFailed}, {FailedRetry, halab::kind::notificationFailed}};
+        for (const auto& block : played.all()) {
+            if (!sources.contains(block.kind))
+                continue;
+            const auto event = played.events[sources.at(block.kind)].extract(block.event);
+            QVERIFY2(!event.empty(), block.sentence.c_str());
+            QVERIFY2(event.mapped().node == block.node && event.mapped().at == block.from, block.sentence.c_str());
+            if (block.kind == TurnWait && !block.isOpen())
+                QVERIFY(halab::seconds(block.to - block.from) < event.mapped().fieldNumber("wait") + 0.01);
+        }
+        QCOMPARE(played.events[halab::kind::notificationReceived].size(), std::size_t{0});
+        QCOMPARE(played.events[halab::kind::groupFlush].size(), std::size_t{0});
+    }
+
+    void aStepShowsItsPoint_data()
+    {
+        QTest::addColumn<QString>("lab");
+        QTest::addColumn<QString>("step");
+        QTest::addColumn<QStringList>("texts"); // each begins another block
+        const auto row = [](const char* lab, const char* step, const char* texts) {
+            QTest::addRow("%s, %s", lab, step)
+                << QString::fromLatin1(lab) << QString::fromLatin1(step) << QString::fromLatin1(texts).split(u'|');
+        };
+        row("three-ways-to-leave", "wake", "firing from alertmanager-2|duplicate from alertmanager-1");
+        row("when-will-it-ring", "reminder", "flush|flush|flush|flush|reminder from");
+        row("tell-every-one", "crash", "group waited|killed by the lab: it loses|sends the alert again|firing from");
+        row("ill-pager", "back", "could not notify webhook, tries again|started by|firing from");
+        row("watchdog", "one", "reminder from|reminder from");
+        row("two-histories", "gap", "scrape|failed scrape");
+    }
+
+    void aStepShowsItsPoint()
+    {
+        QFETCH(QString, lab);
+        QFETCH(QString, step);
+        QFETCH(QStringList, texts);
+        const Played played(QString::fromStdString(lt::sourceFolder() + "/labs/") + lab, QStringLiteral("classroom"));
+        QStringList shown;
+        for (const auto& block : played.of(step.toStdString()))
+            shown << QString::fromStdString(block.text);
+        const auto all = shown.join(QStringLiteral(" | "));
+        for (const auto& text : std::as_const(texts)) {
+            const auto found = std::ranges::find_if(shown, [&](const QString& one) { return one.startsWith(text); });
+            QVERIFY2(found != shown.end(), qPrintable(text + QStringLiteral(" is not among ") + all));
+            shown.erase(found);
+        }
     }
 
     void aStartDelayIsPartOfTheWait()

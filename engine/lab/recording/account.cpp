@@ -78,9 +78,11 @@ private:
         if (next == m_begun.begin())
             return;
         auto& step = m_account.steps[(next - 1)->step];
-        if (step.moments.size() < momentsMax || block.isDeed)
-            step.moments.push_back(
-                {.at = block.from, .event = block.event, .text = storyLine(block, end), .isDeed = block.isDeed});
+        const auto text = storyLine(block, end);
+        const bool isKnown =
+            block.isReminder && std::ranges::find(step.moments, text, &ToldMoment::text) != step.moments.end();
+        if ((step.moments.size() < momentsMax && !isKnown) || block.isDeed)
+            step.moments.push_back({.at = block.from, .event = block.event, .text = text, .isDeed = block.isDeed});
         else
             ++step.omitted;
     }

@@ -1,29 +1,15 @@
 #include "lab/words/step_story.h"
 
 #include "base/words.h"
-#include "explain/words.h"
 #include "host/vocabulary.h"
 #include "lab/cluster/vocabulary.h"
 #include "lab/words/event_words.h"
 
 #include <algorithm>
-#include <array>
 #include <ranges>
 #include <utility>
 
 namespace halab::lab {
-
-namespace step_story_detail {
-
-/// From the causes to the effects. A receiver has a row when something is done to it.
-int rankOf(std::string_view nodeKind)
-{
-    static constexpr std::array<std::string_view, 6> order{
-        "target", "receiver", "prometheus", "balancer", "store", "alertmanager"};
-    return static_cast<int>(std::ranges::find(order, nodeKind) - order.begin());
-}
-
-} // namespace step_story_detail
 
 std::string StoryReader::keyOf(const Event& event, const std::string& about) { return event.node + "\n" + about; }
 
@@ -32,6 +18,7 @@ const std::map<std::string_view, StoryReader::Handler>& StoryReader::handlers()
     using S = StoryReader;
     static const std::map<std::string_view, Handler> all{
         {kind::stepStarted, &S::beginStep},
+        {kind::stepPassed, &S::passStep},
         {kind::nodeStopped, &S::goAway},
         {kind::nodeKilled, &S::goAway},
         {kind::nodePaused, &S::goAway},
@@ -52,11 +39,16 @@ const std::map<std::string_view, StoryReader::Handler>& StoryReader::handlers()
         {kind::memberJoined, &S::findPeer},
         {kind::targetDown, &S::noteTarget},
         {kind::targetUp, &S::noteTarget},
+        {kind::scrapeOk, &S::noteScrape},
+        {kind::scrapeFailed, &S::noteScrape},
         {kind::alertPending, &S::noteAlert},
         {kind::alertFiring, &S::noteAlert},
         {kind::alertResolved, &S::noteAlert},
         {kind::alertDropped, &S::noteAlert},
         {kind::alertLost, &S::tellOnce},
+        {kind::alertPost, &S::notePost},
+        {kind::requestForwarded, &S::notePost},
+        {kind::alertReceived, &S::receiveAlert},
         {kind::groupCreated, &S::beginGroup},
         {kind::groupFlush, &S::beginFlush},
         {kind::notifyWait, &S::beginTurn},
@@ -65,6 +57,9 @@ const std::map<std::string_view, StoryReader::Handler>& StoryReader::handlers()
         {kind::notificationFailed, &S::noteAnswer},
         {kind::notificationReceived, &S::noteArrival},
         {kind::decision, &S::decide},
+        {kind::nflogLogged, &S::logEntry},
+        {kind::gossipSend, &S::sendEntry},
+        {kind::nflogMerged, &S::mergeEntry},
         {kind::silenceCreated, &S::tell},
         {kind::silenceUpdated, &S::tell},
         {kind::silenceExpired, &S::tell},
@@ -94,14 +89,37 @@ void StoryReader::clear()
     m_first = 0;
     m_blocks.clear();
     m_open.clear();
+    m_ticks.clear();
+    m_scrapes.clear();
     m_steps.clear();
     m_deliveries.clear();
     m_place = {};
-    m_ranks.clear();
-    for (auto* known : {&m_ready, &m_down, &m_up, &m_lostPeers, &m_routine})
+    m_firing.clear();
+    m_posts.clear();
+    m_arrived.clear();
+    for (auto* known : {&m_ready, &m_down, &m_up, &m_lostPeers, &m_routine, &m_held, &m_logged})
         known->clear();
     m_faults.clear();
     ++m_revision;
+}
+
+StoryBlock StoryReader::blockOf(const Event& event, StoryBlock::Kind kind)
+{
+    return {.kind = kind,
+        .event = event.id,
+        .from = event.at,
+        .to = event.at,
+        .node = event.node,
+        .text = eventInBrief(event),
+        .sentence = storySentence(event),
+        .isDeed = deedOf(event).has_value()};
+}
+
+StoryBlock& StoryReader::tick(std::deque<StoryBlock>& ticks, const Event& event, StoryBlock::Kind kind)
+{
+    if (ticks.size() >= blocksMax)
+        ticks.pop_front();
+    return ticks.emplace_back(blockOf(event, kind));
 }
 
 StoryBlock& StoryReader::append(const Event& event, StoryBlock::Kind kind)
@@ -111,14 +129,7 @@ StoryBlock& StoryReader::append(const Event& event, StoryBlock::Kind kind)
         m_blocks.pop_front();
     }
     ++m_revision;
-    return m_blocks.emplace_back(StoryBlock{.kind = kind,
-        .event = event.id,
-        .from = event.at,
-        .to = event.at,
-        .node = event.node,
-        .text = eventInBrief(event),
-        .sentence = storySentence(event),
-        .isDeed = deedOf(event).has_value()});
+    return m_blocks.emplace_back(blockOf(event, kind));
 }
 
 StoryBlock& StoryReader::open(const Event& event, StoryBlock::Kind kind)
@@ -137,6 +148,12 @@ void StoryReader::end(StoryBlock* block, Time at)
     ++m_revision;
 }
 
+StoryBlock* StoryReader::find(EventId event)
+{
+    const auto found = std::ranges::find(m_blocks | std::views::reverse, event, &StoryBlock::event);
+    return found == m_blocks.rend() ? nullptr : &*found;
+}
+
 StoryBlock* StoryReader::begunBy(const std::optional<Event>& event) const
 {
     const auto found =
@@ -151,21 +168,32 @@ StoryBlock* StoryReader::openOf(StoryBlock::Kind kind, const std::string& node, 
     return found == m_open.end() ? nullptr : *found;
 }
 
-void StoryReader::interrupt(const Event& event)
+bool StoryReader::interrupt(const Event& event)
 {
+    bool wasWaiting = false;
     for (auto* block : std::vector(m_open)) {
         const bool isOutside = isAbsence(block->kind) || block->kind == StoryBlock::Kind::Link;
         if (block->node != event.node || isOutside)
             continue;
         end(block, event.at);
-        if (block->kind == StoryBlock::Kind::GroupWait)
-            block->text = filled(Words::tr("group waited %1"), {explain::spanWords(block->to - block->from)});
+        if (block->kind != StoryBlock::Kind::GroupWait)
+            continue;
+        block->text = Words::tr("group waited", "and how long");
+        block->isCounted = wasWaiting = true;
     }
+    return wasWaiting;
 }
 
 void StoryReader::beginStep(const Event& event)
 {
     m_steps.push_back({.id = event.fieldText("step"), .title = event.fieldText("title"), .from = event.at});
+    ++m_revision;
+}
+
+void StoryReader::passStep(const Event& event)
+{
+    if (!m_steps.empty())
+        m_steps.back().passedAt = event.at;
     ++m_revision;
 }
 
@@ -202,18 +230,24 @@ void StoryReader::endAbsence(const Event& event)
 void StoryReader::goAway(const Event& event)
 {
     endAbsence(event);
-    if (event.kind != kind::nodePaused) // its clocks run on
-        interrupt(event);
-    open(event, *storyKindOf(event));
+    const bool losesAlerts = event.kind != kind::nodePaused && interrupt(event); // in a pause its clocks run on
+    if (event.kind != kind::nodePaused)
+        std::erase_if(m_firing, [&](const auto& one) { return one.first.starts_with(keyOf(event, {})); });
+    auto& block = open(event, *storyKindOf(event));
+    if (!losesAlerts)
+        return;
+    block.brief = block.text;
+    block.text = filled(Words::tr("%1: it loses the alerts that were waiting", "killed by you"), {block.text});
 }
 
 void StoryReader::comeBack(const Event& event)
 {
     endAbsence(event);
     if (event.kind == kind::nodeStarted) {
-        m_ranks[event.node] = step_story_detail::rankOf(event.fieldText("node_kind"));
         m_ready.erase(event.node);
-        std::erase_if(m_down, [&](const auto& one) { return one.starts_with(event.node + "\n"); });
+        const auto isOfNode = [&](const std::string& key) { return key.starts_with(keyOf(event, {})); };
+        std::erase_if(m_down, isOfNode);
+        std::erase_if(m_held, isOfNode);
     }
     tell(event);
 }
@@ -226,7 +260,7 @@ void StoryReader::noteReload(const Event& event)
     const bool isDone = event.fieldBool("ok");
     if (isDone && !m_ready.contains(event.node))
         return;
-    if (isDone && m_deliveries.member(event.node)) // its groups begin anew
+    if (isDone) // groups begin anew, and a rule may be gone without a word (confirmFiring)
         interrupt(event);
     tell(event);
 }

@@ -1,8 +1,8 @@
 #pragma once
 
 // The story of a run in a few words: what was done to the nodes, which alerts came of it, and who was notified. The
-// window, the projector and the report tell it from here. Scrapes, gossip and flushes that repeat the last one are no
-// part of it.
+// window, the projector and the report tell it from here. Of a flush that repeats the last one, it tells only that it
+// took place.
 
 #include "explain/deliveries.h"
 #include "host/trace.h"
@@ -10,6 +10,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <list>
 #include <map>
 #include <optional>
@@ -20,20 +21,25 @@
 
 namespace halab::lab {
 
-/// Of a node, or of the link between two. A node with several groups of alerts has one for each.
+/// Of a node, or of the link between two.
 struct StoryRow {
     std::string node, peer;
-    std::string group; ///< in words: "app-2"; empty where there is only one
     std::vector<StoryBlock> blocks; ///< in the order of their beginnings
+};
+
+/// What a time axis covers.
+struct StoryPeriod {
+    Time from = zeroTime, to = zeroTime;
 };
 
 class StoryReader {
 public:
-    static constexpr std::size_t blocksMax = 5000;
+    static constexpr std::size_t blocksMax = 5000; ///< and as many flushes, and as many scrapes
 
     struct Step {
         std::string id, title;
         Time from = zeroTime;
+        Time passedAt = zeroTime;
     };
 
     StoryReader() = default;
@@ -46,26 +52,41 @@ public:
 
     const std::vector<Step>& steps() const { return m_steps; }
     /// What happened between two moments, and what lasted into them. Later than `until` nothing is known yet.
-    std::vector<StoryRow> rows(Time since, Time until = Time::max()) const;
-    /// The same without rows, in the order of beginnings.
     std::vector<StoryBlock> blocks(Time since = zeroTime, Time until = Time::max()) const;
-    /// Another number: there is more to tell, or something else.
+    /// Those of a period, with its ticks: a row for each of `nodes` in their order, and for links and other nodes that
+    /// have blocks. Scrapes are among them where no alert is.
+    std::vector<StoryRow> rows(const std::vector<std::string>& nodes, const StoryPeriod& period, Time until) const;
+    /// The period that shows best what has come of a step: with its causes, and without the time in which somebody
+    /// only read. `passedAt` is zeroTime while the step goes on.
+    StoryPeriod period(Time since, Time passedAt, Time until) const;
+    /// Another number: there is more to tell than a scrape, or something else.
     std::uint64_t revision() const { return m_revision; }
 
 private:
     using Handler = void (StoryReader::*)(const Event&);
     static const std::map<std::string_view, Handler>& handlers();
 
+    /// A notification as its receiver got it.
+    struct Content {
+        std::string node, group, alerts;
+        std::string state; ///< of the alerts; empty: their outage is over, and the same again is another one
+        Time at = zeroTime;
+    };
+
+    static StoryBlock blockOf(const Event& event, StoryBlock::Kind kind);
+    static StoryBlock& tick(std::deque<StoryBlock>& ticks, const Event& event, StoryBlock::Kind kind);
     StoryBlock& append(const Event& event, StoryBlock::Kind kind);
     StoryBlock& open(const Event& event, StoryBlock::Kind kind);
     void end(StoryBlock* block, Time at);
+    StoryBlock* find(EventId event);
     /// Of what goes on: the block that began with an event, or that is about something.
     StoryBlock* begunBy(const std::optional<Event>& event) const;
     StoryBlock* openOf(StoryBlock::Kind kind, const std::string& node, const std::string& about) const;
-    /// What a node was about to do when it died, or forgot it.
-    void interrupt(const Event& event);
+    /// Ends what a node was doing when it died or reloaded. True if a group was still waiting for its first flush.
+    bool interrupt(const Event& event);
 
     void beginStep(const Event& event);
+    void passStep(const Event& event);
     void tell(const Event& event); ///< as it is
     void tellOnce(const Event& event); ///< it repeats itself
     void goAway(const Event& event);
@@ -76,7 +97,10 @@ private:
     void losePeer(const Event& event);
     void findPeer(const Event& event);
     void noteTarget(const Event& event);
+    void noteScrape(const Event& event);
     void noteAlert(const Event& event);
+    void notePost(const Event& event);
+    void receiveAlert(const Event& event);
     void beginGroup(const Event& event);
     void beginFlush(const Event& event);
     void beginTurn(const Event& event);
@@ -84,8 +108,12 @@ private:
     void noteAnswer(const Event& event);
     void noteArrival(const Event& event);
     void decide(const Event& event);
+    void logEntry(const Event& event);
+    void sendEntry(const Event& event);
+    void mergeEntry(const Event& event);
 
     static std::string keyOf(const Event& event, const std::string& about);
+    static std::string groupOf(const Event& event);
     bool isOfThisStep(const StoryBlock& block) const;
     void endAbsence(const Event& event);
     void showLink(const Event& event, const std::string& link);
@@ -94,24 +122,30 @@ private:
     std::string subjectOf(const Event& alert) const;
     /// `app`, or `app:9100` while another port of it answers.
     std::string placeOf(const Event& event) const;
-    /// The last thing that its Prometheus told in this step was about this alert.
-    bool isGoingOn(const Event& alert) const;
-    StoryBlock* notification(); ///< of the event at hand
-    void fold(StoryBlock& reminder);
+    /// The alert that an event names still fires on this Prometheus. Its block; null where none is known.
+    StoryBlock* confirmFiring(const std::string& prometheus, const Event& alert);
+    /// The alert.post that an event follows from, also through a balancer; null where there is none.
+    const Event* postOf(const Event& event) const;
+    void nameArrival(const Event& sent);
 
     EventId m_first = 0; ///< that was ever taken
     std::list<StoryBlock> m_blocks;
     std::vector<StoryBlock*> m_open;
+    std::deque<StoryBlock> m_ticks, m_scrapes;
     std::vector<Step> m_steps;
     explain::Deliveries m_deliveries;
     explain::Deliveries::Place m_place; ///< among them, of the event at hand
-    std::map<std::string, int> m_ranks; ///< of nodes: in which order their rows stand
     std::set<std::string> m_ready; ///< nodes that answer
     std::set<std::string> m_down; ///< a Prometheus and an instance that it does not reach
     std::set<std::string> m_up; ///< the same of one that answers
     std::set<std::string> m_lostPeers; ///< an Alertmanager and another one
     std::map<std::string, std::map<std::string, Event>> m_faults; ///< by link and where it leads from
     std::set<std::string> m_routine; ///< groups whose flush under way repeats the last one
+    std::map<std::string, EventId> m_firing; ///< by Prometheus, name and instance: with which event it began
+    std::deque<Event> m_posts; ///< the last ones that left a Prometheus or a balancer
+    std::set<std::string> m_held; ///< an Alertmanager and an alert that it has received as firing
+    std::set<std::string> m_logged; ///< Alertmanagers whose newest log entry has met no cut
+    std::deque<Content> m_arrived; ///< the last ones
     std::uint64_t m_revision = 0;
 };
 

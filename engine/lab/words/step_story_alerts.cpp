@@ -1,4 +1,4 @@
-// The way of an alert in the story: seen, pending, firing, in a group, sent or not.
+// The way of an alert in the story: scraped, pending, firing, and sent to the Alertmanagers.
 
 #include "base/words.h"
 #include "host/vocabulary.h"
@@ -13,32 +13,14 @@ namespace halab::lab {
 
 namespace story_alerts_detail {
 
-/// A group that waits shorter than this has not waited.
-constexpr auto waitMin = std::chrono::milliseconds{50};
+constexpr std::size_t postsKept = 100;
+/// An alert that leaves its Prometheus later than this after it began to fire is sent again.
+constexpr auto firstPostWithin = std::chrono::milliseconds{900};
 
-std::string groupOf(const Event& event) { return event.fieldText("group") + "\n" + event.fieldText("receiver"); }
-
-/// What the flush before had decided; null: nothing.
-const Event* lastDecision(const explain::GroupState& group, const std::string& integration)
+/// An Alertmanager knows an alert by other labels than its Prometheus does, and so by another fingerprint.
+std::string alertKey(const std::string& prometheus, const Event& alert)
 {
-    if (!group.before)
-        return nullptr;
-    const auto found = group.before->deliveries.find(integration);
-    return found == group.before->deliveries.end() || !found->second.decision ? nullptr : &*found->second.decision;
-}
-
-/// Nothing new is in the group since the last flush.
-bool isRoutine(const explain::GroupState& group, const Event& flush)
-{
-    if (!group.before || !group.before->flush)
-        return false;
-    const auto& before = *group.before->flush;
-    const auto isAsBefore = [&](const char* count) { return flush.fieldInteger(count) == before.fieldInteger(count); };
-    // Prometheus repeats resolved alerts for a quarter of an hour, and each time they make a new group.
-    if (flush.fieldInteger("firing") == 0 && before.fieldInteger("firing") == 0)
-        return true;
-    const bool isNewGroup = group.created && group.created->at > before.at;
-    return !isNewGroup && isAsBefore("firing") && isAsBefore("resolved");
+    return prometheus + "\n" + alert.fieldText("alertname") + "\n" + alert.fieldText("instance");
 }
 
 } // namespace story_alerts_detail
@@ -58,6 +40,13 @@ void StoryReader::noteTarget(const Event& event)
     block.about = instance;
     if (isDown)
         block.text = filled(Words::tr("%1 is down"), {placeOf(event)});
+}
+
+void StoryReader::noteScrape(const Event& event)
+{
+    auto& block = tick(m_scrapes, event, StoryBlock::Kind::Scrape);
+    block.isFailed = event.kind == kind::scrapeFailed;
+    block.text = block.isFailed ? Words::tr("failed scrape") : Words::tr("scrape", "a noun");
 }
 
 std::string StoryReader::placeOf(const Event& event) const
@@ -92,133 +81,74 @@ std::string StoryReader::subjectOf(const Event& alert) const
     return m_down.contains(keyOf(alert, instance)) ? filled(Words::tr("%1 is down"), {place}) : place;
 }
 
-bool StoryReader::isGoingOn(const Event& alert) const
+StoryBlock* StoryReader::confirmFiring(const std::string& prometheus, const Event& alert)
 {
-    const auto isAlike = [&](const StoryBlock& block) {
-        return block.isShown && block.node == alert.node && isOfAlert(block.kind);
-    };
-    const auto last = std::ranges::find_if(m_blocks | std::views::reverse, isAlike);
-    return last != m_blocks.rend() && last->about == alert.fieldText("fingerprint") && isOfThisStep(*last);
+    const auto known = m_firing.find(story_alerts_detail::alertKey(prometheus, alert));
+    auto* block = known == m_firing.end() ? nullptr : find(known->second);
+    if (block && !block->isOpen()) { // its rule has outlived a reload
+        block->to = zeroTime;
+        m_open.push_back(block);
+        ++m_revision;
+    }
+    return block;
 }
 
 void StoryReader::noteAlert(const Event& event)
 {
-    const auto fingerprint = event.fieldText("fingerprint");
-    end(openOf(StoryBlock::Kind::Pending, event.node, fingerprint), event.at);
+    using enum StoryBlock::Kind;
+    const auto fingerprint = event.fieldText("fingerprint"), key = story_alerts_detail::alertKey(event.node, event);
+    const auto kind = *storyKindOf(event);
+    if (kind == Resolved) {
+        confirmFiring(event.node, event);
+        m_firing.erase(key);
+    }
+    for (const auto before : {Pending, Firing})
+        end(openOf(before, event.node, fingerprint), event.at);
+    if (kind == Firing)
+        m_firing[key] = event.id;
     hideTarget(event);
-    const bool isGoingOn = this->isGoingOn(event), isPending = event.kind == kind::alertPending;
-    auto& block = isPending ? open(event, StoryBlock::Kind::Pending) : append(event, *storyKindOf(event));
+    auto& block = isLasting(kind) ? open(event, kind) : append(event, kind);
     block.about = fingerprint;
-    block.isCounted = isPending;
-    if (!isGoingOn || isPending)
-        block.text = filled(Words::tr("%1: %2", "app-1 is down: pending"), {subjectOf(event), block.text});
+    block.isCounted = kind == Pending;
+    block.brief = block.text;
+    block.text = filled(Words::tr("%1: %2", "app-1 is down: pending"), {subjectOf(event), block.brief});
 }
 
-void StoryReader::beginGroup(const Event& event)
+void StoryReader::notePost(const Event& event)
 {
-    open(event, StoryBlock::Kind::GroupWait).about = story_alerts_detail::groupOf(event);
+    m_posts.push_back(event);
+    if (m_posts.size() > story_alerts_detail::postsKept)
+        m_posts.pop_front();
 }
 
-void StoryReader::beginFlush(const Event& event)
+const Event* StoryReader::postOf(const Event& event) const
 {
-    const auto& group = *m_place.group;
-    if (auto* wait = begunBy(group.created)) {
-        end(wait, event.at);
-        wait->isShown = wait->to - wait->from >= story_alerts_detail::waitMin;
-    }
-    const auto key = keyOf(event, story_alerts_detail::groupOf(event));
-    if (story_alerts_detail::isRoutine(group, event))
-        m_routine.insert(key);
-    else
-        m_routine.erase(key);
-}
-
-void StoryReader::beginTurn(const Event& event)
-{
-    if (event.fieldNumber("wait") <= 0)
-        return;
-    auto& block = open(event, StoryBlock::Kind::TurnWait);
-    block.about = story_alerts_detail::groupOf(event);
-    block.isShown = !m_routine.contains(keyOf(event, block.about));
-}
-
-StoryBlock* StoryReader::notification()
-{
-    if (!m_place.delivery || m_place.delivery->attempts.empty())
+    const auto found = std::ranges::find(m_posts, event.cause, &Event::id);
+    if (found == m_posts.end())
         return nullptr;
-    const auto first = m_place.delivery->attempts.front()->begin.id;
-    const auto found = std::ranges::find(m_blocks | std::views::reverse, first, &StoryBlock::event);
-    return found == m_blocks.rend() ? nullptr : &*found;
+    return found->kind == kind::alertPost ? &*found : postOf(*found);
 }
 
-void StoryReader::notify(const Event& event)
+void StoryReader::receiveAlert(const Event& event)
 {
-    if (auto* wait = begunBy(m_place.delivery->wait)) {
-        wait->isShown = true;
-        end(wait, event.at);
+    const auto held = keyOf(event, event.fieldText("fingerprint"));
+    if (event.fieldText("status") != "firing") {
+        m_held.erase(held);
+        return;
     }
-    const auto attempt = event.fieldInteger("attempt", 1);
-    auto* before = attempt > 1 ? notification() : nullptr;
-    auto& block = before ? *before : open(event, StoryBlock::Kind::Notification);
-    block.about = story_alerts_detail::groupOf(event);
-    block.text = eventInBrief(event);
-    if (event.fieldText("status") == "resolved")
-        block.text = filled(Words::tr("%1: resolved", "notifies webhook"), {block.text});
-    if (attempt > 1)
-        block.text = filled(Words::tr("%1, attempt %2"), {block.text, std::to_string(attempt)});
-    ++m_revision;
-}
-
-void StoryReader::noteAnswer(const Event& event)
-{
-    auto* block = notification();
-    if (!block)
+    const auto* post = postOf(event);
+    const auto* firing = post ? confirmFiring(post->node, event) : nullptr;
+    if (!m_held.insert(held).second)
         return;
-    end(block, event.at);
-    block->to = event.at;
-    block->isFailed = event.kind == kind::notificationFailed;
-    if (block->isFailed) {
-        block->text = eventInBrief(event);
-        block->sentence = storySentence(event);
-    } else if (event.reason == reason::repeatInterval) {
-        block->text = filled(Words::tr("%1: reminder", "notifies webhook"), {block->text});
-        fold(*block);
+    if (firing && post->at - firing->from > story_alerts_detail::firstPostWithin && !find(post->id)) {
+        auto& again = append(*post, StoryBlock::Kind::Resent);
+        again.about = firing->about;
+        again.text = filled(Words::tr("sends the alert again: %1 gets it"), {event.node});
+        again.brief = Words::tr("sent again", "an alert");
     }
-    ++m_revision;
-}
-
-/// One after the other they are one thing with a number.
-void StoryReader::fold(StoryBlock& reminder)
-{
-    const auto isOfGroup = [&](const StoryBlock& block) {
-        return &block != &reminder && block.isShown && block.node == reminder.node && block.about == reminder.about;
-    };
-    const auto before = std::ranges::find_if(m_blocks | std::views::reverse, isOfGroup);
-    if (before == m_blocks.rend() || before->text != reminder.text || !isOfThisStep(*before))
-        return;
-    ++before->count;
-    before->to = reminder.to;
-    reminder.isShown = false;
-}
-
-void StoryReader::noteArrival(const Event& event)
-{
-    if (!m_place.attempt) // else who has sent it tells
-        tell(event);
-}
-
-void StoryReader::decide(const Event& event)
-{
-    end(begunBy(m_place.delivery->wait), event.at);
-    if (event.fieldText("outcome") == "sent" || !m_place.delivery->attempts.empty())
-        return; // what was sent tells it
-    const auto about = story_alerts_detail::groupOf(event);
-    const bool isRoutine = m_routine.contains(keyOf(event, about));
-    const auto* last = story_alerts_detail::lastDecision(*m_place.group, event.fieldText("integration"));
-    const bool isSame = last && last->reason == event.reason;
-    if (isRoutine && (isSame || isUsual(event.reason)))
-        return;
-    append(event, StoryBlock::Kind::NotSent).about = about;
+    auto& block = append(event, StoryBlock::Kind::Arrival);
+    block.text = filled(Words::tr("new alert: %1"), {subjectOf(event)});
+    block.brief = Words::tr("new alert");
 }
 
 } // namespace halab::lab

@@ -1,18 +1,30 @@
-// The rows in which the story is shown.
+// What is shown of the story: its rows, and the period of its time axis.
 
+#include "base/words.h"
 #include "explain/group_history.h"
 #include "lab/words/event_words.h"
 #include "lab/words/step_story.h"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
-#include <tuple>
+#include <iterator>
 
 namespace halab::lab {
 
 namespace story_rows_detail {
 
-constexpr int lastRank = 100;
+using namespace std::chrono_literals;
+using Kind = StoryBlock::Kind;
+
+/// What somebody starts after so long a rest is a new story.
+constexpr auto rest = 10s;
+/// The axis reaches back this far for a wait that is under way, and for the original of a duplicate.
+constexpr auto waitBack = 30s, originalBack = 120s;
+/// It goes on at least this long after the last block: what does not come is news, too.
+constexpr auto idleShown = 20s;
+constexpr auto ticksShown = 60s; ///< where there is nothing else
+constexpr std::size_t notificationsShown = 16; ///< so that each has room for its mark
 
 /// `app-1:8080` → `app-1`, where no other port of it is among them.
 std::string shortInstance(const std::string& instance, const std::set<std::string>& all)
@@ -45,14 +57,93 @@ std::map<std::string, std::string> groupNames(const std::set<std::string>& group
     return names;
 }
 
-/// What began before `since` and still matters then. A notification that is answered at once does not; one that is
-/// tried again and again does.
-bool lastsInto(const StoryBlock& block, Time since, Time until)
+void nameGroups(std::vector<StoryBlock>& blocks)
 {
-    constexpr std::chrono::milliseconds atOnce(50);
-    if (block.kind == StoryBlock::Kind::Notification)
-        return (block.isOpen() ? until : block.to) > since + atOnce;
-    return isLasting(block.kind) && (block.isOpen() || block.to > since);
+    std::set<std::string> groups;
+    for (const auto& block : blocks)
+        if (isOfGroup(block.kind))
+            groups.insert(block.about);
+    if (groups.size() < 2)
+        return;
+    auto names = groupNames(groups);
+    for (auto& block : blocks)
+        if (isOfGroup(block.kind))
+            block.group = names[block.about];
+}
+
+/// Alerts that fire all the time take the room of one.
+void joinOldAlerts(StoryRow& row, Time since)
+{
+    const auto isOld = [&](const StoryBlock& block) {
+        return block.kind == Kind::Firing && block.from < since && block.isOpen();
+    };
+    const auto count = std::ranges::count_if(row.blocks, isOld);
+    if (count < 2)
+        return;
+    auto all = *std::ranges::find_if(row.blocks, isOld);
+    all.text = all.sentence = filled(Words::tr("%1 earlier alerts are firing"), {std::to_string(count)});
+    std::erase_if(row.blocks, isOld);
+    row.blocks.insert(row.blocks.begin(), std::move(all));
+}
+
+/// A link stands below its first node.
+StoryRow& rowOf(std::vector<StoryRow>& rows, const StoryBlock& block)
+{
+    const auto own = std::ranges::find_if(
+        rows, [&](const StoryRow& row) { return row.node == block.node && row.peer == block.peer; });
+    if (own != rows.end())
+        return *own;
+    auto place = std::ranges::find(rows, block.node, &StoryRow::node);
+    while (place != rows.end() && place->node == block.node && place->peer < block.peer)
+        ++place;
+    return *rows.insert(place, {.node = block.node, .peer = block.peer, .blocks = {}});
+}
+
+/// When it last did something: a wait goes on, while a state just stays.
+Time lastMomentOf(const StoryBlock& block, Time until)
+{
+    if (!isWait(block.kind))
+        return block.from;
+    return block.isOpen() ? until : block.to;
+}
+
+/// The last thing that was started after a rest; `since` where there is none.
+Time lastStart(const std::vector<StoryBlock>& blocks, Time since, Time until)
+{
+    Time start = since, busyUntil = zeroTime;
+    for (const auto& block : blocks) {
+        if (block.isReminder || block.from < since)
+            continue;
+        const bool isStart = block.isDeed || block.kind == Kind::GroupWait; // an alert that is posted by hand
+        if (isStart && (isZero(busyUntil) || block.from - busyUntil > rest))
+            start = block.from;
+        busyUntil = std::max(busyUntil, lastMomentOf(block, until));
+    }
+    return start;
+}
+
+/// The earliest moment without which the blocks from `start` on are not understood.
+Time firstCause(const std::vector<StoryBlock>& blocks, Time since, Time start)
+{
+    Time first = start;
+    for (const auto& block : blocks) {
+        const bool isEnded = !block.isOpen() && block.to >= start;
+        const bool isCause = isWait(block.kind) ? isEnded || block.isOpen() : isEnded && block.from >= since;
+        if (isCause && start - block.from <= waitBack)
+            first = std::min(first, block.from);
+        if (block.kind == Kind::Duplicate && block.from >= start && start - block.original <= originalBack)
+            first = std::min(first, block.original);
+    }
+    return first;
+}
+
+/// With room for the last words. There are few lengths, so that the axis seldom moves while a story grows.
+Duration axisLength(Duration needed)
+{
+    static constexpr std::array lengths{15s, 20s, 25s, 30s, 40s, 50s, 60s, 75s, 90s, 120s, 150s, 180s, 240s};
+    const auto wanted = needed + needed / 6;
+    const auto fits = std::ranges::lower_bound(lengths, wanted);
+    return fits == lengths.end() ? Duration(std::chrono::ceil<std::chrono::minutes>(wanted)) : Duration(*fits);
 }
 
 } // namespace story_rows_detail
@@ -61,7 +152,7 @@ std::vector<StoryBlock> StoryReader::blocks(Time since, Time until) const
 {
     std::vector<StoryBlock> out;
     for (const auto& block : m_blocks) {
-        const bool isEarlier = block.from < since && !story_rows_detail::lastsInto(block, since, until);
+        const bool isEarlier = block.from < since && !block.isOpen() && block.to <= since;
         if (!block.isShown || block.from > until || isEarlier)
             continue;
         out.push_back(block);
@@ -71,36 +162,60 @@ std::vector<StoryBlock> StoryReader::blocks(Time since, Time until) const
     return out;
 }
 
-std::vector<StoryRow> StoryReader::rows(Time since, Time until) const
+std::vector<StoryRow> StoryReader::rows(
+    const std::vector<std::string>& nodes, const StoryPeriod& period, Time until) const
 {
-    auto told = blocks(since, until);
-    std::map<std::string, std::set<std::string>> groups; // by node
-    for (const auto& block : told)
-        if (isOfGroup(block.kind))
-            groups[block.node].insert(block.about);
-    std::vector<StoryRow> out;
-    for (auto& block : told) {
-        const auto& ofNode = groups[block.node];
-        const bool isSplit = ofNode.size() > 1 && isOfGroup(block.kind);
-        const auto group = isSplit ? story_rows_detail::groupNames(ofNode)[block.about] : std::string();
-        const auto isItsRow = [&](const StoryRow& row) {
-            return row.node == block.node && row.peer == block.peer && row.group == group;
-        };
-        auto row = std::ranges::find_if(out, isItsRow);
-        if (row == out.end())
-            row = out.insert(out.end(), {.node = block.node, .peer = block.peer, .group = group, .blocks = {}});
-        row->blocks.push_back(std::move(block));
-    }
-    // What happens now stands above the nodes that have been away since before.
-    const auto isStillAway = [&](const StoryBlock& block) { return isAbsence(block.kind) && block.from < since; };
-    const auto place = [&](const StoryRow& row) {
-        const auto rank = m_ranks.find(row.node);
-        return std::tuple(std::ranges::all_of(row.blocks, isStillAway),
-            rank == m_ranks.end() ? story_rows_detail::lastRank : rank->second, row.node, row.peer,
-            row.group.empty() ? EventId{0} : row.blocks.front().event);
+    namespace detail = story_rows_detail;
+    auto told = blocks(period.from, until);
+    std::erase_if(told, [&](const StoryBlock& one) { return one.from > period.to; });
+    const auto isWithin = [&](const StoryBlock& one) {
+        return one.from >= period.from && one.from <= std::min(period.to, until);
     };
-    std::ranges::stable_sort(out, {}, place);
+    std::ranges::copy_if(m_ticks, std::back_inserter(told), isWithin);
+    if (std::ranges::none_of(told, [](const StoryBlock& one) { return isOfAlert(one.kind) || isOfGroup(one.kind); })) {
+        std::erase_if(told, [](const StoryBlock& one) { // the scrapes say it, too
+            return one.kind == detail::Kind::Target || one.kind == detail::Kind::TargetBack;
+        });
+        std::ranges::copy_if(m_scrapes, std::back_inserter(told), isWithin);
+    }
+    detail::nameGroups(told);
+    std::ranges::stable_sort(told, {}, [](const StoryBlock& one) { return std::pair(one.from, one.event); });
+    std::vector<StoryRow> out;
+    out.reserve(nodes.size());
+    for (const auto& node : nodes)
+        out.push_back({.node = node, .peer = {}, .blocks = {}});
+    for (auto& block : told) {
+        auto& row = detail::rowOf(out, block);
+        row.blocks.push_back(std::move(block));
+    }
+    for (auto& row : out)
+        detail::joinOldAlerts(row, period.from);
     return out;
+}
+
+StoryPeriod StoryReader::period(Time since, Time passedAt, Time until) const
+{
+    namespace detail = story_rows_detail;
+    const auto told = blocks(since, until);
+    Time last = zeroTime;
+    std::vector<Time> notifications;
+    for (const auto& block : told) {
+        if (const auto moment = detail::lastMomentOf(block, until); moment >= since)
+            last = std::max(last, moment);
+        if (block.kind == detail::Kind::Received || block.kind == detail::Kind::Duplicate)
+            notifications.push_back(block.from);
+    }
+    auto from = detail::firstCause(told, since, detail::lastStart(told, since, until));
+    if (notifications.size() > detail::notificationsShown)
+        from = std::max(from, notifications[notifications.size() - detail::notificationsShown]);
+    auto to = isZero(passedAt) ? until : std::max(last, std::min(passedAt, until));
+    if (isZero(last))
+        from = std::max<Time>(from, to - detail::ticksShown);
+    else
+        to = std::min(to, last + std::max<Duration>(detail::idleShown, last - from));
+    const auto length = detail::axisLength(to - from);
+    from -= length / 30; // the first mark does not touch the names
+    return {.from = from, .to = from + length};
 }
 
 } // namespace halab::lab

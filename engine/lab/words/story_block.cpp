@@ -63,6 +63,14 @@ const std::map<std::string_view, Kind>& kinds()
     return all;
 }
 
+/// How long it takes, where that is part of its text.
+std::string spanOf(const StoryBlock& block, Time now)
+{
+    using std::chrono::floor, std::chrono::seconds;
+    const auto took = block.isOpen() ? floor<seconds>(std::max(now, block.from) - block.from) : block.to - block.from;
+    return block.isCounted && took > Duration::zero() ? explain::spanWords(took) : std::string();
+}
+
 } // namespace story_block_detail
 
 bool isUsual(std::string_view why) { return why == reason::alreadyNotified || why == reason::nothingToSend; }
@@ -82,12 +90,29 @@ std::optional<StoryBlock::Kind> storyKindOf(const Event& event)
 
 std::string storyWords(const StoryBlock& block, Time now)
 {
-    using std::chrono::floor, std::chrono::seconds;
-    auto text = block.text;
-    const auto took = block.isOpen() ? floor<seconds>(std::max(now, block.from) - block.from) : block.to - block.from;
-    if (block.isCounted && took > Duration::zero())
-        text += " " + explain::spanWords(took);
-    return block.count > 1 ? filled(Words::tr("%1, %2 times"), {text, std::to_string(block.count)}) : text;
+    const auto span = story_block_detail::spanOf(block, now);
+    if (span.empty())
+        return block.text;
+    return block.kind == StoryBlock::Kind::TurnWait // which ends with a number
+        ? filled(Words::tr("%1: %2", "waits for position 0: 3 s"), {block.text, span})
+        : block.text + " " + span;
+}
+
+std::vector<std::string> storyLabels(const StoryBlock& block, Time now)
+{
+    const auto span = story_block_detail::spanOf(block, now);
+    std::vector<std::string> out;
+    const auto add = [&](const std::string& words) {
+        if (!block.group.empty())
+            out.push_back(filled(Words::tr("%1: %2", "a group, and what happens to it"), {block.group, words}));
+        out.push_back(words);
+    };
+    add(storyWords(block, now));
+    if (!block.brief.empty())
+        add(span.empty() ? block.brief : block.brief + " " + span);
+    if (!span.empty())
+        out.push_back(span);
+    return out;
 }
 
 std::string storyLine(const StoryBlock& block, Time now)
@@ -115,19 +140,32 @@ bool isAbsence(StoryBlock::Kind kind)
 bool isOfGroup(StoryBlock::Kind kind)
 {
     using enum StoryBlock::Kind;
-    return kind == GroupWait || kind == TurnWait || kind == Notification || kind == NotSent;
+    return kind == GroupWait || kind == Flush || kind == TurnWait || kind == Notification || kind == Retry ||
+        kind == Received || kind == Duplicate || kind == NotSent;
 }
 
 bool isOfAlert(StoryBlock::Kind kind)
 {
     using enum StoryBlock::Kind;
-    return kind == Target || kind == Pending || kind == Firing || kind == Resolved || kind == Dropped;
+    return kind == Pending || kind == Firing || kind == Resolved || kind == Dropped;
+}
+
+bool isWait(StoryBlock::Kind kind)
+{
+    using enum StoryBlock::Kind;
+    return kind == Pending || kind == GroupWait || kind == TurnWait || kind == Retry;
 }
 
 bool isLasting(StoryBlock::Kind kind)
 {
     using enum StoryBlock::Kind;
-    return isAbsence(kind) || kind == Link || kind == Pending || kind == GroupWait || kind == TurnWait;
+    return isAbsence(kind) || isWait(kind) || kind == Link || kind == Firing || kind == Notification;
+}
+
+bool isTick(StoryBlock::Kind kind)
+{
+    using enum StoryBlock::Kind;
+    return kind == Flush || kind == FailedRetry || kind == Scrape;
 }
 
 } // namespace halab::lab

@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace halab::lab {
 
@@ -29,13 +30,21 @@ struct StoryBlock {
         Resolved,
         Dropped, ///< pending, and over before it fired
         Undelivered, ///< alerts that no Alertmanager takes
+        Resent, ///< by a Prometheus, to an Alertmanager that does not have the alert
+        Arrival, ///< of a new alert, in a group that exists already
         GroupWait,
+        Flush,
         TurnWait, ///< for the Alertmanagers at earlier positions
         Notification, ///< leaves an Alertmanager
+        Retry, ///< from a failed attempt to the last one
+        FailedRetry, ///< one of these attempts
         Received, ///< came to a receiver
+        Duplicate, ///< the same, with the content of the one before, and no reminder
+        LogEntry, ///< of the notification log: comes from a peer, or is lost on its way
         NotSent,
         Silence,
         Samples, ///< on their way to a store
+        Scrape,
     };
 
     Kind kind = Kind::Changed;
@@ -45,10 +54,14 @@ struct StoryBlock {
     std::string peer = {}; ///< the other end of a link
     std::string about = {}; ///< an alert's fingerprint, a group with its receiver
     std::string text = {}; ///< "not sent: already notified"
+    std::string brief = {}; ///< the same where there is little room: "already notified"
+    std::string group = {}; ///< in words, where a story has several: "app-2"
     std::string sentence = {}; ///< all that there is to say: "alertmanager-2 does not send: …"
-    int count = 1; ///< so many of a kind in one
+    Time original = zeroTime; ///< of a notification: when the same content came to its receiver before
     bool isCounted = false; ///< how long it takes is part of its text
-    bool isFailed = false; ///< a notification that nobody took
+    bool isFailed = false; ///< a notification that nobody took, a scrape without an answer
+    bool isResolved = false; ///< a notification that says so
+    bool isReminder = false; ///< it comes of repeat_interval
     bool isDeed = false; ///< somebody did it on purpose
     bool isShown = true;
 
@@ -60,6 +73,9 @@ std::optional<StoryBlock::Kind> storyKindOf(const Event& event);
 
 /// "app-1 is down: pending 4 s". What goes on is told as it is at `now`.
 std::string storyWords(const StoryBlock& block, Time now);
+
+/// The same with its group, and then in fewer and fewer words: for who has little room.
+std::vector<std::string> storyLabels(const StoryBlock& block, Time now);
 
 /// The same where it stands alone: "You stopped app-1", "prometheus-1: app-1 is down: pending 4 s".
 std::string storyLine(const StoryBlock& block, Time now);
@@ -74,7 +90,11 @@ bool isAbsence(StoryBlock::Kind kind);
 /// Of a group of alerts, on its way to a receiver.
 bool isOfGroup(StoryBlock::Kind kind);
 bool isOfAlert(StoryBlock::Kind kind);
-/// What began before a step and still matters in it.
+/// Something is about to happen at its end.
+bool isWait(StoryBlock::Kind kind);
+/// It has a beginning and an end.
 bool isLasting(StoryBlock::Kind kind);
+/// It comes again and again by a timer, and is no news.
+bool isTick(StoryBlock::Kind kind);
 
 } // namespace halab::lab

@@ -1,0 +1,261 @@
+// The way of a group of alerts in the story: it waits, is flushed, and its notification is sent or not.
+
+#include "base/words.h"
+#include "host/reason_words.h"
+#include "host/vocabulary.h"
+#include "lab/words/event_words.h"
+#include "lab/words/step_story.h"
+
+#include <algorithm>
+#include <chrono>
+#include <initializer_list>
+#include <ranges>
+#include <utility>
+
+namespace halab::lab {
+
+namespace story_groups_detail {
+
+/// A group that waits shorter than this has not waited.
+constexpr auto waitMin = std::chrono::milliseconds{50};
+constexpr std::size_t arrivalsKept = 200;
+
+/// What the flush before had decided; null: nothing.
+const Event* lastDecision(const explain::GroupState& group, const std::string& integration)
+{
+    if (!group.before)
+        return nullptr;
+    const auto found = group.before->deliveries.find(integration);
+    return found == group.before->deliveries.end() || !found->second.decision ? nullptr : &*found->second.decision;
+}
+
+/// Nothing new is in the group since the last flush.
+bool isRoutine(const explain::GroupState& group, const Event& flush)
+{
+    if (!group.before || !group.before->flush)
+        return false;
+    const auto& before = *group.before->flush;
+    const auto isAsBefore = [&](const char* count) { return flush.fieldInteger(count) == before.fieldInteger(count); };
+    // Prometheus repeats resolved alerts for a quarter of an hour, and each time they make a new group.
+    if (flush.fieldInteger("firing") == 0 && before.fieldInteger("firing") == 0)
+        return true;
+    const bool isNewGroup = group.created && group.created->at > before.at;
+    return !isNewGroup && isAsBefore("firing") && isAsBefore("resolved");
+}
+
+std::string joined(const Event& event, std::initializer_list<const char*> fields)
+{
+    std::string out;
+    for (const char* field : fields)
+        out += event.fieldText(field) + "\n";
+    return out;
+}
+
+/// "duplicate from alertmanager-2".
+void callIt(StoryBlock& block, const std::string& what, const Event& arrival)
+{
+    block.brief = what;
+    block.text = filled(Words::tr("%1 from %2", "duplicate, alertmanager-2"), {what, arrival.fieldText("from")});
+}
+
+} // namespace story_groups_detail
+
+/// A notification names its receiver as a regular expression: web\.hook for web.hook.
+std::string StoryReader::groupOf(const Event& event)
+{
+    auto receiver = event.fieldText("receiver");
+    std::erase(receiver, '\\');
+    return event.fieldText("group") + "\n" + receiver;
+}
+
+void StoryReader::beginGroup(const Event& event)
+{
+    if (!m_blocks.empty() && m_blocks.back().kind == StoryBlock::Kind::Arrival && m_blocks.back().event == event.cause)
+        m_blocks.pop_back(); // the wait says it, too
+    auto& block = open(event, StoryBlock::Kind::GroupWait);
+    block.about = groupOf(event);
+    block.brief = Words::tr("waits", "and how long");
+}
+
+void StoryReader::beginFlush(const Event& event)
+{
+    const auto& group = *m_place.group;
+    const auto about = groupOf(event);
+    if (auto* wait = begunBy(group.created)) {
+        end(wait, event.at);
+        wait->text = Words::tr("group waits", "and how long");
+        wait->isCounted = true;
+        wait->isShown = wait->to - wait->from >= story_groups_detail::waitMin;
+    }
+    if (story_groups_detail::isRoutine(group, event))
+        m_routine.insert(keyOf(event, about));
+    else
+        m_routine.erase(keyOf(event, about));
+    if (event.fieldInteger("firing", 1) == 0)
+        for (auto& one : m_arrived)
+            if (one.group == event.fieldText("group") && one.state.starts_with("firing"))
+                one.state.clear();
+    auto& flush = tick(m_ticks, event, StoryBlock::Kind::Flush);
+    flush.about = about;
+    flush.text = Words::tr("flush", "a noun");
+    ++m_revision;
+}
+
+void StoryReader::beginTurn(const Event& event)
+{
+    if (event.fieldNumber("wait") <= 0)
+        return;
+    auto& block = open(event, StoryBlock::Kind::TurnWait);
+    block.about = groupOf(event);
+    block.brief = Words::tr("waits", "and how long");
+    block.isCounted = true;
+    block.isShown = !m_routine.contains(keyOf(event, block.about));
+}
+
+void StoryReader::notify(const Event& event)
+{
+    const auto about = groupOf(event);
+    const auto& attempts = m_place.delivery->attempts;
+    auto* wait = begunBy(m_place.delivery->wait);
+    if (wait) {
+        wait->isShown = true;
+        end(wait, event.at);
+    }
+    const auto* before = attempts.size() > 1 ? attempts[attempts.size() - 2].get() : nullptr;
+    if (before && before->isFailed() && !openOf(StoryBlock::Kind::Retry, event.node, about)) {
+        auto& retry = open(*before->answer, StoryBlock::Kind::Retry);
+        retry.about = about;
+        retry.brief = Words::tr("tries again");
+        retry.text = filled(Words::tr("%1, tries again", "could not notify webhook"), {retry.text});
+    }
+    auto& block = open(event, StoryBlock::Kind::Notification);
+    block.about = about;
+    block.isResolved = event.fieldText("status") == "resolved";
+    block.brief = Words::tr("notifies");
+    const auto& log = m_deliveries.member(event.node)->log;
+    if (block.isResolved) {
+        block.text = filled(Words::tr("%1: resolved", "notifies webhook"), {block.text});
+    } else if (wait && !log.contains(m_place.group->group + "\n" + m_place.group->receiver)) {
+        block.brief = Words::tr("no log entry");
+        block.text = filled(Words::tr("%1: no entry in its log", "notifies webhook"), {block.text});
+    }
+    if (before)
+        block.text = filled(Words::tr("%1, attempt %2"), {block.text, event.fieldText("attempt")});
+}
+
+void StoryReader::noteAnswer(const Event& event)
+{
+    auto* block = m_place.attempt ? find(m_place.attempt->begin.id) : nullptr;
+    if (!block)
+        return;
+    end(block, event.at);
+    ++m_revision;
+    auto* retry = openOf(StoryBlock::Kind::Retry, event.node, block->about);
+    if (event.kind == kind::notificationSent) {
+        end(retry, block->from);
+        block->isReminder = event.reason == reason::repeatInterval;
+        if (block->isReminder)
+            block->text = filled(Words::tr("%1: reminder", "notifies webhook"), {eventInBrief(m_place.attempt->begin)});
+        return nameArrival(event);
+    }
+    block->isFailed = true;
+    block->text = eventInBrief(event);
+    block->brief = outcomeInShort("failed");
+    block->sentence = storySentence(event);
+    block->isShown = !retry;
+    if (retry)
+        tick(m_ticks, event, StoryBlock::Kind::FailedRetry).about = block->about;
+}
+
+void StoryReader::noteArrival(const Event& event)
+{
+    auto& block = append(event, StoryBlock::Kind::Received);
+    const auto status = event.fieldText("status");
+    block.about = groupOf(event);
+    block.isResolved = status == "resolved";
+    if (block.isResolved || status == "firing")
+        story_groups_detail::callIt(block, block.isResolved ? Words::tr("resolved") : Words::tr("firing"), event);
+    Content content{.node = event.node,
+        .group = event.fieldText("group"),
+        .alerts = story_groups_detail::joined(event, {"alertname", "instances", "labels"}),
+        .state = story_groups_detail::joined(event, {"status", "firing", "resolved", "service"}),
+        .at = event.at};
+    const auto last = std::ranges::find_if(m_arrived | std::views::reverse, [&](const Content& one) {
+        return one.node == content.node && (one.group == content.group || one.alerts == content.alerts); // two routes
+    });
+    const bool isSame = last != m_arrived.rend() && last->alerts == content.alerts && last->state == content.state;
+    if (isSame && !event.fieldText("alertname").empty()) // else its service does not say what it is about
+        block.original = last->at;
+    m_arrived.push_back(std::move(content));
+    if (m_arrived.size() > story_groups_detail::arrivalsKept)
+        m_arrived.pop_front();
+}
+
+/// Only its sender knows whether the same content is a reminder, and says so when the receiver has answered.
+void StoryReader::nameArrival(const Event& sent)
+{
+    const auto& arrival = m_place.attempt->arrival;
+    auto* block = arrival ? find(arrival->id) : nullptr;
+    if (!block || sent.reason.empty())
+        return;
+    if (sent.reason == reason::repeatInterval) {
+        block->isReminder = true;
+        story_groups_detail::callIt(*block, Words::tr("reminder"), *arrival);
+    } else if (!isZero(block->original)) {
+        block->kind = StoryBlock::Kind::Duplicate;
+        story_groups_detail::callIt(*block, Words::tr("duplicate"), *arrival);
+    }
+}
+
+void StoryReader::decide(const Event& event)
+{
+    const auto about = groupOf(event);
+    end(begunBy(m_place.delivery->wait), event.at);
+    if (event.fieldText("outcome") == "sent")
+        return; // what was sent tells it
+    if (!m_place.delivery->attempts.empty()) {
+        end(find(m_place.delivery->attempts.back()->begin.id), event.at);
+        return end(openOf(StoryBlock::Kind::Retry, event.node, about), event.at);
+    }
+    const bool isRoutine = m_routine.contains(keyOf(event, about));
+    const auto* last = story_groups_detail::lastDecision(*m_place.group, event.fieldText("integration"));
+    const bool isSame = last && last->reason == event.reason;
+    if (isRoutine && (isSame || isUsual(event.reason)))
+        return;
+    auto& block = append(event, StoryBlock::Kind::NotSent);
+    block.about = about;
+    block.brief = reasonInShort(event.reason);
+}
+
+void StoryReader::logEntry(const Event& event) { m_logged.insert(event.node); }
+
+/// Gossip sends an entry several times, and its loss is told once.
+void StoryReader::sendEntry(const Event& event)
+{
+    if (!m_logged.contains(event.node) || event.fieldText("message") != "nflog")
+        return;
+    const auto to = event.fieldText("to");
+    const auto link = m_faults.find(std::min(event.node, to) + "\n" + std::max(event.node, to));
+    if (link == m_faults.end() || !link->second.contains(event.node) ||
+        link->second.at(event.node).fieldText("state") != "cut")
+        return;
+    m_logged.erase(event.node);
+    auto& block = append(event, StoryBlock::Kind::LogEntry);
+    block.isFailed = true;
+    block.text = filled(Words::tr("log entry for %1 is lost at the cut"), {to});
+    block.brief = Words::tr("log entry lost");
+}
+
+/// It is news for who waits for it.
+void StoryReader::mergeEntry(const Event& event)
+{
+    const auto about = groupOf(event);
+    const auto* wait = openOf(StoryBlock::Kind::TurnWait, event.node, about);
+    if (!wait || !wait->isShown)
+        return;
+    auto& block = append(event, StoryBlock::Kind::LogEntry);
+    block.about = about;
+    block.text = Words::tr("receives the log entry");
+}
+
+} // namespace halab::lab
