@@ -1,9 +1,10 @@
-// am.silence: {at, match, state, origin, equal_on, count, exactly}: a silence that an Alertmanager has.
+// am.silence: {at, match, covers, state, origin, equal_on, count, exactly}: a silence that an Alertmanager has.
 
 #include "host/vocabulary.h"
 #include "lab/predicates/answers.h"
 #include "lab/predicates/of_nodes.h"
 #include "lab/predicates/table.h"
+#include "model/matcher.h"
 
 namespace halab::lab {
 
@@ -21,6 +22,30 @@ bool hasMatchers(
                 (matcher["name"].text() == name && matcher["value"].text() == value && matcher["isEqual"].boolOr(true));
         }
         if (!found)
+            return false;
+    }
+    return true;
+}
+
+Result<model::Matcher> matcherOf(const json::Value& written)
+{
+    using Type = model::Matcher::Type;
+    const bool isRegex = written["isRegex"].boolOr(false);
+    const auto positive = isRegex ? Type::Regex : Type::Equal, negative = isRegex ? Type::NotRegex : Type::NotEqual;
+    return model::Matcher::make(
+        written["isEqual"].boolOr(true) ? positive : negative, written["name"].text(), written["value"].text());
+}
+
+/// Whether it would silence an alert with exactly these labels, however its matchers are written.
+bool covers(const json::Value& matchers, const std::map<std::string, std::string>& labels, const Evidence& evidence)
+{
+    for (std::size_t i = 0; i < matchers.size(); ++i) {
+        const auto matcher = matcherOf(matchers.at(i));
+        if (!matcher)
+            return false;
+        const auto label = labels.find(matcher->name());
+        const auto text = label == labels.end() ? std::string() : label->second;
+        if (!matcher->matches(std::string_view(resolveValue(text, evidence).value_or(text))))
             return false;
     }
     return true;
@@ -50,6 +75,7 @@ public:
         MapReader fields(node, "an “am.silence” predicate", reading);
         readNodes(fields);
         fields.stringMap("match", m_match);
+        fields.stringMap("covers", m_covers);
         fields.choice("state", m_state, {"active", "pending", "expired"});
         fields.string("origin", m_origin);
         fields.strings("equal_on", m_equalOn);
@@ -92,6 +118,8 @@ private:
     {
         if (!hasMatchers(silence["matchers"], m_match, evidence))
             return false;
+        if (!m_covers.empty() && !covers(silence["matchers"], m_covers, evidence))
+            return false;
         if (!m_state.empty() && silence["status"]["state"].text() != m_state)
             return false;
         if (m_origin.empty())
@@ -119,7 +147,7 @@ private:
         return equal;
     }
 
-    std::map<std::string, std::string> m_match;
+    std::map<std::string, std::string> m_match, m_covers;
     std::string m_state, m_origin;
     std::vector<std::string> m_equalOn;
     HeldCount m_count;

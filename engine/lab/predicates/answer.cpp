@@ -1,11 +1,13 @@
-// answer: {id, ask, choices, is, wrong, truth, was …}, {id, ask, choices, all_of, places …} or {id, ask, range}: a
-// question to the student.
+// answer: {id, ask, choices, is, instead, wrong, truth, was …}, {id, ask, choices, all_of, places …} or
+// {id, ask, range}: a question to the student.
 
 #include "host/vocabulary.h"
 #include "lab/evidence/given_answers.h"
+#include "lab/loading/loading.h"
 #include "lab/predicates/table.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace halab::lab {
 
@@ -138,6 +140,31 @@ void checkChoices(const yaml::Node& n, const Question& question, Reading& readin
     }
 }
 
+/// A choice that is the right one while the cluster is in this state.
+struct OtherAnswer {
+    std::string choice;
+    PredicatePtr when;
+};
+
+/// instead: {CHOICE: CONDITION}
+std::vector<OtherAnswer> otherAnswers(const yaml::Node& map, const Question& question, Reading& reading)
+{
+    std::vector<OtherAnswer> out;
+    if (map.kind != yaml::Node::Kind::Map || question.wantsAll)
+        reading.complain(map, "“instead” must be a map of choices and their conditions, beside “is” or “one_of”");
+    for (const auto& [choice, condition] : map.members) {
+        if (std::ranges::find(question.choices, choice.scalar) == question.choices.end())
+            reading.complain(choice, "“" + choice.scalar + "” has a condition, but is not one of the choices");
+        if (auto when = loading::predicateAlone(condition, reading))
+            out.push_back({.choice = choice.scalar, .when = std::move(when)});
+    }
+    for (const auto& usual : question.right) {
+        if (std::ranges::find(question.choices, usual) != question.choices.end() && !question.wrong.contains(usual))
+            reading.complain(map, "with “instead”, the choice “" + usual + "” can be wrong and needs feedback, too");
+    }
+    return out;
+}
+
 class Answer final : public Predicate {
 public:
     Answer(const yaml::Node& node, Reading& reading)
@@ -160,6 +187,8 @@ public:
             for (const auto& [choice, say] : wrong->members)
                 readText(say, "the feedback to “" + choice.scalar + "”", reading, m_question.wrong[choice.scalar]);
         }
+        if (const auto* instead = fields.optional("instead"))
+            m_others = otherAnswers(*instead, m_question, reading);
         if (const auto* where = fields.optional("places"))
             places(*where, m_question, reading);
         if (const auto* later = fields.optional("truth"))
@@ -185,6 +214,8 @@ public:
         out.reserve(m_question.places.size());
         for (const auto& [choice, place] : m_question.places)
             out.push_back(place.node);
+        for (const auto& other : m_others)
+            std::ranges::copy(other.when->names(), std::back_inserter(out));
         return out;
     }
 
@@ -193,12 +224,17 @@ public:
     {
         if (m_question.wantsAll)
             return judgeAll(evidence);
+        // Before there is an answer, so that the nodes have been asked by then.
+        const auto other = std::ranges::find_if(
+            m_others, [&](const OtherAnswer& one) { return one.when->judge({}, evidence).truth == Truth::True; });
         const auto* event = evidence.events().last(
             kind::answerGiven, [&](const Event& e) { return e.fieldText("id") == m_question.id; });
         if (!event)
             return Finding::unknown();
         const auto value = event->fieldText("value");
-        Finding out = isRightAnswer(m_question, value, evidence) ? Finding::yes(event->at) : Finding::no();
+        const bool isRight =
+            other == m_others.end() ? isRightAnswer(m_question, value, evidence) : value == other->choice;
+        Finding out = isRight ? Finding::yes(event->at) : Finding::no();
         out.at = event->at;
         out.facts["answer"] = value;
         return out;
@@ -222,6 +258,7 @@ private:
     }
 
     Question m_question;
+    std::vector<OtherAnswer> m_others;
 };
 
 } // namespace answer_detail

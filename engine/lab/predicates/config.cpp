@@ -1,5 +1,6 @@
 // config: {at, file, path, has} or {at, flag, has}: what a node's files and flags say; with at_least: for how long, at
 // the least. They are as they were written last, whether or not the node has read them since; with in_use it has to.
+// “has” finds a piece of a text, “equals” only a whole value.
 
 #include "base/durations.h"
 #include "lab/exercise/documents.h"
@@ -10,6 +11,7 @@
 #include "lab/predicates/table.h"
 
 #include <algorithm>
+#include <set>
 
 namespace halab::lab {
 
@@ -26,6 +28,28 @@ bool mentions(const yaml::Node& node, const std::string& text)
         });
 }
 
+/// Whether a value, or one below it, is this text.
+bool holdsValue(const yaml::Node& node, const std::string& text)
+{
+    return (node.kind == yaml::Node::Kind::Scalar && node.scalar == text) ||
+        std::ranges::any_of(node.items, [&](const auto& item) { return holdsValue(item, text); }) ||
+        std::ranges::any_of(node.members, [&](const auto& member) { return holdsValue(member.value, text); });
+}
+
+/// The same text for two values that mean the same, in whichever order their keys are written.
+std::string comparableText(const yaml::Node& node)
+{
+    std::set<std::string> members;
+    for (const auto& [key, value] : node.members)
+        members.insert("{" + key.scalar + ": " + comparableText(value) + "}");
+    auto out = node.scalar;
+    for (const auto& member : members)
+        out += member;
+    for (const auto& item : node.items)
+        out += "[" + comparableText(item) + "]";
+    return out;
+}
+
 bool isLongEnough(const std::string& value, Duration least)
 {
     if (least == Duration::zero())
@@ -33,16 +57,6 @@ bool isLongEnough(const std::string& value, Duration least)
     const auto time = parseDuration(value);
     const auto goTime = time ? time : parseGoDuration(value); // of Alertmanager's flags: 1.5s
     return goTime && *goTime >= least;
-}
-
-bool hasFlag(const NodeSpec& spec, const std::string& flag, const std::string& text, Duration least)
-{
-    return std::any_of(spec.arguments.begin(), spec.arguments.end(), [&](const std::string& argument) {
-        const auto name = "--" + flag;
-        return (argument == name || argument.starts_with(name + "=")) &&
-            argument.find(text, name.size()) != std::string::npos &&
-            isLongEnough(argument.substr(std::min(argument.size(), name.size() + 1)), least);
-    });
 }
 
 class Config final : public OfNodes {
@@ -56,6 +70,7 @@ public:
         fields.string("path", m_path);
         fields.string("flag", m_flag);
         fields.string("has", m_has);
+        fields.string("equals", m_equals);
         fields.duration("at_least", m_least);
         fields.boolean("in_use", m_inUse);
         fields.boolean("differs", m_differs);
@@ -71,7 +86,7 @@ private:
         const auto text = resolveName(m_has, evidence); // it may be a {{value}} of the timing
         if (!spec || !text)
             return Finding::unknown();
-        const bool has = m_flag.empty() ? isInFile(*spec, *text) : hasFlag(*spec, m_flag, *text, m_least);
+        const bool has = m_flag.empty() ? isInFile(*spec, *text) : isInFlags(*spec, *text);
         const bool holds = has && (!m_inUse || isInUse(node, evidence)) && (!m_differs || isAlone(*spec, evidence));
         return holds ? Finding::yes(evidence.now()) : Finding::no();
     }
@@ -99,7 +114,7 @@ private:
         if (const auto file = spec.files.find(m_file); file != spec.files.end()) {
             const auto* document = documentOf(file->second);
             const auto* value = document ? valueAt(*document, m_path) : nullptr;
-            out = value ? value->scalar : std::string();
+            out = value ? comparableText(*value) : std::string();
         }
         return out.size() > 1 && out.ends_with('/') ? out.substr(0, out.size() - 1) : out;
     }
@@ -115,10 +130,22 @@ private:
         const auto file = spec.files.find(m_file);
         const auto* document = documentOf(file == spec.files.end() ? std::string() : file->second);
         const auto* value = document ? valueAt(*document, m_path) : nullptr;
-        return value && mentions(*value, text) && isLongEnough(value->scalar, m_least);
+        return value && mentions(*value, text) && (m_equals.empty() || holdsValue(*value, m_equals)) &&
+            isLongEnough(value->scalar, m_least);
     }
 
-    std::string m_file, m_path, m_flag, m_has;
+    bool isInFlags(const NodeSpec& spec, const std::string& text) const
+    {
+        const auto name = "--" + m_flag;
+        return std::ranges::any_of(spec.arguments, [&](const std::string& argument) {
+            const auto value = argument.substr(std::min(argument.size(), name.size() + 1));
+            return (argument == name || argument.starts_with(name + "=")) &&
+                argument.find(text, name.size()) != std::string::npos && (m_equals.empty() || value == m_equals) &&
+                isLongEnough(value, m_least);
+        });
+    }
+
+    std::string m_file, m_path, m_flag, m_has, m_equals;
     Duration m_least{};
     bool m_inUse = false, m_differs = false;
 };
