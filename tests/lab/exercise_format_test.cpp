@@ -133,6 +133,8 @@ private Q_SLOTS:
         row("a configuration without a question", "node: {name: hook, state: stopped}", "config: {at: hook}", "", "a “config” predicate needs either a “file” or a “flag”");
         row("one of several right ones", "is: it stopped", "is: it stopped, all_of: [it stopped, it sang]", "lab/lab.yaml:45:107", "“all_of” cannot be combined with “is”");
         row("a place for nothing", "is: it stopped", "is: it stopped, places: {it slept: {at: hook}}", "lab/lab.yaml:45:108", "“it slept” has a place, but is not one of the choices");
+        row("a condition for nothing", "is: it stopped", "is: it stopped, instead: {it slept: {node: {name: hook, state: paused}}}", "", "“it slept” has a condition, but is not one of the choices");
+        row("a usual answer without feedback", "is: it stopped", "is: it stopped, instead: {it sang: {node: {name: hook, state: paused}}}", "", "the choice “it stopped” can be wrong and needs feedback");
         row("a place of nobody", "is: it stopped", "is: it stopped, places: {it sang: {at: moon}}", "", "there is no node “moon”");
         row("a place that is not there", "is: it stopped", "is: it stopped, places: {it sang: {at: hook, file: /x, path: a.b}}", "", "“it sang” points to “a.b” in /x of hook, but nothing is there");
         row("a flaw that is none", "topology:", "expect: gossip-port-as-target\ntopology:", "", "“expect” names “gossip-port-as-target”, but the nodes do not have this problem");
