@@ -45,8 +45,8 @@ texts:
     de: Zwischen ihnen lagen {{apart}}. Jede Maschine arbeitet für sich.
   - en: You have already changed the configuration. Try this step again, and only watch this time.
     de: Du hast die Konfiguration schon geändert. Wiederhole den Schritt, und sieh diesmal nur zu.
-  - en: 'Notifications that arrived: {{count}}, instead of 2. Check that all four programs are running. Wait for “resolved”, and play the outage again.'
-    de: 'Angekommene Benachrichtigungen: {{count}} statt 2. Alle vier Programme müssen laufen. Warte auf „resolved“ und spiel den Ausfall noch einmal ab.'
+  - en: "Notifications that arrived: {{count}}, instead of 2. Wait for “resolved”, and play the outage again."
+    de: "Angekommene Benachrichtigungen: {{count}} statt 2. Warte auf „resolved“ und spiel den Ausfall noch einmal ab."
   - en: The webhook receives “resolved”
     de: Der Webhook bekommt „resolved“
   - en: Each Alertmanager that notified also sends “resolved”.

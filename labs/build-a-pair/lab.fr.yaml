@@ -45,8 +45,8 @@ texts:
     fr: Elles sont arrivées à {{apart}} d'intervalle. Chaque machine travaille de son côté.
   - en: You have already changed the configuration. Try this step again, and only watch this time.
     fr: Vous avez déjà changé la configuration. Recommencez cette étape et, cette fois, observez seulement.
-  - en: 'Notifications that arrived: {{count}}, instead of 2. Check that all four programs are running. Wait for “resolved”, and play the outage again.'
-    fr: 'Notifications arrivées : {{count}} au lieu de 2. Vérifiez que les quatre programmes tournent. Attendez « resolved » et rejouez la panne.'
+  - en: "Notifications that arrived: {{count}}, instead of 2. Wait for “resolved”, and play the outage again."
+    fr: "Notifications arrivées : {{count}} au lieu de 2. Attendez « resolved » et rejouez la panne."
   - en: The webhook receives “resolved”
     fr: Le webhook reçoit « resolved »
   - en: Each Alertmanager that notified also sends “resolved”.

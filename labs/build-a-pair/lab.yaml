@@ -120,12 +120,12 @@ steps:
         title: Two notifications for one failure
         points: 5
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
-        count: {min: 2, max: 2, window: {workshop: [0s, 100s], classroom: [0s, 10s]}}
+        count: {min: 2, max: 2, window: {workshop: [0s, 190s], classroom: [0s, 18s]}}
         pass: They came {{apart}} apart. Each machine works on its own.
         fail:
           - when: {any: [{event: {kind: config.changed}}, {event: {kind: flags.changed}}]}
             say: You have already changed the configuration. Try this step again, and only watch this time.
-          - say: "Notifications that arrived: {{count}}, instead of 2. Check that all four programs are running. Wait for “resolved”, and play the outage again."
+          - say: "Notifications that arrived: {{count}}, instead of 2. Wait for “resolved”, and play the outage again."
       - id: c2
         title: The webhook receives “resolved”
         points: 2
@@ -230,7 +230,7 @@ steps:
         in: [alertmanager-1, prometheus-1, alertmanager-2, prometheus-2]
         points: 9
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
-        count: {min: 1, max: 1, window: {workshop: [0s, 110s], classroom: [0s, 12s]}}
+        count: {min: 1, max: 1, window: {workshop: [0s, 230s], classroom: [0s, 25s]}}
         pass: "{{from}} sent it {{elapsed}} after the failure."
         fail:
           - when: {not: {lint: {except: [no-dead-mans-switch, peer-timeout-too-short], in_use: true}}}
@@ -249,7 +249,7 @@ steps:
         in: network
         points: 9
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
-        count: {min: 1, max: 9, window: {workshop: [0s, 110s], classroom: [0s, 12s]}}
+        count: {min: 1, max: 9, window: {workshop: [0s, 230s], classroom: [0s, 25s]}}
         pass: Each machine sent its own notification. Two notifications are annoying, but none would be dangerous.
         fail:
           - say: While the machines could not reach each other, nobody was notified. Each machine must be able to notify alone.

@@ -29,8 +29,8 @@ texts:
     de: Die Benachrichtigung kam {{elapsed}} nach dem Stopp der App.
   - en: The app is running again. Stop it, and leave it stopped.
     de: Die App läuft wieder. Stoppe sie und lass sie gestoppt.
-  - en: No notification came in time. prometheus-1 and both Alertmanagers have to be running when you stop the app.
-    de: Es kam nicht rechtzeitig eine Benachrichtigung. prometheus-1 und beide Alertmanager müssen laufen, wenn du die App stoppst.
+  - en: No notification came in time. Press “Try this step again”.
+    de: Es kam nicht rechtzeitig eine Benachrichtigung. Klick auf „Schritt wiederholen“.
   - en: Predict
     de: Vorhersage
   - en: |-
@@ -67,8 +67,8 @@ texts:
     de: Die App läuft wieder, „resolved“ wäre also wahr. Wiederhole den Schritt und lass die App gestoppt.
   - en: prometheus-2 is running and keeps sending the alert. Press “Try this step again”, stop prometheus-2, and then restart prometheus-1.
     de: prometheus-2 läuft und sendet den Alarm weiter. Klicke auf „Schritt wiederholen“, stoppe prometheus-2 und starte dann prometheus-1 neu.
-  - en: No “resolved” came after the start. Perhaps prometheus-1 was stopped for too long. Try this step again, and use “Restart”.
-    de: Nach dem Start kam kein „resolved“. Vielleicht war prometheus-1 zu lange gestoppt. Wiederhole den Schritt und benutze „Neu starten“.
+  - en: No “resolved” came in time after the start. Try this step again, and use “Restart”.
+    de: Nach dem Start kam nicht rechtzeitig ein „resolved“. Wiederhole den Schritt und nimm „Neu starten“.
   - en: “Firing” again
     de: Wieder „firing“
   - en: The webhook was notified again, {{elapsed}} after the start.
@@ -123,8 +123,6 @@ texts:
     de: prometheus-2 ist gestoppt. Starte ihn, warte, bis sein Alarm feuert, und starte prometheus-1 noch einmal neu.
   - en: The app is running, so there is no alert. Stop it, wait until both servers have noticed, and restart prometheus-1 again.
     de: Die App läuft, also gibt es keinen Alarm. Stoppe sie, warte, bis beide Server es bemerkt haben, und starte prometheus-1 noch einmal neu.
-  - en: The alert of prometheus-2 has to be firing before you restart prometheus-1. Wait until it is, then restart prometheus-1 again.
-    de: Der Alarm von prometheus-2 muss feuern, bevor du prometheus-1 neu startest. Warte, bis er feuert, und starte dann prometheus-1 noch einmal neu.
   - en: |-
       With the default settings, this can happen when you restart a single Prometheus. It affects alerts with a `for` between 4 and 10 minutes. With a longer `for`, Prometheus restores the state of the alert.
 
@@ -137,3 +135,5 @@ texts:
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
   - en: prometheus-1 is not running. Start it, and leave it running.
     de: prometheus-1 läuft nicht. Starte ihn und lass ihn laufen.
+  - en: A notification arrived, or the alert of prometheus-2 was not firing all the time. Wait until it is firing, then restart prometheus-1 again.
+    de: Es kam eine Benachrichtigung, oder der Alarm von prometheus-2 war nicht die ganze Zeit firing. Warte, bis er es ist, und starte prometheus-1 dann noch einmal neu.

@@ -29,8 +29,8 @@ texts:
     fr: La notification est arrivée {{elapsed}} après l'arrêt de l'app.
   - en: The app is running again. Stop it, and leave it stopped.
     fr: L'app fonctionne de nouveau. Arrêtez-la et laissez-la arrêtée.
-  - en: No notification came in time. prometheus-1 and both Alertmanagers have to be running when you stop the app.
-    fr: Aucune notification n'est arrivée à temps. prometheus-1 et les deux Alertmanagers doivent fonctionner quand vous arrêtez l'app.
+  - en: No notification came in time. Press “Try this step again”.
+    fr: Aucune notification n'est arrivée à temps. Cliquez sur « Recommencer cette étape ».
   - en: Predict
     fr: Prédire
   - en: |-
@@ -67,8 +67,8 @@ texts:
     fr: L'app fonctionne de nouveau, « resolved » serait donc vrai. Recommencez cette étape et laissez l'app arrêtée.
   - en: prometheus-2 is running and keeps sending the alert. Press “Try this step again”, stop prometheus-2, and then restart prometheus-1.
     fr: prometheus-2 fonctionne et continue d'envoyer l'alerte. Cliquez sur « Recommencer cette étape », arrêtez prometheus-2, puis redémarrez prometheus-1.
-  - en: No “resolved” came after the start. Perhaps prometheus-1 was stopped for too long. Try this step again, and use “Restart”.
-    fr: Aucun « resolved » après le démarrage. prometheus-1 est peut-être resté arrêté trop longtemps. Recommencez cette étape avec « Redémarrer ».
+  - en: No “resolved” came in time after the start. Try this step again, and use “Restart”.
+    fr: Aucun « resolved » n'est arrivé à temps après le démarrage. Recommencez cette étape et utilisez « Redémarrer ».
   - en: “Firing” again
     fr: De nouveau « firing »
   - en: The webhook was notified again, {{elapsed}} after the start.
@@ -123,8 +123,6 @@ texts:
     fr: prometheus-2 est arrêté. Démarrez-le, attendez que son alerte se déclenche et redémarrez encore prometheus-1.
   - en: The app is running, so there is no alert. Stop it, wait until both servers have noticed, and restart prometheus-1 again.
     fr: L'app fonctionne, il n'y a donc pas d'alerte. Arrêtez-la, attendez que les deux serveurs l'aient remarqué et redémarrez encore prometheus-1.
-  - en: The alert of prometheus-2 has to be firing before you restart prometheus-1. Wait until it is, then restart prometheus-1 again.
-    fr: L'alerte de prometheus-2 doit être « firing » avant que vous redémarriez prometheus-1. Attendez qu'elle le soit, puis redémarrez prometheus-1 encore une fois.
   - en: |-
       With the default settings, this can happen when you restart a single Prometheus. It affects alerts with a `for` between 4 and 10 minutes. With a longer `for`, Prometheus restores the state of the alert.
 
@@ -137,3 +135,5 @@ texts:
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
   - en: prometheus-1 is not running. Start it, and leave it running.
     fr: prometheus-1 ne tourne pas. Démarrez-le et laissez-le tourner.
+  - en: A notification arrived, or the alert of prometheus-2 was not firing all the time. Wait until it is firing, then restart prometheus-1 again.
+    fr: Une notification est arrivée, ou l'alerte de prometheus-2 n'était pas firing tout le temps. Attendez qu'elle le soit, puis redémarrez prometheus-1.

@@ -104,7 +104,7 @@ steps:
         fail:
           - when: {all: [{event: {kind: node.started, at: app}}, {node: {name: app, state: running}}]}
             say: The app is running again. Stop it, and leave it stopped.
-          - say: No notification came in time. prometheus-1 and both Alertmanagers have to be running when you stop the app.
+          - say: No notification came in time. Press “Try this step again”.
 
   - id: predict
     title: Predict
@@ -158,7 +158,7 @@ steps:
             say: The app is running again, so “resolved” would be true. Try this step again, and leave the app stopped.
           - when: {node: {name: prometheus-2, state: running}}
             say: prometheus-2 is running and keeps sending the alert. Press “Try this step again”, stop prometheus-2, and then restart prometheus-1.
-          - say: No “resolved” came after the start. Perhaps prometheus-1 was stopped for too long. Try this step again, and use “Restart”.
+          - say: No “resolved” came in time after the start. Try this step again, and use “Restart”.
       - id: c3
         title: “Firing” again
         points: 15
@@ -255,7 +255,7 @@ steps:
             say: The app is running, so there is no alert. Stop it, wait until both servers have noticed, and restart prometheus-1 again.
           - when: {node: {name: prometheus-1, state: away}}
             say: prometheus-1 is not running. Start it, and leave it running.
-          - say: The alert of prometheus-2 has to be firing before you restart prometheus-1. Wait until it is, then restart prometheus-1 again.
+          - say: A notification arrived, or the alert of prometheus-2 was not firing all the time. Wait until it is firing, then restart prometheus-1 again.
 
 finish:
   text: |-

@@ -201,10 +201,12 @@ texts:
     de: Ohne die Regel merkt niemand, wenn die App ausfällt. Behalte sie, und beschränke sie auf den Job app.
   - en: app is stopped, so its alert is right. Start it.
     de: app ist gestoppt, also ist ihr Alarm berechtigt. Starte sie.
-  - en: A Prometheus still has an alert for port 9100. Limit the rule to the job app on both, and press “Reload” on both.
-    de: Ein Prometheus hat noch einen Alarm für Port 9100. Beschränke die Regel bei beiden auf den Job app und drücke bei beiden „Neu laden“.
-  - en: An alert for port 9100 is still firing, although nobody installed anything there.
-    de: Für Port 9100 feuert noch ein Alarm, obwohl dort nichts installiert ist.
+  - en: The target is gone, but its alert lingers. Prometheus finds the last sample of “up” for five more minutes, and that sample is 0. Wait, or limit the rule as well.
+    de: Das Target ist weg, aber sein Alarm bleibt noch. Prometheus findet den letzten Messwert von „up“ noch fünf Minuten lang, und der ist 0. Warte, oder schränke auch die Regel ein.
+  - en: A Prometheus still has an alert for port 9100. Limit the rule or delete the job on both, and press “Reload” on both.
+    de: Ein Prometheus hat noch einen Alarm für Port 9100. Schränke bei beiden die Regel ein oder lösche den Job, und drücke bei beiden „Neu laden“.
+  - en: A Prometheus still has an alert, or has not read its rules yet.
+    de: Ein Prometheus hat noch einen Alarm oder hat seine Regeln noch nicht gelesen.
   - en: '*Configuration* has a list of files at the top. The address is in `prometheus.yml`, the rule is in `rules.yml`.'
     de: Oben in *Konfiguration* ist eine Liste der Dateien. Die Adresse steht in `prometheus.yml`, die Regel in `rules.yml`.
   - en: Repair the flags
@@ -245,8 +247,8 @@ texts:
     de: Sie kam {{elapsed}} nach dem Stopp. Jetzt übersteht das Paar den Ausfall eines Alertmanagers.
   - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
     de: alertmanager-1 läuft und benachrichtigt vielleicht zuerst. Wiederhole den Schritt, und stoppe alertmanager-1, bevor du app stoppst.
-  - en: alertmanager-2 sent {{count}} notifications. Check that both Prometheus servers have its address, and a rule for the job app.
-    de: alertmanager-2 hat {{count}} Benachrichtigungen gesendet. Beide Prometheus-Server brauchen seine Adresse und eine Regel für den Job app.
+  - en: alertmanager-2 sent {{count}} notifications. Press “Try this step again”.
+    de: alertmanager-2 hat {{count}} Benachrichtigungen gesendet. Klick auf „Schritt wiederholen“.
   - en: '`promtool check config` and `amtool check-config` read one file at a time. They find none of the four mistakes, because each file is valid. `halab check` reads all files together and finds three of them. No program can know that nobody has installed a node_exporter.'
     de: |-
       `promtool check config` und `amtool check-config` lesen immer nur eine Datei. Sie finden keinen der vier Fehler, denn jede Datei ist gültig.

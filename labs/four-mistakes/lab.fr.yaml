@@ -201,10 +201,12 @@ texts:
     fr: Sans la règle, personne ne remarque une panne de l'app. Gardez-la et limitez-la au job app.
   - en: app is stopped, so its alert is right. Start it.
     fr: app est arrêtée, son alerte est donc justifiée. Démarrez-la.
-  - en: A Prometheus still has an alert for port 9100. Limit the rule to the job app on both, and press “Reload” on both.
-    fr: Un Prometheus a encore une alerte pour le port 9100. Limitez la règle au job app sur les deux et appuyez sur « Recharger » pour les deux.
-  - en: An alert for port 9100 is still firing, although nobody installed anything there.
-    fr: Une alerte pour le port 9100 est toujours firing, alors que rien n'y est installé.
+  - en: The target is gone, but its alert lingers. Prometheus finds the last sample of “up” for five more minutes, and that sample is 0. Wait, or limit the rule as well.
+    fr: La cible a disparu, mais son alerte persiste. Prometheus trouve encore le dernier échantillon de « up » pendant cinq minutes, et il vaut 0. Attendez, ou limitez aussi la règle.
+  - en: A Prometheus still has an alert for port 9100. Limit the rule or delete the job on both, and press “Reload” on both.
+    fr: Un Prometheus a encore une alerte pour le port 9100. Limitez la règle ou supprimez le job sur les deux, et appuyez sur « Recharger » pour les deux.
+  - en: A Prometheus still has an alert, or has not read its rules yet.
+    fr: Un Prometheus a encore une alerte, ou n'a pas encore lu ses règles.
   - en: '*Configuration* has a list of files at the top. The address is in `prometheus.yml`, the rule is in `rules.yml`.'
     fr: En haut de *Configuration* se trouve la liste des fichiers. L'adresse est dans `prometheus.yml`, la règle dans `rules.yml`.
   - en: Repair the flags
@@ -245,8 +247,8 @@ texts:
     fr: Elle est arrivée {{elapsed}} après l'arrêt. La paire survit maintenant à la perte d'un Alertmanager.
   - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
     fr: alertmanager-1 tourne et peut donc notifier le premier. Recommencez cette étape et arrêtez alertmanager-1 avant d'arrêter app.
-  - en: alertmanager-2 sent {{count}} notifications. Check that both Prometheus servers have its address, and a rule for the job app.
-    fr: alertmanager-2 a envoyé {{count}} notifications. Les deux serveurs Prometheus ont besoin de son adresse et d'une règle pour le job app.
+  - en: alertmanager-2 sent {{count}} notifications. Press “Try this step again”.
+    fr: alertmanager-2 a envoyé {{count}} notifications. Cliquez sur « Recommencer cette étape ».
   - en: '`promtool check config` and `amtool check-config` read one file at a time. They find none of the four mistakes, because each file is valid. `halab check` reads all files together and finds three of them. No program can know that nobody has installed a node_exporter.'
     fr: |-
       `promtool check config` et `amtool check-config` lisent un fichier à la fois. Ils ne trouvent aucune des quatre erreurs, car chaque fichier est valide.

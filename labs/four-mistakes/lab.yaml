@@ -322,18 +322,18 @@ steps:
         title: Both send alerts to both Alertmanagers
         points: 12
         all:
-          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-1:9093", in_use: true}
-          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-2:9093", in_use: true}
+          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-1:9093", in_use: true}
+          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093", in_use: true}
         eventually: {within: 15m}
         pass: Both Prometheus servers have the web ports of both Alertmanagers.
         fail:
           - when: {any: [{metric: {at: prometheus-1, name: prometheus_config_last_reload_successful, op: "==", value: 0}}, {metric: {at: prometheus-2, name: prometheus_config_last_reload_successful, op: "==", value: 0}}]}
             say: A Prometheus refused its files and keeps the old configuration. Its log names the line with the mistake.
-          - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-2:9094"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-2:9094"}}]}
+          - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9094"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9094"}}]}
             say: Port 9094 is for gossip between Alertmanagers. Alerts go to port 9093.
-          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-2:9093"}}
+          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}}
             say: Both files have the new address. Keep the address of alertmanager-1 as well, and press “Reload” on both.
-          - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-2:9093"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-2:9093"}}]}
+          - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}}]}
             say: Only one Prometheus has the right address. Repair the file of the other one, too.
           - when: {any: [{event: {kind: config.changed, at: prometheus-1}}, {event: {kind: config.changed, at: prometheus-2}}]}
             say: No Prometheus has the address alertmanager-2:9093 yet.
@@ -347,13 +347,25 @@ steps:
         eventually: {within: 15m}
         pass: Everything works, and no alert says otherwise.
         fail:
-          - when: {any: [{not: {config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: alert}}}, {not: {config: {at: prometheus-2, file: /etc/prometheus/rules.yml, path: groups, has: alert}}}]}
+          - when:
+              all:
+                - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/rules.yml} # a file that cannot be read has no rule either
+                - not: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/rules.yml, path: groups, has: alert}}
             say: Without the rule, nobody notices when the app is down. Keep the rule, and limit it to the job app.
           - when: {any: [{node: {name: app, state: stopped}}, {node: {name: app, state: killed}}]}
             say: app is stopped, so its alert is right. Start it.
-          - when: {any: [{event: {kind: config.changed, at: prometheus-1}}, {event: {kind: config.changed, at: prometheus-2}}]}
-            say: A Prometheus still has an alert for port 9100. Limit the rule to the job app on both, and press “Reload” on both.
-          - say: An alert for port 9100 is still firing, although nobody installed anything there.
+          - when:
+              all:
+                - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: scrape_configs, in_use: true}
+                - not: {config: {at: any, file: /etc/prometheus/prometheus.yml, path: scrape_configs, equals: "app:9100"}}
+                - prom.query: {at: any, expr: 'count(ALERTS{instance="app:9100"})', op: ">", value: 0}
+            say: The target is gone, but its alert lingers. Prometheus finds the last sample of “up” for five more minutes, and that sample is 0. Wait, or limit the rule as well.
+          - when:
+              all:
+                - event: {kind: config.changed}
+                - prom.query: {at: any, expr: 'count(ALERTS{instance="app:9100"})', op: ">", value: 0}
+            say: A Prometheus still has an alert for port 9100. Limit the rule or delete the job on both, and press “Reload” on both.
+          - say: A Prometheus still has an alert, or has not read its rules yet.
     hints:
       - {after: 60s, say: "*Configuration* has a list of files at the top. The address is in `prometheus.yml`, the rule is in `rules.yml`."}
 
@@ -396,7 +408,7 @@ steps:
         fail:
           - when: {any: [{config: {at: alertmanager-1, flag: cluster.peer, has: ":9093"}}, {config: {at: alertmanager-2, flag: cluster.peer, has: ":9093"}}]}
             say: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
-          - when: {any: [{config: {at: alertmanager-1, flag: cluster.peer, has: "alertmanager-2:9094"}}, {config: {at: alertmanager-2, flag: cluster.peer, has: "alertmanager-1:9094"}}]}
+          - when: {any: [{config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-2:9094"}}, {config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-1:9094"}}]}
             say: The flag is right. Restart this Alertmanager, and wait until it is ready.
           - say: Each Alertmanager still sees only 1 member.
 
@@ -420,7 +432,7 @@ steps:
         fail:
           - when: {all: [{node: {name: alertmanager-1, state: running}}, {node: {name: app, state: stopped}}]}
             say: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
-          - say: "alertmanager-2 sent {{count}} notifications. Check that both Prometheus servers have its address, and a rule for the job app."
+          - say: alertmanager-2 sent {{count}} notifications. Press “Try this step again”.
 
 finish:
   text: >-

@@ -43,8 +43,8 @@ texts:
     de: Dazwischen lagen {{apart}}. Als die zweite gesendet wurde, war der Alarm schon vorbei.
   - en: One Alertmanager is not running. With two of them, the last one does not wait long enough. Start it, and play the alert again.
     de: Ein Alertmanager läuft nicht. Bei nur zweien wartet der letzte nicht lange genug. Starte ihn und spiele den Alarm noch einmal ab.
-  - en: 'Since you last played the alert, the webhook has received “firing” {{count}}× instead of 2×. Check that all three Alertmanagers are running. Wait 10 seconds, then play the alert once.'
-    de: 'Seit du den Alarm zuletzt abgespielt hast, hat der Webhook „firing“ {{count}}× statt 2× bekommen. Prüfe, ob alle drei Alertmanager laufen. Warte 10 Sekunden und spiele den Alarm dann einmal ab.'
+  - en: Since you last played the alert, the webhook has received “firing” {{count}}× instead of 2×. Wait 10 seconds, then play the alert once.
+    de: Seit du den Alarm zuletzt abgespielt hast, hat der Webhook „firing“ {{count}}× statt 2× bekommen. Warte 10 Sekunden und spiele den Alarm dann einmal ab.
   - en: “Resolved” arrives twice
     de: „Resolved“ kommt zweimal
   - en: After the second “firing”, the webhook received “resolved” once more.

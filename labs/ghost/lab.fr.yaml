@@ -43,8 +43,8 @@ texts:
     fr: '{{apart}} les séparent. À l''envoi de la seconde, l''alerte était déjà terminée.'
   - en: One Alertmanager is not running. With two of them, the last one does not wait long enough. Start it, and play the alert again.
     fr: Un Alertmanager est arrêté. À deux, le dernier n'attend pas assez longtemps. Démarrez-le et rejouez l'alerte.
-  - en: 'Since you last played the alert, the webhook has received “firing” {{count}}× instead of 2×. Check that all three Alertmanagers are running. Wait 10 seconds, then play the alert once.'
-    fr: 'Depuis que vous avez joué l''alerte pour la dernière fois, le webhook a reçu « firing » {{count}}× au lieu de 2×. Vérifiez que les trois Alertmanagers fonctionnent. Attendez 10 secondes, puis jouez l''alerte une fois.'
+  - en: Since you last played the alert, the webhook has received “firing” {{count}}× instead of 2×. Wait 10 seconds, then play the alert once.
+    fr: Depuis que vous avez joué l'alerte pour la dernière fois, le webhook a reçu « firing » {{count}}× au lieu de 2×. Attendez 10 secondes, puis jouez l'alerte une fois.
   - en: “Resolved” arrives twice
     fr: « Resolved » arrive deux fois
   - en: After the second “firing”, the webhook received “resolved” once more.

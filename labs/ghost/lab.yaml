@@ -97,7 +97,7 @@ steps:
         fail:
           - when: {any: [{node: {name: alertmanager-1, state: stopped}}, {node: {name: alertmanager-2, state: stopped}}, {node: {name: alertmanager-3, state: stopped}}]}
             say: One Alertmanager is not running. With two of them, the last one does not wait long enough. Start it, and play the alert again.
-          - say: "Since you last played the alert, the webhook has received “firing” {{count}}× instead of 2×. Check that all three Alertmanagers are running. Wait 10 seconds, then play the alert once."
+          - say: Since you last played the alert, the webhook has received “firing” {{count}}× instead of 2×. Wait 10 seconds, then play the alert once.
       - id: c2
         title: “Resolved” arrives twice
         points: 7

@@ -37,6 +37,8 @@ texts:
     de: Du hast alertmanager-1 geändert. Schreib dort die alte Zeile zurück und lade neu. Dann ändere alertmanager-2.
   - en: 'The list has only one label. Write two with a comma between them: [alertname, job].'
     de: 'Die Liste hat nur ein Label. Schreib zwei, mit einem Komma dazwischen: [alertname, job].'
+  - en: "The list has to name exactly two labels: alertname and job. Compare it letter by letter, then press “Reload”."
+    de: "Die Liste muss genau zwei Labels nennen: alertname und job. Vergleiche sie Buchstabe für Buchstabe und klick dann auf „Neu laden“."
   - en: A restart reads the file, too, but the alerts are lost until Prometheus sends them again. Press “Reload” this time.
     de: Auch ein Neustart liest die Datei. Aber die Alarme sind weg, bis Prometheus sie wieder sendet. Drücke diesmal „Neu laden“.
   - en: alertmanager-2 uses the new file. prometheus-1 sees it at the next scrape.
@@ -73,16 +75,16 @@ texts:
     de: alertmanager-2 gruppiert nicht nach job. Wiederhole den Schritt. Korrigiere die Datei und lade sie neu, bevor du app stoppst.
   - en: Both Alertmanagers have the new file already. Try this step again, and leave alertmanager-1 as it is.
     de: Beide Alertmanager haben schon die neue Datei. Wiederhole den Schritt, und lass alertmanager-1, wie er ist.
-  - en: 'Notifications about the app: {{count}}, instead of 2. Try this step again, and leave both Alertmanagers running.'
-    de: 'Benachrichtigungen über die App: {{count}} statt 2. Wiederhole den Schritt, und lass beide Alertmanager laufen.'
+  - en: "Notifications about the app: {{count}}, instead of 2. Press “Try this step again”."
+    de: "Benachrichtigungen über die App: {{count}} statt 2. Klick auf „Schritt wiederholen“."
   - en: The two groups have different names
     de: Die zwei Gruppen haben verschiedene Namen
   - en: The notification log has an entry for each group name. alertmanager-2 looked for its own name, with job="app".
     de: Das Benachrichtigungsprotokoll hat einen Eintrag für jeden Gruppennamen. alertmanager-2 suchte nach seinem eigenen Namen, mit job="app".
   - en: Both Alertmanagers use the same group name, because alertmanager-2 does not group by job.
     de: Beide Alertmanager haben denselben Gruppennamen, weil alertmanager-2 nicht nach job gruppiert.
-  - en: alertmanager-2 has to group by alertname and job. Try this step again, and leave both Alertmanagers running.
-    de: alertmanager-2 muss nach alertname und job gruppieren. Wiederhole den Schritt, und lass beide Alertmanager laufen.
+  - en: The two Alertmanagers did not both notify, each for a group of its own. Press “Try this step again”.
+    de: Die beiden Alertmanager haben nicht beide benachrichtigt, jeder für eine eigene Gruppe. Klick auf „Schritt wiederholen“.
   - en: Click one Alertmanager, then the other. The name of a group is the list of labels in braces.
     de: Klicke erst den einen Alertmanager an, dann den anderen. Der Name einer Gruppe ist die Liste der Labels in Klammern.
   - en: Finish the change
@@ -107,10 +109,6 @@ texts:
     de: Es kommt keine Benachrichtigung
   - en: alertmanager-1 has a group with the new name now. In the notification log it found the entry of alertmanager-2.
     de: alertmanager-1 hat jetzt eine Gruppe mit dem neuen Namen. Im Benachrichtigungsprotokoll fand er den Eintrag von alertmanager-2.
-  - en: alertmanager-1 has read its old file again. Write [alertname, job] there, and reload it.
-    de: alertmanager-1 hat wieder seine alte Datei gelesen. Schreib dort [alertname, job] und lade neu.
-  - en: The webhook was notified again, because one Alertmanager did not find the other's entry. Reload, and do not restart.
-    de: Der Webhook wurde noch einmal benachrichtigt, weil ein Alertmanager den Eintrag des anderen nicht fand. Lade neu, statt neu zu starten.
   - en: Make a mistake in the file
     de: Ein Fehler in der Datei
   - en: 'In the file of **alertmanager-1**, change the line `receiver: webhook` to `receiver: pager`. There is no receiver with this name. Press **Reload**.'
@@ -129,8 +127,8 @@ texts:
     de: Er läuft mit der Konfiguration von vorher weiter.
   - en: The app is running again, so there is no alert. Stop app, wait for the alert, and press “Reload” again.
     de: Die App läuft wieder, also gibt es keinen Alarm. Stoppe app, warte auf den Alarm und drücke wieder „Neu laden“.
-  - en: alertmanager-1 has no alert. Check that prometheus-1 is running, then press “Reload” again.
-    de: alertmanager-1 hat keinen Alarm. Sieh nach, ob prometheus-1 läuft, und drücke wieder „Neu laden“.
+  - en: alertmanager-1 has no alert. Press “Try this step again”.
+    de: alertmanager-1 hat keinen Alarm. Klick auf „Schritt wiederholen“.
   - en: What happens at the next restart?
     de: Was passiert beim nächsten Neustart?
   - en: '**alertmanager-1** is running well, but the broken file is on its disk. Tonight its machine restarts for an update. For the second question, remember that the notification log has an entry for each group and receiver.'
@@ -174,3 +172,7 @@ texts:
       Prüfe eine neue Datei mit `amtool check-config`, kopiere sie zu allen Alertmanagern und lade alle neu. Dann vergleiche `alertmanager_config_hash`.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
+  - en: The file of alertmanager-1 does not group by job. Write [alertname, job] there, and reload it.
+    de: Die Datei von alertmanager-1 gruppiert nicht nach job. Schreib dort [alertname, job] und lade sie neu.
+  - en: The webhook was notified again. Press “Try this step again”, and only change the file and reload.
+    de: Der Webhook wurde noch einmal benachrichtigt. Klick auf „Schritt wiederholen“, ändere nur die Datei und lade neu.

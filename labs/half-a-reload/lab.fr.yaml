@@ -37,6 +37,8 @@ texts:
     fr: Vous avez changé alertmanager-1. Remettez-y l'ancienne ligne et rechargez-le. Changez ensuite alertmanager-2.
   - en: 'The list has only one label. Write two with a comma between them: [alertname, job].'
     fr: 'La liste n''a qu''un label. Écrivez-en deux avec une virgule entre eux : [alertname, job].'
+  - en: "The list has to name exactly two labels: alertname and job. Compare it letter by letter, then press “Reload”."
+    fr: "La liste doit nommer exactement deux labels : alertname et job. Comparez-la lettre par lettre, puis cliquez sur « Recharger »."
   - en: A restart reads the file, too, but the alerts are lost until Prometheus sends them again. Press “Reload” this time.
     fr: Un redémarrage lit aussi le fichier, mais les alertes sont perdues jusqu'à ce que Prometheus les renvoie. Cette fois, appuyez sur « Recharger ».
   - en: alertmanager-2 uses the new file. prometheus-1 sees it at the next scrape.
@@ -73,16 +75,16 @@ texts:
     fr: alertmanager-2 ne groupe pas par job. Recommencez cette étape. Corrigez le fichier et rechargez-le avant d'arrêter app.
   - en: Both Alertmanagers have the new file already. Try this step again, and leave alertmanager-1 as it is.
     fr: Les deux Alertmanagers ont déjà le nouveau fichier. Recommencez cette étape et laissez alertmanager-1 tel quel.
-  - en: 'Notifications about the app: {{count}}, instead of 2. Try this step again, and leave both Alertmanagers running.'
-    fr: 'Notifications sur l''app : {{count}} au lieu de 2. Recommencez cette étape et laissez tourner les deux Alertmanagers.'
+  - en: "Notifications about the app: {{count}}, instead of 2. Press “Try this step again”."
+    fr: "Notifications sur l'app : {{count}} au lieu de 2. Cliquez sur « Recommencer cette étape »."
   - en: The two groups have different names
     fr: Les deux groupes ont des noms différents
   - en: The notification log has an entry for each group name. alertmanager-2 looked for its own name, with job="app".
     fr: Le journal des notifications a une entrée par nom de groupe. alertmanager-2 a cherché le sien, avec job="app".
   - en: Both Alertmanagers use the same group name, because alertmanager-2 does not group by job.
     fr: Les deux Alertmanagers ont le même nom de groupe, car alertmanager-2 ne groupe pas par job.
-  - en: alertmanager-2 has to group by alertname and job. Try this step again, and leave both Alertmanagers running.
-    fr: alertmanager-2 doit grouper par alertname et job. Recommencez cette étape et laissez tourner les deux Alertmanagers.
+  - en: The two Alertmanagers did not both notify, each for a group of its own. Press “Try this step again”.
+    fr: Les deux Alertmanagers n'ont pas notifié chacun pour son propre groupe. Cliquez sur « Recommencer cette étape ».
   - en: Click one Alertmanager, then the other. The name of a group is the list of labels in braces.
     fr: Cliquez sur un Alertmanager, puis sur l'autre. Le nom d'un groupe est la liste des labels entre accolades.
   - en: Finish the change
@@ -107,10 +109,6 @@ texts:
     fr: Aucune notification n'arrive
   - en: alertmanager-1 has a group with the new name now. In the notification log it found the entry of alertmanager-2.
     fr: alertmanager-1 a maintenant un groupe avec le nouveau nom. Dans le journal des notifications, il a trouvé l'entrée d'alertmanager-2.
-  - en: alertmanager-1 has read its old file again. Write [alertname, job] there, and reload it.
-    fr: alertmanager-1 a relu son ancien fichier. Écrivez-y [alertname, job] et rechargez-le.
-  - en: The webhook was notified again, because one Alertmanager did not find the other's entry. Reload, and do not restart.
-    fr: Le webhook a été notifié de nouveau, car un Alertmanager n'a pas trouvé l'entrée de l'autre. Rechargez, ne redémarrez pas.
   - en: Make a mistake in the file
     fr: Faire une erreur dans le fichier
   - en: 'In the file of **alertmanager-1**, change the line `receiver: webhook` to `receiver: pager`. There is no receiver with this name. Press **Reload**.'
@@ -129,8 +127,8 @@ texts:
     fr: Il continue avec la configuration d'avant.
   - en: The app is running again, so there is no alert. Stop app, wait for the alert, and press “Reload” again.
     fr: L'app tourne de nouveau, il n'y a donc pas d'alerte. Arrêtez app, attendez l'alerte et appuyez encore sur « Recharger ».
-  - en: alertmanager-1 has no alert. Check that prometheus-1 is running, then press “Reload” again.
-    fr: alertmanager-1 n'a pas d'alerte. Vérifiez que prometheus-1 tourne, puis appuyez encore sur « Recharger ».
+  - en: alertmanager-1 has no alert. Press “Try this step again”.
+    fr: alertmanager-1 n'a pas d'alerte. Cliquez sur « Recommencer cette étape ».
   - en: What happens at the next restart?
     fr: Que se passe-t-il au prochain redémarrage ?
   - en: '**alertmanager-1** is running well, but the broken file is on its disk. Tonight its machine restarts for an update. For the second question, remember that the notification log has an entry for each group and receiver.'
@@ -174,3 +172,7 @@ texts:
       Vérifiez un nouveau fichier avec `amtool check-config`, copiez-le sur tous les Alertmanagers et rechargez-les tous. Comparez ensuite `alertmanager_config_hash`.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
+  - en: The file of alertmanager-1 does not group by job. Write [alertname, job] there, and reload it.
+    fr: Le fichier d'alertmanager-1 ne groupe pas par job. Écrivez-y [alertname, job] et rechargez-le.
+  - en: The webhook was notified again. Press “Try this step again”, and only change the file and reload.
+    fr: Le webhook a été notifié de nouveau. Cliquez sur « Recommencer cette étape », modifiez seulement le fichier et rechargez.

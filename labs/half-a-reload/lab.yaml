@@ -71,11 +71,11 @@ narration:
   - on: {kind: config.changed, at: alertmanager-2}
     say: alertmanager-2 has a new file. It keeps using the old configuration until it reloads.
   - on: {kind: config.reloaded, at: alertmanager-2, match: {ok: "true"}}
-    when: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, has: job, in_use: true}}
+    when: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}}
     once: false
     say: alertmanager-2 uses the new file. alertmanager-1 does not know about it, because configuration is not gossiped.
   - on: {kind: config.reloaded, at: alertmanager-1, match: {ok: "true"}}
-    when: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, has: job, in_use: true}}
+    when: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}}
     once: false
     say: alertmanager-1 uses the new file.
   - on: {kind: config.reloaded, at: alertmanager-1, match: {ok: "false"}}
@@ -102,23 +102,32 @@ steps:
         all:
           - prom.query: {at: prometheus-1, expr: 'count(count_values("hash", alertmanager_config_hash))', op: "==", value: 2}
           - config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by.1, in_use: true}
-          - config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, has: alertname}
-          - config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, has: job}
-          - not: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, has: job}}
+          - not: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by.2}}
+          - config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: alertname}
+          - config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}
+          - not: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}}
         eventually: {within: 15m}
         pass: prometheus-1 sees two values of alertmanager_config_hash. Apart from this metric, nothing shows the difference.
         fail:
           - when: {metric: {at: alertmanager-2, name: alertmanager_config_last_reload_successful, op: "==", value: 0}}
             say: alertmanager-2 refused the file and keeps its old configuration. Its log names the line with the mistake.
-          - when: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, has: job}}
+          - when: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}}
             say: You changed alertmanager-1. Put its old line back and reload it. Then change alertmanager-2.
           - when: {all: [{config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, has: job}}, {not: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by.1}}}]}
             say: "The list has only one label. Write two with a comma between them: [alertname, job]."
+          - when:
+              all:
+                - config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by.1}
+                - any:
+                    - config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by.2}
+                    - not: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: alertname}}
+                    - not: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}}
+            say: "The list has to name exactly two labels: alertname and job. Compare it letter by letter, then press “Reload”."
           - when: {event: {kind: node.started, at: alertmanager-2}}
             say: A restart reads the file, too, but the alerts are lost until Prometheus sends them again. Press “Reload” this time.
-          - when: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, has: job, in_use: true}}
+          - when: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}}
             say: alertmanager-2 uses the new file. prometheus-1 sees it at the next scrape.
-          - when: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, has: job}}
+          - when: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}}
             say: You changed the file, but alertmanager-2 has not read it yet. Press “Reload”.
           - say: Both Alertmanagers have the same configuration. Add job to group_by of alertmanager-2.
     hints:
@@ -155,11 +164,11 @@ steps:
         fail:
           - when: {event: {kind: node.stopped, at: webhook}}
             say: The webhook was stopped, so it missed the notifications. Try this step again, and stop only app.
-          - when: {not: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, has: job, in_use: true}}}
+          - when: {not: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}}}
             say: alertmanager-2 does not group by job. Try this step again. Correct the file and reload it before you stop app.
-          - when: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, has: job}}
+          - when: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}}
             say: Both Alertmanagers have the new file already. Try this step again, and leave alertmanager-1 as it is.
-          - say: "Notifications about the app: {{count}}, instead of 2. Try this step again, and leave both Alertmanagers running."
+          - say: "Notifications about the app: {{count}}, instead of 2. Press “Try this step again”."
       - id: c3
         title: The two groups have different names
         points: 10
@@ -172,9 +181,9 @@ steps:
         fail:
           - when: {event: {kind: node.stopped, at: webhook}}
             say: No Alertmanager could send a notification while the webhook was stopped.
-          - when: {not: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, has: job, in_use: true}}}
+          - when: {not: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}}}
             say: Both Alertmanagers use the same group name, because alertmanager-2 does not group by job.
-          - say: alertmanager-2 has to group by alertname and job. Try this step again, and leave both Alertmanagers running.
+          - say: The two Alertmanagers did not both notify, each for a group of its own. Press “Try this step again”.
     hints:
       - {after: 45s, say: "Click one Alertmanager, then the other. The name of a group is the list of labels in braces."}
 
@@ -197,17 +206,17 @@ steps:
         points: 15
         all:
           - prom.query: {at: prometheus-1, expr: 'count(count_values("hash", alertmanager_config_hash))', op: "==", value: 1}
-          - config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, path: route.group_by, has: job, in_use: true}
+          - config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}
         eventually: {within: 15m}
         pass: prometheus-1 sees one value of alertmanager_config_hash. That is your proof.
         fail:
           - when: {metric: {at: alertmanager-1, name: alertmanager_config_last_reload_successful, op: "==", value: 0}}
             say: alertmanager-1 refused the file and keeps its old configuration. Its log names the line with the mistake.
-          - when: {config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, path: route.group_by, has: job, in_use: true}}
+          - when: {config: {at: [alertmanager-1, alertmanager-2], file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}}
             say: Both group by job. If the hashes still differ after the next scrape, compare the files. Even a space or a comment counts.
-          - when: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, has: job}}
+          - when: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}}
             say: You changed the file, but alertmanager-1 has not read it yet. Press “Reload”.
-          - when: {not: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, has: job}}}
+          - when: {all: [{config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by}}, {not: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}}}]}
             say: You took job out of alertmanager-2. Put it back, and add it to alertmanager-1, too.
           - say: The configurations still differ. Change alertmanager-1 and reload it.
       - id: c5
@@ -215,7 +224,7 @@ steps:
         points: 15
         any:
           - notification: {receiver: webhook, status: firing}
-          - not: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, has: job}}
+          - not: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}}
           - node: {name: [alertmanager-1, alertmanager-2], state: away}
         never: {until: {workshop: 2m, classroom: 12s}}
         guard: true
@@ -226,9 +235,9 @@ steps:
           - when:
               all:
                 - event: {kind: config.reloaded, at: alertmanager-1}
-                - not: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, has: job}}
-            say: alertmanager-1 has read its old file again. Write [alertname, job] there, and reload it.
-          - say: The webhook was notified again, because one Alertmanager did not find the other's entry. Reload, and do not restart.
+                - not: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}}
+            say: The file of alertmanager-1 does not group by job. Write [alertname, job] there, and reload it.
+          - say: The webhook was notified again. Press “Try this step again”, and only change the file and reload.
 
   - id: broken
     title: Make a mistake in the file
@@ -264,7 +273,7 @@ steps:
         fail:
           - when: {node: {name: app, state: running}}
             say: The app is running again, so there is no alert. Stop app, wait for the alert, and press “Reload” again.
-          - say: alertmanager-1 has no alert. Check that prometheus-1 is running, then press “Reload” again.
+          - say: alertmanager-1 has no alert. Press “Try this step again”.
 
   - id: tonight
     title: What happens at the next restart?

@@ -57,8 +57,8 @@ texts:
     de: Der Webhook läuft, also kann die Benachrichtigung ankommen. Stopp jetzt den Webhook.
   - en: You stopped another app, and a later step needs it. Press “Try this step again” and stop app-1.
     de: Du hast eine andere App gestoppt, und ein späterer Schritt braucht sie. Klick auf „Schritt wiederholen“ und stopp app-1.
-  - en: An Alertmanager has not tried to send a notification. Both have to be running.
-    de: Ein Alertmanager hat nicht versucht, eine Benachrichtigung zu schicken. Beide müssen laufen.
+  - en: An Alertmanager has not tried to send a notification. Press “Try this step again”.
+    de: Ein Alertmanager hat nicht versucht, eine Benachrichtigung zu schicken. Klick auf „Schritt wiederholen“.
   - en: The notification must not arrive. Stop webhook, then press “Continue”.
     de: Die Benachrichtigung darf nicht ankommen. Stopp den Webhook und klick dann auf „Weiter“.
   - en: Start the receiver again
@@ -75,8 +75,8 @@ texts:
     de: alertmanager-2 benachrichtigt auch
   - en: alertmanager-2 notified the webhook {{elapsed}} after the start. So there were two notifications, although both Alertmanagers worked correctly.
     de: alertmanager-2 benachrichtigte den Webhook {{elapsed}} nach dem Start. Es gab also zwei Benachrichtigungen, obwohl beide Alertmanager richtig gearbeitet haben.
-  - en: alertmanager-2 has sent no notification, because webhook was down for too long. Press “Try this step again” and start it at once.
-    de: alertmanager-2 hat keine Benachrichtigung geschickt, weil der Webhook zu lange weg war. Klick auf „Schritt wiederholen“ und starte ihn sofort.
+  - en: alertmanager-2 has sent no notification. That can happen when webhook is down for long. Press “Try this step again” and start it at once.
+    de: alertmanager-2 hat keine Benachrichtigung geschickt. Das kann passieren, wenn der Webhook lange weg ist. Klick auf „Schritt wiederholen“ und starte ihn sofort.
   - en: Both Alertmanagers have tried, and both will try again. Start webhook now, then press “Continue”.
     de: Beide Alertmanager haben es versucht, und beide versuchen es wieder. Starte jetzt den Webhook und klick dann auf „Weiter“.
   - en: Why both notified
@@ -115,8 +115,8 @@ texts:
     de: Zwei Benachrichtigungen im Abstand von {{turn_time}}
   - en: Two notifications arrived, {{apart}} apart. webhook had not answered the first one when alertmanager-2 sent the second.
     de: Zwei Benachrichtigungen kamen an, im Abstand von {{apart}}. Der Webhook hatte die erste noch nicht beantwortet, als alertmanager-2 die zweite schickte.
-  - en: webhook still answers at once. Press “Try this step again”, set answer.delay to {{slow}}, and restart webhook before you stop app-2.
-    de: Der Webhook antwortet noch sofort. Klick auf „Schritt wiederholen“, setz answer.delay auf {{slow}} und starte den Webhook neu, bevor du app-2 stoppst.
+  - en: webhook does not take {{slow_time}} to answer yet. Press “Try this step again”, set answer.delay to {{slow}}, and restart webhook before you stop app-2.
+    de: Der Webhook braucht noch keine {{slow_time}} für seine Antwort. Klick auf „Schritt wiederholen“, setz answer.delay auf {{slow}} und starte den Webhook neu, bevor du app-2 stoppst.
   - en: The webhook should receive two notifications about app-2, not {{count}}. Press “Try this step again”.
     de: Der Webhook sollte zwei Benachrichtigungen über app-2 bekommen, nicht {{count}}. Klick auf „Schritt wiederholen“.
   - en: webhook has the first notification, but has not answered yet. The log is still empty, so alertmanager-2 sends a second one.
@@ -139,20 +139,22 @@ texts:
     de: Beide Alertmanager warten lang genug
   - en: Both Alertmanagers use the new value and are connected again.
     de: Beide Alertmanager benutzen den neuen Wert und sind wieder verbunden.
-  - en: You changed webhook, but in production you often cannot. Set its answer.delay back to {{slow}}, and change the Alertmanagers.
-    de: Du hast den Webhook geändert, aber im Betrieb geht das oft nicht. Setz sein answer.delay zurück auf {{slow}} und ändere die Alertmanager.
+  - en: In production you often cannot make a receiver faster. Set answer.delay of webhook to {{slow}}, and change the Alertmanagers instead.
+    de: Im Betrieb kannst du einen Empfänger oft nicht schneller machen. Setz answer.delay des Webhooks auf {{slow}} und ändere stattdessen die Alertmanager.
+  - en: You pressed “Reload”, which reads files but no flags. A changed flag needs “Restart”.
+    de: Du hast „Neu laden“ gedrückt. Das liest Dateien, aber keine Flags. Ein geändertes Flag braucht „Neu starten“.
   - en: alertmanager-2 still waits only {{turn_time}}. It is the one that sent the duplicate, so change it, too.
     de: alertmanager-2 wartet weiterhin nur {{turn_time}}. Von ihm kam das Duplikat, also ändere ihn auch.
   - en: alertmanager-1 still has {{turn_time}}. Positions can change, so give both the same value.
     de: alertmanager-1 hat noch {{turn_time}}. Positionen können wechseln, also gib beiden denselben Wert.
-  - en: The peer timeout of alertmanager-1 is too short. webhook takes {{slow_time}} to answer, so choose more than that.
-    de: Der Peer-Timeout von alertmanager-1 ist zu kurz. Der webhook braucht {{slow_time}} für seine Antwort, also wähle mehr.
-  - en: The peer timeout of alertmanager-2 is too short. webhook takes {{slow_time}} to answer, so choose more than that.
-    de: Der Peer-Timeout von alertmanager-2 ist zu kurz. Der webhook braucht {{slow_time}} für seine Antwort, also wähle mehr.
+  - en: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Write it with a unit, such as {{enough}}, and press “Restart”.
+    de: alertmanager-1 braucht einen Peer-Timeout von mehr als {{slow_time}}. Schreib ihn mit Einheit, etwa {{enough}}, und klick auf „Neu starten“.
+  - en: alertmanager-2 needs a peer timeout of more than {{slow_time}}. Write it with a unit, such as {{enough}}, and press “Restart”.
+    de: alertmanager-2 braucht einen Peer-Timeout von mehr als {{slow_time}}. Schreib ihn mit Einheit, etwa {{enough}}, und klick auf „Neu starten“.
   - en: You changed the flag, but the program still runs with the old value. Press “Restart”.
     de: Du hast das Flag geändert, aber das Programm läuft noch mit dem alten Wert. Klick auf „Neu starten“.
-  - en: The Alertmanagers are not connected yet. Both have to be running.
-    de: Die Alertmanager sind noch nicht verbunden. Beide müssen laufen.
+  - en: The Alertmanagers are not connected yet.
+    de: Die Alertmanager sind noch nicht verbunden.
   - en: Use *Restart*, not *Reload*. A reload reads files, but no flags.
     de: Nimm *Neu starten*, nicht *Neu laden*. Beim Neuladen werden Dateien gelesen, aber keine Flags.
   - en: Try it
@@ -165,12 +167,14 @@ texts:
     de: Genau eine Benachrichtigung kam an, {{elapsed}} nach dem Stopp.
   - en: webhook is stopped. Press “Try this step again” and leave it running.
     de: Der Webhook ist gestoppt. Klick auf „Schritt wiederholen“ und lass ihn laufen.
-  - en: The webhook received {{count}} notifications, {{apart}} apart. webhook takes {{slow_time}}, so choose a longer peer timeout and restart both Alertmanagers.
-    de: Der Webhook bekam {{count}} Benachrichtigungen im Abstand von {{apart}}. Er braucht {{slow_time}}, also wähle einen längeren Peer-Timeout und starte beide Alertmanager neu.
+  - en: The webhook received {{count}} notifications, {{apart}} apart. The peer timeout has to be longer than webhook needs to answer. Compare the two, then press “Try this step again”.
+    de: Der Webhook bekam {{count}} Benachrichtigungen im Abstand von {{apart}}. Der Peer-Timeout muss länger sein, als der Webhook für seine Antwort braucht. Vergleiche beide und klick dann auf „Schritt wiederholen“.
+  - en: "Notifications about app-3: {{count}}, instead of 1. Press “Try this step again”, and stop only app-3."
+    de: "Benachrichtigungen über app-3: {{count}} statt 1. Klick auf „Schritt wiederholen“ und stopp nur app-3."
   - en: Both Alertmanagers are running
     de: Beide Alertmanager laufen
-  - en: Both could have notified. But alertmanager-2 waited long enough to find the notification in the log.
-    de: Beide hätten benachrichtigen können. Aber alertmanager-2 hat lang genug gewartet, um die Benachrichtigung im Protokoll zu finden.
+  - en: Both were running, so either of them could have notified.
+    de: Beide liefen, also hätte jeder von ihnen benachrichtigen können.
   - en: A single Alertmanager never sends duplicates, so this proves nothing. Press “Try this step again” and leave both running.
     de: Ein einzelner Alertmanager schickt nie Duplikate, das beweist also nichts. Klick auf „Schritt wiederholen“ und lass beide laufen.
   - en: What it costs
@@ -203,5 +207,3 @@ texts:
       Ein längerer Peer-Timeout vermeidet Duplikate, wenn ein Empfänger langsam ist, aber er verzögert die Benachrichtigung nach einem Absturz. Ist der Empfänger ganz ausgefallen, hilft kein Timeout. Ein Empfänger sollte also mit Duplikaten rechnen: Sie haben denselben `groupKey`.
   - en: webhook was running and received the notification. Press “Try this step again” and stop webhook first.
     de: Der Webhook lief und hat die Benachrichtigung bekommen. Klick auf „Schritt wiederholen“ und stopp zuerst den Webhook.
-  - en: The webhook received no notification about app-3. Press “Try this step again”, and stop only app-3.
-    de: Der Webhook bekam keine Benachrichtigung zu app-3. Klicke auf „Schritt wiederholen“ und stoppe nur app-3.

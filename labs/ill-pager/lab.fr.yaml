@@ -57,8 +57,8 @@ texts:
     fr: Le webhook tourne, la notification peut donc arriver. Arrêtez le webhook maintenant.
   - en: You stopped another app, and a later step needs it. Press “Try this step again” and stop app-1.
     fr: Vous avez arrêté une autre application, dont une étape suivante a besoin. Cliquez sur « Recommencer cette étape » et arrêtez app-1.
-  - en: An Alertmanager has not tried to send a notification. Both have to be running.
-    fr: Un Alertmanager n'a pas essayé d'envoyer de notification. Les deux doivent tourner.
+  - en: An Alertmanager has not tried to send a notification. Press “Try this step again”.
+    fr: Un Alertmanager n'a pas essayé d'envoyer de notification. Cliquez sur « Recommencer cette étape ».
   - en: The notification must not arrive. Stop webhook, then press “Continue”.
     fr: La notification ne doit pas arriver. Arrêtez le webhook, puis cliquez sur « Continuer ».
   - en: Start the receiver again
@@ -75,8 +75,8 @@ texts:
     fr: alertmanager-2 notifie aussi
   - en: alertmanager-2 notified the webhook {{elapsed}} after the start. So there were two notifications, although both Alertmanagers worked correctly.
     fr: alertmanager-2 a notifié le webhook {{elapsed}} après le démarrage. Il y a donc eu deux notifications, et pourtant les deux Alertmanagers ont bien fonctionné.
-  - en: alertmanager-2 has sent no notification, because webhook was down for too long. Press “Try this step again” and start it at once.
-    fr: alertmanager-2 n'a pas envoyé de notification, car le webhook est resté absent trop longtemps. Cliquez sur « Recommencer cette étape » et démarrez-le tout de suite.
+  - en: alertmanager-2 has sent no notification. That can happen when webhook is down for long. Press “Try this step again” and start it at once.
+    fr: alertmanager-2 n'a pas envoyé de notification. Cela peut arriver quand le webhook reste longtemps absent. Cliquez sur « Recommencer cette étape » et démarrez-le tout de suite.
   - en: Both Alertmanagers have tried, and both will try again. Start webhook now, then press “Continue”.
     fr: Les deux Alertmanagers ont essayé, et les deux vont réessayer. Démarrez le webhook maintenant, puis cliquez sur « Continuer ».
   - en: Why both notified
@@ -115,8 +115,8 @@ texts:
     fr: Deux notifications à {{turn_time}} d'intervalle
   - en: Two notifications arrived, {{apart}} apart. webhook had not answered the first one when alertmanager-2 sent the second.
     fr: Deux notifications sont arrivées, à {{apart}} d'intervalle. Le webhook n'avait pas répondu à la première quand alertmanager-2 a envoyé la seconde.
-  - en: webhook still answers at once. Press “Try this step again”, set answer.delay to {{slow}}, and restart webhook before you stop app-2.
-    fr: Le webhook répond encore tout de suite. Cliquez sur « Recommencer cette étape », mettez answer.delay à {{slow}} et redémarrez le webhook avant d'arrêter app-2.
+  - en: webhook does not take {{slow_time}} to answer yet. Press “Try this step again”, set answer.delay to {{slow}}, and restart webhook before you stop app-2.
+    fr: Le webhook ne met pas encore {{slow_time}} à répondre. Cliquez sur « Recommencer cette étape », mettez answer.delay à {{slow}} et redémarrez le webhook avant d'arrêter app-2.
   - en: The webhook should receive two notifications about app-2, not {{count}}. Press “Try this step again”.
     fr: Le webhook devrait recevoir deux notifications sur app-2, et non {{count}}. Cliquez sur « Recommencer cette étape ».
   - en: webhook has the first notification, but has not answered yet. The log is still empty, so alertmanager-2 sends a second one.
@@ -139,20 +139,22 @@ texts:
     fr: Les deux Alertmanagers attendent assez longtemps
   - en: Both Alertmanagers use the new value and are connected again.
     fr: Les deux Alertmanagers utilisent la nouvelle valeur et sont de nouveau reliés.
-  - en: You changed webhook, but in production you often cannot. Set its answer.delay back to {{slow}}, and change the Alertmanagers.
-    fr: Vous avez modifié le webhook, mais en production c'est souvent impossible. Remettez son answer.delay à {{slow}}, et modifiez les Alertmanagers.
+  - en: In production you often cannot make a receiver faster. Set answer.delay of webhook to {{slow}}, and change the Alertmanagers instead.
+    fr: En production, il est souvent impossible d'accélérer un destinataire. Mettez answer.delay du webhook à {{slow}}, et modifiez plutôt les Alertmanagers.
+  - en: You pressed “Reload”, which reads files but no flags. A changed flag needs “Restart”.
+    fr: Vous avez cliqué sur « Recharger », qui lit les fichiers mais pas les options. Une option modifiée demande « Redémarrer ».
   - en: alertmanager-2 still waits only {{turn_time}}. It is the one that sent the duplicate, so change it, too.
     fr: alertmanager-2 n'attend toujours que {{turn_time}}. C'est lui qui a envoyé le doublon, modifiez-le donc aussi.
   - en: alertmanager-1 still has {{turn_time}}. Positions can change, so give both the same value.
     fr: alertmanager-1 a encore {{turn_time}}. Les positions peuvent changer, donnez donc la même valeur aux deux.
-  - en: The peer timeout of alertmanager-1 is too short. webhook takes {{slow_time}} to answer, so choose more than that.
-    fr: Le « peer timeout » d'alertmanager-1 est trop court. webhook met {{slow_time}} à répondre, choisissez donc plus que cela.
-  - en: The peer timeout of alertmanager-2 is too short. webhook takes {{slow_time}} to answer, so choose more than that.
-    fr: Le « peer timeout » d'alertmanager-2 est trop court. webhook met {{slow_time}} à répondre, choisissez donc plus que cela.
+  - en: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Write it with a unit, such as {{enough}}, and press “Restart”.
+    fr: alertmanager-1 a besoin d'un « peer timeout » de plus de {{slow_time}}. Écrivez-le avec une unité, par exemple {{enough}}, et cliquez sur « Redémarrer ».
+  - en: alertmanager-2 needs a peer timeout of more than {{slow_time}}. Write it with a unit, such as {{enough}}, and press “Restart”.
+    fr: alertmanager-2 a besoin d'un « peer timeout » de plus de {{slow_time}}. Écrivez-le avec une unité, par exemple {{enough}}, et cliquez sur « Redémarrer ».
   - en: You changed the flag, but the program still runs with the old value. Press “Restart”.
     fr: Vous avez modifié l'option, mais le programme tourne encore avec l'ancienne valeur. Cliquez sur « Redémarrer ».
-  - en: The Alertmanagers are not connected yet. Both have to be running.
-    fr: Les Alertmanagers ne sont pas encore reliés. Les deux doivent tourner.
+  - en: The Alertmanagers are not connected yet.
+    fr: Les Alertmanagers ne sont pas encore reliés.
   - en: Use *Restart*, not *Reload*. A reload reads files, but no flags.
     fr: Utilisez *Redémarrer*, et non *Recharger*. Recharger lit les fichiers, mais pas les options.
   - en: Try it
@@ -165,12 +167,14 @@ texts:
     fr: Exactement une notification est arrivée, {{elapsed}} après l'arrêt.
   - en: webhook is stopped. Press “Try this step again” and leave it running.
     fr: Le webhook est arrêté. Cliquez sur « Recommencer cette étape » et laissez-le tourner.
-  - en: The webhook received {{count}} notifications, {{apart}} apart. webhook takes {{slow_time}}, so choose a longer peer timeout and restart both Alertmanagers.
-    fr: Le webhook a reçu {{count}} notifications, à {{apart}} d'intervalle. Il met {{slow_time}} à répondre, choisissez donc un « peer timeout » plus long et redémarrez les deux Alertmanagers.
+  - en: The webhook received {{count}} notifications, {{apart}} apart. The peer timeout has to be longer than webhook needs to answer. Compare the two, then press “Try this step again”.
+    fr: Le webhook a reçu {{count}} notifications, à {{apart}} d'intervalle. Le « peer timeout » doit dépasser le temps de réponse du webhook. Comparez les deux, puis cliquez sur « Recommencer cette étape ».
+  - en: "Notifications about app-3: {{count}}, instead of 1. Press “Try this step again”, and stop only app-3."
+    fr: "Notifications sur app-3 : {{count}} au lieu de 1. Cliquez sur « Recommencer cette étape » et arrêtez seulement app-3."
   - en: Both Alertmanagers are running
     fr: Les deux Alertmanagers tournent
-  - en: Both could have notified. But alertmanager-2 waited long enough to find the notification in the log.
-    fr: Les deux auraient pu notifier. Mais alertmanager-2 a attendu assez longtemps pour trouver la notification dans le journal.
+  - en: Both were running, so either of them could have notified.
+    fr: Les deux tournaient, chacun aurait donc pu notifier.
   - en: A single Alertmanager never sends duplicates, so this proves nothing. Press “Try this step again” and leave both running.
     fr: Un Alertmanager seul n'envoie jamais de doublons, cela ne prouve donc rien. Cliquez sur « Recommencer cette étape » et laissez tourner les deux.
   - en: What it costs
@@ -203,5 +207,3 @@ texts:
       Un « peer timeout » plus long évite les doublons quand un destinataire est lent, mais il retarde la notification après un plantage. Aucun délai n'aide quand le destinataire est en panne. Un destinataire doit donc s'attendre à des doublons : ils ont le même `groupKey`.
   - en: webhook was running and received the notification. Press “Try this step again” and stop webhook first.
     fr: Le webhook tournait et a reçu la notification. Cliquez sur « Recommencer cette étape » et arrêtez d'abord le webhook.
-  - en: The webhook received no notification about app-3. Press “Try this step again”, and stop only app-3.
-    fr: Le webhook n'a reçu aucune notification sur app-3. Cliquez sur « Recommencer cette étape » et arrêtez seulement app-3.

@@ -118,7 +118,7 @@ steps:
             say: webhook is running, so the notification can arrive. Stop webhook now.
           - when: {any: [{node: {name: app-2, state: stopped}}, {node: {name: app-3, state: stopped}}]}
             say: You stopped another app, and a later step needs it. Press “Try this step again” and stop app-1.
-          - say: An Alertmanager has not tried to send a notification. Both have to be running.
+          - say: An Alertmanager has not tried to send a notification. Press “Try this step again”.
     pauses:
       - on: {kind: node.stopped, at: app-1}
         when: {node: {name: webhook, state: running}}
@@ -152,7 +152,7 @@ steps:
         tolerance: 3s
         pass: alertmanager-2 notified the webhook {{elapsed}} after the start. So there were two notifications, although both Alertmanagers worked correctly.
         fail:
-          - say: alertmanager-2 has sent no notification, because webhook was down for too long. Press “Try this step again” and start it at once.
+          - say: alertmanager-2 has sent no notification. That can happen when webhook is down for long. Press “Try this step again” and start it at once.
     pauses:
       - on: {kind: gossip.send} # comes at once, and once more when the step is tried again
         when: {node: {name: webhook, state: stopped}}
@@ -207,8 +207,8 @@ steps:
         tolerance: 2s
         pass: Two notifications arrived, {{apart}} apart. webhook had not answered the first one when alertmanager-2 sent the second.
         fail:
-          - when: {all: [{node: {name: app-2, state: stopped}}, {not: {config: {at: webhook, flag: answer.delay, has: "{{slow}}", in_use: true}}}]}
-            say: webhook still answers at once. Press “Try this step again”, set answer.delay to {{slow}}, and restart webhook before you stop app-2.
+          - when: {all: [{node: {name: app-2, state: stopped}}, {not: {config: {at: webhook, flag: answer.delay, at_least: {workshop: 20s, classroom: 2s}, in_use: true}}}]}
+            say: webhook does not take {{slow_time}} to answer yet. Press “Try this step again”, set answer.delay to {{slow}}, and restart webhook before you stop app-2.
           - say: "The webhook should receive two notifications about app-2, not {{count}}. Press “Try this step again”."
     pauses:
       - on: {kind: notification.send, at: alertmanager-2, match: {status: firing}}
@@ -240,24 +240,29 @@ steps:
         points: 10
         all:
           - config: {at: [alertmanager-1, alertmanager-2], flag: cluster.peer-timeout, at_least: {workshop: 20500ms, classroom: 2100ms}, in_use: true}
-          - config: {at: webhook, flag: answer.delay, has: "{{slow}}"}
+          - config: {at: webhook, flag: answer.delay, at_least: {workshop: 20s, classroom: 2s}}
           - am.cluster: {at: [alertmanager-1, alertmanager-2], members: 2, status: ready}
         eventually: {within: 30m}
         pass: Both Alertmanagers use the new value and are connected again.
         fail:
-          - when: {not: {config: {at: webhook, flag: answer.delay, has: "{{slow}}"}}}
-            say: You changed webhook, but in production you often cannot. Set its answer.delay back to {{slow}}, and change the Alertmanagers.
+          - when: {not: {config: {at: webhook, flag: answer.delay, at_least: {workshop: 20s, classroom: 2s}}}}
+            say: In production you often cannot make a receiver faster. Set answer.delay of webhook to {{slow}}, and change the Alertmanagers instead.
+          - when:
+              any:
+                - all: [{event: {kind: config.reloaded, at: alertmanager-1}}, {not: {event: {kind: node.started, at: alertmanager-1}}}]
+                - all: [{event: {kind: config.reloaded, at: alertmanager-2}}, {not: {event: {kind: node.started, at: alertmanager-2}}}]
+            say: You pressed “Reload”, which reads files but no flags. A changed flag needs “Restart”.
           - when: {all: [{event: {kind: flags.changed, at: alertmanager-1}}, {config: {at: alertmanager-2, flag: cluster.peer-timeout, has: "={{turn}}"}}]}
             say: alertmanager-2 still waits only {{turn_time}}. It is the one that sent the duplicate, so change it, too.
           - when: {all: [{event: {kind: flags.changed, at: alertmanager-2}}, {config: {at: alertmanager-1, flag: cluster.peer-timeout, has: "={{turn}}"}}]}
             say: alertmanager-1 still has {{turn_time}}. Positions can change, so give both the same value.
           - when: {not: {config: {at: alertmanager-1, flag: cluster.peer-timeout, at_least: {workshop: 20500ms, classroom: 2100ms}}}}
-            say: The peer timeout of alertmanager-1 is too short. webhook takes {{slow_time}} to answer, so choose more than that.
+            say: alertmanager-1 needs a peer timeout of more than {{slow_time}}. Write it with a unit, such as {{enough}}, and press “Restart”.
           - when: {not: {config: {at: alertmanager-2, flag: cluster.peer-timeout, at_least: {workshop: 20500ms, classroom: 2100ms}}}}
-            say: The peer timeout of alertmanager-2 is too short. webhook takes {{slow_time}} to answer, so choose more than that.
+            say: alertmanager-2 needs a peer timeout of more than {{slow_time}}. Write it with a unit, such as {{enough}}, and press “Restart”.
           - when: {not: {config: {at: [alertmanager-1, alertmanager-2], flag: cluster.peer-timeout, in_use: true}}}
             say: You changed the flag, but the program still runs with the old value. Press “Restart”.
-          - say: The Alertmanagers are not connected yet. Both have to be running.
+          - say: The Alertmanagers are not connected yet.
     hints:
       - {after: 60s, say: "Use *Restart*, not *Reload*. A reload reads files, but no flags."}
 
@@ -286,15 +291,15 @@ steps:
               all:
                 - notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-1}
                 - notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-2}
-            say: "The webhook received {{count}} notifications, {{apart}} apart. webhook takes {{slow_time}}, so choose a longer peer timeout and restart both Alertmanagers."
-          - say: The webhook received no notification about app-3. Press “Try this step again”, and stop only app-3.
+            say: The webhook received {{count}} notifications, {{apart}} apart. The peer timeout has to be longer than webhook needs to answer. Compare the two, then press “Try this step again”.
+          - say: "Notifications about app-3: {{count}}, instead of 1. Press “Try this step again”, and stop only app-3."
       - id: c6
         title: Both Alertmanagers are running
         points: 0
         node: {name: [alertmanager-1, alertmanager-2], state: running}
         always: {for: {workshop: 90s, classroom: 10s}}
         guard: true
-        pass: Both could have notified. But alertmanager-2 waited long enough to find the notification in the log.
+        pass: Both were running, so either of them could have notified.
         fail:
           - say: A single Alertmanager never sends duplicates, so this proves nothing. Press “Try this step again” and leave both running.
 

@@ -65,8 +65,8 @@ texts:
     de: Der andere Prometheus bemerkt es
   - en: '{{survivor}} could not scrape {{stopped}}, {{elapsed}} after the stop.'
     de: '{{survivor}} konnte {{stopped}} {{elapsed}} nach dem Stopp nicht scrapen.'
-  - en: No scrape of the stopped server has failed. The other Prometheus has to be running.
-    de: Kein Scrape des gestoppten Servers ist fehlgeschlagen. Der andere Prometheus muss laufen.
+  - en: No scrape of the stopped server has failed. Press “Try this step again”.
+    de: Kein Scrape des gestoppten Servers ist fehlgeschlagen. Klick auf „Schritt wiederholen“.
   - en: The alert is pending
     de: Der Alarm ist pending
   - en: The next rule evaluation came after {{elapsed}}.
@@ -87,8 +87,8 @@ texts:
     de: Beide bekamen ihn {{elapsed}} nach dem Stopp.
   - en: Both Prometheus servers are stopped, so nobody sends alerts.
     de: Beide Prometheus-Server sind gestoppt, also schickt niemand Alarme.
-  - en: An Alertmanager has not received the alert. Both have to be running.
-    de: Ein Alertmanager hat den Alarm nicht bekommen. Beide müssen laufen.
+  - en: An Alertmanager has not received the alert. Press “Try this step again”.
+    de: Ein Alertmanager hat den Alarm nicht bekommen. Klick auf „Schritt wiederholen“.
   - en: The webhook receives exactly one notification
     de: Der Webhook bekommt genau eine Benachrichtigung
   - en: Exactly one notification arrived, {{elapsed}} after the stop. {{from}} sent it.
@@ -119,8 +119,8 @@ texts:
     de: Der andere Alertmanager schickt bewusst nichts
   - en: '{{not-sender}} decided {{elapsed}} after the notification.'
     de: '{{not-sender}} entschied das {{elapsed}} nach der Benachrichtigung.'
-  - en: It did not find the notification in its log. Check the link between the Alertmanagers, then press “Try this step again”.
-    de: Er fand die Benachrichtigung nicht in seinem Protokoll. Prüfe die Verbindung zwischen den Alertmanagern und klick dann auf „Schritt wiederholen“.
+  - en: "{{not-sender}} has not made this decision in time. Press “Try this step again”."
+    de: "{{not-sender}} hat diese Entscheidung nicht rechtzeitig getroffen. Klick auf „Schritt wiederholen“."
   - en: It has sent nothing
     de: Er hat nichts geschickt
   - en: Its own counter of webhook notifications is 0.

@@ -65,8 +65,8 @@ texts:
     fr: L'autre Prometheus le remarque
   - en: '{{survivor}} could not scrape {{stopped}}, {{elapsed}} after the stop.'
     fr: '{{survivor}} n''a pas pu collecter {{stopped}}, {{elapsed}} après l''arrêt.'
-  - en: No scrape of the stopped server has failed. The other Prometheus has to be running.
-    fr: Aucune collecte du serveur arrêté n'a échoué. L'autre Prometheus doit tourner.
+  - en: No scrape of the stopped server has failed. Press “Try this step again”.
+    fr: Aucune collecte du serveur arrêté n'a échoué. Cliquez sur « Recommencer cette étape ».
   - en: The alert is pending
     fr: L'alerte est pending
   - en: The next rule evaluation came after {{elapsed}}.
@@ -87,8 +87,8 @@ texts:
     fr: Les deux l'ont reçue {{elapsed}} après l'arrêt.
   - en: Both Prometheus servers are stopped, so nobody sends alerts.
     fr: Les deux serveurs Prometheus sont arrêtés, personne n'envoie donc d'alertes.
-  - en: An Alertmanager has not received the alert. Both have to be running.
-    fr: Un Alertmanager n'a pas reçu l'alerte. Les deux doivent tourner.
+  - en: An Alertmanager has not received the alert. Press “Try this step again”.
+    fr: Un Alertmanager n'a pas reçu l'alerte. Cliquez sur « Recommencer cette étape ».
   - en: The webhook receives exactly one notification
     fr: Le webhook reçoit exactement une notification
   - en: Exactly one notification arrived, {{elapsed}} after the stop. {{from}} sent it.
@@ -119,8 +119,8 @@ texts:
     fr: L'autre Alertmanager décide de ne rien envoyer
   - en: '{{not-sender}} decided {{elapsed}} after the notification.'
     fr: '{{not-sender}} l''a décidé {{elapsed}} après la notification.'
-  - en: It did not find the notification in its log. Check the link between the Alertmanagers, then press “Try this step again”.
-    fr: Il n'a pas trouvé la notification dans son journal. Vérifiez la liaison entre les Alertmanagers, puis cliquez sur « Recommencer cette étape ».
+  - en: "{{not-sender}} has not made this decision in time. Press “Try this step again”."
+    fr: "{{not-sender}} n'a pas pris cette décision à temps. Cliquez sur « Recommencer cette étape »."
   - en: It has sent nothing
     fr: Il n'a rien envoyé
   - en: Its own counter of webhook notifications is 0.

@@ -147,7 +147,7 @@ steps:
         tolerance: 2s
         pass: "{{survivor}} could not scrape {{stopped}}, {{elapsed}} after the stop."
         fail:
-          - say: No scrape of the stopped server has failed. The other Prometheus has to be running.
+          - say: No scrape of the stopped server has failed. Press “Try this step again”.
       - id: c2
         title: The alert is pending
         points: 5
@@ -178,7 +178,7 @@ steps:
         fail:
           - when: {node: {name: survivor, state: stopped}}
             say: Both Prometheus servers are stopped, so nobody sends alerts.
-          - say: An Alertmanager has not received the alert. Both have to be running.
+          - say: An Alertmanager has not received the alert. Press “Try this step again”.
       - id: c5
         title: The webhook receives exactly one notification
         points: 20
@@ -222,7 +222,7 @@ steps:
         eventually: {within: {workshop: 20s, classroom: 6s}}
         pass: "{{not-sender}} decided {{elapsed}} after the notification."
         fail:
-          - say: It did not find the notification in its log. Check the link between the Alertmanagers, then press “Try this step again”.
+          - say: "{{not-sender}} has not made this decision in time. Press “Try this step again”."
       - id: c6b
         title: It has sent nothing
         points: 5

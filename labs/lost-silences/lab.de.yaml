@@ -25,10 +25,12 @@ texts:
     de: Beide Alertmanager haben die Silence
   - en: Both have it in memory. It is not on a disk yet.
     de: Beide haben sie im Speicher. Auf einer Platte ist sie noch nicht.
+  - en: A silence hides AppDown of other machines, too. Expire it, and silence only instance="app-old:8080".
+    de: Eine Silence verbirgt AppDown auch für andere Maschinen. Beende sie und schalte nur instance="app-old:8080" stumm.
   - en: The instance label includes the port. Create a silence for app-old:8080.
     de: Zum Label instance gehört der Port. Lege eine Silence für app-old:8080 an.
-  - en: This silence hides AppDown of every machine. Create one for instance="app-old:8080" only.
-    de: Diese Silence verdeckt AppDown von allen Maschinen. Lege eine nur für instance="app-old:8080" an.
+  - en: This silence does not match the alert about app-old. Create one for instance="app-old:8080".
+    de: Diese Silence passt nicht zum Alarm über app-old. Leg eine für instance="app-old:8080" an.
   - en: No Alertmanager has an active silence for the instance app-old:8080.
     de: Kein Alertmanager hat eine aktive Silence für die Instanz app-old:8080.
   - en: Which failure loses the silence?
@@ -71,14 +73,12 @@ texts:
     de: alertmanager-2 bekam sie gleich nach dem Start von alertmanager-1.
   - en: alertmanager-1 is stopped, so alertmanager-2 had nobody to ask. Press “Try this step again”, and leave alertmanager-1 running.
     de: alertmanager-1 ist gestoppt, also konnte alertmanager-2 niemanden fragen. Klick auf „Schritt wiederholen“ und lass alertmanager-1 laufen.
-  - en: alertmanager-2 did not get the silence in time. Press “Try this step again”, and leave alertmanager-1 running.
-    de: alertmanager-2 hat die Silence nicht rechtzeitig bekommen. Klick auf „Schritt wiederholen“ und lass alertmanager-1 laufen.
+  - en: alertmanager-2 did not get the silence in time. Press “Try this step again”.
+    de: alertmanager-2 hat die Silence nicht rechtzeitig bekommen. Klick auf „Schritt wiederholen“.
   - en: No notification arrives
     de: Es kommt keine Benachrichtigung
   - en: Losing one disk has no effect on your silences.
     de: Wenn eine Platte verloren geht, merken deine Silences nichts davon.
-  - en: The webhook received a notification, because an Alertmanager did not have the silence. Press “Try this step again”.
-    de: Der Webhook hat eine Benachrichtigung erhalten, weil ein Alertmanager die Silence nicht hatte. Klick auf „Schritt wiederholen“.
   - en: Save the silences to a file
     de: Die Silences in eine Datei speichern
   - en: Make a copy before something worse happens. Open *Silences* of one Alertmanager, press *Save…*, and choose a file.
@@ -113,8 +113,8 @@ texts:
     de: Die Silence ist verloren
   - en: Neither of them has it. It was in memory only.
     de: Keiner von beiden hat sie. Sie war nur im Speicher.
-  - en: The silence was on a disk, because an Alertmanager was stopped properly before. Kill both, wipe both disks, and start both again.
-    de: Die Silence war auf einer Platte, weil ein Alertmanager vorher richtig gestoppt wurde. Schieß beide ab, lösche beide Platten und starte beide wieder.
+  - en: An Alertmanager has the silence, and this test needs a crash of both. Kill both, wipe both disks, and start both again.
+    de: Ein Alertmanager hat die Silence, und für diesen Test müssen beide abstürzen. Schieß beide ab, lösch beide Platten und starte beide wieder.
   - en: Start both Alertmanagers.
     de: Starte beide Alertmanager.
   - en: The old alert sends a notification
@@ -174,5 +174,5 @@ texts:
       Betreibe deine Alertmanager an verschiedenen Orten, und bewahre lange Silences auch in einer Datei auf.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
-  - en: This silence is not the one that the step asks for. Create one for instance="app-old:8080".
-    de: Diese Silence verlangt der Schritt nicht. Lege eine für instance="app-old:8080" an.
+  - en: The webhook received a notification. Press “Try this step again”.
+    de: Der Webhook hat eine Benachrichtigung bekommen. Klick auf „Schritt wiederholen“.

@@ -25,10 +25,12 @@ texts:
     fr: Les deux Alertmanagers ont le silence
   - en: Both have it in memory. It is not on a disk yet.
     fr: Les deux l'ont en mémoire. Il n'est encore sur aucun disque.
+  - en: A silence hides AppDown of other machines, too. Expire it, and silence only instance="app-old:8080".
+    fr: Un silence cache aussi AppDown pour d'autres machines. Terminez-le et ne mettez sous silence que instance="app-old:8080".
   - en: The instance label includes the port. Create a silence for app-old:8080.
     fr: Le label instance contient le port. Créez un silence pour app-old:8080.
-  - en: This silence hides AppDown of every machine. Create one for instance="app-old:8080" only.
-    fr: Ce silence masque AppDown de toutes les machines. Créez-en un seulement pour instance="app-old:8080".
+  - en: This silence does not match the alert about app-old. Create one for instance="app-old:8080".
+    fr: Ce silence ne correspond pas à l'alerte sur app-old. Créez-en un pour instance="app-old:8080".
   - en: No Alertmanager has an active silence for the instance app-old:8080.
     fr: Aucun Alertmanager n'a de silence actif pour l'instance app-old:8080.
   - en: Which failure loses the silence?
@@ -71,14 +73,12 @@ texts:
     fr: alertmanager-2 l'a reçu d'alertmanager-1 juste après le démarrage.
   - en: alertmanager-1 is stopped, so alertmanager-2 had nobody to ask. Press “Try this step again”, and leave alertmanager-1 running.
     fr: alertmanager-1 est arrêté, alertmanager-2 n'avait donc personne à qui demander. Cliquez sur « Recommencer cette étape » et laissez tourner alertmanager-1.
-  - en: alertmanager-2 did not get the silence in time. Press “Try this step again”, and leave alertmanager-1 running.
-    fr: alertmanager-2 n'a pas reçu le silence à temps. Cliquez sur « Recommencer cette étape » et laissez tourner alertmanager-1.
+  - en: alertmanager-2 did not get the silence in time. Press “Try this step again”.
+    fr: alertmanager-2 n'a pas reçu le silence à temps. Cliquez sur « Recommencer cette étape ».
   - en: No notification arrives
     fr: Aucune notification n'arrive
   - en: Losing one disk has no effect on your silences.
     fr: La perte d'un seul disque n'a aucun effet sur vos silences.
-  - en: The webhook received a notification, because an Alertmanager did not have the silence. Press “Try this step again”.
-    fr: Le webhook a reçu une notification, car un Alertmanager n'avait pas le silence. Cliquez sur « Recommencer cette étape ».
   - en: Save the silences to a file
     fr: Enregistrer les silences dans un fichier
   - en: Make a copy before something worse happens. Open *Silences* of one Alertmanager, press *Save…*, and choose a file.
@@ -113,8 +113,8 @@ texts:
     fr: Le silence est perdu
   - en: Neither of them has it. It was in memory only.
     fr: Aucun des deux ne l'a. Il n'était qu'en mémoire.
-  - en: The silence was on a disk, because an Alertmanager was stopped properly before. Kill both, wipe both disks, and start both again.
-    fr: Le silence était sur un disque, car un Alertmanager avait été arrêté proprement. Tuez les deux, effacez les deux disques et redémarrez les deux.
+  - en: An Alertmanager has the silence, and this test needs a crash of both. Kill both, wipe both disks, and start both again.
+    fr: Un Alertmanager a le silence, et ce test demande que les deux plantent. Tuez les deux, effacez les deux disques et redémarrez les deux.
   - en: Start both Alertmanagers.
     fr: Démarrez les deux Alertmanagers.
   - en: The old alert sends a notification
@@ -174,5 +174,5 @@ texts:
       Faites tourner vos Alertmanagers à des endroits différents, et gardez une copie des longs silences dans un fichier.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
-  - en: This silence is not the one that the step asks for. Create one for instance="app-old:8080".
-    fr: Ce n'est pas le silence que l'étape demande. Créez-en un pour instance="app-old:8080".
+  - en: The webhook received a notification. Press “Try this step again”.
+    fr: Le webhook a reçu une notification. Cliquez sur « Recommencer cette étape ».

@@ -90,16 +90,18 @@ steps:
       - id: c1
         title: Both Alertmanagers have the silence
         points: 5
-        am.silence: {at: alertmanager-1, match: {instance: "app-old:8080"}, state: active, equal_on: [alertmanager-1, alertmanager-2]}
+        all:
+          - am.silence: {at: alertmanager-1, covers: &oldAlert {alertname: AppDown, job: app, instance: "app-old:8080", severity: page}, state: active, equal_on: [alertmanager-1, alertmanager-2]}
+          - not: {am.silence: {at: alertmanager-1, covers: &otherAlert {alertname: AppDown, job: app, instance: "app:8080", severity: page}, state: active}}
         eventually: {within: 15m}
         pass: Both have it in memory. It is not on a disk yet.
         fail:
-          - when: {am.silence: {at: any, match: {instance: app-old}}}
+          - when: {am.silence: {at: any, covers: *otherAlert, state: active}}
+            say: A silence hides AppDown of other machines, too. Expire it, and silence only instance="app-old:8080".
+          - when: {am.silence: {at: any, match: {instance: app-old}, state: active}}
             say: The instance label includes the port. Create a silence for app-old:8080.
-          - when: {am.silence: {at: any, match: {alertname: AppDown}}}
-            say: This silence hides AppDown of every machine. Create one for instance="app-old:8080" only.
-          - when: {all: [{am.silence: {at: any, state: active}}, {not: {am.silence: {at: any, match: {instance: "app-old:8080"}}}}]}
-            say: This silence is not the one that the step asks for. Create one for instance="app-old:8080".
+          - when: {all: [{am.silence: {at: any, state: active}}, {not: {am.silence: {at: any, covers: *oldAlert, state: active}}}]}
+            say: This silence does not match the alert about app-old. Create one for instance="app-old:8080".
           - say: No Alertmanager has an active silence for the instance app-old:8080.
 
   - id: predict
@@ -166,14 +168,14 @@ steps:
       - id: c3
         title: The silence is back
         points: 13
-        am.silence: {at: alertmanager-2, match: {instance: "app-old:8080"}, state: active}
+        am.silence: {at: alertmanager-2, covers: *oldAlert, state: active}
         eventually: {within: {workshop: 15s, classroom: 5s}}
         tolerance: 2s
         pass: alertmanager-2 got it from alertmanager-1 right after the start.
         fail:
           - when: {node: {name: alertmanager-1, state: stopped}}
             say: alertmanager-1 is stopped, so alertmanager-2 had nobody to ask. Press “Try this step again”, and leave alertmanager-1 running.
-          - say: alertmanager-2 did not get the silence in time. Press “Try this step again”, and leave alertmanager-1 running.
+          - say: alertmanager-2 did not get the silence in time. Press “Try this step again”.
       - id: c4
         title: No notification arrives
         points: 5
@@ -186,7 +188,7 @@ steps:
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
-          - say: The webhook received a notification, because an Alertmanager did not have the silence. Press “Try this step again”.
+          - say: The webhook received a notification. Press “Try this step again”.
 
   - id: save
     title: Save the silences to a file
@@ -253,12 +255,12 @@ steps:
       - id: c5
         title: The silence is lost
         points: 13
-        am.silence: {at: [alertmanager-1, alertmanager-2], match: {instance: "app-old:8080"}, state: active, count: {op: "==", value: 0}}
+        am.silence: {at: [alertmanager-1, alertmanager-2], covers: *oldAlert, state: active, count: {op: "==", value: 0}}
         eventually: {within: 15m}
         pass: Neither of them has it. It was in memory only.
         fail:
-          - when: {am.silence: {at: any, match: {instance: "app-old:8080"}, state: active}}
-            say: The silence was on a disk, because an Alertmanager was stopped properly before. Kill both, wipe both disks, and start both again.
+          - when: {am.silence: {at: any, covers: *oldAlert, state: active}}
+            say: An Alertmanager has the silence, and this test needs a crash of both. Kill both, wipe both disks, and start both again.
           - say: Start both Alertmanagers.
       - id: c6
         title: The old alert sends a notification
@@ -286,13 +288,17 @@ steps:
       - id: c7
         title: Both have the silence exactly once
         points: 12
-        am.silence: {at: [alertmanager-1, alertmanager-2], match: {instance: "app-old:8080"}, state: active, count: {op: "==", value: 1}}
+        all:
+          - am.silence: {at: [alertmanager-1, alertmanager-2], covers: *oldAlert, state: active, count: {op: "==", value: 1}}
+          - not: {am.silence: {at: any, covers: *otherAlert, state: active}}
         eventually: {within: 15m}
         pass: The silence has a new id, so old links to it no longer work.
         fail:
-          - when: {am.silence: {at: any, match: {instance: "app-old:8080"}, state: active, count: {op: ">", value: 1}}}
+          - when: {am.silence: {at: any, covers: *otherAlert, state: active}}
+            say: A silence hides AppDown of other machines, too. Expire it, and silence only instance="app-old:8080".
+          - when: {am.silence: {at: any, covers: *oldAlert, state: active, count: {op: ">", value: 1}}}
             say: There are several copies now, because each import creates new silences. Expire all but one.
-          - when: {am.silence: {at: any, match: {instance: "app-old:8080"}, state: expired}}
+          - when: {all: [{am.silence: {at: any, covers: *oldAlert, state: expired}}, {not: {am.silence: {at: any, covers: *oldAlert, state: active}}}]}
             say: The silence has expired, and an expired silence cannot be imported. Create a new one.
           - say: There is no silence for app-old:8080 yet. If you saved the file after the crash, it is empty. Create the silence again instead.
       - id: c8
@@ -300,7 +306,7 @@ steps:
         points: 8
         all:
           - am.alert: {at: [alertmanager-1, alertmanager-2], match: {instance: "app-old:8080"}, state: suppressed}
-          - am.silence: {at: any, match: {instance: "app-old:8080"}, state: active} # not by a silence for everything
+          - not: {am.silence: {at: any, covers: *otherAlert, state: active}}
         eventually: {within: 15m}
         pass: The alert is still firing, but nobody is notified.
         fail:

@@ -25,6 +25,10 @@ texts:
     de: alertmanager-2 hat die Silence
   - en: An alert is firing, too. Watch which of the two reaches the new machine first.
     de: Außerdem feuert ein Alarm. Achte darauf, was von beidem zuerst auf der neuen Maschine ankommt.
+  - en: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence.
+    de: Eine Silence verbirgt den Alarm AppDown, und diese Übung braucht seine Benachrichtigungen. Beende diese Silence.
+  - en: There is a silence, but not for alertname="Backup". Compare its matcher letter by letter.
+    de: Es gibt eine Silence, aber nicht für alertname="Backup". Vergleiche ihren Matcher Buchstabe für Buchstabe.
   - en: There is no active silence for the alertname Backup, with a capital B.
     de: Es gibt keine aktive Silence für den alertname Backup, mit großem B.
   - en: Start the new Alertmanager
@@ -91,8 +95,8 @@ texts:
     de: Es kommt keine Benachrichtigung
   - en: alertmanager-3 found the alert in the notification log, so it did not notify again.
     de: alertmanager-3 fand den Alarm im Benachrichtigungsprotokoll. Deshalb hat er nicht noch einmal benachrichtigt.
-  - en: The webhook received a notification, although nothing has changed for the app. Every running Alertmanager needs the alerts of both Prometheus servers.
-    de: Der Webhook hat eine Benachrichtigung erhalten, obwohl sich bei der App nichts geändert hat. Jeder laufende Alertmanager braucht die Alarme beider Prometheus-Server.
+  - en: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence. Then press “Try this step again”.
+    de: Eine Silence verbirgt den Alarm AppDown, und diese Übung braucht seine Benachrichtigungen. Beende diese Silence. Klick dann auf „Schritt wiederholen“.
   - en: Click at the end of the line with alertmanager-2, press Enter, and type the new line. It needs the same spaces before it.
     de: Klick ans Ende der Zeile mit alertmanager-2, drücke Enter und schreib die neue Zeile. Davor stehen gleich viele Leerzeichen.
   - en: Change the flag of alertmanager-1
@@ -175,10 +179,10 @@ texts:
     de: Der Alarm hatte begonnen, bevor alertmanager-3 im Cluster war. Trotzdem hat alertmanager-3 „resolved“ gesendet.
   - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you start app.
     de: alertmanager-1 läuft und benachrichtigt vielleicht zuerst. Wiederhole den Schritt, und stoppe alertmanager-1, bevor du app startest.
-  - en: alertmanager-3 sent no “resolved”. Check that it is running and that both Prometheus servers have its address.
-    de: alertmanager-3 hat kein „resolved“ gesendet. Er muss laufen, und beide Prometheus-Server brauchen seine Adresse.
   - en: alertmanager-1 was still running and sent “resolved”. Try this step again, and stop alertmanager-1 before you start app.
     de: alertmanager-1 lief noch und hat „resolved“ gesendet. Wiederhole den Schritt und stoppe alertmanager-1, bevor du app startest.
+  - en: alertmanager-3 sent no “resolved” in time. Press “Try this step again”.
+    de: alertmanager-3 hat nicht rechtzeitig „resolved“ gesendet. Klick auf „Schritt wiederholen“.
   - en: Break the app again
     de: Die App fällt wieder aus
   - en: Stop **app**. Now alertmanager-3 has to report a new alert.
@@ -204,7 +208,7 @@ texts:
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“ und stopp nur alertmanager-2.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
-  - en: There is a silence, but not for alertname="Backup". The name has a capital B.
-    de: Es gibt eine Silence, aber nicht für alertname="Backup". Der Name hat ein großes B.
+  - en: The webhook received a notification, although nothing has changed for the app. Press “Try this step again”.
+    de: Der Webhook hat eine Benachrichtigung erhalten, obwohl sich bei der App nichts geändert hat. Klick auf „Schritt wiederholen“.
   - en: alertmanager-1 started without the new address. Change the flag, then restart it once more.
     de: alertmanager-1 ist ohne die neue Adresse gestartet. Ändere das Flag und starte ihn noch einmal neu.

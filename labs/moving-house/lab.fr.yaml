@@ -25,6 +25,10 @@ texts:
     fr: alertmanager-2 a le silence
   - en: An alert is firing, too. Watch which of the two reaches the new machine first.
     fr: Une alerte est firing aussi. Regardez lequel des deux atteint la nouvelle machine en premier.
+  - en: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence.
+    fr: Un silence cache l'alerte AppDown, et cet exercice a besoin de ses notifications. Terminez ce silence.
+  - en: There is a silence, but not for alertname="Backup". Compare its matcher letter by letter.
+    fr: Il y a un silence, mais pas pour alertname="Backup". Comparez son critère lettre par lettre.
   - en: There is no active silence for the alertname Backup, with a capital B.
     fr: Il n'y a pas de silence actif pour l'alertname Backup, avec un B majuscule.
   - en: Start the new Alertmanager
@@ -91,8 +95,8 @@ texts:
     fr: Aucune notification n'arrive
   - en: alertmanager-3 found the alert in the notification log, so it did not notify again.
     fr: alertmanager-3 a trouvé l'alerte dans le journal des notifications, il n'a donc pas notifié de nouveau.
-  - en: The webhook received a notification, although nothing has changed for the app. Every running Alertmanager needs the alerts of both Prometheus servers.
-    fr: Le webhook a reçu une notification, bien que rien n'ait changé pour l'app. Chaque Alertmanager qui tourne a besoin des alertes des deux serveurs Prometheus.
+  - en: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence. Then press “Try this step again”.
+    fr: Un silence cache l'alerte AppDown, et cet exercice a besoin de ses notifications. Terminez ce silence. Cliquez ensuite sur « Recommencer cette étape ».
   - en: Click at the end of the line with alertmanager-2, press Enter, and type the new line. It needs the same spaces before it.
     fr: Cliquez à la fin de la ligne d'alertmanager-2, appuyez sur Entrée et tapez la nouvelle ligne. Il faut les mêmes espaces devant.
   - en: Change the flag of alertmanager-1
@@ -175,10 +179,10 @@ texts:
     fr: L'alerte avait commencé avant qu'alertmanager-3 rejoigne le cluster. alertmanager-3 a pourtant envoyé « resolved ».
   - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you start app.
     fr: alertmanager-1 tourne et peut donc notifier le premier. Recommencez cette étape et arrêtez alertmanager-1 avant de démarrer app.
-  - en: alertmanager-3 sent no “resolved”. Check that it is running and that both Prometheus servers have its address.
-    fr: alertmanager-3 n'a pas envoyé de « resolved ». Vérifiez qu'il tourne et que les deux serveurs Prometheus ont son adresse.
   - en: alertmanager-1 was still running and sent “resolved”. Try this step again, and stop alertmanager-1 before you start app.
     fr: alertmanager-1 tournait encore et a envoyé « resolved ». Recommencez cette étape et arrêtez alertmanager-1 avant de démarrer app.
+  - en: alertmanager-3 sent no “resolved” in time. Press “Try this step again”.
+    fr: alertmanager-3 n'a pas envoyé « resolved » à temps. Cliquez sur « Recommencer cette étape ».
   - en: Break the app again
     fr: L'app retombe en panne
   - en: Stop **app**. Now alertmanager-3 has to report a new alert.
@@ -204,7 +208,7 @@ texts:
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape » et n’arrêtez que alertmanager-2.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
-  - en: There is a silence, but not for alertname="Backup". The name has a capital B.
-    fr: Il y a un silence, mais pas pour alertname="Backup". Le nom a un B majuscule.
+  - en: The webhook received a notification, although nothing has changed for the app. Press “Try this step again”.
+    fr: Le webhook a reçu une notification, bien que rien n'ait changé pour l'app. Cliquez sur « Recommencer cette étape ».
   - en: alertmanager-1 started without the new address. Change the flag, then restart it once more.
     fr: alertmanager-1 a démarré sans la nouvelle adresse. Changez l'option, puis redémarrez-le encore une fois.

@@ -100,12 +100,16 @@ steps:
       - id: c1
         title: alertmanager-2 has the silence
         points: 4
-        am.silence: {at: alertmanager-2, match: {alertname: Backup}, state: active}
+        all:
+          - am.silence: {at: alertmanager-2, covers: {alertname: Backup}, state: active}
+          - not: {am.silence: {at: alertmanager-2, covers: &appDown {alertname: AppDown, job: app, instance: "app:8080", severity: page}, state: active}}
         eventually: {within: 15m}
         pass: An alert is firing, too. Watch which of the two reaches the new machine first.
         fail:
-          - when: {am.silence: {at: any, state: active}}
-            say: There is a silence, but not for alertname="Backup". The name has a capital B.
+          - when: {am.silence: {at: any, covers: *appDown, state: active}}
+            say: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence.
+          - when: {all: [{am.silence: {at: any, state: active}}, {not: {am.silence: {at: alertmanager-2, covers: {alertname: Backup}, state: active}}}]}
+            say: There is a silence, but not for alertname="Backup". Compare its matcher letter by letter.
           - say: There is no active silence for the alertname Backup, with a capital B.
 
   - id: in
@@ -130,11 +134,11 @@ steps:
       - id: c3
         title: alertmanager-3 has the silence
         points: 5
-        am.silence: {at: alertmanager-3, match: {alertname: Backup}, state: active}
+        am.silence: {at: alertmanager-3, covers: {alertname: Backup}, state: active}
         eventually: {within: 15m}
         pass: It was there {{elapsed}} after the start. You did not have to copy any files.
         fail:
-          - when: {not: {am.silence: {at: alertmanager-1, match: {alertname: Backup}, state: active}}}
+          - when: {not: {am.silence: {at: alertmanager-1, covers: {alertname: Backup}, state: active}}}
             say: The silence is no longer active. Create it again.
           - say: alertmanager-3 does not have the silence yet.
 
@@ -187,30 +191,30 @@ steps:
         points: 12
         all:
           - event: {kind: alert.post_ok, at: prometheus-2, to: alertmanager-3}
-          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-3:9093", in_use: true}
-          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-2:9093", in_use: true}
+          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093", in_use: true}
+          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093", in_use: true}
           - metric: {at: [prometheus-1, prometheus-2], name: prometheus_notifications_alertmanagers_discovered, op: "==", value: 3}
         eventually: {within: 15m}
         pass: alertmanager-3 receives every alert, and alertmanager-2 still does.
         fail:
           - when: {any: [{metric: {at: prometheus-1, name: prometheus_config_last_reload_successful, op: "==", value: 0}}, {metric: {at: prometheus-2, name: prometheus_config_last_reload_successful, op: "==", value: 0}}]}
             say: A Prometheus refused its file and keeps the old configuration. Its log names the line with the mistake.
-          - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-3:9094"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-3:9094"}}]}
+          - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9094"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9094"}}]}
             say: Port 9094 is for gossip between Alertmanagers. Alerts that are sent there are lost. Use port 9093.
           - when:
               any:
                 - all:
-                    - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-3:9093", in_use: true}
-                    - not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-2:9093"}}
+                    - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093", in_use: true}
+                    - not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}}
                 - all:
-                    - config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-3:9093", in_use: true}
-                    - not: {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-2:9093"}}
+                    - config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093", in_use: true}
+                    - not: {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}}
             say: A Prometheus no longer sends alerts to alertmanager-2, which is still running. It will soon send a false “resolved” if the other Prometheus does the same. Put its address back and reload.
-          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-3:9093", in_use: true}}
+          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093", in_use: true}}
             say: Both Prometheus servers use the new file. Wait until both have sent their alerts again.
-          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-3:9093"}}
+          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}
             say: Both files are right. Press “Reload” on both, and wait until both have sent their alerts again.
-          - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-3:9093"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-3:9093"}}]}
+          - when: {any: [{config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}, {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093"}}]}
             say: Only one Prometheus has the new address. Add it to the other one, too.
           - say: No Prometheus has the address of alertmanager-3 yet.
       - id: c12
@@ -218,14 +222,17 @@ steps:
         points: 4
         any:
           - notification: {receiver: webhook}
+          - am.silence: {at: any, covers: *appDown, state: active}
           - node: {name: [alertmanager-1, alertmanager-2, alertmanager-3], state: away}
         never: {until: {workshop: 150s, classroom: 32s}}
         guard: true
         pass: alertmanager-3 found the alert in the notification log, so it did not notify again.
         fail:
+          - when: {am.silence: {at: any, covers: *appDown, state: active}}
+            say: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence. Then press “Try this step again”.
           - when: {node: {name: [alertmanager-1, alertmanager-2, alertmanager-3], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
-          - say: The webhook received a notification, although nothing has changed for the app. Every running Alertmanager needs the alerts of both Prometheus servers.
+          - say: The webhook received a notification, although nothing has changed for the app. Press “Try this step again”.
     hints:
       - {after: 60s, say: "Click at the end of the line with alertmanager-2, press Enter, and type the new line. It needs the same spaces before it."}
 
@@ -246,13 +253,13 @@ steps:
       - id: c6
         title: alertmanager-1 has the new address
         points: 5
-        config: {at: alertmanager-1, flag: cluster.peer, has: "alertmanager-3:9094", in_use: true}
+        config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-3:9094", in_use: true}
         eventually: {within: 15m}
         pass: At its next start, it asks an Alertmanager that is still there.
         fail:
-          - when: {config: {at: alertmanager-1, flag: cluster.peer, has: "alertmanager-3:9094"}}
+          - when: {config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-3:9094"}}
             say: You changed the flag, but alertmanager-1 is still running with the old one. Press “Restart”.
-          - when: {config: {at: alertmanager-1, flag: cluster.peer, has: "alertmanager-3:9093"}}
+          - when: {config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-3:9093"}}
             say: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
           - when: {node: {name: alertmanager-2, state: stopped}}
             say: alertmanager-2 is stopped already, and alertmanager-1 still has its address. It may be alone after its next start. Change the flag.
@@ -264,7 +271,7 @@ steps:
         points: 3
         all:
           - am.cluster: {at: [alertmanager-1, alertmanager-3], status: ready}
-          - config: {at: alertmanager-1, flag: cluster.peer, has: "alertmanager-3:9094", in_use: true}
+          - config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-3:9094", in_use: true}
         eventually: {within: 15m}
         pass: It may notify again.
         fail:
@@ -298,11 +305,14 @@ steps:
         points: 8
         any:
           - notification: {receiver: webhook}
+          - am.silence: {at: any, covers: *appDown, state: active}
           - node: {name: [alertmanager-1, alertmanager-2, alertmanager-3], state: away}
         never: {until: {workshop: 2m, classroom: 16s}}
         guard: true
         pass: The other two have the notification log, so they know that the webhook was notified.
         fail:
+          - when: {am.silence: {at: any, covers: *appDown, state: active}}
+            say: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence. Then press “Try this step again”.
           - when: {node: {name: [alertmanager-1, alertmanager-2, alertmanager-3], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”, and stop only alertmanager-2.
           - say: The webhook received a notification. Try this step again, and stop only alertmanager-2.
@@ -326,8 +336,8 @@ steps:
         title: Both have only the two current addresses
         points: 4
         all:
-          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-1:9093", in_use: true}
-          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-3:9093", in_use: true}
+          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-1:9093", in_use: true}
+          - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-3:9093", in_use: true}
           - not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-2}}
           - not: {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-2}}
           - metric: {at: [prometheus-1, prometheus-2], name: prometheus_notifications_alertmanagers_discovered, op: "==", value: 2}
@@ -389,11 +399,13 @@ steps:
         tolerance: 3s
         pass: The alert had started before alertmanager-3 joined the cluster. alertmanager-3 still sent “resolved” for it.
         fail:
+          - when: {am.silence: {at: any, covers: *appDown, state: active}}
+            say: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence. Then press “Try this step again”.
           - when: {node: {name: [alertmanager-1, app], state: running}}
             say: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you start app.
           - when: {notification: {receiver: webhook, status: resolved, from: alertmanager-1}}
             say: alertmanager-1 was still running and sent “resolved”. Try this step again, and stop alertmanager-1 before you start app.
-          - say: alertmanager-3 sent no “resolved”. Check that it is running and that both Prometheus servers have its address.
+          - say: alertmanager-3 sent no “resolved” in time. Press “Try this step again”.
 
   - id: ring
     title: Break the app again
@@ -412,6 +424,8 @@ steps:
         tolerance: 2s
         pass: It came {{elapsed}} after the stop. The move is complete.
         fail:
+          - when: {am.silence: {at: any, covers: *appDown, state: active}}
+            say: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence. Then press “Try this step again”.
           - when: {node: {name: alertmanager-1, state: running}}
             say: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
           - say: "The webhook received {{count}} notifications from alertmanager-3. Exactly 1 is right."

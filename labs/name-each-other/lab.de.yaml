@@ -81,8 +81,8 @@ texts:
     de: 'Beide sind bereit, und jeder sieht 1 Mitglied: sich selbst.'
   - en: alertmanager-1 is running, so the other two find each other there. Stop it, kill the other two, and start them again.
     de: alertmanager-1 läuft, und dort finden sich die anderen zwei. Stoppe ihn, schieß die anderen ab und starte sie wieder.
-  - en: They found each other, because one of them was still running. Kill both before you start one of them again.
-    de: Sie haben einander gefunden, weil einer noch lief. Schieß beide ab, bevor du einen wieder startest.
+  - en: They have found each other. This test needs the old flags, and both down at the same time. Kill both before you start one of them again.
+    de: Sie haben einander gefunden. Für diesen Test brauchen sie die alten Flags und müssen gleichzeitig aus sein. Schieß beide ab, bevor du einen wieder startest.
   - en: alertmanager-1 must be stopped while the other two start.
     de: alertmanager-1 muss gestoppt sein, während die anderen zwei starten.
   - en: They found each other, so neither of them is alone.
@@ -107,8 +107,8 @@ texts:
     de: Die zwei haben einander gefunden, also hat einer nicht benachrichtigt. Wiederhole den Schritt.
   - en: You stopped app-2. Start it again, then stop app-1.
     de: Du hast app-2 gestoppt. Starte sie wieder und stoppe dann app-1.
-  - en: The webhook received {{count}} notifications about app-1. Both Alertmanagers must be running.
-    de: Der Webhook hat {{count}} Benachrichtigungen über app-1 erhalten. Beide Alertmanager müssen laufen.
+  - en: The webhook received {{count}} notifications about app-1. Press “Try this step again”.
+    de: Der Webhook hat {{count}} Benachrichtigungen über app-1 erhalten. Klick auf „Schritt wiederholen“.
   - en: Switch off the power again
     de: Der Strom fällt noch einmal aus
   - en: Now you repair the cluster. You have seen that restarting one after the other hides the mistake. So kill **alertmanager-2** and **alertmanager-3** again, before you start one of them.

@@ -81,8 +81,8 @@ texts:
     fr: Les deux sont prêts, et chacun ne voit que 1 membre, lui-même.
   - en: alertmanager-1 is running, so the other two find each other there. Stop it, kill the other two, and start them again.
     fr: alertmanager-1 tourne, et les deux autres se retrouvent chez lui. Arrêtez-le, tuez les deux autres et redémarrez-les.
-  - en: They found each other, because one of them was still running. Kill both before you start one of them again.
-    fr: Ils se sont retrouvés, car l'un tournait encore. Tuez les deux avant d'en redémarrer un.
+  - en: They have found each other. This test needs the old flags, and both down at the same time. Kill both before you start one of them again.
+    fr: Ils se sont trouvés. Ce test demande les anciennes options, et que les deux soient arrêtés en même temps. Tuez les deux avant d'en redémarrer un.
   - en: alertmanager-1 must be stopped while the other two start.
     fr: alertmanager-1 doit être arrêté pendant que les deux autres démarrent.
   - en: They found each other, so neither of them is alone.
@@ -107,8 +107,8 @@ texts:
     fr: Les deux se sont retrouvés, l'un n'a donc pas notifié. Recommencez cette étape.
   - en: You stopped app-2. Start it again, then stop app-1.
     fr: Vous avez arrêté app-2. Redémarrez-la, puis arrêtez app-1.
-  - en: The webhook received {{count}} notifications about app-1. Both Alertmanagers must be running.
-    fr: Le webhook a reçu {{count}} notifications sur app-1. Les deux Alertmanagers doivent tourner.
+  - en: The webhook received {{count}} notifications about app-1. Press “Try this step again”.
+    fr: Le webhook a reçu {{count}} notifications sur app-1. Cliquez sur « Recommencer cette étape ».
   - en: Switch off the power again
     fr: Couper encore le courant
   - en: Now you repair the cluster. You have seen that restarting one after the other hides the mistake. So kill **alertmanager-2** and **alertmanager-3** again, before you start one of them.

@@ -191,7 +191,7 @@ steps:
           - when: {node: {name: alertmanager-1, state: running}}
             say: alertmanager-1 is running, so the other two find each other there. Stop it, kill the other two, and start them again.
           - when: {am.cluster: {at: [alertmanager-2, alertmanager-3], members: 2}}
-            say: They found each other, because one of them was still running. Kill both before you start one of them again.
+            say: They have found each other. This test needs the old flags, and both down at the same time. Kill both before you start one of them again.
           - say: They are not both running yet. Start the other one, too.
       - id: c5
         title: They stay alone
@@ -228,7 +228,7 @@ steps:
             say: The two found each other, so one of them did not notify. Try this step again.
           - when: {all: [{node: {name: app-2, state: stopped}}, {node: {name: app-1, state: running}}]}
             say: You stopped app-2. Start it again, then stop app-1.
-          - say: "The webhook received {{count}} notifications about app-1. Both Alertmanagers must be running."
+          - say: The webhook received {{count}} notifications about app-1. Press “Try this step again”.
 
   - id: dark-again
     title: Switch off the power again
@@ -276,18 +276,21 @@ steps:
         title: Each one knows the other's address
         points: 10
         all:
-          - config: {at: alertmanager-2, flag: cluster.peer, has: "alertmanager-3:9094", in_use: true}
-          - config: {at: alertmanager-3, flag: cluster.peer, has: "alertmanager-2:9094", in_use: true}
+          - config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-3:9094", in_use: true}
+          - config: {at: alertmanager-3, flag: cluster.peer, equals: "alertmanager-2:9094", in_use: true}
         eventually: {within: 15m}
         pass: Whichever starts first, the other one asks it.
         fail:
-          - when: {any: [{config: {at: alertmanager-2, flag: cluster.peer, has: "alertmanager-2:"}}, {config: {at: alertmanager-3, flag: cluster.peer, has: "alertmanager-3:"}}]}
+          - when:
+              any:
+                - all: [{config: {at: alertmanager-2, flag: cluster.peer, has: "alertmanager-2:"}}, {not: {config: {at: alertmanager-2, flag: cluster.peer, has: "alertmanager-3:"}}}]
+                - all: [{config: {at: alertmanager-3, flag: cluster.peer, has: "alertmanager-3:"}}, {not: {config: {at: alertmanager-3, flag: cluster.peer, has: "alertmanager-2:"}}}]
             say: One Alertmanager has its own address as a peer. It needs the address of the other one.
           - when: {any: [{config: {at: alertmanager-2, flag: cluster.peer, has: ":9093"}}, {config: {at: alertmanager-3, flag: cluster.peer, has: ":9093"}}]}
             say: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
-          - when: {all: [{config: {at: alertmanager-2, flag: cluster.peer, has: "alertmanager-3:9094"}}, {config: {at: alertmanager-3, flag: cluster.peer, has: "alertmanager-2:9094"}}]}
+          - when: {all: [{config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-3:9094"}}, {config: {at: alertmanager-3, flag: cluster.peer, equals: "alertmanager-2:9094"}}]}
             say: The flags are right, but they are not in use yet. Kill both Alertmanagers if they are running, then start both.
-          - when: {any: [{config: {at: alertmanager-2, flag: cluster.peer, has: "alertmanager-3:9094"}}, {config: {at: alertmanager-3, flag: cluster.peer, has: "alertmanager-2:9094"}}]}
+          - when: {any: [{config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-3:9094"}}, {config: {at: alertmanager-3, flag: cluster.peer, equals: "alertmanager-2:9094"}}]}
             say: Only one of them knows the other's address. That fails as soon as the other one has to ask first. Add the missing address.
           - when: {event: {kind: node.started, node_kind: alertmanager}}
             say: You started an Alertmanager with its old flags. Add the addresses, then kill both and start them again.

@@ -148,8 +148,8 @@ texts:
     de: '{{from}} hat sie {{elapsed}} nach dem Stopp des Shops gesendet.'
   - en: 'Notifications so far: {{count}}. Exactly 1 is right. Wait until shop is running again and “resolved” has arrived.'
     de: 'Benachrichtigungen bisher: {{count}}. Genau 1 ist richtig. Warte, bis shop wieder läuft und „resolved“ angekommen ist.'
-  - en: The webhook received {{count}} notifications about the shop. Repair every node that has the mistake, and play the outage again.
-    de: Der Webhook hat {{count}} Benachrichtigungen über den Shop erhalten. Repariere jeden Knoten, der den Fehler hat, und spiel den Ausfall noch einmal ab.
+  - en: "The webhook received “firing” {{count}}× instead of once. Repair every node that has the mistake, and play the outage again. A “firing” after “resolved” has another cause: after a reload, the Alertmanagers can flush at different moments. Then press “Try this step again”, and repair all nodes before you play."
+    de: "Der Webhook bekam {{count}}× „firing“ statt einmal. Repariere jeden Knoten, der den Fehler hat, und spiel den Ausfall noch einmal ab. Ein „firing“ nach „resolved“ hat eine andere Ursache: Nach dem Neuladen können die Alertmanager zu verschiedenen Zeiten flushen. Klick dann auf „Schritt wiederholen“ und repariere alle Knoten, bevor du abspielst."
   - en: The shop is running again
     de: Der Shop läuft wieder
   - en: The outage is over.

@@ -148,8 +148,8 @@ texts:
     fr: '{{from}} l''a envoyée {{elapsed}} après l''arrêt de la boutique.'
   - en: 'Notifications so far: {{count}}. Exactly 1 is right. Wait until shop is running again and “resolved” has arrived.'
     fr: 'Notifications reçues : {{count}}. Il en faut exactement 1. Attendez que shop tourne de nouveau et que « resolved » soit arrivé.'
-  - en: The webhook received {{count}} notifications about the shop. Repair every node that has the mistake, and play the outage again.
-    fr: Le webhook a reçu {{count}} notifications sur la boutique. Réparez chaque nœud qui a l'erreur et rejouez la panne.
+  - en: "The webhook received “firing” {{count}}× instead of once. Repair every node that has the mistake, and play the outage again. A “firing” after “resolved” has another cause: after a reload, the Alertmanagers can flush at different moments. Then press “Try this step again”, and repair all nodes before you play."
+    fr: "Le webhook a reçu « firing » {{count}}× au lieu d'une fois. Réparez chaque nœud qui a l'erreur et rejouez la panne. Un « firing » après « resolved » a une autre cause : après un rechargement, les Alertmanagers peuvent faire leur flush à des moments différents. Cliquez alors sur « Recommencer cette étape » et réparez tous les nœuds avant de jouer."
   - en: The shop is running again
     fr: La boutique tourne de nouveau
   - en: The outage is over.

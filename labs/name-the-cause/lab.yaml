@@ -152,7 +152,7 @@ steps:
         title: More than one notification
         points: 3
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
-        count: {min: 2, max: 20, window: {workshop: [20s, 160s], classroom: [2s, 18s]}}
+        count: {min: 2, max: 20, window: {workshop: [20s, 255s], classroom: [2s, 26s]}}
         pass: "The webhook received {{count}} notifications. The first and the last were {{apart}} apart, and that is your first clue."
         fail:
           - when: {any: [{event: {kind: config.changed}}, {event: {kind: flags.changed}}]}
@@ -358,13 +358,14 @@ steps:
         title: Exactly one notification
         points: 15
         notification: {receiver: webhook, status: firing, match: {instance: "shop:8080"}}
-        count: {min: 1, max: 1, window: {workshop: [30s, 150s], classroom: [3s, 15s]}}
+        # Until the last Alertmanager has had its turn after the outage: scrape, evaluation, group_interval, peer timeout.
+        count: {min: 1, max: 1, window: {workshop: [30s, 255s], classroom: [3s, 26s]}}
         tolerance: {workshop: 5s, classroom: 1s}
         pass: "{{from}} sent it {{elapsed}} after the stop of the shop."
         fail:
           - when: {all: [{event: {kind: node.stopped, at: shop}}, {not: {event: {kind: node.started, at: shop}}}]}
             say: "Notifications so far: {{count}}. Exactly 1 is right. Wait until shop is running again and “resolved” has arrived."
-          - say: "The webhook received {{count}} notifications about the shop. Repair every node that has the mistake, and play the outage again."
+          - say: "The webhook received “firing” {{count}}× instead of once. Repair every node that has the mistake, and play the outage again. A “firing” after “resolved” has another cause: after a reload, the Alertmanagers can flush at different moments. Then press “Try this step again”, and repair all nodes before you play."
       - id: c6
         title: The shop is running again
         points: 5
@@ -379,7 +380,7 @@ steps:
         title: All other programs were running
         points: 0
         node: {name: [alertmanager-1, alertmanager-2, prometheus-1, prometheus-2], state: running}
-        always: {for: {workshop: 150s, classroom: 15s}}
+        always: {for: {workshop: 255s, classroom: 26s}}
         guard: true
         pass: All programs kept running, so you did not just switch something off.
         fail:

@@ -67,8 +67,8 @@ texts:
     de: Eine App ist ausgefallen, und es gibt zwei Alarme darüber.
   - en: A server already removes the label from its alerts. That comes later. Press “Try this step again”.
     de: Ein Server entfernt das Label schon aus seinen Alarmen. Das kommt erst später. Klick auf „Schritt wiederholen“.
-  - en: No notification with two alerts has arrived. Both Prometheus servers have to be running.
-    de: Keine Benachrichtigung mit zwei Alarmen ist angekommen. Beide Prometheus-Server müssen laufen.
+  - en: No notification with two alerts has arrived. Press “Try this step again”.
+    de: Keine Benachrichtigung mit zwei Alarmen ist angekommen. Klick auf „Schritt wiederholen“.
   - en: Compare the two alerts
     de: Die beiden Alarme vergleichen
   - en: |-
@@ -163,8 +163,8 @@ texts:
     de: Die Benachrichtigung nennt einen Alarm
   - en: One app has failed, and there is one alert about it.
     de: Eine App ist ausgefallen, und es gibt einen Alarm darüber.
-  - en: No notification with a single alert has arrived. Both Prometheus servers and both Alertmanagers have to be running.
-    de: Keine Benachrichtigung mit einem einzigen Alarm ist angekommen. Beide Prometheus-Server und beide Alertmanager müssen laufen.
+  - en: No notification with a single alert has arrived. Press “Try this step again”.
+    de: Keine Benachrichtigung mit einem einzigen Alarm ist angekommen. Klick auf „Schritt wiederholen“.
   - en: |-
       Here both alerts shared one notification, because of `group_by: [alertname]`. That hides the duplicate. If you group by all labels, every notification arrives twice.
 

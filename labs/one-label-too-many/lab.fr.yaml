@@ -67,8 +67,8 @@ texts:
     fr: Une application est en panne, et il y a deux alertes à son sujet.
   - en: A server already removes the label from its alerts. That comes later. Press “Try this step again”.
     fr: Un serveur retire déjà le label de ses alertes. Cela vient plus tard. Cliquez sur « Recommencer cette étape ».
-  - en: No notification with two alerts has arrived. Both Prometheus servers have to be running.
-    fr: Aucune notification avec deux alertes n'est arrivée. Les deux serveurs Prometheus doivent tourner.
+  - en: No notification with two alerts has arrived. Press “Try this step again”.
+    fr: Aucune notification avec deux alertes n'est arrivée. Cliquez sur « Recommencer cette étape ».
   - en: Compare the two alerts
     fr: Comparer les deux alertes
   - en: |-
@@ -163,8 +163,8 @@ texts:
     fr: La notification nomme une alerte
   - en: One app has failed, and there is one alert about it.
     fr: Une application est en panne, et il y a une alerte à son sujet.
-  - en: No notification with a single alert has arrived. Both Prometheus servers and both Alertmanagers have to be running.
-    fr: Aucune notification avec une seule alerte n'est arrivée. Les deux serveurs Prometheus et les deux Alertmanagers doivent tourner.
+  - en: No notification with a single alert has arrived. Press “Try this step again”.
+    fr: Aucune notification avec une seule alerte n'est arrivée. Cliquez sur « Recommencer cette étape ».
   - en: |-
       Here both alerts shared one notification, because of `group_by: [alertname]`. That hides the duplicate. If you group by all labels, every notification arrives twice.
 

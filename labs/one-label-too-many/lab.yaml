@@ -140,7 +140,7 @@ steps:
         fail:
           - when: {config: {at: any, file: /etc/prometheus/prometheus.yml, path: alerting, has: replica}}
             say: A server already removes the label from its alerts. That comes later. Press “Try this step again”.
-          - say: No notification with two alerts has arrived. Both Prometheus servers have to be running.
+          - say: No notification with two alerts has arrived. Press “Try this step again”.
 
   - id: compare
     title: Compare the two alerts
@@ -229,10 +229,10 @@ steps:
         eventually: {within: 30m}
         pass: The store still knows where each sample comes from.
         fail:
-          - when: # a file that cannot be read has no labels either
+          - when:
               all:
+                - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml} # a file that cannot be read has no labels either
                 - not: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, has: replica}}
-                - metric: {at: [prometheus-1, prometheus-2], name: prometheus_config_last_reload_successful, op: "==", value: 1}
             say: Without “external_labels” the common store cannot tell the two servers apart. Put the label back, and drop it from alerts only.
       - id: gone
         title: The app is back, and its alerts are resolved
@@ -287,7 +287,7 @@ steps:
         tolerance: 3s
         pass: One app has failed, and there is one alert about it.
         fail:
-          - say: No notification with a single alert has arrived. Both Prometheus servers and both Alertmanagers have to be running.
+          - say: No notification with a single alert has arrived. Press “Try this step again”.
 
 finish:
   text: |-

@@ -17,10 +17,10 @@ texts:
     de: Zahl der Zeitreihen
   - en: How many series does the store have for this app?
     de: Wie viele Zeitreihen hat der Speicher für diese App?
-  - en: Two servers send samples. Now compare the labels that they send.
-    de: Zwei Server senden Messwerte. Vergleiche jetzt die Labels, die sie senden.
-  - en: Right. Both servers send exactly the same labels, so the store treats them as one series.
-    de: Richtig. Beide Server senden genau dieselben Labels, also ist es für den Speicher eine einzige Zeitreihe.
+  - en: The store gives another answer. Select store, and enter the expression again.
+    de: Der Speicher gibt eine andere Antwort. Wähle store aus und gib den Ausdruck noch einmal ein.
+  - en: Right. The store makes one series of all samples that have the same labels, whichever server sends them.
+    de: Richtig. Der Speicher macht eine Zeitreihe aus allen Messwerten mit denselben Labels, egal welcher Server sie sendet.
   - en: Find the error
     de: Den Fehler finden
   - en: This store accepts a sample only if it is newer than the last one of its series. Open *Log* of **prometheus-1**, then of **prometheus-2**. One of them keeps getting an error from the store.
@@ -61,12 +61,14 @@ texts:
     de: Der Server hat seine neue Datei abgelehnt und benutzt weiter die alte. Sein Log nennt die Zeile mit dem Fehler.
   - en: Both servers now have their own label. The store needs about 20 seconds of samples from each.
     de: Beide Server haben jetzt ihr eigenes Label. Der Speicher braucht von jedem etwa 20 Sekunden lang Messwerte.
-  - en: Both servers have the same replica label, so their samples still end up in one series. Give them different values.
-    de: Beide Server haben dasselbe Label replica, also landen ihre Messwerte weiter in einer Zeitreihe. Gib ihnen verschiedene Werte.
-  - en: One server sends a replica label. The other one needs one too.
-    de: Ein Server sendet ein Label replica. Der andere braucht auch eines.
-  - en: The store has not received two complete series. Check that external_labels is below global on both servers, and reload them.
-    de: Der Speicher hat keine zwei vollständigen Zeitreihen bekommen. Prüfe, ob external_labels auf beiden Servern unter global steht, und lade sie neu.
+  - en: Both files have the same external labels, so the samples still end up in one series. Give them different values.
+    de: Beide Dateien haben dieselben externen Labels, also landen die Messwerte weiter in einer Zeitreihe. Gib ihnen verschiedene Werte.
+  - en: Both files have a label, but a server has not read its file yet. Press “Reload” on both.
+    de: Beide Dateien haben ein Label, aber ein Server hat seine Datei noch nicht gelesen. Klick bei beiden auf „Neu laden“.
+  - en: Only one file has external_labels below global. The other one needs them, too.
+    de: Nur eine Datei hat external_labels unter global. Die andere braucht sie auch.
+  - en: The store has not received two complete series. Press “Try this step again”.
+    de: Der Speicher hat keine zwei vollständigen Zeitreihen bekommen. Klick auf „Schritt wiederholen“.
   - en: One answer from two series
     de: Eine Antwort aus zwei Zeitreihen
   - en: The store now has two series for one app. A dashboard should show a single line, even while one of the servers is down.

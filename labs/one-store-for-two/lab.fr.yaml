@@ -17,10 +17,10 @@ texts:
     fr: Nombre de séries
   - en: How many series does the store have for this app?
     fr: Combien de séries le stockage a-t-il pour cette app ?
-  - en: Two servers send samples. Now compare the labels that they send.
-    fr: Deux serveurs envoient des échantillons. Comparez maintenant les labels qu'ils envoient.
-  - en: Right. Both servers send exactly the same labels, so the store treats them as one series.
-    fr: 'Exact. Les deux serveurs envoient exactement les mêmes labels : pour le stockage, c''est une seule série.'
+  - en: The store gives another answer. Select store, and enter the expression again.
+    fr: Le stockage donne une autre réponse. Sélectionnez store et saisissez de nouveau l'expression.
+  - en: Right. The store makes one series of all samples that have the same labels, whichever server sends them.
+    fr: Exact. Le stockage fait une seule série de tous les échantillons qui ont les mêmes labels, quel que soit le serveur qui les envoie.
   - en: Find the error
     fr: Trouver l'erreur
   - en: This store accepts a sample only if it is newer than the last one of its series. Open *Log* of **prometheus-1**, then of **prometheus-2**. One of them keeps getting an error from the store.
@@ -61,12 +61,14 @@ texts:
     fr: Le serveur a refusé son nouveau fichier et utilise toujours l'ancien. Son journal indique la ligne de l'erreur.
   - en: Both servers now have their own label. The store needs about 20 seconds of samples from each.
     fr: Les deux serveurs ont maintenant chacun leur label. Le stockage a besoin d'environ 20 secondes d'échantillons de chacun.
-  - en: Both servers have the same replica label, so their samples still end up in one series. Give them different values.
-    fr: Les deux serveurs ont le même label replica, leurs échantillons finissent donc toujours dans une seule série. Donnez-leur des valeurs différentes.
-  - en: One server sends a replica label. The other one needs one too.
-    fr: Un serveur envoie un label replica. Il en faut un à l'autre aussi.
-  - en: The store has not received two complete series. Check that external_labels is below global on both servers, and reload them.
-    fr: Le stockage n'a pas reçu deux séries complètes. Vérifiez que external_labels est sous global sur les deux serveurs, et rechargez-les.
+  - en: Both files have the same external labels, so the samples still end up in one series. Give them different values.
+    fr: Les deux fichiers ont les mêmes labels externes, les échantillons finissent donc toujours dans une seule série. Donnez-leur des valeurs différentes.
+  - en: Both files have a label, but a server has not read its file yet. Press “Reload” on both.
+    fr: Les deux fichiers ont un label, mais un serveur n'a pas encore lu son fichier. Cliquez sur « Recharger » pour les deux.
+  - en: Only one file has external_labels below global. The other one needs them, too.
+    fr: Un seul fichier a external_labels sous global. L'autre en a besoin aussi.
+  - en: The store has not received two complete series. Press “Try this step again”.
+    fr: Le stockage n'a pas reçu deux séries complètes. Cliquez sur « Recommencer cette étape ».
   - en: One answer from two series
     fr: Une réponse à partir de deux séries
   - en: The store now has two series for one app. A dashboard should show a single line, even while one of the servers is down.

@@ -58,11 +58,16 @@ steps:
         answer:
           id: series
           ask: How many series does the store have for this app?
-          choices: ["1", "2"]
+          choices: ["1", "2", "3"]
           is: "1"
+          instead: # where the servers have got their labels already
+            "2": {prom.query: {at: store, expr: 'count(up{job="app"})', op: "==", value: 2}}
+            "3": {prom.query: {at: store, expr: 'count(up{job="app"})', op: "==", value: 3}}
           wrong:
-            "2": Two servers send samples. Now compare the labels that they send.
-        pass: Right. Both servers send exactly the same labels, so the store treats them as one series.
+            "1": The store gives another answer. Select store, and enter the expression again.
+            "2": The store gives another answer. Select store, and enter the expression again.
+            "3": The store gives another answer. Select store, and enter the expression again.
+        pass: Right. The store makes one series of all samples that have the same labels, whichever server sends them.
 
   - id: quarrel
     title: Find the error
@@ -114,22 +119,29 @@ steps:
         title: Two complete series
         points: 45
         # Both at the same time: a renamed server leaves its old series behind, which can still be queried.
-        prom.query: {at: store, expr: 'count(count_over_time(up{job="app", replica!=""}[10s] offset 8s) >= 4)', op: "==", value: 2}
+        # “unless” leaves out the series without a label of its sender. That label may have any name.
+        prom.query:
+          at: store
+          expr: 'count(count_over_time(up{job="app"}[10s] offset 8s) >= 4 unless count by (job, instance) (up{job="app"}))'
+          op: "=="
+          value: 2
         eventually: {within: 30m}
         pass: The store has one series for each server, and no samples are missing.
         fail:
           - when: {all: [{event: {kind: config.reloaded, match: {ok: "false"}}}, {not: {event: {kind: config.reloaded, match: {ok: "true"}}}}]}
             say: The server rejected its new file and still uses the old one. Its log names the line with the mistake.
-          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels.replica, differs: true, in_use: true}}
+          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, differs: true, in_use: true}}
             say: Both servers now have their own label. The store needs about 20 seconds of samples from each.
           - when:
               all:
-                - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels.replica}
-                - not: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels.replica, differs: true}}
-            say: Both servers have the same replica label, so their samples still end up in one series. Give them different values.
-          - when: {prom.query: {at: store, expr: 'count(count by (replica) (up{job="app", replica!=""}))', op: ">=", value: 1}}
-            say: One server sends a replica label. The other one needs one too.
-          - say: The store has not received two complete series. Check that external_labels is below global on both servers, and reload them.
+                - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels}
+                - not: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, differs: true}}
+            say: Both files have the same external labels, so the samples still end up in one series. Give them different values.
+          - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels}}
+            say: Both files have a label, but a server has not read its file yet. Press “Reload” on both.
+          - when: {config: {at: any, file: /etc/prometheus/prometheus.yml, path: global.external_labels}}
+            say: Only one file has external_labels below global. The other one needs them, too.
+          - say: The store has not received two complete series. Press “Try this step again”.
 
   - id: question
     title: One answer from two series

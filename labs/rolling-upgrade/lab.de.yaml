@@ -27,14 +27,14 @@ texts:
     de: '{{from}} hat die Benachrichtigung {{elapsed}} nach dem Stopp gesendet.'
   - en: You stopped app-2. This step needs app-1. Start app-2 again, then stop app-1.
     de: Du hast app-2 gestoppt. Hier geht es um app-1. Starte app-2 wieder und stoppe dann app-1.
-  - en: No notification about AppDown arrived. Check that at least one Prometheus and one Alertmanager are running.
-    de: Es kam keine Benachrichtigung über AppDown. Mindestens ein Prometheus und ein Alertmanager müssen laufen.
+  - en: No notification about AppDown arrived. Press “Try this step again”.
+    de: Es kam keine Benachrichtigung über AppDown. Klick auf „Schritt wiederholen“.
   - en: Both Alertmanagers hold back PageSlow
     de: Beide Alertmanager halten PageSlow zurück
   - en: PageSlow is firing, but nobody is notified. One notification is enough for one problem.
     de: PageSlow feuert, aber niemand wird benachrichtigt. Für ein Problem reicht eine Benachrichtigung.
-  - en: PageSlow is not suppressed on both Alertmanagers. Check that all Prometheus servers and Alertmanagers are running.
-    de: PageSlow ist nicht auf beiden Alertmanagern unterdrückt. Alle Prometheus-Server und Alertmanager müssen laufen.
+  - en: PageSlow is not suppressed on both Alertmanagers. Press “Try this step again”.
+    de: PageSlow ist nicht auf beiden Alertmanagern unterdrückt. Klick auf „Schritt wiederholen“.
   - en: What will the webhook receive?
     de: Was bekommt der Webhook?
   - en: Tonight both Alertmanagers get a new version. You restart them one after the other, so one is always running. **app-1** is still down.
@@ -59,8 +59,8 @@ texts:
     de: AppDown kommt bei alertmanager-2 an
   - en: The next AppDown follows in {{slow}}. Until then, only PageSlow arrives.
     de: Das nächste AppDown folgt in {{slow}}. Bis dahin kommt nur PageSlow.
-  - en: AppDown did not arrive. Check that app-1 is stopped, and that alertmanager-2 and a Prometheus are running.
-    de: AppDown ist nicht angekommen. app-1 muss gestoppt sein, alertmanager-2 und ein Prometheus müssen laufen.
+  - en: AppDown did not arrive. Press “Try this step again”.
+    de: AppDown ist nicht angekommen. Klick auf „Schritt wiederholen“.
   - en: Restart at the wrong moment
     de: Im falschen Moment neu starten
   - en: The lab pauses by itself when AppDown has just arrived at **alertmanager-2**. Restart **alertmanager-2** then, and press *Continue*. Watch what the webhook receives.
@@ -79,8 +79,8 @@ texts:
     de: Du hast alertmanager-1 neu gestartet. Wiederhole den Schritt, und nimm alertmanager-2.
   - en: You restarted alertmanager-1 as well, so it may have sent PageSlow first. Try this step again, and restart only alertmanager-2.
     de: Du hast auch alertmanager-1 neu gestartet. Vielleicht hat er PageSlow zuerst gesendet. Wiederhole den Schritt, und starte nur alertmanager-2 neu.
-  - en: AppDown arrived before alertmanager-2 was ready to notify, so PageSlow was held back. Try this step again, and restart it during the pause.
-    de: AppDown kam an, bevor alertmanager-2 benachrichtigen durfte. Deshalb wurde PageSlow zurückgehalten. Wiederhole den Schritt, und starte ihn in der Pause neu.
+  - en: alertmanager-2 sent no PageSlow in time. It sends one only if it is ready before AppDown arrives again. Try this step again, and restart it during the pause.
+    de: alertmanager-2 hat PageSlow nicht rechtzeitig gesendet. Das tut er nur, wenn er bereit ist, bevor AppDown wieder ankommt. Wiederhole den Schritt und starte ihn während der Pause neu.
   - en: AppDown has just arrived and comes again in {{slow}}. Restart alertmanager-2 now, then press “Continue”.
     de: AppDown ist gerade angekommen und kommt in {{slow}} wieder. Starte alertmanager-2 jetzt neu und klick dann auf „Weiter“.
   - en: After a restart, Alertmanager waits {{settling}} before it notifies. AppDown must not arrive in that time.
@@ -111,8 +111,8 @@ texts:
     de: 'PageSlow für app-1 steht jetzt im Benachrichtigungsprotokoll und wird so bald nicht wieder gesendet. Nimm für den nächsten Versuch die andere App: Stoppe **app-2** und warte, bis beide Alertmanager ihr PageSlow zurückhalten.'
   - en: The situation is the same as before the first restart.
     de: Jetzt ist es wieder so wie vor dem ersten Neustart.
-  - en: PageSlow for app-2 is not suppressed on both Alertmanagers. Check that all Prometheus servers and Alertmanagers are running.
-    de: PageSlow für app-2 ist nicht auf beiden Alertmanagern unterdrückt. Alle Prometheus-Server und Alertmanager müssen laufen.
+  - en: PageSlow for app-2 is not suppressed on both Alertmanagers. Press “Try this step again”.
+    de: PageSlow für app-2 ist nicht auf beiden Alertmanagern unterdrückt. Klick auf „Schritt wiederholen“.
   - en: Restart alertmanager-2 safely
     de: alertmanager-2 sicher neu starten
   - en: A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*. The name is `--dispatch.start-delay`, the value `{{delay}}`. This is longer than AppDown needs to come again. Press **Restart**. No notification may arrive in the next {{quiet}}.
@@ -139,8 +139,8 @@ texts:
     de: Ohne eine ausreichend lange Wartezeit zählt das nicht. Setze zuerst das Flag, dann starte alertmanager-2 neu.
   - en: An app is running again, so its alerts are resolved. Try this step again, and leave both apps stopped.
     de: Eine App läuft wieder, also sind ihre Alarme vorbei. Wiederhole den Schritt, und lass beide Apps gestoppt.
-  - en: The webhook received a notification. Check that alertmanager-2 has the flag, then restart it again.
-    de: Der Webhook hat eine Benachrichtigung erhalten. Sieh nach, ob alertmanager-2 das Flag hat, und starte ihn noch einmal neu.
+  - en: The webhook received a notification. Press “Try this step again”.
+    de: Der Webhook hat eine Benachrichtigung erhalten. Klick auf „Schritt wiederholen“.
   - en: Each flag has a row of its own. Alertmanager reads its flags only when it starts.
     de: Jedes Flag hat seine eigene Zeile. Alertmanager liest seine Flags nur beim Start.
   - en: Restart alertmanager-1 safely
@@ -163,8 +163,6 @@ texts:
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“ und starte nur alertmanager-1 neu.
   - en: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-1.
     de: Ohne eine ausreichend lange Wartezeit zählt das nicht. Setze zuerst das Flag, dann starte alertmanager-1 neu.
-  - en: The webhook received a notification. Check that alertmanager-1 has the flag, then restart it again.
-    de: Der Webhook hat eine Benachrichtigung erhalten. Sieh nach, ob alertmanager-1 das Flag hat, und starte ihn noch einmal neu.
   - en: What does the flag cost?
     de: Was kostet das Flag?
   - en: After each start, the flag keeps an Alertmanager quiet for `{{delay}}`. Suppose that a third app fails in that time.

@@ -27,14 +27,14 @@ texts:
     fr: '{{from}} a envoyé la notification {{elapsed}} après l''arrêt.'
   - en: You stopped app-2. This step needs app-1. Start app-2 again, then stop app-1.
     fr: Vous avez arrêté app-2. Cette étape concerne app-1. Redémarrez app-2, puis arrêtez app-1.
-  - en: No notification about AppDown arrived. Check that at least one Prometheus and one Alertmanager are running.
-    fr: Aucune notification sur AppDown n'est arrivée. Au moins un Prometheus et un Alertmanager doivent tourner.
+  - en: No notification about AppDown arrived. Press “Try this step again”.
+    fr: Aucune notification sur AppDown n'est arrivée. Cliquez sur « Recommencer cette étape ».
   - en: Both Alertmanagers hold back PageSlow
     fr: Les deux Alertmanagers retiennent PageSlow
   - en: PageSlow is firing, but nobody is notified. One notification is enough for one problem.
     fr: PageSlow est firing, mais personne n'est notifié. Une notification suffit pour un problème.
-  - en: PageSlow is not suppressed on both Alertmanagers. Check that all Prometheus servers and Alertmanagers are running.
-    fr: PageSlow n'est pas supprimée sur les deux Alertmanagers. Tous les serveurs Prometheus et Alertmanagers doivent tourner.
+  - en: PageSlow is not suppressed on both Alertmanagers. Press “Try this step again”.
+    fr: PageSlow n'est pas supprimée sur les deux Alertmanagers. Cliquez sur « Recommencer cette étape ».
   - en: What will the webhook receive?
     fr: Que va recevoir le webhook ?
   - en: Tonight both Alertmanagers get a new version. You restart them one after the other, so one is always running. **app-1** is still down.
@@ -59,8 +59,8 @@ texts:
     fr: AppDown arrive chez alertmanager-2
   - en: The next AppDown follows in {{slow}}. Until then, only PageSlow arrives.
     fr: Le prochain AppDown suit dans {{slow}}. D'ici là, seule PageSlow arrive.
-  - en: AppDown did not arrive. Check that app-1 is stopped, and that alertmanager-2 and a Prometheus are running.
-    fr: AppDown n'est pas arrivée. app-1 doit être arrêtée, alertmanager-2 et un Prometheus doivent tourner.
+  - en: AppDown did not arrive. Press “Try this step again”.
+    fr: AppDown n'est pas arrivée. Cliquez sur « Recommencer cette étape ».
   - en: Restart at the wrong moment
     fr: Redémarrer au mauvais moment
   - en: The lab pauses by itself when AppDown has just arrived at **alertmanager-2**. Restart **alertmanager-2** then, and press *Continue*. Watch what the webhook receives.
@@ -79,8 +79,8 @@ texts:
     fr: Vous avez redémarré alertmanager-1. Recommencez cette étape et redémarrez alertmanager-2.
   - en: You restarted alertmanager-1 as well, so it may have sent PageSlow first. Try this step again, and restart only alertmanager-2.
     fr: Vous avez aussi redémarré alertmanager-1, qui a peut-être envoyé PageSlow en premier. Recommencez cette étape et ne redémarrez qu'alertmanager-2.
-  - en: AppDown arrived before alertmanager-2 was ready to notify, so PageSlow was held back. Try this step again, and restart it during the pause.
-    fr: AppDown est arrivée avant qu'alertmanager-2 puisse notifier, PageSlow a donc été retenue. Recommencez cette étape et redémarrez-le pendant la pause.
+  - en: alertmanager-2 sent no PageSlow in time. It sends one only if it is ready before AppDown arrives again. Try this step again, and restart it during the pause.
+    fr: alertmanager-2 n'a pas envoyé PageSlow à temps. Il ne le fait que s'il est prêt avant qu'AppDown n'arrive de nouveau. Recommencez cette étape et redémarrez-le pendant la pause.
   - en: AppDown has just arrived and comes again in {{slow}}. Restart alertmanager-2 now, then press “Continue”.
     fr: AppDown vient d'arriver et revient dans {{slow}}. Redémarrez alertmanager-2 maintenant, puis cliquez sur « Continuer ».
   - en: After a restart, Alertmanager waits {{settling}} before it notifies. AppDown must not arrive in that time.
@@ -111,8 +111,8 @@ texts:
     fr: 'PageSlow pour app-1 est maintenant dans le journal des notifications et ne sera pas renvoyée de sitôt. Prenez l''autre app pour le prochain essai : arrêtez **app-2** et attendez que les deux Alertmanagers retiennent sa PageSlow.'
   - en: The situation is the same as before the first restart.
     fr: La situation est la même qu'avant le premier redémarrage.
-  - en: PageSlow for app-2 is not suppressed on both Alertmanagers. Check that all Prometheus servers and Alertmanagers are running.
-    fr: PageSlow pour app-2 n'est pas supprimée sur les deux Alertmanagers. Tous les serveurs Prometheus et Alertmanagers doivent tourner.
+  - en: PageSlow for app-2 is not suppressed on both Alertmanagers. Press “Try this step again”.
+    fr: PageSlow pour app-2 n'est pas supprimée sur les deux Alertmanagers. Cliquez sur « Recommencer cette étape ».
   - en: Restart alertmanager-2 safely
     fr: Redémarrer alertmanager-2 sans risque
   - en: A restarted Alertmanager must not notify before it has received every alert again. Open *Configuration* of **alertmanager-2**, and click *+ Flag*. The name is `--dispatch.start-delay`, the value `{{delay}}`. This is longer than AppDown needs to come again. Press **Restart**. No notification may arrive in the next {{quiet}}.
@@ -139,8 +139,8 @@ texts:
     fr: Sans une attente assez longue, cela ne compte pas. Mettez d'abord l'option, puis redémarrez alertmanager-2.
   - en: An app is running again, so its alerts are resolved. Try this step again, and leave both apps stopped.
     fr: Une app tourne de nouveau, ses alertes sont donc terminées. Recommencez cette étape et laissez les deux apps arrêtées.
-  - en: The webhook received a notification. Check that alertmanager-2 has the flag, then restart it again.
-    fr: Le webhook a reçu une notification. Vérifiez qu'alertmanager-2 a l'option, puis redémarrez-le.
+  - en: The webhook received a notification. Press “Try this step again”.
+    fr: Le webhook a reçu une notification. Cliquez sur « Recommencer cette étape ».
   - en: Each flag has a row of its own. Alertmanager reads its flags only when it starts.
     fr: Chaque option a sa propre ligne. Alertmanager ne lit ses options qu'au démarrage.
   - en: Restart alertmanager-1 safely
@@ -163,8 +163,6 @@ texts:
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape » et redémarrez seulement alertmanager-1.
   - en: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-1.
     fr: Sans une attente assez longue, cela ne compte pas. Mettez d'abord l'option, puis redémarrez alertmanager-1.
-  - en: The webhook received a notification. Check that alertmanager-1 has the flag, then restart it again.
-    fr: Le webhook a reçu une notification. Vérifiez qu'alertmanager-1 a l'option, puis redémarrez-le.
   - en: What does the flag cost?
     fr: Que coûte cette option ?
   - en: After each start, the flag keeps an Alertmanager quiet for `{{delay}}`. Suppose that a third app fails in that time.

@@ -103,7 +103,7 @@ steps:
         fail:
           - when: {all: [{node: {name: app-2, state: stopped}}, {node: {name: app-1, state: running}}]}
             say: You stopped app-2. This step needs app-1. Start app-2 again, then stop app-1.
-          - say: No notification about AppDown arrived. Check that at least one Prometheus and one Alertmanager are running.
+          - say: No notification about AppDown arrived. Press “Try this step again”.
       - id: c2
         title: Both Alertmanagers hold back PageSlow
         points: 5
@@ -112,7 +112,7 @@ steps:
         tolerance: 3s
         pass: PageSlow is firing, but nobody is notified. One notification is enough for one problem.
         fail:
-          - say: PageSlow is not suppressed on both Alertmanagers. Check that all Prometheus servers and Alertmanagers are running.
+          - say: PageSlow is not suppressed on both Alertmanagers. Press “Try this step again”.
 
   - id: predict
     title: What will the webhook receive?
@@ -153,7 +153,7 @@ steps:
         eventually: {within: {workshop: 75s, classroom: 15s}}
         pass: "The next AppDown follows in {{slow}}. Until then, only PageSlow arrives."
         fail:
-          - say: AppDown did not arrive. Check that app-1 is stopped, and that alertmanager-2 and a Prometheus are running.
+          - say: AppDown did not arrive. Press “Try this step again”.
 
   - id: restart
     title: Restart at the wrong moment
@@ -185,7 +185,7 @@ steps:
             say: You restarted alertmanager-1. Try this step again, and restart alertmanager-2.
           - when: {event: {kind: node.started, at: alertmanager-1}}
             say: You restarted alertmanager-1 as well, so it may have sent PageSlow first. Try this step again, and restart only alertmanager-2.
-          - say: AppDown arrived before alertmanager-2 was ready to notify, so PageSlow was held back. Try this step again, and restart it during the pause.
+          - say: alertmanager-2 sent no PageSlow in time. It sends one only if it is ready before AppDown arrives again. Try this step again, and restart it during the pause.
     pauses:
       - on: {kind: alert.received, at: alertmanager-2, status: firing, match: {alertname: AppDown}}
         say: "AppDown has just arrived and comes again in {{slow}}. Restart alertmanager-2 now, then press “Continue”."
@@ -240,7 +240,7 @@ steps:
         tolerance: 3s
         pass: The situation is the same as before the first restart.
         fail:
-          - say: PageSlow for app-2 is not suppressed on both Alertmanagers. Check that all Prometheus servers and Alertmanagers are running.
+          - say: PageSlow for app-2 is not suppressed on both Alertmanagers. Press “Try this step again”.
 
   - id: upgrade-1
     title: Restart alertmanager-2 safely
@@ -291,7 +291,7 @@ steps:
             say: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-2.
           - when: {notification: {receiver: webhook, status: resolved}}
             say: An app is running again, so its alerts are resolved. Try this step again, and leave both apps stopped.
-          - say: The webhook received a notification. Check that alertmanager-2 has the flag, then restart it again.
+          - say: The webhook received a notification. Press “Try this step again”.
     hints:
       - {after: 60s, say: "Each flag has a row of its own. Alertmanager reads its flags only when it starts."}
 
@@ -342,7 +342,7 @@ steps:
             say: Without a delay that is long enough, this does not count. Set the flag first, then restart alertmanager-1.
           - when: {notification: {receiver: webhook, status: resolved}}
             say: An app is running again, so its alerts are resolved. Try this step again, and leave both apps stopped.
-          - say: The webhook received a notification. Check that alertmanager-1 has the flag, then restart it again.
+          - say: The webhook received a notification. Press “Try this step again”.
 
   - id: cost
     title: What does the flag cost?

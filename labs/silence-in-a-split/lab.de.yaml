@@ -67,8 +67,8 @@ texts:
     de: alertmanager-2 hat keine aktive Silence für AppDown. Klicke auf „Schritt wiederholen“ und lege die Silence an, bevor du app stoppst.
   - en: Only alertmanager-2 should have the silence.
     de: Nur alertmanager-2 soll die Silence haben.
-  - en: alertmanager-2 notified before it had the silence. Press “Try this step again”, and create the silence first.
-    de: alertmanager-2 hat benachrichtigt, bevor er die Silence hatte. Klicke auf „Schritt wiederholen“ und lege zuerst die Silence an.
+  - en: alertmanager-2 notified, or did not have the silence all the time. Press “Try this step again”, and create the silence first.
+    de: alertmanager-2 hat benachrichtigt oder hatte die Silence nicht die ganze Zeit. Klick auf „Schritt wiederholen“ und leg zuerst die Silence an.
   - en: Select **alertmanager-2**, open *Silences*, and click *New silence…*. The matcher is `alertname="AppDown"`.
     de: Wähle **alertmanager-2** aus, öffne *Silences* und klicke auf *Neue Silence…*. Der Matcher ist `alertname="AppDown"`.
   - en: Restore the link
@@ -97,6 +97,8 @@ texts:
     de: Es kam nichts. Eine Silence hält auch die Benachrichtigung „resolved“ zurück.
   - en: The webhook received “resolved”, because the silence had already ended. Press “Try this step again”, and leave the silence as it is.
     de: Der Webhook bekam „resolved“, weil die Silence schon beendet war. Klick auf „Schritt wiederholen“ und lass die Silence, wie sie ist.
+  - en: The webhook received “resolved”. Press “Try this step again”, and only start app.
+    de: Der Webhook hat „resolved“ bekommen. Klick auf „Schritt wiederholen“ und starte nur app.
   - en: Expire the silence
     de: Die Silence beenden
   - en: Open the page *Silences* of either Alertmanager and expire the silence. Watch the webhook.
@@ -107,8 +109,6 @@ texts:
     de: „Resolved“ kam {{elapsed}} nach dem Ende der Silence. Prometheus sendet einen beendeten Alarm 15 Minuten lang immer wieder, das hat noch gereicht.
   - en: The app is stopped, so its alert is still firing. Start it.
     de: Die App ist gestoppt, also feuert ihr Alarm noch. Starte sie.
-  - en: No “resolved” notification came. Prometheus resends a resolved alert for 15 minutes only. Press “Try this step again”, and expire the silence sooner.
-    de: Es kam kein „resolved“. Prometheus sendet einen beendeten Alarm nur 15 Minuten lang. Klick auf „Schritt wiederholen“ und beende die Silence früher.
   - en: The open incident
     de: Der offene Vorfall
   - en: Imagine the next incident. The on-call engineer is notified. Then somebody silences the alert for two hours. The app is back after ten minutes. Prometheus resends a resolved alert for 15 minutes only.
@@ -141,6 +141,8 @@ texts:
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
   - en: alertmanager-2 is not running, so its silence makes no difference. Press “Try this step again”.
     de: alertmanager-2 läuft nicht, also ändert seine Silence nichts. Klick auf „Schritt wiederholen“.
+  - en: alertmanager-2 has a silence, but it does not match the alert about app. Create one for alertname="AppDown" before you stop app.
+    de: alertmanager-2 hat eine Silence, aber sie passt nicht zum Alarm über app. Leg eine für alertname="AppDown" an, bevor du app stoppst.
   - en: alertmanager-2 has the alert, too
     de: alertmanager-2 hat den Alarm auch
   - en: prometheus-1 sends its alerts to both Alertmanagers.
@@ -149,6 +151,8 @@ texts:
     de: alertmanager-2 hat den Alarm nicht bekommen. Klicke auf „Schritt wiederholen“ und prüfe, dass seine Verbindung zu prometheus-1 nicht getrennt ist.
   - en: “Resolved” came too late, because the app was stopped. Press “Try this step again” and leave the app running.
     de: „Resolved“ kam zu spät, weil die App gestoppt war. Klick auf „Schritt wiederholen“ und lass die App laufen.
+  - en: No “resolved” notification came. It comes only if all silences for AppDown end within 15 minutes after the alert. Press “Try this step again”.
+    de: Es kam kein „resolved“. Es kommt nur, wenn alle Silences für AppDown binnen 15 Minuten nach dem Alarm enden. Klick auf „Schritt wiederholen“.
   - en: You cut a link of prometheus-1. Restore it, and cut the link between the Alertmanagers.
     de: Du hast eine Verbindung von prometheus-1 getrennt. Stelle sie wieder her und trenne die Verbindung zwischen den Alertmanagern.
   - en: alertmanager-1 has not received the alert. Press “Try this step again”. If its link to prometheus-1 is cut, restore it before you stop app.

@@ -67,8 +67,8 @@ texts:
     fr: alertmanager-2 n'a pas de silence actif pour AppDown. Cliquez sur « Recommencer cette étape » et créez le silence avant d'arrêter app.
   - en: Only alertmanager-2 should have the silence.
     fr: Seul alertmanager-2 doit avoir le silence.
-  - en: alertmanager-2 notified before it had the silence. Press “Try this step again”, and create the silence first.
-    fr: alertmanager-2 a notifié avant d'avoir le silence. Cliquez sur « Recommencer cette étape » et créez d'abord le silence.
+  - en: alertmanager-2 notified, or did not have the silence all the time. Press “Try this step again”, and create the silence first.
+    fr: alertmanager-2 a notifié, ou n'avait pas le silence tout le temps. Cliquez sur « Recommencer cette étape » et créez d'abord le silence.
   - en: Select **alertmanager-2**, open *Silences*, and click *New silence…*. The matcher is `alertname="AppDown"`.
     fr: Sélectionnez **alertmanager-2**, ouvrez *Silences* et cliquez sur *Nouveau silence…*. Le critère est `alertname="AppDown"`.
   - en: Restore the link
@@ -97,6 +97,8 @@ texts:
     fr: Rien n'est arrivé. Un silence retient aussi la notification « resolved ».
   - en: The webhook received “resolved”, because the silence had already ended. Press “Try this step again”, and leave the silence as it is.
     fr: Le webhook a reçu « resolved », car le silence était déjà terminé. Cliquez sur « Recommencer cette étape » et ne touchez pas au silence.
+  - en: The webhook received “resolved”. Press “Try this step again”, and only start app.
+    fr: Le webhook a reçu « resolved ». Cliquez sur « Recommencer cette étape » et démarrez seulement app.
   - en: Expire the silence
     fr: Terminer le silence
   - en: Open the page *Silences* of either Alertmanager and expire the silence. Watch the webhook.
@@ -107,8 +109,6 @@ texts:
     fr: « Resolved » est arrivé {{elapsed}} après la fin du silence. Prometheus renvoie une alerte résolue pendant 15 minutes, c'était donc encore à temps.
   - en: The app is stopped, so its alert is still firing. Start it.
     fr: L'app est arrêtée, son alerte est donc toujours active. Démarrez-la.
-  - en: No “resolved” notification came. Prometheus resends a resolved alert for 15 minutes only. Press “Try this step again”, and expire the silence sooner.
-    fr: Aucun « resolved » n'est arrivé. Prometheus renvoie une alerte résolue pendant 15 minutes seulement. Cliquez sur « Recommencer cette étape » et terminez le silence plus tôt.
   - en: The open incident
     fr: L'incident ouvert
   - en: Imagine the next incident. The on-call engineer is notified. Then somebody silences the alert for two hours. The app is back after ten minutes. Prometheus resends a resolved alert for 15 minutes only.
@@ -141,6 +141,8 @@ texts:
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
   - en: alertmanager-2 is not running, so its silence makes no difference. Press “Try this step again”.
     fr: alertmanager-2 ne tourne pas, donc son silence ne change rien. Cliquez sur « Recommencer cette étape ».
+  - en: alertmanager-2 has a silence, but it does not match the alert about app. Create one for alertname="AppDown" before you stop app.
+    fr: alertmanager-2 a un silence, mais il ne correspond pas à l'alerte sur app. Créez-en un pour alertname="AppDown" avant d'arrêter app.
   - en: alertmanager-2 has the alert, too
     fr: alertmanager-2 a aussi l'alerte
   - en: prometheus-1 sends its alerts to both Alertmanagers.
@@ -149,6 +151,8 @@ texts:
     fr: alertmanager-2 n'a pas reçu l'alerte. Cliquez sur « Recommencer cette étape » et vérifiez que sa liaison avec prometheus-1 n'est pas coupée.
   - en: “Resolved” came too late, because the app was stopped. Press “Try this step again” and leave the app running.
     fr: « Resolved » est arrivé trop tard, car l'application était arrêtée. Cliquez sur « Recommencer cette étape » et laissez tourner l'application.
+  - en: No “resolved” notification came. It comes only if all silences for AppDown end within 15 minutes after the alert. Press “Try this step again”.
+    fr: Aucune notification « resolved » n'est arrivée. Elle n'arrive que si tous les silences pour AppDown finissent dans les 15 minutes après l'alerte. Cliquez sur « Recommencer cette étape ».
   - en: You cut a link of prometheus-1. Restore it, and cut the link between the Alertmanagers.
     fr: Vous avez coupé une liaison de prometheus-1. Rétablissez-la, et coupez la liaison entre les Alertmanagers.
   - en: alertmanager-1 has not received the alert. Press “Try this step again”. If its link to prometheus-1 is cut, restore it before you stop app.

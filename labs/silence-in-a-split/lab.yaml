@@ -137,7 +137,7 @@ steps:
         tolerance: 3s
         pass: alertmanager-1 notified the webhook {{elapsed}} after the app stopped. It does not know about the silence.
         fail:
-          - when: {am.silence: {at: alertmanager-1, match: {alertname: AppDown}, state: active}}
+          - when: {am.silence: {at: alertmanager-1, covers: &appDown {alertname: AppDown, job: app, instance: "app:8080", severity: page}, state: active}}
             say: alertmanager-1 has a silence for AppDown. Press “Try this step again”, and create the silence on alertmanager-2 only.
           - when: # long after the other one has received it
               all:
@@ -160,19 +160,24 @@ steps:
         points: 10
         any:
           - notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}, from: alertmanager-2}
-          - not: {am.silence: {at: alertmanager-2, match: {alertname: AppDown}, state: active}}
-          - am.silence: {at: alertmanager-1, match: {alertname: AppDown}, state: active}
+          - not: {am.silence: {at: alertmanager-2, covers: *appDown, state: active}}
+          - am.silence: {at: alertmanager-1, covers: *appDown, state: active}
           - node: {name: alertmanager-2, state: away}
         never: {until: {workshop: 90s, classroom: 10s}}
         pass: alertmanager-2 sent nothing, because it has the silence.
         fail:
           - when: {node: {name: alertmanager-2, state: away}}
             say: alertmanager-2 is not running, so its silence makes no difference. Press “Try this step again”.
-          - when: {all: [{node: {name: app, state: stopped}}, {not: {am.silence: {at: alertmanager-2, match: {alertname: AppDown}, state: active}}}]}
+          - when:
+              all:
+                - am.silence: {at: alertmanager-2, state: active}
+                - not: {am.silence: {at: alertmanager-2, covers: *appDown, state: active}}
+            say: alertmanager-2 has a silence, but it does not match the alert about app. Create one for alertname="AppDown" before you stop app.
+          - when: {all: [{node: {name: app, state: stopped}}, {not: {am.silence: {at: alertmanager-2, covers: *appDown, state: active}}}]}
             say: alertmanager-2 has no active silence for AppDown. Press “Try this step again”, and create the silence before you stop app.
-          - when: {am.silence: {at: alertmanager-1, match: {alertname: AppDown}, state: active}}
+          - when: {am.silence: {at: alertmanager-1, covers: *appDown, state: active}}
             say: Only alertmanager-2 should have the silence.
-          - say: alertmanager-2 notified before it had the silence. Press “Try this step again”, and create the silence first.
+          - say: alertmanager-2 notified, or did not have the silence all the time. Press “Try this step again”, and create the silence first.
     hints:
       - {after: 60s, say: "Select **alertmanager-2**, open *Silences*, and click *New silence…*. The matcher is `alertname=\"AppDown\"`."}
 
@@ -189,7 +194,7 @@ steps:
       - id: c3
         title: Both have the silence
         points: 20
-        am.silence: {at: alertmanager-1, match: {alertname: AppDown}, state: active, equal_on: [alertmanager-1, alertmanager-2]}
+        am.silence: {at: alertmanager-1, covers: *appDown, state: active, equal_on: [alertmanager-1, alertmanager-2]}
         eventually: {within: {workshop: 20s, classroom: 8s}}
         pass: alertmanager-1 received the silence {{elapsed}} after you restored the link. It has the same ID on both sides. On a real network it can arrive seconds later, because TCP waits before it tries again.
         fail:
@@ -234,7 +239,12 @@ steps:
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
           - when: {all: [{event: {kind: node.started, at: app}}, {node: {name: app, state: away}}]}
             say: The app is not running, so its alert is not resolved. Start it, and leave it running.
-          - say: The webhook received “resolved”, because the silence had already ended. Press “Try this step again”, and leave the silence as it is.
+          - when:
+              all:
+                - notification: {receiver: webhook, status: resolved}
+                - not: {am.silence: {at: any, covers: *appDown, state: active}}
+            say: The webhook received “resolved”, because the silence had already ended. Press “Try this step again”, and leave the silence as it is.
+          - say: The webhook received “resolved”. Press “Try this step again”, and only start app.
 
   - id: expire
     title: Expire the silence
@@ -242,7 +252,7 @@ steps:
     kind: do
     production: >-
       amtool --alertmanager.url=http://127.0.0.1:9093 silence expire $(amtool --alertmanager.url=http://127.0.0.1:9093 silence query -q alertname=AppDown)
-    anchor: {kind: silence.expired, by: api, match: {alertname: AppDown}}
+    anchor: {kind: silence.expired, by: api}
     solve:
       - silence.expire: {at: alertmanager-1, match: {alertname: AppDown}}
       - run_until: {check: c6}
@@ -259,7 +269,7 @@ steps:
             say: The app is stopped, so its alert is still firing. Start it.
           - when: {notification: {receiver: webhook, status: resolved, match: {instance: "app:8080"}}}
             say: “Resolved” came too late, because the app was stopped. Press “Try this step again” and leave the app running.
-          - say: No “resolved” notification came. Prometheus resends a resolved alert for 15 minutes only. Press “Try this step again”, and expire the silence sooner.
+          - say: No “resolved” notification came. It comes only if all silences for AppDown end within 15 minutes after the alert. Press “Try this step again”.
 
   - id: open
     title: The open incident

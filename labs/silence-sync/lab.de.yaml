@@ -51,8 +51,8 @@ texts:
     de: alertmanager-1 hat sie auch
   - en: alertmanager-1 received the silence by gossip. Both copies have the same ID.
     de: alertmanager-1 hat die Silence per Gossip bekommen. Beide Kopien haben dieselbe ID.
-  - en: alertmanager-1 has not received the silence. Check that both Alertmanagers are running and that their link is intact.
-    de: alertmanager-1 hat die Silence nicht bekommen. Prüfe, ob beide Alertmanager laufen und ihre Verbindung steht.
+  - en: alertmanager-1 has not received the silence. Press “Try this step again”.
+    de: alertmanager-1 hat die Silence nicht bekommen. Klick auf „Schritt wiederholen“.
   - en: alertmanager-2 is sending the silence to alertmanager-1 by gossip. Press “Continue” to let it arrive.
     de: alertmanager-2 schickt die Silence gerade per Gossip an alertmanager-1. Klick auf „Weiter“, damit sie ankommt.
   - en: Click the card of **alertmanager-2**. Its panel opens, and *Silences* is one of the pages.
@@ -113,8 +113,8 @@ texts:
     de: Die Silence, die du auf alertmanager-2 angelegt hast, ist noch aktiv.
   - en: Another silence for InstanceDown is still active. Expire it, too.
     de: Eine weitere Silence für InstanceDown ist noch aktiv. Beende sie auch.
-  - en: The silence is still active on alertmanager-2. Check that the link between the Alertmanagers is intact.
-    de: Auf alertmanager-2 ist die Silence noch aktiv. Prüfe, ob die Verbindung zwischen den Alertmanagern steht.
+  - en: The silence is still active on alertmanager-2. Press “Try this step again”.
+    de: Auf alertmanager-2 ist die Silence noch aktiv. Klick auf „Schritt wiederholen“.
   - en: Click **alertmanager-1** and open *Silences*. The button *Expire* is on the card of the silence.
     de: Klick auf **alertmanager-1** und öffne *Silences*. Der Knopf *Beenden* steht auf der Karte der Silence.
   - en: Compare both lists
@@ -131,8 +131,8 @@ texts:
     de: Beide Listen sind gleich
   - en: Both lists stayed the same for three seconds.
     de: Beide Listen blieben drei Sekunden lang gleich.
-  - en: The lists differ. Check that both Alertmanagers are running and that their link is intact.
-    de: Die Listen unterscheiden sich. Prüfe, ob beide Alertmanager laufen und ihre Verbindung steht.
+  - en: The lists differ. Press “Try this step again”.
+    de: Die Listen unterscheiden sich. Klick auf „Schritt wiederholen“.
   - en: |-
       You created a silence on one Alertmanager and ended it on the other. Gossip carried both changes, so you can use any Alertmanager of a cluster.
 

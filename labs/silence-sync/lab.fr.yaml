@@ -51,8 +51,8 @@ texts:
     fr: alertmanager-1 l'a aussi
   - en: alertmanager-1 received the silence by gossip. Both copies have the same ID.
     fr: alertmanager-1 a reçu le silence par gossip. Les deux copies ont le même identifiant.
-  - en: alertmanager-1 has not received the silence. Check that both Alertmanagers are running and that their link is intact.
-    fr: alertmanager-1 n'a pas reçu le silence. Vérifiez que les deux Alertmanagers tournent et que leur liaison fonctionne.
+  - en: alertmanager-1 has not received the silence. Press “Try this step again”.
+    fr: alertmanager-1 n'a pas reçu le silence. Cliquez sur « Recommencer cette étape ».
   - en: alertmanager-2 is sending the silence to alertmanager-1 by gossip. Press “Continue” to let it arrive.
     fr: alertmanager-2 envoie le silence à alertmanager-1 par gossip. Cliquez sur « Continuer » pour le laisser arriver.
   - en: Click the card of **alertmanager-2**. Its panel opens, and *Silences* is one of the pages.
@@ -113,8 +113,8 @@ texts:
     fr: Le silence que vous avez créé sur alertmanager-2 est encore actif.
   - en: Another silence for InstanceDown is still active. Expire it, too.
     fr: Un autre silence pour InstanceDown est encore actif. Terminez-le aussi.
-  - en: The silence is still active on alertmanager-2. Check that the link between the Alertmanagers is intact.
-    fr: Le silence est encore actif sur alertmanager-2. Vérifiez que la liaison entre les Alertmanagers fonctionne.
+  - en: The silence is still active on alertmanager-2. Press “Try this step again”.
+    fr: Le silence est encore actif sur alertmanager-2. Cliquez sur « Recommencer cette étape ».
   - en: Click **alertmanager-1** and open *Silences*. The button *Expire* is on the card of the silence.
     fr: Cliquez sur **alertmanager-1** et ouvrez *Silences*. Le bouton *Terminer* est sur la carte du silence.
   - en: Compare both lists
@@ -131,8 +131,8 @@ texts:
     fr: Les deux listes sont identiques
   - en: Both lists stayed the same for three seconds.
     fr: Les deux listes sont restées identiques pendant trois secondes.
-  - en: The lists differ. Check that both Alertmanagers are running and that their link is intact.
-    fr: Les listes diffèrent. Vérifiez que les deux Alertmanagers tournent et que leur liaison fonctionne.
+  - en: The lists differ. Press “Try this step again”.
+    fr: Les listes diffèrent. Cliquez sur « Recommencer cette étape ».
   - en: |-
       You created a silence on one Alertmanager and ended it on the other. Gossip carried both changes, so you can use any Alertmanager of a cluster.
 

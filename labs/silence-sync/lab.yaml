@@ -101,7 +101,7 @@ steps:
         eventually: {within: 5s}
         pass: alertmanager-1 received the silence by gossip. Both copies have the same ID.
         fail:
-          - say: alertmanager-1 has not received the silence. Check that both Alertmanagers are running and that their link is intact.
+          - say: alertmanager-1 has not received the silence. Press “Try this step again”.
     pauses:
       - on: {kind: gossip.send, at: alertmanager-2, to: alertmanager-1, match: {message: silence}}
         when: {event: {kind: silence.created, at: alertmanager-2}}
@@ -184,7 +184,7 @@ steps:
             say: The silence that you created on alertmanager-2 is still active.
           - when: {am.silence: {at: alertmanager-1, match: {alertname: InstanceDown}, state: active}}
             say: Another silence for InstanceDown is still active. Expire it, too.
-          - say: The silence is still active on alertmanager-2. Check that the link between the Alertmanagers is intact.
+          - say: The silence is still active on alertmanager-2. Press “Try this step again”.
     hints:
       - {after: 45s, say: "Click **alertmanager-1** and open *Silences*. The button *Expire* is on the card of the silence."}
 
@@ -208,7 +208,7 @@ steps:
         guard: true
         pass: Both lists stayed the same for three seconds.
         fail:
-          - say: The lists differ. Check that both Alertmanagers are running and that their link is intact.
+          - say: The lists differ. Press “Try this step again”.
 
 finish:
   text: |-

@@ -49,8 +49,8 @@ texts:
     de: Die Verbindung zwischen den Alertmanagern ist nicht getrennt, also benachrichtigt nur einer. Klicke auf „Schritt wiederholen“ und trenne zuerst die Verbindung.
   - en: Both Alertmanagers had already noticed the cut, so neither waited. Press “Try this step again”, and stop app-1 while the lab is paused.
     de: Beide Alertmanager hatten die Trennung schon bemerkt, also wartete keiner. Klicke auf „Schritt wiederholen“ und stoppe app-1, solange das Lab angehalten ist.
-  - en: 2 notifications about app-1 were expected, and the webhook received {{count}}. Check that both Alertmanagers are running.
-    de: Erwartet wurden 2 Benachrichtigungen über app-1, bekommen hat der Webhook {{count}}. Prüfe, ob beide Alertmanager laufen.
+  - en: 2 notifications about app-1 were expected, and the webhook received {{count}}. Press “Try this step again”.
+    de: Erwartet wurden 2 Benachrichtigungen über app-1, bekommen hat der Webhook {{count}}. Klick auf „Schritt wiederholen“.
   - en: You can also right-click **alertmanager-1**. Its menu lists its links.
     de: Du kannst auch mit rechts auf **alertmanager-1** klicken. Das Menü enthält seine Verbindungen.
   - en: The link is cut, and neither Alertmanager has noticed yet. Stop app-1 now, then press “Continue”.
@@ -63,8 +63,8 @@ texts:
     de: Jeder sieht nur sich selbst
   - en: Each Alertmanager has given up on its peer.
     de: Beide Alertmanager haben ihren Peer aufgegeben.
-  - en: The Alertmanagers still see each other. Check that the link between them is cut.
-    de: Die Alertmanager sehen einander noch. Prüfe, ob die Verbindung zwischen ihnen getrennt ist.
+  - en: The Alertmanagers still see each other. Press “Try this step again”.
+    de: Die Alertmanager sehen einander noch. Klick auf „Schritt wiederholen“.
   - en: The link between the two Alertmanagers has to stay cut, and both have to run.
     de: Die Verbindung zwischen den beiden Alertmanagern muss getrennt bleiben, und beide müssen laufen.
   - en: Stop the other app
@@ -75,8 +75,8 @@ texts:
     de: Zwei Benachrichtigungen gleichzeitig
   - en: This time they came only {{apart}} apart. Each Alertmanager considered itself alone, so neither waited.
     de: Diesmal lagen nur {{apart}} dazwischen. Jeder Alertmanager hielt sich für allein, deshalb hat keiner gewartet.
-  - en: 2 notifications about app-2 were expected, and the webhook received {{count}}. Check that the link is cut and both Alertmanagers are running.
-    de: Erwartet wurden 2 Benachrichtigungen über app-2, bekommen hat der Webhook {{count}}. Prüfe, ob die Verbindung getrennt ist und beide Alertmanager laufen.
+  - en: 2 notifications about app-2 were expected, and the webhook received {{count}}. Press “Try this step again”.
+    de: Erwartet wurden 2 Benachrichtigungen über app-2, bekommen hat der Webhook {{count}}. Klick auf „Schritt wiederholen“.
   - en: Restore the link
     de: Die Verbindung wiederherstellen
   - en: Right-click the cut link and choose *Restore*. Does the webhook receive anything because of it?

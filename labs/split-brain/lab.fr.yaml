@@ -49,8 +49,8 @@ texts:
     fr: La liaison entre les Alertmanagers n'est pas coupée, un seul notifie donc. Cliquez sur « Recommencer cette étape » et coupez d'abord la liaison.
   - en: Both Alertmanagers had already noticed the cut, so neither waited. Press “Try this step again”, and stop app-1 while the lab is paused.
     fr: Les deux Alertmanagers avaient déjà remarqué la coupure, aucun n'a donc attendu. Cliquez sur « Recommencer cette étape » et arrêtez app-1 pendant que le lab est en pause.
-  - en: 2 notifications about app-1 were expected, and the webhook received {{count}}. Check that both Alertmanagers are running.
-    fr: 2 notifications sur app-1 étaient attendues, le webhook en a reçu {{count}}. Vérifiez que les deux Alertmanagers fonctionnent.
+  - en: 2 notifications about app-1 were expected, and the webhook received {{count}}. Press “Try this step again”.
+    fr: 2 notifications sur app-1 étaient attendues, le webhook en a reçu {{count}}. Cliquez sur « Recommencer cette étape ».
   - en: You can also right-click **alertmanager-1**. Its menu lists its links.
     fr: Vous pouvez aussi faire un clic droit sur **alertmanager-1**. Son menu contient ses liaisons.
   - en: The link is cut, and neither Alertmanager has noticed yet. Stop app-1 now, then press “Continue”.
@@ -63,8 +63,8 @@ texts:
     fr: Chacun ne voit que lui-même
   - en: Each Alertmanager has given up on its peer.
     fr: Chaque Alertmanager a renoncé à son pair.
-  - en: The Alertmanagers still see each other. Check that the link between them is cut.
-    fr: Les Alertmanagers se voient encore. Vérifiez que la liaison entre eux est coupée.
+  - en: The Alertmanagers still see each other. Press “Try this step again”.
+    fr: Les Alertmanagers se voient encore. Cliquez sur « Recommencer cette étape ».
   - en: The link between the two Alertmanagers has to stay cut, and both have to run.
     fr: La liaison entre les deux Alertmanagers doit rester coupée, et les deux doivent fonctionner.
   - en: Stop the other app
@@ -75,8 +75,8 @@ texts:
     fr: Deux notifications en même temps
   - en: This time they came only {{apart}} apart. Each Alertmanager considered itself alone, so neither waited.
     fr: Cette fois, seulement {{apart}} les séparent. Chaque Alertmanager se croyait seul, aucun n'a donc attendu.
-  - en: 2 notifications about app-2 were expected, and the webhook received {{count}}. Check that the link is cut and both Alertmanagers are running.
-    fr: 2 notifications sur app-2 étaient attendues, le webhook en a reçu {{count}}. Vérifiez que la liaison est coupée et que les deux Alertmanagers fonctionnent.
+  - en: 2 notifications about app-2 were expected, and the webhook received {{count}}. Press “Try this step again”.
+    fr: 2 notifications sur app-2 étaient attendues, le webhook en a reçu {{count}}. Cliquez sur « Recommencer cette étape ».
   - en: Restore the link
     fr: Rétablir la liaison
   - en: Right-click the cut link and choose *Restore*. Does the webhook receive anything because of it?

@@ -130,7 +130,7 @@ steps:
             say: One Alertmanager had learned from the other that the webhook was notified. Press “Try this step again”, and cut the link before you stop app-1.
           - when: {all: [{event: {kind: link.changed, match: {state: cut}}}, {event: {kind: member.failed}}, {not: {event: {kind: notify.wait}}}]} # neither waited for the other
             say: Both Alertmanagers had already noticed the cut, so neither waited. Press “Try this step again”, and stop app-1 while the lab is paused.
-          - say: "2 notifications about app-1 were expected, and the webhook received {{count}}. Check that both Alertmanagers are running."
+          - say: 2 notifications about app-1 were expected, and the webhook received {{count}}. Press “Try this step again”.
     hints:
       - {after: 45s, say: "You can also right-click **alertmanager-1**. Its menu lists its links."}
 
@@ -149,7 +149,7 @@ steps:
         eventually: {within: 15m}
         pass: Each Alertmanager has given up on its peer.
         fail:
-          - say: The Alertmanagers still see each other. Check that the link between them is cut.
+          - say: The Alertmanagers still see each other. Press “Try this step again”.
     hints:
       - {after: 180s, say: "The link between the two Alertmanagers has to stay cut, and both have to run."}
 
@@ -170,7 +170,7 @@ steps:
         tolerance: 2s
         pass: This time they came only {{apart}} apart. Each Alertmanager considered itself alone, so neither waited.
         fail:
-          - say: "2 notifications about app-2 were expected, and the webhook received {{count}}. Check that the link is cut and both Alertmanagers are running."
+          - say: 2 notifications about app-2 were expected, and the webhook received {{count}}. Press “Try this step again”.
 
   - id: heal
     title: Restore the link

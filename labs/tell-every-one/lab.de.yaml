@@ -49,16 +49,16 @@ texts:
     de: Du hast eine andere App gestoppt, und ein späterer Schritt braucht sie. Klick auf „Schritt wiederholen“ und stopp app-1.
   - en: prometheus-1 already sends its alerts directly to an Alertmanager. That comes later. Press “Try this step again”.
     de: prometheus-1 schickt seine Alarme schon direkt an einen Alertmanager. Das kommt erst später. Klick auf „Schritt wiederholen“.
-  - en: Exactly one Alertmanager should have received the alert. The balancer and both Alertmanagers have to be running.
-    de: Genau ein Alertmanager hätte den Alarm bekommen sollen. Der Load Balancer und beide Alertmanager müssen laufen.
+  - en: Exactly one Alertmanager should have received the alert. Press “Try this step again”.
+    de: Genau ein Alertmanager hätte den Alarm bekommen sollen. Klick auf „Schritt wiederholen“.
   - en: The webhook receives a notification
     de: Der Webhook bekommt eine Benachrichtigung
   - en: alertmanager-2 sent it {{elapsed}} after the stop.
     de: alertmanager-2 hat sie {{elapsed}} nach dem Stopp geschickt.
   - en: The balancer passed the alert to alertmanager-1, and this lesson starts with alertmanager-2. Press “Try this step again”.
     de: Der Load Balancer gab den Alarm an alertmanager-1, und diese Übung beginnt mit alertmanager-2. Klick auf „Schritt wiederholen“.
-  - en: The webhook received no notification in time. The balancer and both Alertmanagers have to be running.
-    de: Der Webhook bekam nicht rechtzeitig eine Benachrichtigung. Der Load Balancer und beide Alertmanager müssen laufen.
+  - en: The webhook received no notification in time. Press “Try this step again”.
+    de: Der Webhook bekam nicht rechtzeitig eine Benachrichtigung. Klick auf „Schritt wiederholen“.
   - en: Later than necessary
     de: Später als nötig
   - en: Alertmanager always waits {{group_wait}} for further alerts. This time the webhook had to wait another {{turn}}.
@@ -109,14 +109,12 @@ texts:
     de: Die Benachrichtigung kommt viel später
   - en: The notification arrived {{elapsed}} after the crash. {{from}} received the alert when prometheus-1 sent it again, as it does every {{repeated}}.
     de: Die Benachrichtigung kam {{elapsed}} nach dem Absturz an. {{from}} bekam den Alarm, als prometheus-1 ihn wie alle {{repeated}} noch einmal schickte.
-  - en: '{{holder}} has the alert, and it is still running. Press “Try this step again” and kill {{holder}}.'
-    de: '{{holder}} hat den Alarm, und er läuft noch. Klick auf „Schritt wiederholen“ und schieß {{holder}} ab.'
+  - en: You took away the Alertmanager without the alert. Press “Try this step again”, and kill the one that the step then names.
+    de: Du hast den Alertmanager ohne den Alarm weggenommen. Klick auf „Schritt wiederholen“ und schieß den ab, den der Schritt dann nennt.
   - en: '{{holder}} had already notified the webhook. Press “Try this step again” and kill it before it does.'
     de: '{{holder}} hatte den Webhook schon benachrichtigt. Klick auf „Schritt wiederholen“ und schieß ihn vorher ab.'
-  - en: The webhook received no notification in time. The balancer and the other Alertmanager have to be running.
-    de: Der Webhook bekam nicht rechtzeitig eine Benachrichtigung. Der Load Balancer und der andere Alertmanager müssen laufen.
-  - en: Only {{holder}} has the alert, and it has not notified yet. Kill {{holder}} now, then press “Continue”.
-    de: Nur {{holder}} hat den Alarm, und er hat noch nicht benachrichtigt. Schieß jetzt {{holder}} ab und klick dann auf „Weiter“.
+  - en: Only {{holder}} has the new alert about app-2, and it has not notified yet. Kill {{holder}} now, then press “Continue”.
+    de: Nur {{holder}} hat den neuen Alarm über app-2, und er hat noch nicht benachrichtigt. Schieß {{holder}} jetzt ab und klick dann auf „Weiter“.
   - en: Give Prometheus both addresses
     de: Prometheus beide Adressen geben
   - en: |-
@@ -143,6 +141,8 @@ texts:
     de: prometheus-1 konnte die Datei nicht lesen und benutzt noch die alte. Auf seiner Seite „Log“ steht die Zeile.
   - en: prometheus-1 sends its alerts to one Alertmanager only. Add the other one to the list.
     de: prometheus-1 schickt seine Alarme nur an einen Alertmanager. Trag auch den anderen in die Liste ein.
+  - en: The list does not have both alertmanager-1:9093 and alertmanager-2:9093. Compare it letter by letter, then press “Reload”.
+    de: In der Liste stehen nicht beide, alertmanager-1:9093 und alertmanager-2:9093. Vergleiche sie Buchstabe für Buchstabe und klick dann auf „Neu laden“.
   - en: 'The list has to contain alertmanager-1:9093 and alertmanager-2:9093, and nothing else. Then press “Reload”.'
     de: 'In der Liste müssen alertmanager-1:9093 und alertmanager-2:9093 stehen und sonst nichts. Klick dann auf „Neu laden“.'
   - en: 'The list is called `targets`. It has one line for each address. The first one is `- alertmanager-1:9093`.'
@@ -173,8 +173,8 @@ texts:
     de: Die Benachrichtigung kommt pünktlich
   - en: alertmanager-1 sent it {{elapsed}} after the stop. The extra {{turn}} are gone.
     de: alertmanager-1 hat sie {{elapsed}} nach dem Stopp geschickt. Die zusätzlichen {{turn}} sind weg.
-  - en: alertmanager-1 is at position 0 and should have sent the notification by now. It has to be running.
-    de: alertmanager-1 steht auf Position 0 und hätte die Benachrichtigung inzwischen schicken sollen. Er muss laufen.
+  - en: alertmanager-1 is at position 0 and should have sent the notification by now. Press “Try this step again”.
+    de: alertmanager-1 steht auf Position 0 und hätte die Benachrichtigung inzwischen schicken sollen. Klick auf „Schritt wiederholen“.
   - en: A load balancer for people
     de: Ein Load Balancer für Menschen
   - en: People should reach the web pages of the Alertmanagers under one address, even when one of the two is down.

@@ -49,16 +49,16 @@ texts:
     fr: Vous avez arrêté une autre application, dont une étape suivante a besoin. Cliquez sur « Recommencer cette étape » et arrêtez app-1.
   - en: prometheus-1 already sends its alerts directly to an Alertmanager. That comes later. Press “Try this step again”.
     fr: prometheus-1 envoie déjà ses alertes directement à un Alertmanager. Cela vient plus tard. Cliquez sur « Recommencer cette étape ».
-  - en: Exactly one Alertmanager should have received the alert. The balancer and both Alertmanagers have to be running.
-    fr: Un seul Alertmanager aurait dû recevoir l'alerte. Le répartiteur et les deux Alertmanagers doivent tourner.
+  - en: Exactly one Alertmanager should have received the alert. Press “Try this step again”.
+    fr: Un seul Alertmanager aurait dû recevoir l'alerte. Cliquez sur « Recommencer cette étape ».
   - en: The webhook receives a notification
     fr: Le webhook reçoit une notification
   - en: alertmanager-2 sent it {{elapsed}} after the stop.
     fr: alertmanager-2 l'a envoyée {{elapsed}} après l'arrêt.
   - en: The balancer passed the alert to alertmanager-1, and this lesson starts with alertmanager-2. Press “Try this step again”.
     fr: Le répartiteur a transmis l'alerte à alertmanager-1, et cet exercice commence par alertmanager-2. Cliquez sur « Recommencer cette étape ».
-  - en: The webhook received no notification in time. The balancer and both Alertmanagers have to be running.
-    fr: Le webhook n'a pas reçu de notification à temps. Le répartiteur et les deux Alertmanagers doivent tourner.
+  - en: The webhook received no notification in time. Press “Try this step again”.
+    fr: Le webhook n'a pas reçu de notification à temps. Cliquez sur « Recommencer cette étape ».
   - en: Later than necessary
     fr: Plus tard que nécessaire
   - en: Alertmanager always waits {{group_wait}} for further alerts. This time the webhook had to wait another {{turn}}.
@@ -109,14 +109,12 @@ texts:
     fr: La notification arrive bien plus tard
   - en: The notification arrived {{elapsed}} after the crash. {{from}} received the alert when prometheus-1 sent it again, as it does every {{repeated}}.
     fr: La notification est arrivée {{elapsed}} après le plantage. {{from}} a reçu l'alerte quand prometheus-1 l'a renvoyée, comme toutes les {{repeated}}.
-  - en: '{{holder}} has the alert, and it is still running. Press “Try this step again” and kill {{holder}}.'
-    fr: '{{holder}} a l''alerte, et il tourne encore. Cliquez sur « Recommencer cette étape » et tuez {{holder}}.'
+  - en: You took away the Alertmanager without the alert. Press “Try this step again”, and kill the one that the step then names.
+    fr: Vous avez retiré l'Alertmanager qui n'a pas l'alerte. Cliquez sur « Recommencer cette étape » et tuez celui que l'étape nomme alors.
   - en: '{{holder}} had already notified the webhook. Press “Try this step again” and kill it before it does.'
     fr: '{{holder}} avait déjà notifié le webhook. Cliquez sur « Recommencer cette étape » et tuez-le avant.'
-  - en: The webhook received no notification in time. The balancer and the other Alertmanager have to be running.
-    fr: Le webhook n'a pas reçu de notification à temps. Le répartiteur et l'autre Alertmanager doivent tourner.
-  - en: Only {{holder}} has the alert, and it has not notified yet. Kill {{holder}} now, then press “Continue”.
-    fr: Seul {{holder}} a l'alerte, et il n'a pas encore notifié. Tuez {{holder}} maintenant, puis cliquez sur « Continuer ».
+  - en: Only {{holder}} has the new alert about app-2, and it has not notified yet. Kill {{holder}} now, then press “Continue”.
+    fr: Seul {{holder}} a la nouvelle alerte sur app-2, et il n'a pas encore notifié. Tuez {{holder}} maintenant, puis cliquez sur « Continuer ».
   - en: Give Prometheus both addresses
     fr: Donner les deux adresses à Prometheus
   - en: |-
@@ -143,6 +141,8 @@ texts:
     fr: prometheus-1 n'a pas pu lire le fichier et utilise encore l'ancien. Sa page « Journal » indique la ligne.
   - en: prometheus-1 sends its alerts to one Alertmanager only. Add the other one to the list.
     fr: prometheus-1 n'envoie ses alertes qu'à un seul Alertmanager. Ajoutez l'autre à la liste.
+  - en: The list does not have both alertmanager-1:9093 and alertmanager-2:9093. Compare it letter by letter, then press “Reload”.
+    fr: La liste ne contient pas à la fois alertmanager-1:9093 et alertmanager-2:9093. Comparez-la lettre par lettre, puis cliquez sur « Recharger ».
   - en: 'The list has to contain alertmanager-1:9093 and alertmanager-2:9093, and nothing else. Then press “Reload”.'
     fr: 'La liste doit contenir alertmanager-1:9093 et alertmanager-2:9093, et rien d''autre. Cliquez ensuite sur « Recharger ».'
   - en: 'The list is called `targets`. It has one line for each address. The first one is `- alertmanager-1:9093`.'
@@ -173,8 +173,8 @@ texts:
     fr: La notification arrive à l'heure
   - en: alertmanager-1 sent it {{elapsed}} after the stop. The extra {{turn}} are gone.
     fr: alertmanager-1 l'a envoyée {{elapsed}} après l'arrêt. Les {{turn}} de trop ont disparu.
-  - en: alertmanager-1 is at position 0 and should have sent the notification by now. It has to be running.
-    fr: alertmanager-1 est en position 0 et aurait déjà dû envoyer la notification. Il doit tourner.
+  - en: alertmanager-1 is at position 0 and should have sent the notification by now. Press “Try this step again”.
+    fr: alertmanager-1 est en position 0 et aurait déjà dû envoyer la notification. Cliquez sur « Recommencer cette étape ».
   - en: A load balancer for people
     fr: Un répartiteur pour les personnes
   - en: People should reach the web pages of the Alertmanagers under one address, even when one of the two is down.

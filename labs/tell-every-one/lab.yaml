@@ -113,7 +113,7 @@ steps:
             say: You stopped another app, and a later step needs it. Press “Try this step again” and stop app-1.
           - when: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-"}}
             say: prometheus-1 already sends its alerts directly to an Alertmanager. That comes later. Press “Try this step again”.
-          - say: Exactly one Alertmanager should have received the alert. The balancer and both Alertmanagers have to be running.
+          - say: Exactly one Alertmanager should have received the alert. Press “Try this step again”.
       - id: c2
         title: The webhook receives a notification
         points: 5
@@ -128,7 +128,7 @@ steps:
             say: alertmanager-1 is not running, and this lesson compares the two. Press “Try this step again” and stop only app-1.
           - when: {notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}, from: alertmanager-1}}
             say: The balancer passed the alert to alertmanager-1, and this lesson starts with alertmanager-2. Press “Try this step again”.
-          - say: The webhook received no notification in time. The balancer and both Alertmanagers have to be running.
+          - say: The webhook received no notification in time. Press “Try this step again”.
 
   - id: late
     title: Later than necessary
@@ -177,7 +177,7 @@ steps:
         fail:
           - when: {node: {name: app-3, state: stopped}}
             say: You stopped app-3, and a later step needs it. Press “Try this step again” and stop app-2.
-          - say: Exactly one Alertmanager should have received the alert. The balancer and both Alertmanagers have to be running.
+          - say: Exactly one Alertmanager should have received the alert. Press “Try this step again”.
 
   - id: crash
     title: Kill the Alertmanager with the alert
@@ -204,14 +204,17 @@ steps:
               all:
                 - node: {name: holder, state: running}
                 - any: [{node: {name: alertmanager-1, state: stopped}}, {node: {name: alertmanager-2, state: stopped}}]
-            say: "{{holder}} has the alert, and it is still running. Press “Try this step again” and kill {{holder}}."
+            say: You took away the Alertmanager without the alert. Press “Try this step again”, and kill the one that the step then names.
           - when: {notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}, from: holder}}
             say: "{{holder}} had already notified the webhook. Press “Try this step again” and kill it before it does."
-          - say: The webhook received no notification in time. The balancer and the other Alertmanager have to be running.
+          - say: The webhook received no notification in time. Press “Try this step again”.
     pauses:
       - on: {kind: gossip.send} # comes at once, and once more when the step is tried again
-        when: {node: {name: holder, state: running}}
-        say: Only {{holder}} has the alert, and it has not notified yet. Kill {{holder}} now, then press “Continue”.
+        when:
+          all:
+            - node: {name: holder, state: running}
+            - not: {notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}}}
+        say: Only {{holder}} has the new alert about app-2, and it has not notified yet. Kill {{holder}} now, then press “Continue”.
 
   - id: repair
     title: Give Prometheus both addresses
@@ -234,8 +237,8 @@ steps:
         points: 15
         all:
           - metric: {at: prometheus-1, name: prometheus_notifications_alertmanagers_discovered, op: "==", value: 2}
-          - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-1:9093", in_use: true}
-          - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-2:9093", in_use: true}
+          - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-1:9093", in_use: true}
+          - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093", in_use: true}
         eventually: {within: 15m}
         pass: prometheus-1 now sends its alerts to both, and no longer to the balancer.
         fail:
@@ -255,6 +258,14 @@ steps:
                 - metric: {at: prometheus-1, name: prometheus_notifications_alertmanagers_discovered, op: "==", value: 1}
                 - not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "balancer:", in_use: true}}
             say: prometheus-1 sends its alerts to one Alertmanager only. Add the other one to the list.
+          - when:
+              all:
+                - event: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}
+                - not:
+                    all:
+                      - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-1:9093"}
+                      - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, equals: "alertmanager-2:9093"}
+            say: The list does not have both alertmanager-1:9093 and alertmanager-2:9093. Compare it letter by letter, then press “Reload”.
           - say: The list has to contain alertmanager-1:9093 and alertmanager-2:9093, and nothing else. Then press “Reload”.
     hints:
       - {after: 40s, say: "The list is called `targets`. It has one line for each address. The first one is `- alertmanager-1:9093`."}
@@ -298,7 +309,7 @@ steps:
         tolerance: 2s
         pass: alertmanager-1 sent it {{elapsed}} after the stop. The extra {{turn}} are gone.
         fail:
-          - say: alertmanager-1 is at position 0 and should have sent the notification by now. It has to be running.
+          - say: alertmanager-1 is at position 0 and should have sent the notification by now. Press “Try this step again”.
 
   - id: window
     title: A load balancer for people

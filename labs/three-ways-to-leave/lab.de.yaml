@@ -73,8 +73,8 @@ texts:
     de: Beide Alertmanager hatten den Alarm {{elapsed}} nach dem Stopp.
   - en: You stopped another app, and a later step needs it. Press “Try this step again” and stop app-1.
     de: Du hast eine andere App gestoppt, und ein späterer Schritt braucht sie. Klick auf „Schritt wiederholen“ und stopp app-1.
-  - en: An Alertmanager has not received the alert. prometheus-1 and both Alertmanagers have to be running.
-    de: Ein Alertmanager hat den Alarm nicht bekommen. prometheus-1 und beide Alertmanager müssen laufen.
+  - en: An Alertmanager has not received the alert. Press “Try this step again”.
+    de: Ein Alertmanager hat den Alarm nicht bekommen. Klick auf „Schritt wiederholen“.
   - en: Stop alertmanager-1
     de: alertmanager-1 stoppen
   - en: |-
@@ -95,8 +95,8 @@ texts:
     de: Du hast alertmanager-2 gestoppt. Er steht auf Position 1, also hing nichts von ihm ab. Klick auf „Schritt wiederholen“.
   - en: alertmanager-1 had already notified the webhook. Press “Try this step again” and stop it before it does.
     de: alertmanager-1 hatte den Webhook schon benachrichtigt. Klick auf „Schritt wiederholen“ und stopp ihn vorher.
-  - en: The webhook received no notification in time. alertmanager-2 has to be running.
-    de: Der Webhook bekam nicht rechtzeitig eine Benachrichtigung. alertmanager-2 muss laufen.
+  - en: The webhook received no notification in time. Press “Try this step again”.
+    de: Der Webhook bekam nicht rechtzeitig eine Benachrichtigung. Klick auf „Schritt wiederholen“.
   - en: Both Alertmanagers have the alert, and neither has sent it yet. Stop alertmanager-1 now, then press “Continue”.
     de: Beide Alertmanager haben den Alarm, und keiner hat ihn schon gemeldet. Stopp jetzt alertmanager-1 und klick dann auf „Weiter“.
   - en: alertmanager-1 is still running. Stop it before it notifies the webhook, then press “Continue”.
@@ -123,10 +123,10 @@ texts:
     de: alertmanager-1 ist noch gestoppt. Starte ihn zuerst.
   - en: alertmanager-1 was not ready when you stopped app-2. Press “Try this step again” and start it first.
     de: alertmanager-1 war nicht bereit, als du app-2 gestoppt hast. Klick auf „Schritt wiederholen“ und starte ihn zuerst.
+  - en: An Alertmanager has not received the alert about app-2. Press “Try this step again”.
+    de: Ein Alertmanager hat den Alarm über app-2 nicht bekommen. Klick auf „Schritt wiederholen“.
   - en: You stopped app-3, and a later step needs it. Press “Try this step again” and stop app-2.
     de: Du hast app-3 gestoppt, und ein späterer Schritt braucht sie. Klick auf „Schritt wiederholen“ und stopp app-2.
-  - en: An Alertmanager has not received the alert about app-2. Both have to be running.
-    de: Ein Alertmanager hat den Alarm über app-2 nicht bekommen. Beide müssen laufen.
   - en: Kill alertmanager-1
     de: alertmanager-1 abschießen
   - en: |-
@@ -171,8 +171,8 @@ texts:
     de: alertmanager-1 ist noch weg. Starte ihn zuerst.
   - en: alertmanager-1 was not ready when you stopped app-3. Press “Try this step again” and start it first.
     de: alertmanager-1 war nicht bereit, als du app-3 gestoppt hast. Klick auf „Schritt wiederholen“ und starte ihn zuerst.
-  - en: An Alertmanager has not received the alert about app-3. Both have to be running.
-    de: Ein Alertmanager hat den Alarm über app-3 nicht bekommen. Beide müssen laufen.
+  - en: An Alertmanager has not received the alert about app-3. Press “Try this step again”.
+    de: Ein Alertmanager hat den Alarm über app-3 nicht bekommen. Klick auf „Schritt wiederholen“.
   - en: Pause alertmanager-1
     de: alertmanager-1 anhalten
   - en: |-
@@ -205,8 +205,8 @@ texts:
     de: Der Webhook bekommt ein Duplikat
   - en: alertmanager-1 sent a duplicate as soon as it continued. It had not yet read that its peer had notified.
     de: alertmanager-1 schickte ein Duplikat, sobald er weiterlief. Er hatte noch nicht gelesen, dass sein Peer schon benachrichtigt hat.
-  - en: alertmanager-1 was paused for too long, so it sent no duplicate. Press “Try this step again” and resume it sooner.
-    de: alertmanager-1 war zu lange angehalten und hat deshalb kein Duplikat geschickt. Klick auf „Schritt wiederholen“ und setze ihn früher fort.
+  - en: alertmanager-1 sent nothing when it continued. That can happen after a long pause. Press “Try this step again” and resume it sooner.
+    de: alertmanager-1 hat beim Fortsetzen nichts geschickt. Das kann nach einer langen Pause passieren. Klick auf „Schritt wiederholen“ und setz ihn früher fort.
   - en: Why the crash caused a delay
     de: Warum der Absturz Zeit kostete
   - en: Compare the first two notifications. After the stop, alertmanager-2 notified as soon as its {{group_wait}} were over. After the crash it notified {{turn}} later.

@@ -73,8 +73,8 @@ texts:
     fr: Les deux Alertmanagers avaient l'alerte {{elapsed}} après l'arrêt.
   - en: You stopped another app, and a later step needs it. Press “Try this step again” and stop app-1.
     fr: Vous avez arrêté une autre application, dont une étape suivante a besoin. Cliquez sur « Recommencer cette étape » et arrêtez app-1.
-  - en: An Alertmanager has not received the alert. prometheus-1 and both Alertmanagers have to be running.
-    fr: Un Alertmanager n'a pas reçu l'alerte. prometheus-1 et les deux Alertmanagers doivent tourner.
+  - en: An Alertmanager has not received the alert. Press “Try this step again”.
+    fr: Un Alertmanager n'a pas reçu l'alerte. Cliquez sur « Recommencer cette étape ».
   - en: Stop alertmanager-1
     fr: Arrêter alertmanager-1
   - en: |-
@@ -95,8 +95,8 @@ texts:
     fr: Vous avez arrêté alertmanager-2. Il est en position 1, rien ne dépendait donc de lui. Cliquez sur « Recommencer cette étape ».
   - en: alertmanager-1 had already notified the webhook. Press “Try this step again” and stop it before it does.
     fr: alertmanager-1 avait déjà notifié le webhook. Cliquez sur « Recommencer cette étape » et arrêtez-le avant.
-  - en: The webhook received no notification in time. alertmanager-2 has to be running.
-    fr: Le webhook n'a pas reçu de notification à temps. alertmanager-2 doit tourner.
+  - en: The webhook received no notification in time. Press “Try this step again”.
+    fr: Le webhook n'a pas reçu de notification à temps. Cliquez sur « Recommencer cette étape ».
   - en: Both Alertmanagers have the alert, and neither has sent it yet. Stop alertmanager-1 now, then press “Continue”.
     fr: Les deux Alertmanagers ont l'alerte, et aucun ne l'a encore signalée. Arrêtez alertmanager-1 maintenant, puis cliquez sur « Continuer ».
   - en: alertmanager-1 is still running. Stop it before it notifies the webhook, then press “Continue”.
@@ -123,10 +123,10 @@ texts:
     fr: alertmanager-1 est encore arrêté. Démarrez-le d'abord.
   - en: alertmanager-1 was not ready when you stopped app-2. Press “Try this step again” and start it first.
     fr: alertmanager-1 n'était pas prêt quand vous avez arrêté app-2. Cliquez sur « Recommencer cette étape » et démarrez-le d'abord.
+  - en: An Alertmanager has not received the alert about app-2. Press “Try this step again”.
+    fr: Un Alertmanager n'a pas reçu l'alerte sur app-2. Cliquez sur « Recommencer cette étape ».
   - en: You stopped app-3, and a later step needs it. Press “Try this step again” and stop app-2.
     fr: Vous avez arrêté app-3, dont une étape suivante a besoin. Cliquez sur « Recommencer cette étape » et arrêtez app-2.
-  - en: An Alertmanager has not received the alert about app-2. Both have to be running.
-    fr: Un Alertmanager n'a pas reçu l'alerte sur app-2. Les deux doivent tourner.
   - en: Kill alertmanager-1
     fr: Tuer alertmanager-1
   - en: |-
@@ -171,8 +171,8 @@ texts:
     fr: alertmanager-1 est encore absent. Démarrez-le d'abord.
   - en: alertmanager-1 was not ready when you stopped app-3. Press “Try this step again” and start it first.
     fr: alertmanager-1 n'était pas prêt quand vous avez arrêté app-3. Cliquez sur « Recommencer cette étape » et démarrez-le d'abord.
-  - en: An Alertmanager has not received the alert about app-3. Both have to be running.
-    fr: Un Alertmanager n'a pas reçu l'alerte sur app-3. Les deux doivent tourner.
+  - en: An Alertmanager has not received the alert about app-3. Press “Try this step again”.
+    fr: Un Alertmanager n'a pas reçu l'alerte sur app-3. Cliquez sur « Recommencer cette étape ».
   - en: Pause alertmanager-1
     fr: Suspendre alertmanager-1
   - en: |-
@@ -205,8 +205,8 @@ texts:
     fr: Le webhook reçoit un doublon
   - en: alertmanager-1 sent a duplicate as soon as it continued. It had not yet read that its peer had notified.
     fr: alertmanager-1 a envoyé un doublon dès la reprise. Il n'avait pas encore lu que son pair avait notifié.
-  - en: alertmanager-1 was paused for too long, so it sent no duplicate. Press “Try this step again” and resume it sooner.
-    fr: alertmanager-1 est resté suspendu trop longtemps, il n'a donc pas envoyé de doublon. Cliquez sur « Recommencer cette étape » et reprenez-le plus tôt.
+  - en: alertmanager-1 sent nothing when it continued. That can happen after a long pause. Press “Try this step again” and resume it sooner.
+    fr: alertmanager-1 n'a rien envoyé à sa reprise. Cela peut arriver après une longue pause. Cliquez sur « Recommencer cette étape » et reprenez-le plus tôt.
   - en: Why the crash caused a delay
     fr: Pourquoi le plantage a causé un retard
   - en: Compare the first two notifications. After the stop, alertmanager-2 notified as soon as its {{group_wait}} were over. After the crash it notified {{turn}} later.

@@ -139,7 +139,7 @@ steps:
         fail:
           - when: {any: [{node: {name: app-2, state: stopped}}, {node: {name: app-3, state: stopped}}]}
             say: You stopped another app, and a later step needs it. Press “Try this step again” and stop app-1.
-          - say: An Alertmanager has not received the alert. prometheus-1 and both Alertmanagers have to be running.
+          - say: An Alertmanager has not received the alert. Press “Try this step again”.
 
   - id: stop
     title: Stop alertmanager-1
@@ -168,7 +168,7 @@ steps:
             say: You stopped alertmanager-2. It is at position 1, so nothing depended on it. Press “Try this step again”.
           - when: {notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}, from: alertmanager-1}}
             say: alertmanager-1 had already notified the webhook. Press “Try this step again” and stop it before it does.
-          - say: The webhook received no notification in time. alertmanager-2 has to be running.
+          - say: The webhook received no notification in time. Press “Try this step again”.
     pauses:
       - on: {kind: step.started, match: {step: stop}}
         say: Both Alertmanagers have the alert, and neither has sent it yet. Stop alertmanager-1 now, then press “Continue”.
@@ -211,7 +211,7 @@ steps:
             say: You stopped app-3, and a later step needs it. Press “Try this step again” and stop app-2.
           - when: {any: [{node: {name: alertmanager-1, state: stopped}}, {am.alert: {at: [alertmanager-1, alertmanager-2], match: {instance: "app-2:8080"}}}]}
             say: alertmanager-1 was not ready when you stopped app-2. Press “Try this step again” and start it first.
-          - say: An Alertmanager has not received the alert about app-2. Both have to be running.
+          - say: An Alertmanager has not received the alert about app-2. Press “Try this step again”.
 
   - id: crash
     title: Kill alertmanager-1
@@ -240,7 +240,7 @@ steps:
             say: You stopped alertmanager-1, so it told its peer that it leaves. Press “Try this step again”, then “Kill”.
           - when: {notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}, from: alertmanager-1}}
             say: alertmanager-1 had already notified the webhook. Press “Try this step again” and kill it before it does.
-          - say: The webhook received no notification in time. alertmanager-2 has to be running.
+          - say: The webhook received no notification in time. Press “Try this step again”.
     pauses:
       - on: {kind: step.started, match: {step: crash}}
         say: Both Alertmanagers have the alert about app-2. Kill alertmanager-1 now, then press “Continue”.
@@ -279,7 +279,7 @@ steps:
             say: alertmanager-1 is still away. Start it first.
           - when: {any: [{node: {name: alertmanager-1, state: stopped}}, {am.alert: {at: [alertmanager-1, alertmanager-2], match: {instance: "app-3:8080"}}}]}
             say: alertmanager-1 was not ready when you stopped app-3. Press “Try this step again” and start it first.
-          - say: An Alertmanager has not received the alert about app-3. Both have to be running.
+          - say: An Alertmanager has not received the alert about app-3. Press “Try this step again”.
 
   - id: sleep
     title: Pause alertmanager-1
@@ -308,7 +308,7 @@ steps:
             say: This step needs a paused alertmanager-1, not a stopped one. Press “Try this step again”, then “Pause”.
           - when: {notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-1}}
             say: alertmanager-1 notified the webhook itself. Press “Try this step again”, and leave it paused until alertmanager-2 has notified.
-          - say: The webhook received no notification in time. alertmanager-2 has to be running.
+          - say: The webhook received no notification in time. Press “Try this step again”.
     pauses:
       - on: {kind: step.started, match: {step: sleep}}
         say: Both Alertmanagers have the alert about app-3. Pause alertmanager-1 now, then press “Continue”.
@@ -338,7 +338,7 @@ steps:
         tolerance: 1s
         pass: alertmanager-1 sent a duplicate as soon as it continued. It had not yet read that its peer had notified.
         fail:
-          - say: alertmanager-1 was paused for too long, so it sent no duplicate. Press “Try this step again” and resume it sooner.
+          - say: alertmanager-1 sent nothing when it continued. That can happen after a long pause. Press “Try this step again” and resume it sooner.
     pauses: # a flush that was frozen for too long is given up
       - on: {kind: step.started, match: {step: wake}}
         say: alertmanager-2 has notified the webhook, and alertmanager-1 does not know it. Resume alertmanager-1 now, then press “Continue”.

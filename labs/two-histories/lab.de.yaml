@@ -13,6 +13,8 @@ texts:
     de: einer Sekunde
   - en: both Prometheus servers can scrape the app
     de: beide Prometheus-Server können die App scrapen
+  - en: prometheus-1 has seen the app down, which this exercise does not ask for. You can go on, but its answers will differ from those that the exercise explains.
+    de: prometheus-1 hat die App ausfallen sehen, was diese Übung nicht vorsieht. Du kannst weitermachen, aber seine Antworten werden andere sein, als die Übung erklärt.
   - en: prometheus-2 records that the app is down. prometheus-1 is stopped and will never learn about it.
     de: prometheus-2 zeichnet auf, dass die App weg ist. prometheus-1 ist gestoppt und wird nie davon erfahren.
   - en: prometheus-1 loads the samples that it had stored. It has none for the time in which it was stopped.
@@ -59,6 +61,8 @@ texts:
     de: prometheus-2 ist auch gestoppt, also zeichnet kein Server den Ausfall auf. Starte prometheus-2 und die App und stoppe die App dann noch einmal.
   - en: The app was back before the next scrape. Stop it again, and wait until prometheus-2 has noticed.
     de: Die App war vor dem nächsten Scrape wieder da. Stoppe sie noch einmal und warte, bis prometheus-2 es bemerkt hat.
+  - en: No scrape of prometheus-2 has failed in time. Press “Try this step again”.
+    de: Kein Scrape von prometheus-2 ist rechtzeitig fehlgeschlagen. Klick auf „Schritt wiederholen“.
   - en: prometheus-2 sees it up again
     de: prometheus-2 sieht sie wieder als up
   - en: The failure is over, and prometheus-1 has missed all of it.
@@ -89,8 +93,8 @@ texts:
       1 heißt, dass die App immer da war. 0 heißt, dass mindestens ein Scrape fehlschlug.
   - en: Who knows about the failure?
     de: Wer weiß vom Ausfall?
-  - en: Which server knows that the app was down?
-    de: Welcher Server weiß, dass die App weg war?
+  - en: Which server has recorded the failure that you have just caused?
+    de: Welcher Server hat den Ausfall aufgezeichnet, den du gerade verursacht hast?
   - en: Both servers
     de: Beide Server
   - en: Only prometheus-2
@@ -107,18 +111,18 @@ texts:
     de: Antwort von prometheus-1
   - en: What does prometheus-1 answer?
     de: Was antwortet prometheus-1?
-  - en: That is the answer of prometheus-2. Select prometheus-1, and ask again.
-    de: Das ist die Antwort von prometheus-2. Wähle prometheus-1 aus und frage noch einmal.
-  - en: Every scrape that prometheus-1 made was successful. It made none during the failure.
-    de: Jeder Scrape von prometheus-1 war erfolgreich. Während des Ausfalls hat er keinen gemacht.
+  - en: prometheus-1 gives another answer. Select it, and enter the expression again.
+    de: prometheus-1 gibt eine andere Antwort. Wähle ihn aus und gib den Ausdruck noch einmal ein.
+  - en: Right. The answer covers only the scrapes that prometheus-1 made itself. It made none while it was stopped.
+    de: Richtig. Die Antwort umfasst nur die Scrapes, die prometheus-1 selbst gemacht hat. Solange er gestoppt war, hat er keine gemacht.
   - en: Answer of prometheus-2
     de: Antwort von prometheus-2
   - en: What does prometheus-2 answer?
     de: Was antwortet prometheus-2?
-  - en: That is the answer of prometheus-1. Select prometheus-2, and ask again.
-    de: Das ist die Antwort von prometheus-1. Wähle prometheus-2 aus und frage noch einmal.
-  - en: prometheus-2 was running when the app failed.
-    de: prometheus-2 lief, als die App ausfiel.
+  - en: prometheus-2 gives another answer. Select it, and enter the expression again.
+    de: prometheus-2 gibt eine andere Antwort. Wähle ihn aus und gib den Ausdruck noch einmal ein.
+  - en: prometheus-2 was running during that failure, and prometheus-1 was not. The two servers never exchange samples.
+    de: prometheus-2 lief während dieses Ausfalls, prometheus-1 nicht. Die beiden Server tauschen nie Messwerte aus.
   - en: Click a Prometheus in the picture. *Expression* is one of its pages.
     de: Klicke im Bild auf einen Prometheus. *Ausdruck* ist eine seiner Seiten.
   - en: Look into the gap
@@ -145,10 +149,10 @@ texts:
     de: Keinen Wert
   - en: You get no value for moments before its first sample, or more than 5 minutes after its last one. Choose a moment shortly after the stop.
     de: Keinen Wert gibt es vor dem ersten Messwert und mehr als 5 Minuten nach dem letzten. Wähle einen Zeitpunkt kurz nach dem Stopp.
-  - en: prometheus-1 never saw the app down. Check that you asked prometheus-1.
-    de: prometheus-1 hat die App nie als down gesehen. Prüfe, ob du prometheus-1 gefragt hast.
-  - en: It says that the app was up, although it scraped nothing at that moment.
-    de: Er sagt, dass die App da war, obwohl er zu diesem Zeitpunkt nichts gescrapt hat.
+  - en: prometheus-1 gives another answer for that moment. Check the server and the time, and ask again.
+    de: prometheus-1 gibt für diesen Zeitpunkt eine andere Antwort. Prüfe den Server und die Zeit und frag noch einmal.
+  - en: Right. That is its answer, although it scraped nothing at that moment.
+    de: Richtig. Das ist seine Antwort, obwohl er zu diesem Zeitpunkt nichts gescrapt hat.
   - en: The log and the field *at* use the same clock. If the log says `00:52.6`, write `00:57`.
     de: Das Log und das Feld *um* benutzen dieselbe Uhr. Steht im Log `00:52.6`, schreibe `00:57`.
   - en: Where the value comes from
@@ -157,8 +161,8 @@ texts:
     de: prometheus-1 hat keinen Messwert für diesen Zeitpunkt. Er antwortet trotzdem, und ein Graph zeigt eine Linie ohne Lücke.
   - en: Source of the value
     de: Herkunft des Werts
-  - en: Where does this 1 come from?
-    de: Woher kommt diese 1?
+  - en: Where does this value come from?
+    de: Woher kommt dieser Wert?
   - en: From the last sample before the gap
     de: Vom letzten Messwert vor der Lücke
   - en: From prometheus-2

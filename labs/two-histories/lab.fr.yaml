@@ -13,6 +13,8 @@ texts:
     fr: secondes
   - en: both Prometheus servers can scrape the app
     fr: les deux serveurs Prometheus peuvent collecter l'app
+  - en: prometheus-1 has seen the app down, which this exercise does not ask for. You can go on, but its answers will differ from those that the exercise explains.
+    fr: prometheus-1 a vu l'app en panne, ce que cet exercice ne demande pas. Vous pouvez continuer, mais ses réponses différeront de celles que l'exercice explique.
   - en: prometheus-2 records that the app is down. prometheus-1 is stopped and will never learn about it.
     fr: prometheus-2 enregistre que l'app est arrêtée. prometheus-1 est arrêté et ne le saura jamais.
   - en: prometheus-1 loads the samples that it had stored. It has none for the time in which it was stopped.
@@ -59,6 +61,8 @@ texts:
     fr: prometheus-2 est arrêté aussi, aucun serveur n'enregistre donc la panne. Démarrez prometheus-2 et l'app, puis arrêtez l'app de nouveau.
   - en: The app was back before the next scrape. Stop it again, and wait until prometheus-2 has noticed.
     fr: L'app était revenue avant la collecte suivante. Arrêtez-la de nouveau et attendez que prometheus-2 l'ait remarqué.
+  - en: No scrape of prometheus-2 has failed in time. Press “Try this step again”.
+    fr: Aucune collecte de prometheus-2 n'a échoué à temps. Cliquez sur « Recommencer cette étape ».
   - en: prometheus-2 sees it up again
     fr: prometheus-2 la revoit « up »
   - en: The failure is over, and prometheus-1 has missed all of it.
@@ -89,8 +93,8 @@ texts:
       1 signifie que l'app a toujours répondu. 0 signifie qu'au moins une collecte a échoué.
   - en: Who knows about the failure?
     fr: Qui connaît la panne ?
-  - en: Which server knows that the app was down?
-    fr: Quel serveur sait que l'app était arrêtée ?
+  - en: Which server has recorded the failure that you have just caused?
+    fr: Quel serveur a enregistré la panne que vous venez de provoquer ?
   - en: Both servers
     fr: Les deux serveurs
   - en: Only prometheus-2
@@ -107,18 +111,18 @@ texts:
     fr: Réponse de prometheus-1
   - en: What does prometheus-1 answer?
     fr: Que répond prometheus-1 ?
-  - en: That is the answer of prometheus-2. Select prometheus-1, and ask again.
-    fr: C'est la réponse de prometheus-2. Sélectionnez prometheus-1 et redemandez.
-  - en: Every scrape that prometheus-1 made was successful. It made none during the failure.
-    fr: Chaque collecte de prometheus-1 a réussi. Il n'en a fait aucune pendant la panne.
+  - en: prometheus-1 gives another answer. Select it, and enter the expression again.
+    fr: prometheus-1 donne une autre réponse. Sélectionnez-le et saisissez de nouveau l'expression.
+  - en: Right. The answer covers only the scrapes that prometheus-1 made itself. It made none while it was stopped.
+    fr: Exact. La réponse ne couvre que les collectes que prometheus-1 a faites lui-même. Il n'en a fait aucune pendant son arrêt.
   - en: Answer of prometheus-2
     fr: Réponse de prometheus-2
   - en: What does prometheus-2 answer?
     fr: Que répond prometheus-2 ?
-  - en: That is the answer of prometheus-1. Select prometheus-2, and ask again.
-    fr: C'est la réponse de prometheus-1. Sélectionnez prometheus-2 et redemandez.
-  - en: prometheus-2 was running when the app failed.
-    fr: prometheus-2 fonctionnait quand l'app est tombée.
+  - en: prometheus-2 gives another answer. Select it, and enter the expression again.
+    fr: prometheus-2 donne une autre réponse. Sélectionnez-le et saisissez de nouveau l'expression.
+  - en: prometheus-2 was running during that failure, and prometheus-1 was not. The two servers never exchange samples.
+    fr: prometheus-2 tournait pendant cette panne, mais pas prometheus-1. Les deux serveurs n'échangent jamais d'échantillons.
   - en: Click a Prometheus in the picture. *Expression* is one of its pages.
     fr: Cliquez sur un Prometheus dans l'image. *Expression* est une de ses pages.
   - en: Look into the gap
@@ -145,10 +149,10 @@ texts:
     fr: Aucune valeur
   - en: You get no value for moments before its first sample, or more than 5 minutes after its last one. Choose a moment shortly after the stop.
     fr: Il n'y a pas de valeur avant le premier échantillon, ni plus de 5 minutes après le dernier. Choisissez un moment peu après l'arrêt.
-  - en: prometheus-1 never saw the app down. Check that you asked prometheus-1.
-    fr: prometheus-1 n'a jamais vu l'app « down ». Vérifiez que vous avez interrogé prometheus-1.
-  - en: It says that the app was up, although it scraped nothing at that moment.
-    fr: Il dit que l'app répondait, alors qu'il n'a rien collecté à ce moment-là.
+  - en: prometheus-1 gives another answer for that moment. Check the server and the time, and ask again.
+    fr: prometheus-1 donne une autre réponse pour ce moment. Vérifiez le serveur et l'heure, et redemandez.
+  - en: Right. That is its answer, although it scraped nothing at that moment.
+    fr: Exact. C'est sa réponse, alors qu'il n'a rien collecté à ce moment-là.
   - en: The log and the field *at* use the same clock. If the log says `00:52.6`, write `00:57`.
     fr: Le journal et le champ *à* utilisent la même horloge. Si le journal indique `00:52.6`, écrivez `00:57`.
   - en: Where the value comes from
@@ -157,8 +161,8 @@ texts:
     fr: prometheus-1 n'a aucun échantillon pour ce moment. Il répond quand même, et un graphique montre une ligne sans trou.
   - en: Source of the value
     fr: Source de la valeur
-  - en: Where does this 1 come from?
-    fr: D'où vient ce 1 ?
+  - en: Where does this value come from?
+    fr: D'où vient cette valeur ?
   - en: From the last sample before the gap
     fr: Du dernier échantillon avant le trou
   - en: From prometheus-2

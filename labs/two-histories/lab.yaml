@@ -13,9 +13,9 @@ picture: [samples]
 
 timings:
   workshop:
-    values: {scrape: 15 seconds, range: 1h}
+    values: {scrape: 15 seconds, range: 1h, two_scrapes: 30}
   classroom:
-    values: {scrape: second, range: 1h}
+    values: {scrape: second, range: 1h, two_scrapes: 2}
     files:
       /etc/prometheus/prometheus.yml: {global.scrape_interval: 1s}
 
@@ -40,6 +40,11 @@ ready:
       - prom.target: {at: prometheus-1, instance: "app:8080", health: up}
       - prom.target: {at: prometheus-2, instance: "app:8080", health: up}
     eventually: {within: 40s}
+
+invariants:
+  - id: i1
+    not: {event: {kind: target.down, at: prometheus-1}}
+    say: prometheus-1 has seen the app down, which this exercise does not ask for. You can go on, but its answers will differ from those that the exercise explains.
 
 narration:
   - on: {kind: target.down, at: prometheus-2}
@@ -118,7 +123,9 @@ steps:
             say: prometheus-2 is stopped too, so no server records the failure. Start prometheus-2 and app, then stop app again.
           - when: {event: {kind: node.started, at: prometheus-2}}
             say: prometheus-2 was not running when the app failed. Start app, then stop it again.
-          - say: The app was back before the next scrape. Stop it again, and wait until prometheus-2 has noticed.
+          - when: {all: [{event: {kind: node.started, at: app}}, {node: {name: app, state: running}}]}
+            say: The app was back before the next scrape. Stop it again, and wait until prometheus-2 has noticed.
+          - say: No scrape of prometheus-2 has failed in time. Press “Try this step again”.
       - id: c4
         title: prometheus-2 sees it up again
         points: 3
@@ -170,7 +177,7 @@ steps:
         points: 5
         answer:
           id: guess
-          ask: Which server knows that the app was down?
+          ask: Which server has recorded the failure that you have just caused?
           choices:
             both: Both servers
             second: Only prometheus-2
@@ -198,9 +205,12 @@ steps:
           ask: What does prometheus-1 answer?
           choices: ["0", "1"]
           is: "1"
+          instead:
+            "0": {prom.query: {at: prometheus-1, expr: 'min_over_time(up{job="app"}[{{range}}])', op: "==", value: 0}}
           wrong:
-            "0": That is the answer of prometheus-2. Select prometheus-1, and ask again.
-        pass: Every scrape that prometheus-1 made was successful. It made none during the failure.
+            "0": prometheus-1 gives another answer. Select it, and enter the expression again.
+            "1": prometheus-1 gives another answer. Select it, and enter the expression again.
+        pass: Right. The answer covers only the scrapes that prometheus-1 made itself. It made none while it was stopped.
       - id: c7
         title: Answer of prometheus-2
         points: 10
@@ -209,9 +219,12 @@ steps:
           ask: What does prometheus-2 answer?
           choices: ["0", "1"]
           is: "0"
+          instead:
+            "1": {prom.query: {at: prometheus-2, expr: 'min_over_time(up{job="app"}[{{range}}])', op: "==", value: 1}}
           wrong:
-            "1": That is the answer of prometheus-1. Select prometheus-2, and ask again.
-        pass: prometheus-2 was running when the app failed.
+            "0": prometheus-2 gives another answer. Select it, and enter the expression again.
+            "1": prometheus-2 gives another answer. Select it, and enter the expression again.
+        pass: prometheus-2 was running during that failure, and prometheus-1 was not. The two servers never exchange samples.
     hints:
       - {after: 45s, say: "Click a Prometheus in the picture. *Expression* is one of its pages."}
 
@@ -236,11 +249,20 @@ steps:
           ask: What does prometheus-1 answer for a moment shortly after you stopped it?
           choices: {none: No value, "0": "0", "1": "1"}
           is: "1"
+          instead:
+            none: {event: {kind: node.wiped, at: prometheus-1}}
+            "0": # the value of “up” at the moments when its newest sample was old
+              prom.query:
+                at: prometheus-1
+                expr: 'min_over_time((up{job="app"} and time() - timestamp(up{job="app"}) > {{two_scrapes}})[{{range}}:5s])'
+                op: "=="
+                value: 0
           wrong:
             none: You get no value for moments before its first sample, or more than 5 minutes after its last one. Choose a moment shortly after the stop.
-            "0": prometheus-1 never saw the app down. Check that you asked prometheus-1.
+            "0": prometheus-1 gives another answer for that moment. Check the server and the time, and ask again.
+            "1": prometheus-1 gives another answer for that moment. Check the server and the time, and ask again.
           was: {nothing: none}
-        pass: It says that the app was up, although it scraped nothing at that moment.
+        pass: Right. That is its answer, although it scraped nothing at that moment.
     hints:
       - {after: 60s, say: "The log and the field *at* use the same clock. If the log says `00:52.6`, write `00:57`."}
 
@@ -256,7 +278,7 @@ steps:
         points: 15
         answer:
           id: source
-          ask: Where does this 1 come from?
+          ask: Where does this value come from?
           choices:
             last: From the last sample before the gap
             peer: From prometheus-2

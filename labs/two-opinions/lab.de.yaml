@@ -39,8 +39,8 @@ texts:
     de: Der Webhook bekommt „firing“
   - en: The alert has been reported.
     de: Der Alarm wurde gemeldet.
-  - en: The webhook received no notification. Check that both Alertmanagers are running.
-    de: Der Webhook hat keine Benachrichtigung bekommen. Prüfe, ob beide Alertmanager laufen.
+  - en: The webhook received no notification. Press “Try this step again”.
+    de: Der Webhook hat keine Benachrichtigung bekommen. Klick auf „Schritt wiederholen“.
   - en: Both alerts are firing
     de: Beide Alarme feuern
   - en: Both servers send the alert with the same labels, so it is one alert for Alertmanager.
@@ -93,18 +93,18 @@ texts:
     de: Antwort von prometheus-1
   - en: What does prometheus-1 answer?
     de: Was antwortet prometheus-1?
-  - en: That is the answer of prometheus-2. Select prometheus-1, and ask again.
-    de: Das ist die Antwort von prometheus-2. Wähle prometheus-1 aus und frage noch einmal.
-  - en: prometheus-1 can reach the app.
-    de: prometheus-1 erreicht die App.
+  - en: prometheus-1 gives another answer. Select it, and enter the expression again.
+    de: prometheus-1 gibt eine andere Antwort. Wähle ihn aus und gib den Ausdruck noch einmal ein.
+  - en: Right. 1 means that its last scrape of the app worked, and 0 that it failed.
+    de: Richtig. 1 heißt, dass sein letzter Scrape der App geklappt hat, und 0, dass er fehlschlug.
   - en: Answer of prometheus-2
     de: Antwort von prometheus-2
   - en: What does prometheus-2 answer?
     de: Was antwortet prometheus-2?
-  - en: That is the answer of prometheus-1. Select prometheus-2, and ask again.
-    de: Das ist die Antwort von prometheus-1. Wähle prometheus-2 aus und frage noch einmal.
-  - en: prometheus-2 cannot reach the app. Each server reports correctly what it sees.
-    de: prometheus-2 erreicht die App nicht. Jeder Server meldet richtig, was er sieht.
+  - en: prometheus-2 gives another answer. Select it, and enter the expression again.
+    de: prometheus-2 gibt eine andere Antwort. Wähle ihn aus und gib den Ausdruck noch einmal ein.
+  - en: Right. Each server reports correctly what it sees over its own link.
+    de: Richtig. Jeder Server meldet korrekt, was er über seine eigene Verbindung sieht.
   - en: Make them agree
     de: Den Widerspruch beheben
   - en: Now repair the cause, so that both servers see the app again. Do not stop a server, and do not silence the alert.

@@ -39,8 +39,8 @@ texts:
     fr: Le webhook reçoit « firing »
   - en: The alert has been reported.
     fr: L'alerte a été notifiée.
-  - en: The webhook received no notification. Check that both Alertmanagers are running.
-    fr: Le webhook n'a reçu aucune notification. Vérifiez que les deux Alertmanagers fonctionnent.
+  - en: The webhook received no notification. Press “Try this step again”.
+    fr: Le webhook n'a reçu aucune notification. Cliquez sur « Recommencer cette étape ».
   - en: Both alerts are firing
     fr: Les deux alertes sont « firing »
   - en: Both servers send the alert with the same labels, so it is one alert for Alertmanager.
@@ -93,18 +93,18 @@ texts:
     fr: Réponse de prometheus-1
   - en: What does prometheus-1 answer?
     fr: Que répond prometheus-1 ?
-  - en: That is the answer of prometheus-2. Select prometheus-1, and ask again.
-    fr: C'est la réponse de prometheus-2. Sélectionnez prometheus-1 et redemandez.
-  - en: prometheus-1 can reach the app.
-    fr: prometheus-1 atteint l'app.
+  - en: prometheus-1 gives another answer. Select it, and enter the expression again.
+    fr: prometheus-1 donne une autre réponse. Sélectionnez-le et saisissez de nouveau l'expression.
+  - en: Right. 1 means that its last scrape of the app worked, and 0 that it failed.
+    fr: Exact. 1 signifie que sa dernière collecte de l'app a réussi, et 0 qu'elle a échoué.
   - en: Answer of prometheus-2
     fr: Réponse de prometheus-2
   - en: What does prometheus-2 answer?
     fr: Que répond prometheus-2 ?
-  - en: That is the answer of prometheus-1. Select prometheus-2, and ask again.
-    fr: C'est la réponse de prometheus-1. Sélectionnez prometheus-2 et redemandez.
-  - en: prometheus-2 cannot reach the app. Each server reports correctly what it sees.
-    fr: prometheus-2 n'atteint pas l'app. Chaque serveur signale correctement ce qu'il voit.
+  - en: prometheus-2 gives another answer. Select it, and enter the expression again.
+    fr: prometheus-2 donne une autre réponse. Sélectionnez-le et saisissez de nouveau l'expression.
+  - en: Right. Each server reports correctly what it sees over its own link.
+    fr: Exact. Chaque serveur signale correctement ce qu'il voit par son propre lien.
   - en: Make them agree
     fr: Les mettre d'accord
   - en: Now repair the cause, so that both servers see the app again. Do not stop a server, and do not silence the alert.

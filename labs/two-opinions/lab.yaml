@@ -136,7 +136,7 @@ steps:
         eventually: {within: 15m}
         pass: The alert has been reported.
         fail:
-          - say: The webhook received no notification. Check that both Alertmanagers are running.
+          - say: The webhook received no notification. Press “Try this step again”.
       - id: c2
         title: Both alerts are firing
         points: 4
@@ -224,13 +224,31 @@ steps:
       - id: c4
         title: Answer of prometheus-1
         points: 7
-        answer: {id: one, ask: "What does prometheus-1 answer?", choices: ["0", "1"], is: "1", wrong: {"0": "That is the answer of prometheus-2. Select prometheus-1, and ask again."}}
-        pass: prometheus-1 can reach the app.
+        answer:
+          id: one
+          ask: What does prometheus-1 answer?
+          choices: ["0", "1"]
+          is: "1"
+          instead:
+            "0": {prom.query: {at: prometheus-1, expr: 'up{job="app"}', op: "==", value: 0}}
+          wrong:
+            "0": prometheus-1 gives another answer. Select it, and enter the expression again.
+            "1": prometheus-1 gives another answer. Select it, and enter the expression again.
+        pass: Right. 1 means that its last scrape of the app worked, and 0 that it failed.
       - id: c5
         title: Answer of prometheus-2
         points: 8
-        answer: {id: two, ask: "What does prometheus-2 answer?", choices: ["0", "1"], is: "0", wrong: {"1": "That is the answer of prometheus-1. Select prometheus-2, and ask again."}}
-        pass: prometheus-2 cannot reach the app. Each server reports correctly what it sees.
+        answer:
+          id: two
+          ask: What does prometheus-2 answer?
+          choices: ["0", "1"]
+          is: "0"
+          instead:
+            "1": {prom.query: {at: prometheus-2, expr: 'up{job="app"}', op: "==", value: 1}}
+          wrong:
+            "0": prometheus-2 gives another answer. Select it, and enter the expression again.
+            "1": prometheus-2 gives another answer. Select it, and enter the expression again.
+        pass: Right. Each server reports correctly what it sees over its own link.
 
   - id: agree
     title: Make them agree
@@ -257,14 +275,14 @@ steps:
         points: 10
         any:
           - notification: {receiver: webhook, status: firing}
-          - am.silence: {at: any, match: {alertname: AppDown}, state: active}
+          - am.silence: {at: any, covers: &appDown {alertname: AppDown, job: app, instance: "app:8080", severity: page}, state: active}
           - node: {name: [alertmanager-1, alertmanager-2], state: away}
         never: {until: {workshop: 75s, classroom: 9s}}
         pass: The false alert is gone.
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
-          - when: {am.silence: {at: any, match: {alertname: AppDown}, state: active}}
+          - when: {am.silence: {at: any, covers: *appDown, state: active}}
             say: A silence hides the alert, also when the app really fails. Expire it, then cut and restore the link of prometheus-2 once more.
           - say: The webhook received “firing” again. Cut and restore the link of prometheus-2 once more.
     hints:

@@ -29,8 +29,6 @@ texts:
     de: Alle {{beat}} ein Heartbeat
   - en: Three heartbeats have arrived, each {{elapsed}} after the one before.
     de: Drei Heartbeats sind angekommen, jeder {{elapsed}} nach dem vorigen.
-  - en: The webhook received {{count}} heartbeats instead of three. Both Prometheus servers and both Alertmanagers have to be running.
-    de: Der Webhook bekam {{count}} Heartbeats statt drei. Beide Prometheus-Server und beide Alertmanager müssen laufen.
   - en: The interval is set in `config.yml`. Click an Alertmanager and open *Configuration*.
     de: Der Abstand steht in `config.yml`. Klick auf einen Alertmanager und öffne *Konfiguration*.
   - en: Predict
@@ -59,8 +57,6 @@ texts:
     de: Der andere Prometheus hat dieselbe Regel, also genügt einer.
   - en: You stopped both Prometheus servers. Press “Try this step again” and stop only one.
     de: Du hast beide Prometheus-Server gestoppt. Klick auf „Schritt wiederholen“ und stopp nur einen.
-  - en: The webhook received {{count}} heartbeats instead of three. The other Prometheus and both Alertmanagers have to be running.
-    de: Der Webhook bekam {{count}} Heartbeats statt drei. Der andere Prometheus und beide Alertmanager müssen laufen.
   - en: Stop the other Prometheus
     de: Den anderen Prometheus stoppen
   - en: |-
@@ -77,8 +73,8 @@ texts:
     de: Der Alarm galt {{elapsed}} nach dem Stopp des letzten Prometheus als resolved.
   - en: A Prometheus is still running and sends the alert. Stop it, too.
     de: Ein Prometheus läuft noch und schickt den Alarm. Stopp ihn auch.
-  - en: The webhook received no “resolved” notification. Both Alertmanagers have to be running.
-    de: Der Webhook bekam keine Benachrichtigung „resolved“. Beide Alertmanager müssen laufen.
+  - en: The webhook received no “resolved” notification. Press “Try this step again”.
+    de: Der Webhook bekam keine Benachrichtigung „resolved“. Klick auf „Schritt wiederholen“.
   - en: What “resolved” means here
     de: Was „resolved“ hier bedeutet
   - en: The last notification says that the alert *Watchdog* is resolved.
@@ -107,8 +103,8 @@ texts:
     de: Der Heartbeat ist wieder da
   - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again.
     de: Der Heartbeat kam nach {{elapsed}} zurück. Ein gerade gestarteter Prometheus kennt noch keinen Alertmanager, also muss er seinen ersten Alarm noch einmal schicken.
-  - en: No heartbeat has arrived. At least one Prometheus and one Alertmanager have to be running.
-    de: Kein Heartbeat ist angekommen. Mindestens ein Prometheus und ein Alertmanager müssen laufen.
+  - en: No heartbeat has arrived. Press “Try this step again”.
+    de: Kein Heartbeat ist angekommen. Klick auf „Schritt wiederholen“.
   - en: Stop one Alertmanager
     de: Einen Alertmanager stoppen
   - en: Now try the same with the Alertmanagers. Click one of them, then **Stop**. Wait for the next heartbeat.
@@ -117,8 +113,8 @@ texts:
     de: Auch ein Alertmanager genügt für den Heartbeat.
   - en: You stopped both Alertmanagers. Press “Try this step again” and stop only one.
     de: Du hast beide Alertmanager gestoppt. Klick auf „Schritt wiederholen“ und stopp nur einen.
-  - en: The heartbeat has stopped. At least one Alertmanager and one Prometheus have to be running.
-    de: Der Heartbeat hat aufgehört. Mindestens ein Alertmanager und ein Prometheus müssen laufen.
+  - en: The heartbeat has stopped. Press “Try this step again”.
+    de: Der Heartbeat hat aufgehört. Klick auf „Schritt wiederholen“.
   - en: Stop the other Alertmanager
     de: Den anderen Alertmanager stoppen
   - en: |-
@@ -179,6 +175,8 @@ texts:
     de: Du hast einen Alertmanager gestoppt. Starte ihn wieder und stopp dann prometheus-1.
   - en: The link between the Alertmanagers was cut, so both sent heartbeats. Press “Try this step again”, and change nothing.
     de: Die Verbindung zwischen den Alertmanagern war getrennt, also haben beide Heartbeats gesendet. Klicke auf „Schritt wiederholen“ und ändere nichts.
+  - en: The webhook received {{count}} heartbeats instead of three. Press “Try this step again”.
+    de: Der Webhook bekam {{count}} Heartbeats statt drei. Klick auf „Schritt wiederholen“.
   - en: Both Prometheus servers are running
     de: Beide Prometheus-Server laufen
   - en: Either of them can keep the heartbeat going again.

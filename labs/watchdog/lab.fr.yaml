@@ -29,8 +29,6 @@ texts:
     fr: Un signal de vie toutes les {{beat}}
   - en: Three heartbeats have arrived, each {{elapsed}} after the one before.
     fr: Trois signaux sont arrivés, chacun {{elapsed}} après le précédent.
-  - en: The webhook received {{count}} heartbeats instead of three. Both Prometheus servers and both Alertmanagers have to be running.
-    fr: Le webhook a reçu {{count}} signaux au lieu de trois. Les deux serveurs Prometheus et les deux Alertmanagers doivent tourner.
   - en: The interval is set in `config.yml`. Click an Alertmanager and open *Configuration*.
     fr: L'intervalle est réglé dans `config.yml`. Cliquez sur un Alertmanager et ouvrez *Configuration*.
   - en: Predict
@@ -59,8 +57,6 @@ texts:
     fr: L'autre Prometheus a la même règle, un seul suffit donc.
   - en: You stopped both Prometheus servers. Press “Try this step again” and stop only one.
     fr: Vous avez arrêté les deux serveurs Prometheus. Cliquez sur « Recommencer cette étape » et n'en arrêtez qu'un.
-  - en: The webhook received {{count}} heartbeats instead of three. The other Prometheus and both Alertmanagers have to be running.
-    fr: Le webhook a reçu {{count}} signaux au lieu de trois. L'autre Prometheus et les deux Alertmanagers doivent tourner.
   - en: Stop the other Prometheus
     fr: Arrêter l'autre Prometheus
   - en: |-
@@ -77,8 +73,8 @@ texts:
     fr: L'alerte a été considérée comme resolved {{elapsed}} après l'arrêt du dernier Prometheus.
   - en: A Prometheus is still running and sends the alert. Stop it, too.
     fr: Un Prometheus tourne encore et envoie l'alerte. Arrêtez-le aussi.
-  - en: The webhook received no “resolved” notification. Both Alertmanagers have to be running.
-    fr: Le webhook n'a pas reçu de notification « resolved ». Les deux Alertmanagers doivent tourner.
+  - en: The webhook received no “resolved” notification. Press “Try this step again”.
+    fr: Le webhook n'a pas reçu de notification « resolved ». Cliquez sur « Recommencer cette étape ».
   - en: What “resolved” means here
     fr: Ce que « resolved » veut dire ici
   - en: The last notification says that the alert *Watchdog* is resolved.
@@ -107,8 +103,8 @@ texts:
     fr: Le signal de vie est revenu
   - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again.
     fr: Le signal de vie est revenu après {{elapsed}}. Un Prometheus qui vient de démarrer ne connaît encore aucun Alertmanager, il doit donc renvoyer sa première alerte.
-  - en: No heartbeat has arrived. At least one Prometheus and one Alertmanager have to be running.
-    fr: Aucun signal de vie n'est arrivé. Au moins un Prometheus et un Alertmanager doivent tourner.
+  - en: No heartbeat has arrived. Press “Try this step again”.
+    fr: Aucun signal de vie n'est arrivé. Cliquez sur « Recommencer cette étape ».
   - en: Stop one Alertmanager
     fr: Arrêter un Alertmanager
   - en: Now try the same with the Alertmanagers. Click one of them, then **Stop**. Wait for the next heartbeat.
@@ -117,8 +113,8 @@ texts:
     fr: Un seul Alertmanager suffit aussi pour le signal de vie.
   - en: You stopped both Alertmanagers. Press “Try this step again” and stop only one.
     fr: Vous avez arrêté les deux Alertmanagers. Cliquez sur « Recommencer cette étape » et n'en arrêtez qu'un.
-  - en: The heartbeat has stopped. At least one Alertmanager and one Prometheus have to be running.
-    fr: Le signal de vie s'est arrêté. Au moins un Alertmanager et un Prometheus doivent tourner.
+  - en: The heartbeat has stopped. Press “Try this step again”.
+    fr: Le signal de vie s'est arrêté. Cliquez sur « Recommencer cette étape ».
   - en: Stop the other Alertmanager
     fr: Arrêter l'autre Alertmanager
   - en: |-
@@ -179,6 +175,8 @@ texts:
     fr: Vous avez arrêté un Alertmanager. Redémarrez-le, puis arrêtez prometheus-1.
   - en: The link between the Alertmanagers was cut, so both sent heartbeats. Press “Try this step again”, and change nothing.
     fr: La liaison entre les Alertmanagers était coupée, les deux ont donc envoyé des heartbeats. Cliquez sur « Recommencer cette étape » et ne changez rien.
+  - en: The webhook received {{count}} heartbeats instead of three. Press “Try this step again”.
+    fr: Le webhook a reçu {{count}} signaux au lieu de trois. Cliquez sur « Recommencer cette étape ».
   - en: Both Prometheus servers are running
     fr: Les deux serveurs Prometheus tournent
   - en: Either of them can keep the heartbeat going again.

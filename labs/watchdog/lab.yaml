@@ -92,7 +92,7 @@ steps:
         fail:
           - when: {event: {kind: link.changed, from: alertmanager-1, to: alertmanager-2, match: {state: cut}}}
             say: The link between the Alertmanagers was cut, so both sent heartbeats. Press “Try this step again”, and change nothing.
-          - say: "The webhook received {{count}} heartbeats instead of three. Both Prometheus servers and both Alertmanagers have to be running."
+          - say: The webhook received {{count}} heartbeats instead of three. Press “Try this step again”.
     hints:
       - {after: 30s, say: "The interval is set in `config.yml`. Click an Alertmanager and open *Configuration*."}
 
@@ -131,7 +131,7 @@ steps:
             say: You stopped both Prometheus servers. Press “Try this step again” and stop only one.
           - when: {any: [{node: {name: alertmanager-1, state: stopped}}, {node: {name: alertmanager-2, state: stopped}}]}
             say: You stopped an Alertmanager. Start it again, then stop prometheus-1.
-          - say: "The webhook received {{count}} heartbeats instead of three. The other Prometheus and both Alertmanagers have to be running."
+          - say: The webhook received {{count}} heartbeats instead of three. Press “Try this step again”.
 
   - id: both
     title: Stop the other Prometheus
@@ -155,7 +155,7 @@ steps:
         fail:
           - when: {any: [{node: {name: prometheus-1, state: running}}, {node: {name: prometheus-2, state: running}}]}
             say: A Prometheus is still running and sends the alert. Stop it, too.
-          - say: The webhook received no “resolved” notification. Both Alertmanagers have to be running.
+          - say: The webhook received no “resolved” notification. Press “Try this step again”.
 
   - id: meaning
     title: What “resolved” means here
@@ -201,7 +201,7 @@ steps:
         tolerance: 3s
         pass: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again.
         fail:
-          - say: No heartbeat has arrived. At least one Prometheus and one Alertmanager have to be running.
+          - say: No heartbeat has arrived. Press “Try this step again”.
       - id: c7
         title: Both Prometheus servers are running
         points: 0
@@ -231,7 +231,7 @@ steps:
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: stopped}}
             say: You stopped both Alertmanagers. Press “Try this step again” and stop only one.
-          - say: The heartbeat has stopped. At least one Alertmanager and one Prometheus have to be running.
+          - say: The heartbeat has stopped. Press “Try this step again”.
 
   - id: silence
     title: Stop the other Alertmanager

@@ -77,8 +77,8 @@ texts:
     de: Die erste Benachrichtigung kam nur einmal
   - en: The other Alertmanager sent no duplicate.
     de: Der andere Alertmanager hat kein Duplikat geschickt.
-  - en: Both Alertmanagers sent the first notification. Restore the link between them and press “Try this step again”.
-    de: Beide Alertmanager haben die erste Benachrichtigung geschickt. Stelle ihre Verbindung wieder her und klick auf „Schritt wiederholen“.
+  - en: Both Alertmanagers sent the first notification. Press “Try this step again”.
+    de: Beide Alertmanager haben die erste Benachrichtigung geschickt. Klick auf „Schritt wiederholen“.
   - en: A notification names both apps
     de: Eine Benachrichtigung nennt beide Apps
   - en: It arrived {{elapsed}} after the first one, when Alertmanager flushed the group.

@@ -77,8 +77,8 @@ texts:
     fr: La première notification est unique
   - en: The other Alertmanager sent no duplicate.
     fr: L'autre Alertmanager n'a pas envoyé de doublon.
-  - en: Both Alertmanagers sent the first notification. Restore the link between them and press “Try this step again”.
-    fr: Les deux Alertmanagers ont envoyé la première notification. Rétablissez leur liaison et cliquez sur « Recommencer cette étape ».
+  - en: Both Alertmanagers sent the first notification. Press “Try this step again”.
+    fr: Les deux Alertmanagers ont envoyé la première notification. Cliquez sur « Recommencer cette étape ».
   - en: A notification names both apps
     fr: Une notification nomme les deux applications
   - en: It arrived {{elapsed}} after the first one, when Alertmanager flushed the group.

@@ -146,7 +146,7 @@ steps:
         fail:
           - when: {not: {node: {name: [alertmanager-1, alertmanager-2], state: running}}}
             say: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
-          - say: Both Alertmanagers sent the first notification. Restore the link between them and press “Try this step again”.
+          - say: Both Alertmanagers sent the first notification. Press “Try this step again”.
       - id: c2
         title: A notification names both apps
         points: 25

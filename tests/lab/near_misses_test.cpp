@@ -1,6 +1,8 @@
 // Deeds that look like what a step asks for and are not: no check may tick. Each lab has its own in
 // near_misses/LAB.yaml: the step, what is done instead, and the checks that have to stay open. Every check that judges
 // a deed is in one of them. And no check that waits for silence may tick while nobody could have broken it.
+// A case can also say what the guide has to tell the student, and which checks have to tick: for a solution that is
+// written in another way, or a true answer in a cluster that the student has changed.
 //
 //     test_lab near_misses doNotTick:silence-sync
 
@@ -25,6 +27,8 @@ struct NearMiss {
     std::vector<halab::lab::Action> deeds;
     halab::Duration watched = 30s;
     std::vector<std::string> open; ///< the checks that must not have passed
+    std::vector<std::string> ticked; ///< those that must have, with all their points
+    std::string says; ///< a piece of what the guide shows at the end
 };
 
 NearMiss nearMissFrom(const halab::yaml::Node& node, halab::lab::Reading& reading)
@@ -38,8 +42,10 @@ NearMiss nearMissFrom(const halab::yaml::Node& node, halab::lab::Reading& readin
     if (const auto* deeds = fields.required("do"))
         halab::lab::loading::actions(*deeds, out.deeds, reading);
     fields.duration("for", out.watched);
-    fields.required("not");
+    if (!fields.strings("ticks", out.ticked))
+        fields.required("not");
     fields.strings("not", out.open);
+    fields.string("says", out.says);
     fields.finish();
     return out;
 }
@@ -75,6 +81,20 @@ std::string tickedOf(const Session& session, const NearMiss& miss)
     };
     const auto found = std::ranges::find_if(miss.open, hasTicked);
     return found == miss.open.end() ? std::string() : *found;
+}
+
+/// The warnings, and what stands below the checks of the current step.
+QString guideText(const Session& session)
+{
+    const auto guide = session.runner().view();
+    std::string out;
+    for (const auto& warning : guide.warnings)
+        out += warning + '\n';
+    if (guide.currentStep >= 0) {
+        for (const auto& check : guide.steps.at(std::size_t(guide.currentStep)).checks)
+            out += check.text + '\n';
+    }
+    return QString::fromStdString(out);
 }
 
 /// It passes when nothing has come until the end of its window.
@@ -181,6 +201,14 @@ private Q_SLOTS:
             QVERIFY2(student.error().empty(), (miss.name + ": " + student.error()).c_str());
             run.world().runUntil(hasTicked, miss.watched);
             QVERIFY2(ticked.empty(), (miss.step + ", " + miss.name + ": “" + ticked + "” has ticked").c_str());
+            const auto story = miss.name + "\n" + lt::describe(run).toStdString();
+            for (const auto& id : miss.ticked) {
+                const auto* judge = run.runner().judge(id);
+                QVERIFY2(judge && judge->verdict() == Verdict::Pass && judge->points() == judge->check().points,
+                    (id + " has not ticked: " + story).c_str());
+            }
+            QVERIFY2(guideText(run).contains(QString::fromStdString(miss.says)),
+                (guideText(run).toStdString() + story).c_str());
         }
     }
 

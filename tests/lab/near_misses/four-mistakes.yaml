@@ -40,3 +40,18 @@
   do: [{stop: alertmanager-1}, {wait: 1s}, {restart: app}]
   for: 20s
   not: [c1]
+- step: files
+  name: the job is deleted, and its alert lingers
+  do: &withoutTheJob
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: scrape_configs.1.static_configs, value: "[]"}
+    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: scrape_configs.1.static_configs, value: "[]"}
+    - reload: {node: prometheus-1}
+    - reload: {node: prometheus-2}
+  for: 3s
+  not: [c5]
+  says: its alert lingers
+- step: files
+  name: the job is deleted, and five minutes pass
+  do: *withoutTheJob
+  for: 320s
+  ticks: [c5]

@@ -28,3 +28,23 @@
   name: the other Alertmanager refuses its file
   do: [{config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.receiver, value: pager}}, {reload: {node: alertmanager-2}}]
   not: [c6, c7]
+
+- step: half
+  name: the label has a typing error
+  do: [{config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, value: "[alertname, jobs]"}}, {reload: {node: alertmanager-2}}]
+  for: 5s
+  not: [c1]
+  says: exactly two labels
+
+- step: half
+  name: the list has a third label
+  do: [{config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, value: "[alertname, job, instance]"}}, {reload: {node: alertmanager-2}}]
+  for: 5s
+  not: [c1]
+  says: exactly two labels
+
+- step: half
+  name: the labels are in another order
+  do: [{config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, value: "[job, alertname]"}}, {reload: {node: alertmanager-2}}]
+  for: 5s
+  ticks: [c1]

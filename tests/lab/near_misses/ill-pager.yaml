@@ -30,3 +30,9 @@
     - stop: app-3
   for: 15s
   not: [c5]
+- step: repair
+  name: a reload is tried for a flag
+  do: [{args.set: {node: alertmanager-1, args: {cluster.peer-timeout: 4s}}}, {reload: alertmanager-1}]
+  for: 3s
+  not: [c4]
+  says: A changed flag needs “Restart”

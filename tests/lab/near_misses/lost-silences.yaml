@@ -49,3 +49,20 @@
   do: [{silence.create: {at: alertmanager-1, matchers: '{alertname=~".+"}', for: 2h}}]
   for: 10s
   not: [c7, c8]
+- step: silence
+  name: a regular expression
+  do: [{silence.create: {at: alertmanager-1, matchers: '{instance=~"app-old.*"}'}}]
+  for: 3s
+  ticks: [c1]
+- step: silence
+  name: the alert is silenced for every machine
+  do: [{silence.create: {at: alertmanager-1, match: {alertname: AppDown}}}]
+  for: 3s
+  not: [c1]
+  says: hides AppDown of other machines
+- step: silence
+  name: a second matcher keeps the silence from matching
+  do: [{silence.create: {at: alertmanager-1, match: {instance: "app-old:8080", alertname: InstanceDown}}}]
+  for: 3s
+  not: [c1]
+  says: does not match the alert about app-old

@@ -59,3 +59,28 @@
   do: [{restart: alertmanager-1}]
   for: 15s
   not: [c6, c7]
+- step: silence
+  name: the firing alert is silenced, too
+  do:
+    - silence.create: {at: alertmanager-2, match: {alertname: AppDown}}
+    - silence.create: {at: alertmanager-2, match: {alertname: Backup}}
+  for: 3s
+  not: [c1]
+  says: A silence hides the alert AppDown
+- step: silence
+  name: a letter is missing in the matcher
+  do: [{silence.create: {at: alertmanager-2, match: {alertname: Bakup}}}]
+  for: 3s
+  not: [c1]
+  says: letter by letter
+- step: clear
+  name: a silence holds back “resolved”
+  do: [{silence.create: {at: alertmanager-3, match: {job: app}}}, {stop: alertmanager-1}, {start: app}]
+  for: 20s
+  not: [c10]
+  says: A silence hides the alert AppDown
+- step: names
+  name: the port has a digit too many
+  do: [{args.set: {node: alertmanager-1, args: {cluster.peer: "alertmanager-3:90944"}}}, {restart: alertmanager-1}]
+  for: 10s
+  not: [c6, c7]

@@ -25,3 +25,30 @@
     - reload: {node: prometheus-1}
   for: 60s
   not: [c3]
+- step: series
+  name: a server has its label already, and the true answer counts
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: global.external_labels, value: "{replica: a}"}
+    - reload: {node: prometheus-1}
+    - wait: 20s
+    - answer: {id: series, value: "2"}
+  for: 1s
+  ticks: [c1]
+- step: label
+  name: the label has another name
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: global.external_labels, value: "{prometheus_replica: one}"}
+    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: global.external_labels, value: "{prometheus_replica: two}"}
+    - reload: {node: prometheus-1}
+    - reload: {node: prometheus-2}
+  ticks: [c3]
+- step: label
+  name: the second server gets the same labels much later, in another order
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: global.external_labels, value: "{site: x, copy: a}"}
+    - reload: {node: prometheus-1}
+    - wait: 30s
+    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: global.external_labels, value: "{copy: a, site: x}"}
+    - reload: {node: prometheus-2}
+  not: [c3]
+  says: Both files have the same external labels

@@ -49,3 +49,14 @@
   do: [{start: app}, {wait: 500ms}, {stop: app}]
   for: 15s
   not: [c5]
+- step: silence
+  name: another alert is silenced, and the guide says so before the app is stopped
+  do: [{silence.create: {at: alertmanager-2, match: {alertname: InstanceDown}}}]
+  for: 2s
+  not: [c2b]
+  says: it does not match the alert about app
+- step: silence
+  name: the silence names the instance by a regular expression
+  do: [{silence.create: {at: alertmanager-2, matchers: '{instance=~"app:.*"}'}}, {wait: 1s}, {stop: app}]
+  for: 15s
+  ticks: [c2, c2b]

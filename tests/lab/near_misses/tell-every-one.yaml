@@ -27,3 +27,11 @@
   name: it is restarted
   do: [{restart: holder}]
   not: [c3]
+- step: repair
+  name: a name has a typing error
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers.0.static_configs.0.targets, value: "[alertmanager-1:9093, aalertmanager-2:9093]"}
+    - reload: {node: prometheus-1}
+  for: 10s
+  not: [c4]
+  says: letter by letter

@@ -33,3 +33,19 @@
   do: [{stop: {node: app}}, {wait: 3s}, {start: {node: app}}]
   for: 10s
   not: [c0, c2]
+- step: ask
+  name: both links have changed, and the true answers count
+  do:
+    - heal: {a: prometheus-2, b: app}
+    - partition: {a: prometheus-1, b: app}
+    - wait: 5s
+    - answer: {id: one, value: "0"}
+    - answer: {id: two, value: "1"}
+  for: 1s
+  ticks: [c4, c5]
+- step: agree
+  name: a silence on another label hides the alert
+  do: [{silence.create: {at: alertmanager-1, match: {job: app}}}, {heal: {a: prometheus-2, b: app}}]
+  for: 15s
+  not: [c7]
+  says: A silence hides the alert
