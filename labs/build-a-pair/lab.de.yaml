@@ -35,14 +35,14 @@ texts:
     de: Notiert. Probieren wir es aus.
   - en: See what happens today
     de: Was heute passiert
-  - en: Press *Play an outage*. It stops **app** and starts it again. Watch which Alertmanagers notify the webhook.
-    de: Drücke *Ausfall abspielen*. Das stoppt **app** und startet sie wieder. Achte darauf, welche Alertmanager den Webhook benachrichtigen.
+  - en: Press *Play an outage*. It stops **app** and starts it again. Watch the webhook.
+    de: Drücke *Ausfall abspielen*. Das stoppt **app** und startet sie wieder. Beobachte den Webhook.
   - en: Play an outage
     de: Ausfall abspielen
-  - en: Two notifications for one failure
-    de: Zwei Benachrichtigungen für einen Ausfall
-  - en: They came {{apart}} apart. Each machine works on its own.
-    de: Zwischen ihnen lagen {{apart}}. Jede Maschine arbeitet für sich.
+  - en: How often “firing” arrives
+    de: Wie oft „firing“ kommt
+  - en: Two notifications came, {{apart}} apart. The Alertmanagers do not know each other, so each sent its own.
+    de: Zwei Benachrichtigungen kamen, im Abstand von {{apart}}. Die Alertmanager kennen einander nicht, also sendete jeder seine eigene.
   - en: You have already changed the configuration. Try this step again, and only watch this time.
     de: Du hast die Konfiguration schon geändert. Wiederhole den Schritt, und sieh diesmal nur zu.
   - en: "Notifications that arrived: {{count}}, instead of 2. Wait for “resolved”, and play the outage again."
@@ -91,8 +91,20 @@ texts:
     de: 'Beide Alertmanager brauchen `--cluster.peer`. Beide Prometheus-Server brauchen beide Adressen unter `alerting` und `alert_relabel_configs` mit `action: labeldrop`. Außerdem brauchen sie einen Job, der alle vier Programme scrapt, und einen Alarm auf dessen `up`.'
   - en: Test the pair
     de: Das Paar testen
-  - en: 'The trial has five rounds. In each one, **app** fails and comes back while something else is missing. In four rounds that is one of the programs, and in the last one the network between the two machines. Press *Start the trial*, and just watch. At normal speed, it takes {{trial}}.'
-    de: 'Der Probelauf hat fünf Runden. In jeder fällt **app** aus und kommt wieder, während etwas anderes fehlt. In vier Runden ist das eines der Programme, in der letzten das Netz zwischen den zwei Maschinen. Drücke *Probelauf starten* und sieh nur zu. Bei normaler Geschwindigkeit dauert er {{trial}}.'
+  - en: |-
+      The trial has five rounds. In each one, **app** fails and comes back while something else is missing.
+
+      - In four rounds one program is missing. Exactly one notification must arrive.
+      - In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.
+
+      Press *Start the trial*, and just watch. At normal speed, it takes {{trial}}.
+    de: |-
+      Der Probelauf hat fünf Runden. In jeder fällt **app** aus und kommt wieder, während etwas anderes fehlt.
+
+      - In vier Runden fehlt ein Programm. Genau eine Benachrichtigung muss ankommen.
+      - In der letzten Runde ist das Netz zwischen den Maschinen getrennt. Die Alertmanager können ihre Protokolle dann nicht teilen, also sind zwei Benachrichtigungen in Ordnung.
+
+      Drücke *Probelauf starten* und sieh nur zu. Bei normaler Geschwindigkeit dauert er {{trial}}.
   - en: Start the trial
     de: Probelauf starten
   - en: network between the machines cut
@@ -139,10 +151,13 @@ texts:
     de: Dann sind prometheus-2 und alertmanager-2 übrig, und die kennen einander. Stoppe beide Programme von Maschine a, um es zu probieren.
   - en: This was the last round. Each machine sent its own notification.
     de: Das war die letzte Runde. Jede Maschine hat selbst benachrichtigt.
-  - en: Yes. Your pair cannot report this failure. An outside service can, if it expects a regular heartbeat from you.
-    de: Ja. Diesen Ausfall kann dein Paar nicht melden. Ein Dienst außerhalb kann es, wenn er regelmäßig ein Lebenszeichen von dir erwartet.
-  - en: '*Export* writes such a pair as files for compose or systemd, with the reason beside each line. Compare it with your solution. Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Add a heartbeat to an outside service, so that you notice when no notification can leave your network.'
-    de: |-
-      *Export* schreibt so ein Paar als Dateien für Compose oder systemd, mit der Begründung neben jeder Zeile. Vergleiche es mit deiner Lösung.
+  - en: Yes. Your pair cannot report this failure through the same webhook. A heartbeat reveals it only if the heartbeat takes that way, too. Otherwise you need a second receiver.
+    de: Ja. Diesen Ausfall kann dein Paar nicht über denselben Webhook melden. Ein Heartbeat zeigt ihn nur, wenn er auch diesen Weg nimmt. Sonst brauchst du einen zweiten Empfänger.
+  - en: |-
+      In the menu *File*, *Export for real servers* writes such a pair as files for compose or systemd. Each line has its reason beside it. Compare them with your solution.
 
-      Wiederhole den Probelauf dann auf deinen eigenen Maschinen: Stoppe jedes Programm einmal, während etwas ausgefallen ist, und zähle die Benachrichtigungen. Sende außerdem ein Lebenszeichen an einen Dienst außerhalb. So merkst du es, wenn keine Benachrichtigung dein Netz verlassen kann.
+      Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, on the same way as your notifications.
+    de: |-
+      Im Menü *Datei* schreibt *Für echte Server exportieren* so ein Paar als Dateien für Compose oder systemd. Neben jeder Zeile steht ihre Begründung. Vergleiche sie mit deiner Lösung.
+
+      Wiederhole den Probelauf dann auf deinen eigenen Maschinen: Stoppe jedes Programm einmal, während etwas ausgefallen ist, und zähle die Benachrichtigungen. Sende einen Heartbeat an einen Dienst außerhalb, auf demselben Weg wie deine Benachrichtigungen.

@@ -35,14 +35,14 @@ texts:
     fr: C'est noté. Essayons.
   - en: See what happens today
     fr: Voir ce qui se passe aujourd'hui
-  - en: Press *Play an outage*. It stops **app** and starts it again. Watch which Alertmanagers notify the webhook.
-    fr: Appuyez sur *Jouer une panne*. **app** s'arrête, puis redémarre. Regardez quels Alertmanagers notifient le webhook.
+  - en: Press *Play an outage*. It stops **app** and starts it again. Watch the webhook.
+    fr: Appuyez sur *Jouer une panne*. Cela arrête **app** et la redémarre. Observez le webhook.
   - en: Play an outage
     fr: Jouer une panne
-  - en: Two notifications for one failure
-    fr: Deux notifications pour une panne
-  - en: They came {{apart}} apart. Each machine works on its own.
-    fr: Elles sont arrivées à {{apart}} d'intervalle. Chaque machine travaille de son côté.
+  - en: How often “firing” arrives
+    fr: Combien de fois « firing » arrive
+  - en: Two notifications came, {{apart}} apart. The Alertmanagers do not know each other, so each sent its own.
+    fr: Deux notifications sont arrivées, à {{apart}} d'intervalle. Les Alertmanagers ne se connaissent pas, chacun a donc envoyé la sienne.
   - en: You have already changed the configuration. Try this step again, and only watch this time.
     fr: Vous avez déjà changé la configuration. Recommencez cette étape et, cette fois, observez seulement.
   - en: "Notifications that arrived: {{count}}, instead of 2. Wait for “resolved”, and play the outage again."
@@ -91,8 +91,20 @@ texts:
     fr: 'Les deux Alertmanagers ont besoin de `--cluster.peer`. Les deux serveurs Prometheus ont besoin des deux adresses sous `alerting`, et d''`alert_relabel_configs` avec `action: labeldrop`. Il leur faut aussi un job qui collecte les quatre programmes, et une alerte sur son `up`.'
   - en: Test the pair
     fr: Tester la paire
-  - en: 'The trial has five rounds. In each one, **app** fails and comes back while something else is missing. In four rounds that is one of the programs, and in the last one the network between the two machines. Press *Start the trial*, and just watch. At normal speed, it takes {{trial}}.'
-    fr: 'L''essai a cinq tours. À chacun, **app** tombe en panne et revient pendant qu''autre chose manque. Dans quatre tours, c''est l''un des programmes, et dans le dernier, le réseau entre les deux machines. Appuyez sur *Lancer l''essai* et regardez seulement. À vitesse normale, il dure {{trial}}.'
+  - en: |-
+      The trial has five rounds. In each one, **app** fails and comes back while something else is missing.
+
+      - In four rounds one program is missing. Exactly one notification must arrive.
+      - In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.
+
+      Press *Start the trial*, and just watch. At normal speed, it takes {{trial}}.
+    fr: |-
+      L'essai a cinq tours. À chacun, **app** tombe en panne et revient pendant qu'autre chose manque.
+
+      - Dans quatre tours, un programme manque. Une seule notification doit arriver.
+      - Dans le dernier tour, le réseau entre les machines est coupé. Les Alertmanagers ne peuvent alors pas partager leurs journaux, deux notifications sont donc acceptables.
+
+      Appuyez sur *Lancer l'essai* et regardez seulement. À vitesse normale, il dure {{trial}}.
   - en: Start the trial
     fr: Lancer l'essai
   - en: network between the machines cut
@@ -139,10 +151,13 @@ texts:
     fr: Il reste alors prometheus-2 et alertmanager-2, et ils se connaissent. Arrêtez les deux programmes de la machine a pour l'essayer.
   - en: This was the last round. Each machine sent its own notification.
     fr: C'était le dernier tour. Chaque machine a envoyé sa propre notification.
-  - en: Yes. Your pair cannot report this failure. An outside service can, if it expects a regular heartbeat from you.
-    fr: Oui. Votre paire ne peut pas signaler cette panne. Un service extérieur le peut, s'il attend de vous un signe de vie régulier.
-  - en: '*Export* writes such a pair as files for compose or systemd, with the reason beside each line. Compare it with your solution. Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Add a heartbeat to an outside service, so that you notice when no notification can leave your network.'
-    fr: |-
-      *Export* écrit une telle paire sous forme de fichiers pour Compose ou systemd, avec la raison à côté de chaque ligne. Comparez-la à votre solution.
+  - en: Yes. Your pair cannot report this failure through the same webhook. A heartbeat reveals it only if the heartbeat takes that way, too. Otherwise you need a second receiver.
+    fr: Oui. Votre paire ne peut pas signaler cette panne par le même webhook. Un signal de vie ne la révèle que s'il prend aussi ce chemin. Sinon, il vous faut un second destinataire.
+  - en: |-
+      In the menu *File*, *Export for real servers* writes such a pair as files for compose or systemd. Each line has its reason beside it. Compare them with your solution.
 
-      Refaites ensuite l'essai sur vos propres machines : arrêtez chaque programme une fois pendant que quelque chose est en panne, et comptez les notifications. Envoyez aussi un signe de vie à un service extérieur. Vous remarquerez ainsi quand aucune notification ne peut quitter votre réseau.
+      Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, on the same way as your notifications.
+    fr: |-
+      Dans le menu *Fichier*, *Exporter pour de vrais serveurs* écrit une telle paire sous forme de fichiers pour Compose ou systemd. Chaque ligne a sa raison à côté. Comparez-les à votre solution.
+
+      Refaites ensuite l'essai sur vos propres machines : arrêtez chaque programme une fois pendant que quelque chose est en panne, et comptez les notifications. Envoyez un signal de vie à un service extérieur, par le même chemin que vos notifications.

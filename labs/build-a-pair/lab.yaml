@@ -100,7 +100,7 @@ steps:
 
   - id: today
     title: See what happens today
-    text: Press *Play an outage*. It stops **app** and starts it again. Watch which Alertmanagers notify the webhook.
+    text: Press *Play an outage*. It stops **app** and starts it again. Watch the webhook.
     kind: do
     anchor: {kind: node.stopped, at: app}
     play:
@@ -117,11 +117,11 @@ steps:
       - run_until: {check: c2}
     checks:
       - id: c1
-        title: Two notifications for one failure
+        title: How often “firing” arrives
         points: 5
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
         count: {min: 2, max: 2, window: {workshop: [0s, 190s], classroom: [0s, 18s]}}
-        pass: They came {{apart}} apart. Each machine works on its own.
+        pass: Two notifications came, {{apart}} apart. The Alertmanagers do not know each other, so each sent its own.
         fail:
           - when: {any: [{event: {kind: config.changed}}, {event: {kind: flags.changed}}]}
             say: You have already changed the configuration. Try this step again, and only watch this time.
@@ -193,8 +193,12 @@ steps:
 
   - id: trial
     title: Test the pair
-    text: >-
-      The trial has five rounds. In each one, **app** fails and comes back while something else is missing. In four rounds that is one of the programs, and in the last one the network between the two machines.
+    text: |-
+      The trial has five rounds. In each one, **app** fails and comes back while something else is missing.
+
+      - In four rounds one program is missing. Exactly one notification must arrive.
+      - In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.
+
       Press *Start the trial*, and just watch. At normal speed, it takes {{trial}}.
     kind: do
     production: systemctl stop prometheus-alertmanager; sleep 300; systemctl start prometheus-alertmanager
@@ -284,13 +288,11 @@ steps:
             alertmanager-1: alertmanager-1
             machine a: machine-a
             the line between the machines: link
-        pass: Yes. Your pair cannot report this failure. An outside service can, if it expects a regular heartbeat from you.
+        pass: Yes. Your pair cannot report this failure through the same webhook. A heartbeat reveals it only if the heartbeat takes that way, too. Otherwise you need a second receiver.
 
 finish:
-  text: >-
-    *Export* writes such a pair as files for compose or systemd, with the reason beside each line. Compare it with your solution.
+  text: |-
+    In the menu *File*, *Export for real servers* writes such a pair as files for compose or systemd. Each line has its reason beside it. Compare them with your solution.
 
-
-    Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications.
-    Add a heartbeat to an outside service, so that you notice when no notification can leave your network.
+    Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, on the same way as your notifications.
 grading: {pass: 70}

@@ -1,12 +1,12 @@
 language: de
 made_by: model
 texts:
-  - en: A false “resolved” after a restart
-    de: Ein falsches „resolved“ nach einem Neustart
-  - en: Explain why a restart of Prometheus can resolve an alert that is still true
-    de: Erklären, warum ein Neustart von Prometheus einen Alarm beenden kann, der noch zutrifft
-  - en: See how a second Prometheus prevents it
-    de: Sehen, wie ein zweiter Prometheus das verhindert
+  - en: Restart Prometheus during an outage
+    de: Prometheus während eines Ausfalls neu starten
+  - en: Explain what a restart of Prometheus does to a firing alert
+    de: Erklären, was ein Neustart von Prometheus mit einem feuernden Alarm macht
+  - en: See what a second Prometheus changes
+    de: Sehen, was ein zweiter Prometheus ändert
   - en: a minute
     de: eine Minute
   - en: both Alertmanagers see each other and are ready
@@ -15,8 +15,8 @@ texts:
     de: prometheus-1 kann die App scrapen
   - en: This exercise is about Prometheus. Keep both Alertmanagers running and connected.
     de: In dieser Übung geht es um Prometheus. Lass beide Alertmanager laufen und miteinander verbunden.
-  - en: prometheus-1 starts from scratch. Its alert will be pending first, and Prometheus does not send pending alerts.
-    de: prometheus-1 fängt von vorn an. Sein Alarm ist zuerst pending, und solche Alarme sendet Prometheus nicht.
+  - en: prometheus-1 has started again. Watch its alert and the webhook.
+    de: prometheus-1 ist wieder gestartet. Beobachte seinen Alarm und den Webhook.
   - en: The webhook receives “resolved”, but the app is still down.
     de: Der Webhook bekommt „resolved“, aber die App ist noch weg.
   - en: Stop the app
@@ -59,8 +59,8 @@ texts:
     de: prometheus-1 neu starten
   - en: Press *Restart* on **prometheus-1**. Leave the app stopped, and watch the webhook.
     de: Drücke bei **prometheus-1** auf *Neu starten*. Lass die App gestoppt und beobachte den Webhook.
-  - en: A false “resolved”
-    de: Ein falsches „resolved“
+  - en: The webhook, soon after the restart
+    de: Der Webhook, kurz nach dem Neustart
   - en: “Resolved” came {{elapsed}} after the start, although the app is down.
     de: „Resolved“ kam {{elapsed}} nach dem Start, obwohl die App weg ist.
   - en: The app is running again, so “resolved” would be true. Try this step again, and leave the app stopped.
@@ -69,14 +69,12 @@ texts:
     de: prometheus-2 läuft und sendet den Alarm weiter. Klicke auf „Schritt wiederholen“, stoppe prometheus-2 und starte dann prometheus-1 neu.
   - en: No “resolved” came in time after the start. Try this step again, and use “Restart”.
     de: Nach dem Start kam nicht rechtzeitig ein „resolved“. Wiederhole den Schritt und nimm „Neu starten“.
-  - en: “Firing” again
-    de: Wieder „firing“
-  - en: The webhook was notified again, {{elapsed}} after the start.
-    de: Der Webhook wurde {{elapsed}} nach dem Start wieder benachrichtigt.
-  - en: This only counts after a false “resolved”.
-    de: Das zählt nur nach einem falschen „resolved“.
-  - en: The webhook did not receive “firing” again.
-    de: Der Webhook hat kein weiteres „firing“ bekommen.
+  - en: The webhook, a while later
+    de: Der Webhook, etwas später
+  - en: “Firing” came again {{elapsed}} after the start. For a while the restarted Prometheus had not sent the alert, so it had counted as resolved.
+    de: „Firing“ kam {{elapsed}} nach dem Start wieder. Eine Weile hatte der neu gestartete Prometheus den Alarm nicht gesendet, also galt er als resolved.
+  - en: The webhook did not receive “resolved” and then “firing”.
+    de: Der Webhook bekam nicht erst „resolved“ und dann „firing“.
   - en: Find the cause
     de: Die Ursache finden
   - en: The app was down all the time, and the restart took only a moment. Still, the webhook received “resolved”.
@@ -115,8 +113,6 @@ texts:
     de: prometheus-1 noch einmal neu starten
   - en: Press *Restart* on **prometheus-1** once more. **prometheus-2** keeps running this time. Watch the webhook.
     de: Drücke bei **prometheus-1** noch einmal auf *Neu starten*. Diesmal läuft **prometheus-2** weiter. Beobachte den Webhook.
-  - en: No notification
-    de: Keine Benachrichtigung
   - en: Nothing came, because prometheus-2 kept sending the alert.
     de: Es kam nichts, weil prometheus-2 den Alarm weiter gesendet hat.
   - en: prometheus-2 is stopped. Start it, wait until its alert is firing, and restart prometheus-1 again.

@@ -1,12 +1,12 @@
 language: fr
 made_by: model
 texts:
-  - en: A false “resolved” after a restart
-    fr: Un faux « resolved » après un redémarrage
-  - en: Explain why a restart of Prometheus can resolve an alert that is still true
-    fr: Expliquer pourquoi redémarrer Prometheus peut résoudre une alerte toujours vraie
-  - en: See how a second Prometheus prevents it
-    fr: Voir comment un second Prometheus l'évite
+  - en: Restart Prometheus during an outage
+    fr: Redémarrer Prometheus pendant une panne
+  - en: Explain what a restart of Prometheus does to a firing alert
+    fr: Expliquer l'effet d'un redémarrage de Prometheus sur une alerte firing
+  - en: See what a second Prometheus changes
+    fr: Voir ce que change un second Prometheus
   - en: a minute
     fr: une minute
   - en: both Alertmanagers see each other and are ready
@@ -15,8 +15,8 @@ texts:
     fr: prometheus-1 peut collecter l'app
   - en: This exercise is about Prometheus. Keep both Alertmanagers running and connected.
     fr: Cet exercice porte sur Prometheus. Laissez les deux Alertmanagers en marche et reliés entre eux.
-  - en: prometheus-1 starts from scratch. Its alert will be pending first, and Prometheus does not send pending alerts.
-    fr: prometheus-1 repart de zéro. Son alerte sera d'abord « pending », et Prometheus n'envoie pas ces alertes-là.
+  - en: prometheus-1 has started again. Watch its alert and the webhook.
+    fr: prometheus-1 a redémarré. Observez son alerte et le webhook.
   - en: The webhook receives “resolved”, but the app is still down.
     fr: Le webhook reçoit « resolved », mais l'app est toujours arrêtée.
   - en: Stop the app
@@ -59,8 +59,8 @@ texts:
     fr: Redémarrer prometheus-1
   - en: Press *Restart* on **prometheus-1**. Leave the app stopped, and watch the webhook.
     fr: Appuyez sur *Redémarrer* pour **prometheus-1**. Laissez l'app arrêtée et observez le webhook.
-  - en: A false “resolved”
-    fr: Un faux « resolved »
+  - en: The webhook, soon after the restart
+    fr: Le webhook, peu après le redémarrage
   - en: “Resolved” came {{elapsed}} after the start, although the app is down.
     fr: « Resolved » est arrivé {{elapsed}} après le démarrage, alors que l'app est arrêtée.
   - en: The app is running again, so “resolved” would be true. Try this step again, and leave the app stopped.
@@ -69,14 +69,12 @@ texts:
     fr: prometheus-2 fonctionne et continue d'envoyer l'alerte. Cliquez sur « Recommencer cette étape », arrêtez prometheus-2, puis redémarrez prometheus-1.
   - en: No “resolved” came in time after the start. Try this step again, and use “Restart”.
     fr: Aucun « resolved » n'est arrivé à temps après le démarrage. Recommencez cette étape et utilisez « Redémarrer ».
-  - en: “Firing” again
-    fr: De nouveau « firing »
-  - en: The webhook was notified again, {{elapsed}} after the start.
-    fr: Le webhook a été notifié de nouveau, {{elapsed}} après le démarrage.
-  - en: This only counts after a false “resolved”.
-    fr: Cela ne compte qu'après un faux « resolved ».
-  - en: The webhook did not receive “firing” again.
-    fr: Le webhook n'a pas reçu d'autre « firing ».
+  - en: The webhook, a while later
+    fr: Le webhook, un peu plus tard
+  - en: “Firing” came again {{elapsed}} after the start. For a while the restarted Prometheus had not sent the alert, so it had counted as resolved.
+    fr: « Firing » est revenu {{elapsed}} après le démarrage. Pendant un moment, le Prometheus redémarré n'avait pas envoyé l'alerte, elle passait donc pour résolue.
+  - en: The webhook did not receive “resolved” and then “firing”.
+    fr: Le webhook n'a pas reçu « resolved » puis « firing ».
   - en: Find the cause
     fr: Trouver la cause
   - en: The app was down all the time, and the restart took only a moment. Still, the webhook received “resolved”.
@@ -115,8 +113,6 @@ texts:
     fr: Redémarrer encore prometheus-1
   - en: Press *Restart* on **prometheus-1** once more. **prometheus-2** keeps running this time. Watch the webhook.
     fr: Appuyez encore une fois sur *Redémarrer* pour **prometheus-1**. Cette fois, **prometheus-2** reste en marche. Observez le webhook.
-  - en: No notification
-    fr: Aucune notification
   - en: Nothing came, because prometheus-2 kept sending the alert.
     fr: Rien n'est arrivé, car prometheus-2 a continué d'envoyer l'alerte.
   - en: prometheus-2 is stopped. Start it, wait until its alert is firing, and restart prometheus-1 again.

@@ -1,12 +1,12 @@
 halab: 2
 id: false-all-clear
-title: A false “resolved” after a restart
+title: Restart Prometheus during an outage
 locale: en
 level: advanced
 minutes: 9
 objectives:
-  - Explain why a restart of Prometheus can resolve an alert that is still true
-  - See how a second Prometheus prevents it
+  - Explain what a restart of Prometheus does to a firing alert
+  - See what a second Prometheus changes
 runtimes: [loopback, simulated]
 seed: 42
 picture: [samples, phone]
@@ -78,7 +78,7 @@ invariants:
 narration:
   - on: {kind: node.started, at: prometheus-1}
     when: {node: {name: app, state: stopped}}
-    say: prometheus-1 starts from scratch. Its alert will be pending first, and Prometheus does not send pending alerts.
+    say: prometheus-1 has started again. Watch its alert and the webhook.
   - on: {kind: notification.received, match: {status: resolved}}
     when: {node: {name: app, state: stopped}}
     say: The webhook receives “resolved”, but the app is still down.
@@ -145,7 +145,7 @@ steps:
       - run_until: {check: c3}
     checks:
       - id: c2
-        title: A false “resolved”
+        title: The webhook, soon after the restart
         points: 25
         all:
           - notification: {receiver: webhook, status: resolved, match: {instance: "app:8080"}}
@@ -160,18 +160,16 @@ steps:
             say: prometheus-2 is running and keeps sending the alert. Press “Try this step again”, stop prometheus-2, and then restart prometheus-1.
           - say: No “resolved” came in time after the start. Try this step again, and use “Restart”.
       - id: c3
-        title: “Firing” again
+        title: The webhook, a while later
         points: 15
         all: # without “resolved” it is only the first notification
           - event: {kind: notification.received, at: webhook, match: {status: resolved}}
           - notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
         eventually: {within: {workshop: 130s, classroom: 18s}}
         tolerance: 3s
-        pass: The webhook was notified again, {{elapsed}} after the start.
+        pass: “Firing” came again {{elapsed}} after the start. For a while the restarted Prometheus had not sent the alert, so it had counted as resolved.
         fail:
-          - when: {all: [{event: {kind: node.started, at: prometheus-1}}, {not: {event: {kind: notification.received, at: webhook, match: {status: resolved}}}}]}
-            say: This only counts after a false “resolved”.
-          - say: The webhook did not receive “firing” again.
+          - say: The webhook did not receive “resolved” and then “firing”.
 
   - id: race
     title: Find the cause
@@ -237,7 +235,7 @@ steps:
       - run_until: {check: c5}
     checks:
       - id: c5
-        title: No notification
+        title: What the webhook receives
         points: 25
         any:
           - notification: {receiver: webhook, match: {instance: "app:8080"}}

@@ -29,8 +29,8 @@ texts:
     de: Das Paar testen
   - en: Stop **alertmanager-1**. Then stop **app**, and watch the webhook.
     de: Stoppe **alertmanager-1**. Dann stoppe **app** und beobachte den Webhook.
-  - en: No notification about the app
-    de: Keine Benachrichtigung über die App
+  - en: What the webhook receives
+    de: Was der Webhook bekommt
   - en: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert.
     de: Die App ist ausgefallen, und niemand wurde benachrichtigt. alertmanager-2 läuft, hat aber nie einen Alarm bekommen.
   - en: alertmanager-1 is running, so it notified. Try this step again, and stop alertmanager-1 before you stop app.
@@ -71,8 +71,8 @@ texts:
     de: '- alertmanager-1:9094'
   - en: '- rules.yml'
     de: '- rules.yml'
-  - en: 'expr: up == 0'
-    de: 'expr: up == 0'
+  - en: "- app:9100"
+    de: "- app:9100"
   - en: '--storage.tsdb.path=/data'
     de: '--storage.tsdb.path=/data'
   - en: 'group_by: [alertname, instance]'
@@ -101,8 +101,14 @@ texts:
     de: Beide Prometheus-Server haben dieselben Flags. Welches muss auf einer Maschine verschieden sein? Und wie findet **alertmanager-2** seinen Peer?
   - en: Where can you see them?
     de: Wo sieht man sie?
-  - en: You can see each mistake before something fails. Click the nodes, open their pages, and answer.
-    de: Jeden Fehler sieht man, bevor etwas ausfällt. Klicke die Knoten an, öffne ihre Seiten und antworte.
+  - en: |-
+      You can see each mistake before something fails. Click the nodes, open their pages, and answer.
+
+      Prometheus normally locks its data folder, so that a second one cannot use it. These two behave like the package of Debian 12, which takes no lock.
+    de: |-
+      Du kannst jeden Fehler sehen, bevor etwas ausfällt. Klicke auf die Knoten, öffne ihre Seiten und antworte.
+
+      Normalerweise sperrt Prometheus seinen Datenordner, damit kein zweiter ihn benutzen kann. Diese beiden verhalten sich wie das Paket von Debian 12, das keine Sperre setzt.
   - en: The wrong port
     de: Der falsche Port
   - en: Prometheus sends alerts to the gossip port. Where do you see it?
@@ -129,8 +135,8 @@ texts:
     de: Der zweite startet nicht
   - en: One of them has no targets
     de: Einer von ihnen hat keine Targets
-  - en: Prometheus 3 does refuse to start. These answer like Debian's 2.42, which lets both run.
-    de: Prometheus 3 weigert sich wirklich zu starten. Diese hier antworten wie 2.42 von Debian, das beide laufen lässt.
+  - en: That would happen with a lock on the folder. These two take none, and both are running.
+    de: Das würde mit einer Sperre auf dem Ordner passieren. Diese beiden setzen keine, und beide laufen.
   - en: Both scrape their targets. They damage each other's data on the disk.
     de: Beide scrapen ihre Targets. Auf der Platte beschädigen sie einander die Daten.
   - en: Yes. You see the damage only after a restart, when each one reads what the other has written.
@@ -151,10 +157,10 @@ texts:
     de: Sie nehmen Silences an, teilen sie aber nicht.
   - en: Yes. The metric alertmanager_cluster_members is 1 on both.
     de: Ja. Die Metrik alertmanager_cluster_members ist bei beiden 1.
-  - en: The rule
-    de: Die Regel
-  - en: The rule also covers a program that nobody has installed. Where do you see it?
-    de: Die Regel erfasst auch ein Programm, das niemand installiert hat. Wo siehst du das?
+  - en: The dead target
+    de: Das tote Target
+  - en: Prometheus scrapes a program that nobody has installed. Where do you see it?
+    de: Prometheus scrapt ein Programm, das niemand installiert hat. Wo siehst du das?
   - en: An alert is firing although everything works
     de: Ein Alarm feuert, obwohl alles funktioniert
   - en: The rule is marked as broken
@@ -169,12 +175,24 @@ texts:
     de: Ja. Wer sich an einen nutzlosen Alarm gewöhnt, übersieht bald einen echten.
   - en: Repair the files
     de: Die Dateien reparieren
-  - en: 'Open *Configuration* of **prometheus-1** and repair two lines: - the second address: `alertmanager-2:9093` - the rule: `expr: up{job="app"} == 0` Press **Reload**. Then do the same on **prometheus-2**.'
-    de: |-
-      Öffne *Konfiguration* von **prometheus-1** und repariere zwei Zeilen:
+  - en: |-
+      Open *Configuration* of **prometheus-1**. Change the second address under `alerting` to `alertmanager-2:9093`.
 
-      - die zweite Adresse: `alertmanager-2:9093`
-      - die Regel: `expr: up{job="app"} == 0`
+      Then end the useless alert. Delete the job `node`, or keep it for later and limit the rule in `rules.yml`:
+
+      ```yaml
+      expr: up{job="app"} == 0
+      ```
+
+      Press **Reload**. Then do the same on **prometheus-2**.
+    de: |-
+      Öffne *Konfiguration* von **prometheus-1**. Ändere die zweite Adresse unter `alerting` in `alertmanager-2:9093`.
+
+      Beende dann den nutzlosen Alarm. Lösche den Job `node`, oder behalte ihn für später und schränke die Regel in `rules.yml` ein:
+
+      ```yaml
+      expr: up{job="app"} == 0
+      ```
 
       Drücke **Neu laden**. Dann mach dasselbe bei **prometheus-2**.
   - en: Both send alerts to both Alertmanagers
@@ -241,10 +259,8 @@ texts:
     de: Den Test wiederholen
   - en: Stop **alertmanager-1**, then stop **app**, as you did at the beginning.
     de: Stoppe **alertmanager-1** und dann **app**, wie am Anfang.
-  - en: One notification from alertmanager-2
-    de: Eine Benachrichtigung von alertmanager-2
-  - en: It came {{elapsed}} after the stop. Now the pair survives the loss of one Alertmanager.
-    de: Sie kam {{elapsed}} nach dem Stopp. Jetzt übersteht das Paar den Ausfall eines Alertmanagers.
+  - en: alertmanager-2 sent one notification, {{elapsed}} after the stop. Now the pair survives the loss of one Alertmanager.
+    de: alertmanager-2 sendete eine Benachrichtigung, {{elapsed}} nach dem Stopp. Jetzt übersteht das Paar den Verlust eines Alertmanagers.
   - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
     de: alertmanager-1 läuft und benachrichtigt vielleicht zuerst. Wiederhole den Schritt, und stoppe alertmanager-1, bevor du app stoppst.
   - en: alertmanager-2 sent {{count}} notifications. Press “Try this step again”.

@@ -29,8 +29,8 @@ texts:
     fr: Tester la paire
   - en: Stop **alertmanager-1**. Then stop **app**, and watch the webhook.
     fr: Arrêtez **alertmanager-1**. Arrêtez ensuite **app** et regardez le webhook.
-  - en: No notification about the app
-    fr: Aucune notification sur l'app
+  - en: What the webhook receives
+    fr: Ce que reçoit le webhook
   - en: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert.
     fr: L'app est en panne, et personne n'a été notifié. alertmanager-2 tourne, mais n'a jamais reçu d'alerte.
   - en: alertmanager-1 is running, so it notified. Try this step again, and stop alertmanager-1 before you stop app.
@@ -71,8 +71,8 @@ texts:
     fr: '- alertmanager-1:9094'
   - en: '- rules.yml'
     fr: '- rules.yml'
-  - en: 'expr: up == 0'
-    fr: 'expr: up == 0'
+  - en: "- app:9100"
+    fr: "- app:9100"
   - en: '--storage.tsdb.path=/data'
     fr: '--storage.tsdb.path=/data'
   - en: 'group_by: [alertname, instance]'
@@ -101,8 +101,14 @@ texts:
     fr: Les deux serveurs Prometheus ont les mêmes options. Laquelle doit différer sur une même machine ? Et comment **alertmanager-2** trouve-t-il son pair ?
   - en: Where can you see them?
     fr: Où les voit-on ?
-  - en: You can see each mistake before something fails. Click the nodes, open their pages, and answer.
-    fr: Chaque erreur se voit avant la panne. Cliquez sur les nœuds, ouvrez leurs pages et répondez.
+  - en: |-
+      You can see each mistake before something fails. Click the nodes, open their pages, and answer.
+
+      Prometheus normally locks its data folder, so that a second one cannot use it. These two behave like the package of Debian 12, which takes no lock.
+    fr: |-
+      Vous pouvez voir chaque erreur avant qu'une panne n'arrive. Cliquez sur les nœuds, ouvrez leurs pages et répondez.
+
+      Normalement, Prometheus verrouille son dossier de données, pour qu'un second ne puisse pas l'utiliser. Ces deux-là se comportent comme le paquet de Debian 12, qui ne pose pas de verrou.
   - en: The wrong port
     fr: Le mauvais port
   - en: Prometheus sends alerts to the gossip port. Where do you see it?
@@ -129,8 +135,8 @@ texts:
     fr: Le deuxième ne démarre pas
   - en: One of them has no targets
     fr: L'un d'eux n'a pas de cibles
-  - en: Prometheus 3 does refuse to start. These answer like Debian's 2.42, which lets both run.
-    fr: Prometheus 3 refuse bien de démarrer. Ceux-ci répondent comme le 2.42 de Debian, qui laisse tourner les deux.
+  - en: That would happen with a lock on the folder. These two take none, and both are running.
+    fr: Cela arriverait avec un verrou sur le dossier. Ces deux-là n'en posent pas, et les deux tournent.
   - en: Both scrape their targets. They damage each other's data on the disk.
     fr: Les deux collectent leurs cibles. Sur le disque, ils abîment les données l'un de l'autre.
   - en: Yes. You see the damage only after a restart, when each one reads what the other has written.
@@ -151,10 +157,10 @@ texts:
     fr: Ils acceptent les silences, mais ne les partagent pas.
   - en: Yes. The metric alertmanager_cluster_members is 1 on both.
     fr: Oui. La métrique alertmanager_cluster_members vaut 1 sur les deux.
-  - en: The rule
-    fr: La règle
-  - en: The rule also covers a program that nobody has installed. Where do you see it?
-    fr: La règle vise aussi un programme que personne n'a installé. Où le voyez-vous ?
+  - en: The dead target
+    fr: La cible morte
+  - en: Prometheus scrapes a program that nobody has installed. Where do you see it?
+    fr: Prometheus collecte un programme que personne n'a installé. Où le voyez-vous ?
   - en: An alert is firing although everything works
     fr: Une alerte est firing alors que tout fonctionne
   - en: The rule is marked as broken
@@ -169,12 +175,24 @@ texts:
     fr: Oui. Qui s'habitue à une alerte inutile en manque bientôt une vraie.
   - en: Repair the files
     fr: Réparer les fichiers
-  - en: 'Open *Configuration* of **prometheus-1** and repair two lines: - the second address: `alertmanager-2:9093` - the rule: `expr: up{job="app"} == 0` Press **Reload**. Then do the same on **prometheus-2**.'
-    fr: |-
-      Ouvrez *Configuration* de **prometheus-1** et réparez deux lignes :
+  - en: |-
+      Open *Configuration* of **prometheus-1**. Change the second address under `alerting` to `alertmanager-2:9093`.
 
-      - la deuxième adresse : `alertmanager-2:9093`
-      - la règle : `expr: up{job="app"} == 0`
+      Then end the useless alert. Delete the job `node`, or keep it for later and limit the rule in `rules.yml`:
+
+      ```yaml
+      expr: up{job="app"} == 0
+      ```
+
+      Press **Reload**. Then do the same on **prometheus-2**.
+    fr: |-
+      Ouvrez *Configuration* de **prometheus-1**. Changez la deuxième adresse sous `alerting` en `alertmanager-2:9093`.
+
+      Mettez ensuite fin à l'alerte inutile. Supprimez le job `node`, ou gardez-le pour plus tard et limitez la règle dans `rules.yml` :
+
+      ```yaml
+      expr: up{job="app"} == 0
+      ```
 
       Appuyez sur **Recharger**. Faites ensuite de même sur **prometheus-2**.
   - en: Both send alerts to both Alertmanagers
@@ -241,10 +259,8 @@ texts:
     fr: Refaire le test
   - en: Stop **alertmanager-1**, then stop **app**, as you did at the beginning.
     fr: Arrêtez **alertmanager-1**, puis **app**, comme au début.
-  - en: One notification from alertmanager-2
-    fr: Une notification d'alertmanager-2
-  - en: It came {{elapsed}} after the stop. Now the pair survives the loss of one Alertmanager.
-    fr: Elle est arrivée {{elapsed}} après l'arrêt. La paire survit maintenant à la perte d'un Alertmanager.
+  - en: alertmanager-2 sent one notification, {{elapsed}} after the stop. Now the pair survives the loss of one Alertmanager.
+    fr: alertmanager-2 a envoyé une notification, {{elapsed}} après l'arrêt. La paire survit maintenant à la perte d'un Alertmanager.
   - en: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
     fr: alertmanager-1 tourne et peut donc notifier le premier. Recommencez cette étape et arrêtez alertmanager-1 avant d'arrêter app.
   - en: alertmanager-2 sent {{count}} notifications. Press “Try this step again”.

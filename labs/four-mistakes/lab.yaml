@@ -25,7 +25,7 @@ timings:
 
 like: {alertmanager: "0.33"}
 
-# Three of the four mistakes. No linter can know the fourth, a rule that also covers a program that nobody installed.
+# Three of the four mistakes. No linter can know the fourth, a target where nobody installed a program.
 expect: [gossip-port-as-target, alertmanager-not-told, shared-data-folder, cluster-not-connected]
 
 # Both Prometheus servers run on one machine, with one disk.
@@ -102,7 +102,7 @@ steps:
       - run_until: {check: g1}
     checks:
       - id: c1
-        title: No notification about the app
+        title: What the webhook receives
         points: 5
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
         count: {min: 0, max: 0, window: {workshop: [0s, 100s], classroom: [0s, 14s]}}
@@ -171,7 +171,7 @@ steps:
             web-port: "- alertmanager-1:9093"
             gossip-port: "- alertmanager-1:9094"
             rule-files: "- rules.yml"
-            rule: "expr: up == 0"
+            rule: "- app:9100"
             folder: "--storage.tsdb.path=/data"
             group-by: "group_by: [alertname, instance]"
             repeat: "repeat_interval: 4h"
@@ -182,7 +182,7 @@ steps:
             web-port: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers.0.static_configs.0.targets.0}
             gossip-port: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alertmanagers.0.static_configs.0.targets.1}
             rule-files: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: rule_files.0}
-            rule: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.0.expr}
+            rule: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: scrape_configs.1.static_configs.0.targets.0}
             folder: {at: prometheus-2}
             group-by: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by}
             repeat: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.repeat_interval}
@@ -211,7 +211,10 @@ steps:
 
   - id: signs
     title: Where can you see them?
-    text: You can see each mistake before something fails. Click the nodes, open their pages, and answer.
+    text: |-
+      You can see each mistake before something fails. Click the nodes, open their pages, and answer.
+
+      Prometheus normally locks its data folder, so that a second one cannot use it. These two behave like the package of Debian 12, which takes no lock.
     kind: observe
     solve:
       - answer: {id: port, value: no-alert}
@@ -250,7 +253,7 @@ steps:
             no-targets: One of them has no targets
           is: same-folder
           wrong:
-            no-start: Prometheus 3 does refuse to start. These answer like Debian's 2.42, which lets both run.
+            no-start: That would happen with a lock on the folder. These two take none, and both are running.
             no-targets: Both scrape their targets. They damage each other's data on the disk.
           was:
             both flags name one folder: same-folder
@@ -277,11 +280,11 @@ steps:
             silences are refused: no-silences
         pass: Yes. The metric alertmanager_cluster_members is 1 on both.
       - id: s4
-        title: The rule
+        title: The dead target
         points: 3
         answer:
           id: rule
-          ask: The rule also covers a program that nobody has installed. Where do you see it?
+          ask: Prometheus scrapes a program that nobody has installed. Where do you see it?
           choices:
             fires: An alert is firing although everything works
             broken: The rule is marked as broken
@@ -299,10 +302,13 @@ steps:
   - id: files
     title: Repair the files
     text: |-
-      Open *Configuration* of **prometheus-1** and repair two lines:
+      Open *Configuration* of **prometheus-1**. Change the second address under `alerting` to `alertmanager-2:9093`.
 
-      - the second address: `alertmanager-2:9093`
-      - the rule: `expr: up{job="app"} == 0`
+      Then end the useless alert. Delete the job `node`, or keep it for later and limit the rule in `rules.yml`:
+
+      ```yaml
+      expr: up{job="app"} == 0
+      ```
 
       Press **Reload**. Then do the same on **prometheus-2**.
     kind: repair
@@ -423,12 +429,12 @@ steps:
       - run_until: {check: c8}
     checks:
       - id: c8
-        title: One notification from alertmanager-2
+        title: What the webhook receives
         points: 15
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}, from: alertmanager-2}
         count: {min: 1, max: 1, window: {workshop: [40s, 70s], classroom: [4s, 7s]}}
         tolerance: 2s
-        pass: It came {{elapsed}} after the stop. Now the pair survives the loss of one Alertmanager.
+        pass: alertmanager-2 sent one notification, {{elapsed}} after the stop. Now the pair survives the loss of one Alertmanager.
         fail:
           - when: {all: [{node: {name: alertmanager-1, state: running}}, {node: {name: app, state: stopped}}]}
             say: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.

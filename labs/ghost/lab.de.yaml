@@ -1,18 +1,18 @@
 language: de
 made_by: model
 texts:
-  - en: The alert that came back
-    de: Der Alarm, der wiederkam
+  - en: A short alert, three Alertmanagers
+    de: Ein kurzer Alarm, drei Alertmanager
   - en: Choose the group interval and the peer timeout for the size of your cluster
     de: Gruppenintervall und Peer-Timeout passend zur Größe deines Clusters wählen
-  - en: Recognise an alert that is reported again although it is over
-    de: Einen Alarm erkennen, der noch einmal gemeldet wird, obwohl er vorbei ist
+  - en: Explain the notifications that a short alert causes
+    de: Die Benachrichtigungen erklären, die ein kurzer Alarm auslöst
   - en: half a minute
     de: eine halbe Minute
   - en: the three Alertmanagers see each other and are ready
     de: die drei Alertmanager sehen einander und sind bereit
-  - en: alertmanager-3 starts to wait. Whatever it sends later is based on what it knows now.
-    de: alertmanager-3 beginnt zu warten. Was er später sendet, beruht auf dem, was er jetzt weiß.
+  - en: alertmanager-3 starts to wait.
+    de: alertmanager-3 beginnt zu warten.
   - en: The webhook learns that the alert is over.
     de: Der Webhook erfährt, dass der Alarm vorbei ist.
   - en: Predict
@@ -37,30 +37,36 @@ texts:
     de: Drücke *Alarm abspielen* und beobachte, was der Webhook bekommt. Alle drei Alertmanager bekommen denselben Alarm.
   - en: Play the alert
     de: Alarm abspielen
-  - en: “Firing” arrives twice
-    de: „Firing“ kommt zweimal
-  - en: The two came {{apart}} apart. When the second one was sent, the alert was already over.
-    de: Dazwischen lagen {{apart}}. Als die zweite gesendet wurde, war der Alarm schon vorbei.
+  - en: How often “firing” arrives
+    de: Wie oft „firing“ kommt
+  - en: “Firing” arrived twice, {{apart}} apart. When the second one was sent, the alert was already over.
+    de: „Firing“ kam zweimal, im Abstand von {{apart}}. Als das zweite gesendet wurde, war der Alarm schon vorbei.
   - en: One Alertmanager is not running. With two of them, the last one does not wait long enough. Start it, and play the alert again.
     de: Ein Alertmanager läuft nicht. Bei nur zweien wartet der letzte nicht lange genug. Starte ihn und spiele den Alarm noch einmal ab.
   - en: Since you last played the alert, the webhook has received “firing” {{count}}× instead of 2×. Wait 10 seconds, then play the alert once.
     de: Seit du den Alarm zuletzt abgespielt hast, hat der Webhook „firing“ {{count}}× statt 2× bekommen. Warte 10 Sekunden und spiele den Alarm dann einmal ab.
-  - en: “Resolved” arrives twice
-    de: „Resolved“ kommt zweimal
-  - en: After the second “firing”, the webhook received “resolved” once more.
-    de: Nach dem zweiten „firing“ bekam der Webhook noch einmal „resolved“.
+  - en: How often “resolved” arrives
+    de: Wie oft „resolved“ kommt
+  - en: “Resolved” arrived twice. An Alertmanager had sent “firing” after the alert was over, so “resolved” had to follow once more.
+    de: „Resolved“ kam zweimal. Ein Alertmanager hatte „firing“ gesendet, als der Alarm schon vorbei war, also musste noch ein „resolved“ folgen.
   - en: Since you last played the alert, the webhook has received “resolved” {{count}}× instead of 2×.
     de: Seit du den Alarm zuletzt abgespielt hast, hat der Webhook „resolved“ {{count}}× statt 2× bekommen.
   - en: The button *Play the alert* is below the text of this step.
     de: Der Knopf *Alarm abspielen* steht unter dem Text dieses Schritts.
   - en: Where did it come from?
     de: Woher kam sie?
-  - en: 'The last “firing” notification is a ghost, because the webhook had already received “resolved”. Click **webhook** to see who sent it. Press *Why?* there to see how it happened.'
-    de: 'Die letzte Benachrichtigung „firing“ ist ein Geist, denn der Webhook hatte schon „resolved“ bekommen. Klicke auf **webhook**, um zu sehen, wer sie gesendet hat. Drücke dort *Warum?*, um zu sehen, wie es dazu kam.'
+  - en: |-
+      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. This exercise calls it a ghost.
+
+      Click **webhook** to see who sent it. Press *Why?* there to see how it happened.
+    de: |-
+      Der Webhook bekam „firing“, „resolved“, „firing“ und „resolved“. Die dritte Benachrichtigung ist falsch, denn der Alarm war schon vorbei. Diese Übung nennt sie einen Geist.
+
+      Klicke auf **webhook**, um zu sehen, wer sie gesendet hat. Drücke dort *Warum?*, um zu sehen, wie es dazu kam.
   - en: The sender
     de: Der Absender
-  - en: 'Which Alertmanager sent the ghost?'
-    de: 'Welcher Alertmanager hat den Geist gesendet?'
+  - en: Which Alertmanager sent the third notification?
+    de: Welcher Alertmanager hat die dritte Benachrichtigung gesendet?
   - en: The one at position 0
     de: Der an Position 0
   - en: The one at the last position

@@ -1,18 +1,18 @@
 language: fr
 made_by: model
 texts:
-  - en: The alert that came back
-    fr: L'alerte qui est revenue
+  - en: A short alert, three Alertmanagers
+    fr: Une alerte brève, trois Alertmanagers
   - en: Choose the group interval and the peer timeout for the size of your cluster
     fr: Choisir l'intervalle de groupe et le délai des pairs selon la taille du cluster
-  - en: Recognise an alert that is reported again although it is over
-    fr: Reconnaître une alerte notifiée à nouveau alors qu'elle est terminée
+  - en: Explain the notifications that a short alert causes
+    fr: Expliquer les notifications que provoque une alerte brève
   - en: half a minute
     fr: une demi-minute
   - en: the three Alertmanagers see each other and are ready
     fr: les trois Alertmanagers se voient et sont prêts
-  - en: alertmanager-3 starts to wait. Whatever it sends later is based on what it knows now.
-    fr: alertmanager-3 commence à attendre. Ce qu'il enverra plus tard repose sur ce qu'il sait maintenant.
+  - en: alertmanager-3 starts to wait.
+    fr: alertmanager-3 commence à attendre.
   - en: The webhook learns that the alert is over.
     fr: Le webhook apprend que l'alerte est terminée.
   - en: Predict
@@ -37,30 +37,36 @@ texts:
     fr: Appuyez sur *Jouer l'alerte* et observez ce que reçoit le webhook. Les trois Alertmanagers reçoivent la même alerte.
   - en: Play the alert
     fr: Jouer l'alerte
-  - en: “Firing” arrives twice
-    fr: « Firing » arrive deux fois
-  - en: The two came {{apart}} apart. When the second one was sent, the alert was already over.
-    fr: '{{apart}} les séparent. À l''envoi de la seconde, l''alerte était déjà terminée.'
+  - en: How often “firing” arrives
+    fr: Combien de fois « firing » arrive
+  - en: “Firing” arrived twice, {{apart}} apart. When the second one was sent, the alert was already over.
+    fr: « Firing » est arrivé deux fois, à {{apart}} d'intervalle. Quand le second est parti, l'alerte était déjà finie.
   - en: One Alertmanager is not running. With two of them, the last one does not wait long enough. Start it, and play the alert again.
     fr: Un Alertmanager est arrêté. À deux, le dernier n'attend pas assez longtemps. Démarrez-le et rejouez l'alerte.
   - en: Since you last played the alert, the webhook has received “firing” {{count}}× instead of 2×. Wait 10 seconds, then play the alert once.
     fr: Depuis que vous avez joué l'alerte pour la dernière fois, le webhook a reçu « firing » {{count}}× au lieu de 2×. Attendez 10 secondes, puis jouez l'alerte une fois.
-  - en: “Resolved” arrives twice
-    fr: « Resolved » arrive deux fois
-  - en: After the second “firing”, the webhook received “resolved” once more.
-    fr: Après le second « firing », le webhook a reçu « resolved » encore une fois.
+  - en: How often “resolved” arrives
+    fr: Combien de fois « resolved » arrive
+  - en: “Resolved” arrived twice. An Alertmanager had sent “firing” after the alert was over, so “resolved” had to follow once more.
+    fr: « Resolved » est arrivé deux fois. Un Alertmanager avait envoyé « firing » après la fin de l'alerte, un autre « resolved » devait donc suivre.
   - en: Since you last played the alert, the webhook has received “resolved” {{count}}× instead of 2×.
     fr: Depuis que vous avez joué l'alerte pour la dernière fois, le webhook a reçu « resolved » {{count}}× au lieu de 2×.
   - en: The button *Play the alert* is below the text of this step.
     fr: Le bouton *Jouer l'alerte* se trouve sous le texte de cette étape.
   - en: Where did it come from?
     fr: D'où vient-elle ?
-  - en: 'The last “firing” notification is a ghost, because the webhook had already received “resolved”. Click **webhook** to see who sent it. Press *Why?* there to see how it happened.'
-    fr: 'La dernière notification « firing » est un fantôme, car le webhook avait déjà reçu « resolved ». Cliquez sur **webhook** pour voir qui l''a envoyée. Appuyez-y sur *Pourquoi ?* pour voir comment c''est arrivé.'
+  - en: |-
+      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. This exercise calls it a ghost.
+
+      Click **webhook** to see who sent it. Press *Why?* there to see how it happened.
+    fr: |-
+      Le webhook a reçu « firing », « resolved », « firing » et « resolved ». La troisième notification est fausse, car l'alerte était déjà finie. Cet exercice l'appelle un fantôme.
+
+      Cliquez sur **webhook** pour voir qui l'a envoyée. Appuyez-y sur *Pourquoi ?* pour voir comment c'est arrivé.
   - en: The sender
     fr: L'expéditeur
-  - en: 'Which Alertmanager sent the ghost?'
-    fr: 'Quel Alertmanager a envoyé le fantôme ?'
+  - en: Which Alertmanager sent the third notification?
+    fr: Quel Alertmanager a envoyé la troisième notification ?
   - en: The one at position 0
     fr: Celui en position 0
   - en: The one at the last position

@@ -1,12 +1,12 @@
 halab: 2
 id: ghost
-title: The alert that came back
+title: A short alert, three Alertmanagers
 locale: en
 level: advanced
 minutes: 10
 objectives:
   - Choose the group interval and the peer timeout for the size of your cluster
-  - Recognise an alert that is reported again although it is over
+  - Explain the notifications that a short alert causes
 runtimes: [loopback, simulated]
 seed: 42
 picture: [log, phone]
@@ -47,7 +47,7 @@ ready:
 
 narration:
   - on: {kind: notify.wait, at: alertmanager-3}
-    say: alertmanager-3 starts to wait. Whatever it sends later is based on what it knows now.
+    say: alertmanager-3 starts to wait.
   - on: {kind: notification.received, match: {status: resolved}}
     say: The webhook learns that the alert is over.
 
@@ -88,23 +88,23 @@ steps:
       - run_until: {check: c2}
     checks:
       - id: c1
-        title: “Firing” arrives twice
+        title: How often “firing” arrives
         points: 8
         notification: {receiver: webhook, status: firing, match: {alertname: Ghost}}
         count: {min: 2, max: 2, window: {workshop: [2s, 17s], classroom: [500ms, 7s]}}
         tolerance: 500ms
-        pass: The two came {{apart}} apart. When the second one was sent, the alert was already over.
+        pass: “Firing” arrived twice, {{apart}} apart. When the second one was sent, the alert was already over.
         fail:
           - when: {any: [{node: {name: alertmanager-1, state: stopped}}, {node: {name: alertmanager-2, state: stopped}}, {node: {name: alertmanager-3, state: stopped}}]}
             say: One Alertmanager is not running. With two of them, the last one does not wait long enough. Start it, and play the alert again.
           - say: Since you last played the alert, the webhook has received “firing” {{count}}× instead of 2×. Wait 10 seconds, then play the alert once.
       - id: c2
-        title: “Resolved” arrives twice
+        title: How often “resolved” arrives
         points: 7
         notification: {receiver: webhook, status: resolved, match: {alertname: Ghost}}
         count: {min: 2, max: 2, window: {workshop: [5s, 18s], classroom: [2s, 8s]}}
         tolerance: 500ms
-        pass: After the second “firing”, the webhook received “resolved” once more.
+        pass: “Resolved” arrived twice. An Alertmanager had sent “firing” after the alert was over, so “resolved” had to follow once more.
         fail:
           - say: "Since you last played the alert, the webhook has received “resolved” {{count}}× instead of 2×."
     hints:
@@ -112,8 +112,10 @@ steps:
 
   - id: who
     title: Where did it come from?
-    text: >-
-      The last “firing” notification is a ghost, because the webhook had already received “resolved”. Click **webhook** to see who sent it. Press *Why?* there to see how it happened.
+    text: |-
+      The webhook received “firing”, “resolved”, “firing” and “resolved”. The third notification is false, because the alert was already over. This exercise calls it a ghost.
+
+      Click **webhook** to see who sent it. Press *Why?* there to see how it happened.
     kind: explain
     solve:
       - answer: {id: who, value: last}
@@ -124,7 +126,7 @@ steps:
         points: 10
         answer:
           id: who
-          ask: Which Alertmanager sent the ghost?
+          ask: Which Alertmanager sent the third notification?
           choices:
             first: The one at position 0
             last: The one at the last position

@@ -25,8 +25,24 @@ texts:
     de: alertmanager-1 hat die neue Datei abgelehnt und behält seine bisherige Konfiguration.
   - en: Change only one of the two
     de: Nur einen der zwei ändern
-  - en: 'Alerts should be grouped by job as well. Open *Configuration* of **alertmanager-2**, and change the second line to `group_by: [alertname, job]`. Press **Reload**. Then imagine that somebody interrupts you: leave **alertmanager-1** as it is.'
-    de: 'Alarme sollen auch nach dem Job gruppiert werden. Öffne *Konfiguration* von **alertmanager-2** und ändere die zweite Zeile in `group_by: [alertname, job]`. Drücke **Neu laden**. Dann stell dir vor, dass dich jemand unterbricht: Lass **alertmanager-1**, wie er ist.'
+  - en: |-
+      Alerts should be grouped by job as well. Open *Configuration* of **alertmanager-2**, and change the second line:
+
+      ```yaml
+      route:
+        group_by: [alertname, job]
+      ```
+
+      Press **Reload**. Then imagine that somebody interrupts you: leave **alertmanager-1** as it is.
+    de: |-
+      Alarme sollen auch nach dem Job gruppiert werden. Öffne *Konfiguration* von **alertmanager-2** und ändere die zweite Zeile:
+
+      ```yaml
+      route:
+        group_by: [alertname, job]
+      ```
+
+      Drücke **Neu laden**. Dann stell dir vor, dass dich jemand unterbricht: Lass **alertmanager-1**, wie er ist.
   - en: The two configurations differ
     de: Die zwei Konfigurationen sind verschieden
   - en: prometheus-1 sees two values of alertmanager_config_hash. Apart from this metric, nothing shows the difference.
@@ -61,12 +77,12 @@ texts:
     de: Notiert. Probieren wir es aus.
   - en: Break the app
     de: Die App fällt aus
-  - en: Stop **app**. When the notifications have arrived, open *Decisions* of both Alertmanagers and compare the names of their groups.
-    de: Stoppe **app**. Wenn die Benachrichtigungen da sind, öffne *Entscheidungen* bei beiden Alertmanagern und vergleiche die Namen der Gruppen.
-  - en: Two notifications for one alert
-    de: Zwei Benachrichtigungen für einen Alarm
-  - en: They came {{apart}} apart. The second Alertmanager waited {{turn}} for position 0, found no entry for its own group, and notified.
-    de: Zwischen ihnen lagen {{apart}}. Der zweite Alertmanager wartete {{turn}} auf Position 0, fand keinen Eintrag für seine Gruppe und benachrichtigte.
+  - en: Stop **app**, and watch the webhook. Then open *Decisions* of both Alertmanagers and compare the names of their groups.
+    de: Stoppe **app** und beobachte den Webhook. Öffne dann *Entscheidungen* beider Alertmanager und vergleiche die Namen ihrer Gruppen.
+  - en: What the webhook receives
+    de: Was der Webhook bekommt
+  - en: Two notifications came, {{apart}} apart. The second Alertmanager waited {{turn}} for position 0, found no entry for its own group, and notified.
+    de: Zwei Benachrichtigungen kamen, im Abstand von {{apart}}. Der zweite Alertmanager wartete {{turn}} auf Position 0, fand keinen Eintrag für seine eigene Gruppe und benachrichtigte.
   - en: The webhook was stopped, so it missed the notifications. Try this step again, and stop only app.
     de: Der Webhook war gestoppt und hat die Benachrichtigungen verpasst. Wiederhole den Schritt und stoppe nur app.
   - en: No Alertmanager could send a notification while the webhook was stopped.
@@ -77,8 +93,8 @@ texts:
     de: Beide Alertmanager haben schon die neue Datei. Wiederhole den Schritt, und lass alertmanager-1, wie er ist.
   - en: "Notifications about the app: {{count}}, instead of 2. Press “Try this step again”."
     de: "Benachrichtigungen über die App: {{count}} statt 2. Klick auf „Schritt wiederholen“."
-  - en: The two groups have different names
-    de: Die zwei Gruppen haben verschiedene Namen
+  - en: The names of the groups
+    de: Die Namen der Gruppen
   - en: The notification log has an entry for each group name. alertmanager-2 looked for its own name, with job="app".
     de: Das Benachrichtigungsprotokoll hat einen Eintrag für jeden Gruppennamen. alertmanager-2 suchte nach seinem eigenen Namen, mit job="app".
   - en: Both Alertmanagers use the same group name, because alertmanager-2 does not group by job.
@@ -131,8 +147,8 @@ texts:
     de: alertmanager-1 hat keinen Alarm. Klick auf „Schritt wiederholen“.
   - en: What happens at the next restart?
     de: Was passiert beim nächsten Neustart?
-  - en: '**alertmanager-1** is running well, but the broken file is on its disk. Tonight its machine restarts for an update. For the second question, remember that the notification log has an entry for each group and receiver.'
-    de: '**alertmanager-1** läuft gut, aber auf seiner Platte liegt die kaputte Datei. Heute Nacht startet seine Maschine für ein Update neu. Denk bei der zweiten Frage daran: Das Benachrichtigungsprotokoll hat einen Eintrag für jede Gruppe und jeden Empfänger.'
+  - en: "**alertmanager-1** is running well, but the broken file is on its disk. Tonight its machine restarts for an update."
+    de: "**alertmanager-1** läuft gut, aber auf seiner Platte liegt die kaputte Datei. Heute Nacht startet seine Maschine für ein Update neu."
   - en: After the restart
     de: Nach dem Neustart
   - en: What will alertmanager-1 do after the restart?
@@ -151,8 +167,8 @@ texts:
     de: Ja. Aus einem abgelehnten Neuladen wird beim nächsten Neustart ein Ausfall.
   - en: A harmless difference
     de: Ein harmloser Unterschied
-  - en: Next time, you change one Alertmanager an hour before the other. Which change causes no duplicates in that hour?
-    de: Beim nächsten Mal änderst du den einen Alertmanager eine Stunde vor dem anderen. Welche Änderung führt in dieser Stunde nicht zu Duplikaten?
+  - en: Another day, you change one Alertmanager an hour before the other. Which change still lets each find the notifications of the other in the log?
+    de: An einem anderen Tag änderst du einen Alertmanager eine Stunde vor dem anderen. Bei welcher Änderung findet jeder die Benachrichtigungen des anderen noch im Protokoll?
   - en: A longer group_wait
     de: Ein längeres group_wait
   - en: A new name for the receiver
@@ -163,8 +179,8 @@ texts:
     de: Das Benachrichtigungsprotokoll hat Einträge nach Gruppe und Empfänger. Für den neuen Namen gibt es keinen.
   - en: You have just seen this one. The group gets a new name, and the log has no entry for it.
     de: Das hast du gerade gesehen. Die Gruppe bekommt einen neuen Namen, und dafür gibt es keinen Eintrag im Protokoll.
-  - en: Yes. The entries of the notification log do not depend on group_wait.
-    de: Ja. Die Einträge des Benachrichtigungsprotokolls hängen nicht von group_wait ab.
+  - en: "Yes. The entries of the log do not depend on group_wait. A duplicate is still possible: if position 0 now waits one peer timeout longer, both send at the same moment."
+    de: "Ja. Die Einträge im Protokoll hängen nicht von group_wait ab. Ein Duplikat ist trotzdem möglich: Wartet Position 0 jetzt einen Peer-Timeout länger, senden beide im selben Moment."
   - en: Two Alertmanagers with different routes or receivers look healthy, but can send a notification twice. Check a new file with `amtool check-config`, copy it to all Alertmanagers, and reload all of them. Then compare `alertmanager_config_hash`.
     de: |-
       Zwei Alertmanager mit verschiedenen Routen oder Empfängern sehen gesund aus, können aber doppelt benachrichtigen.

@@ -25,8 +25,24 @@ texts:
     fr: alertmanager-1 a refusé le nouveau fichier et garde la configuration qu'il avait.
   - en: Change only one of the two
     fr: Ne changer que l'un des deux
-  - en: 'Alerts should be grouped by job as well. Open *Configuration* of **alertmanager-2**, and change the second line to `group_by: [alertname, job]`. Press **Reload**. Then imagine that somebody interrupts you: leave **alertmanager-1** as it is.'
-    fr: 'Les alertes doivent aussi être groupées par job. Ouvrez *Configuration* d''**alertmanager-2** et changez la deuxième ligne en `group_by: [alertname, job]`. Appuyez sur **Recharger**. Imaginez ensuite que quelqu''un vous interrompt : laissez **alertmanager-1** tel quel.'
+  - en: |-
+      Alerts should be grouped by job as well. Open *Configuration* of **alertmanager-2**, and change the second line:
+
+      ```yaml
+      route:
+        group_by: [alertname, job]
+      ```
+
+      Press **Reload**. Then imagine that somebody interrupts you: leave **alertmanager-1** as it is.
+    fr: |-
+      Les alertes doivent aussi être groupées par job. Ouvrez *Configuration* d'**alertmanager-2** et changez la deuxième ligne :
+
+      ```yaml
+      route:
+        group_by: [alertname, job]
+      ```
+
+      Appuyez sur **Recharger**. Imaginez ensuite que quelqu'un vous interrompt : laissez **alertmanager-1** tel quel.
   - en: The two configurations differ
     fr: Les deux configurations diffèrent
   - en: prometheus-1 sees two values of alertmanager_config_hash. Apart from this metric, nothing shows the difference.
@@ -61,12 +77,12 @@ texts:
     fr: C'est noté. Essayons.
   - en: Break the app
     fr: L'app tombe en panne
-  - en: Stop **app**. When the notifications have arrived, open *Decisions* of both Alertmanagers and compare the names of their groups.
-    fr: Arrêtez **app**. Quand les notifications sont arrivées, ouvrez *Décisions* des deux Alertmanagers et comparez les noms de leurs groupes.
-  - en: Two notifications for one alert
-    fr: Deux notifications pour une alerte
-  - en: They came {{apart}} apart. The second Alertmanager waited {{turn}} for position 0, found no entry for its own group, and notified.
-    fr: Elles sont arrivées à {{apart}} d'intervalle. Le deuxième Alertmanager a attendu la position 0 pendant {{turn}}, n'a trouvé aucune entrée pour son groupe et a notifié.
+  - en: Stop **app**, and watch the webhook. Then open *Decisions* of both Alertmanagers and compare the names of their groups.
+    fr: Arrêtez **app** et observez le webhook. Ouvrez ensuite *Décisions* des deux Alertmanagers et comparez les noms de leurs groupes.
+  - en: What the webhook receives
+    fr: Ce que reçoit le webhook
+  - en: Two notifications came, {{apart}} apart. The second Alertmanager waited {{turn}} for position 0, found no entry for its own group, and notified.
+    fr: Deux notifications sont arrivées, à {{apart}} d'intervalle. Le second Alertmanager a attendu la position 0 pendant {{turn}}, n'a trouvé aucune entrée pour son propre groupe, et a notifié.
   - en: The webhook was stopped, so it missed the notifications. Try this step again, and stop only app.
     fr: Le webhook était arrêté et a manqué les notifications. Recommencez cette étape et n'arrêtez qu'app.
   - en: No Alertmanager could send a notification while the webhook was stopped.
@@ -77,8 +93,8 @@ texts:
     fr: Les deux Alertmanagers ont déjà le nouveau fichier. Recommencez cette étape et laissez alertmanager-1 tel quel.
   - en: "Notifications about the app: {{count}}, instead of 2. Press “Try this step again”."
     fr: "Notifications sur l'app : {{count}} au lieu de 2. Cliquez sur « Recommencer cette étape »."
-  - en: The two groups have different names
-    fr: Les deux groupes ont des noms différents
+  - en: The names of the groups
+    fr: Les noms des groupes
   - en: The notification log has an entry for each group name. alertmanager-2 looked for its own name, with job="app".
     fr: Le journal des notifications a une entrée par nom de groupe. alertmanager-2 a cherché le sien, avec job="app".
   - en: Both Alertmanagers use the same group name, because alertmanager-2 does not group by job.
@@ -131,8 +147,8 @@ texts:
     fr: alertmanager-1 n'a pas d'alerte. Cliquez sur « Recommencer cette étape ».
   - en: What happens at the next restart?
     fr: Que se passe-t-il au prochain redémarrage ?
-  - en: '**alertmanager-1** is running well, but the broken file is on its disk. Tonight its machine restarts for an update. For the second question, remember that the notification log has an entry for each group and receiver.'
-    fr: '**alertmanager-1** tourne bien, mais le fichier cassé est sur son disque. Cette nuit, sa machine redémarre pour une mise à jour. Pour la deuxième question, rappelez-vous que le journal des notifications a une entrée par groupe et par destinataire.'
+  - en: "**alertmanager-1** is running well, but the broken file is on its disk. Tonight its machine restarts for an update."
+    fr: "**alertmanager-1** tourne bien, mais le fichier cassé est sur son disque. Cette nuit, sa machine redémarre pour une mise à jour."
   - en: After the restart
     fr: Après le redémarrage
   - en: What will alertmanager-1 do after the restart?
@@ -151,8 +167,8 @@ texts:
     fr: Oui. Un rechargement refusé devient une panne au prochain redémarrage.
   - en: A harmless difference
     fr: Une différence sans danger
-  - en: Next time, you change one Alertmanager an hour before the other. Which change causes no duplicates in that hour?
-    fr: La prochaine fois, vous modifiez un Alertmanager une heure avant l'autre. Quel changement ne cause pas de doublons pendant cette heure ?
+  - en: Another day, you change one Alertmanager an hour before the other. Which change still lets each find the notifications of the other in the log?
+    fr: Un autre jour, vous modifiez un Alertmanager une heure avant l'autre. Avec quel changement chacun trouve-t-il encore les notifications de l'autre dans le journal ?
   - en: A longer group_wait
     fr: Un group_wait plus long
   - en: A new name for the receiver
@@ -163,8 +179,8 @@ texts:
     fr: Le journal des notifications a des entrées par groupe et destinataire. Pour le nouveau nom, il n'y en a pas.
   - en: You have just seen this one. The group gets a new name, and the log has no entry for it.
     fr: Vous venez de le voir. Le groupe prend un nouveau nom, et le journal n'a pas d'entrée pour lui.
-  - en: Yes. The entries of the notification log do not depend on group_wait.
-    fr: Oui. Les entrées du journal des notifications ne dépendent pas de group_wait.
+  - en: "Yes. The entries of the log do not depend on group_wait. A duplicate is still possible: if position 0 now waits one peer timeout longer, both send at the same moment."
+    fr: "Oui. Les entrées du journal ne dépendent pas de group_wait. Un doublon reste possible : si la position 0 attend maintenant un « peer timeout » de plus, les deux envoient au même moment."
   - en: Two Alertmanagers with different routes or receivers look healthy, but can send a notification twice. Check a new file with `amtool check-config`, copy it to all Alertmanagers, and reload all of them. Then compare `alertmanager_config_hash`.
     fr: |-
       Deux Alertmanagers avec des routes ou des destinataires différents semblent en bonne santé, mais peuvent notifier deux fois.

@@ -85,8 +85,14 @@ narration:
 steps:
   - id: half
     title: Change only one of the two
-    text: >-
-      Alerts should be grouped by job as well. Open *Configuration* of **alertmanager-2**, and change the second line to `group_by: [alertname, job]`.
+    text: |-
+      Alerts should be grouped by job as well. Open *Configuration* of **alertmanager-2**, and change the second line:
+
+      ```yaml
+      route:
+        group_by: [alertname, job]
+      ```
+
       Press **Reload**. Then imagine that somebody interrupts you: leave **alertmanager-1** as it is.
     kind: do
     production: amtool check-config alertmanager.yml && curl -sS --fail-with-body -X POST http://127.0.0.1:9094/-/reload
@@ -145,7 +151,7 @@ steps:
 
   - id: ring
     title: Break the app
-    text: Stop **app**. When the notifications have arrived, open *Decisions* of both Alertmanagers and compare the names of their groups.
+    text: Stop **app**, and watch the webhook. Then open *Decisions* of both Alertmanagers and compare the names of their groups.
     kind: do
     production: systemctl stop app
     anchor: {kind: node.stopped, at: app}
@@ -155,12 +161,12 @@ steps:
       - run_until: {check: c2}
     checks:
       - id: c2
-        title: Two notifications for one alert
+        title: What the webhook receives
         points: 20
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
         count: {min: 2, max: 2, window: {workshop: [40s, 85s], classroom: [4s, 9s]}, apart: {min: {workshop: 14500ms, classroom: 2500ms}, max: {workshop: 15500ms, classroom: 3500ms}}}
         tolerance: 2s
-        pass: They came {{apart}} apart. The second Alertmanager waited {{turn}} for position 0, found no entry for its own group, and notified.
+        pass: Two notifications came, {{apart}} apart. The second Alertmanager waited {{turn}} for position 0, found no entry for its own group, and notified.
         fail:
           - when: {event: {kind: node.stopped, at: webhook}}
             say: The webhook was stopped, so it missed the notifications. Try this step again, and stop only app.
@@ -170,7 +176,7 @@ steps:
             say: Both Alertmanagers have the new file already. Try this step again, and leave alertmanager-1 as it is.
           - say: "Notifications about the app: {{count}}, instead of 2. Press “Try this step again”."
       - id: c3
-        title: The two groups have different names
+        title: The names of the groups
         points: 10
         all:
           - decision: {at: alertmanager-1, group: '{alertname="AppDown"}', outcome: sent}
@@ -277,7 +283,7 @@ steps:
 
   - id: tonight
     title: What happens at the next restart?
-    text: "**alertmanager-1** is running well, but the broken file is on its disk. Tonight its machine restarts for an update. For the second question, remember that the notification log has an entry for each group and receiver."
+    text: "**alertmanager-1** is running well, but the broken file is on its disk. Tonight its machine restarts for an update."
     kind: explain
     solve:
       - answer: {id: tonight, value: no-start}
@@ -307,7 +313,7 @@ steps:
         points: 10
         answer:
           id: harmless
-          ask: Next time, you change one Alertmanager an hour before the other. Which change causes no duplicates in that hour?
+          ask: Another day, you change one Alertmanager an hour before the other. Which change still lets each find the notifications of the other in the log?
           choices:
             group-wait: A longer group_wait
             receiver: A new name for the receiver
@@ -320,7 +326,7 @@ steps:
             a longer group_wait: group-wait
             a new name for the receiver: receiver
             one more label to group by: group-by
-        pass: Yes. The entries of the notification log do not depend on group_wait.
+        pass: "Yes. The entries of the log do not depend on group_wait. A duplicate is still possible: if position 0 now waits one peer timeout longer, both send at the same moment."
 
 finish:
   text: >-

@@ -3,16 +3,16 @@ made_by: model
 texts:
   - en: A receiver that is down or slow
     de: Ein Empfänger, der ausfällt oder langsam ist
-  - en: Explain why a receiver that fails or answers late gets duplicates
-    de: Erklären, warum ein Empfänger Duplikate bekommt, der ausfällt oder spät antwortet
+  - en: Explain what a receiver gets when it fails or answers late
+    de: Erklären, was ein Empfänger bekommt, wenn er ausfällt oder spät antwortet
   - en: Choose a peer timeout, and know what it costs
     de: Einen Peer-Timeout wählen und wissen, was er kostet
   - en: both Alertmanagers are ready
     de: beide Alertmanager sind bereit
   - en: prometheus-1 has scraped all three apps
     de: prometheus-1 hat alle drei Apps gescrapt
-  - en: webhook does not answer. alertmanager-1 will try again, and writes nothing into its notification log.
-    de: Der Webhook antwortet nicht. alertmanager-1 versucht es noch einmal und schreibt nichts in sein Benachrichtigungsprotokoll.
+  - en: webhook does not answer. alertmanager-1 will try again.
+    de: Der Webhook antwortet nicht. alertmanager-1 versucht es noch einmal.
   - en: alertmanager-2 has found no entry in the notification log, so it tries, too.
     de: alertmanager-2 hat im Benachrichtigungsprotokoll keinen Eintrag gefunden, also versucht er es auch.
   - en: The flag is saved. A program reads its flags only when it starts.
@@ -65,22 +65,22 @@ texts:
     de: Den Empfänger wieder starten
   - en: Click **webhook**, then **Start**. Count the notifications that arrive.
     de: Klick auf **webhook** und dann auf **Starten**. Zähl die Benachrichtigungen, die ankommen.
-  - en: alertmanager-1 notifies
-    de: alertmanager-1 benachrichtigt
+  - en: What alertmanager-1 does
+    de: Was alertmanager-1 tut
   - en: alertmanager-1 notified the webhook {{elapsed}} after the start.
     de: alertmanager-1 benachrichtigte den Webhook {{elapsed}} nach dem Start.
   - en: alertmanager-1 has sent no notification. Press “Try this step again” and start webhook at once.
     de: alertmanager-1 hat keine Benachrichtigung geschickt. Klick auf „Schritt wiederholen“ und starte den Webhook sofort.
-  - en: alertmanager-2 notifies, too
-    de: alertmanager-2 benachrichtigt auch
-  - en: alertmanager-2 notified the webhook {{elapsed}} after the start. So there were two notifications, although both Alertmanagers worked correctly.
-    de: alertmanager-2 benachrichtigte den Webhook {{elapsed}} nach dem Start. Es gab also zwei Benachrichtigungen, obwohl beide Alertmanager richtig gearbeitet haben.
+  - en: What alertmanager-2 does
+    de: Was alertmanager-2 tut
+  - en: alertmanager-2 notified, too, {{elapsed}} after the start. It had found no entry in the notification log, so both kept trying until webhook was back.
+    de: alertmanager-2 benachrichtigte auch, {{elapsed}} nach dem Start. Er hatte keinen Eintrag im Benachrichtigungsprotokoll gefunden, also versuchten es beide, bis der Webhook zurück war.
   - en: alertmanager-2 has sent no notification. That can happen when webhook is down for long. Press “Try this step again” and start it at once.
     de: alertmanager-2 hat keine Benachrichtigung geschickt. Das kann passieren, wenn der Webhook lange weg ist. Klick auf „Schritt wiederholen“ und starte ihn sofort.
   - en: Both Alertmanagers have tried, and both will try again. Start webhook now, then press “Continue”.
     de: Beide Alertmanager haben es versucht, und beide versuchen es wieder. Starte jetzt den Webhook und klick dann auf „Weiter“.
-  - en: Why both notified
-    de: Warum beide benachrichtigt haben
+  - en: The notification log
+    de: Das Benachrichtigungsprotokoll
   - en: Before alertmanager-2 sends a notification, it looks into the notification log. Usually it finds there what alertmanager-1 has sent, because gossip copies new entries at once. This time it found nothing.
     de: Bevor alertmanager-2 eine Benachrichtigung schickt, schaut er ins Benachrichtigungsprotokoll. Dort findet er normalerweise, was alertmanager-1 geschickt hat, denn Gossip kopiert neue Einträge sofort. Diesmal fand er nichts.
   - en: Why the log was empty
@@ -111,8 +111,8 @@ texts:
 
       1. Klick auf **webhook** und öffne *Konfiguration*. Setz unter *Flags* `--answer.delay` auf `{{slow}}` und klick auf *Neu starten*.
       2. Klick auf **app-2** und dann auf **Stoppen**.
-  - en: Two notifications, {{turn_time}} apart
-    de: Zwei Benachrichtigungen im Abstand von {{turn_time}}
+  - en: What the webhook receives
+    de: Was der Webhook bekommt
   - en: Two notifications arrived, {{apart}} apart. webhook had not answered the first one when alertmanager-2 sent the second.
     de: Zwei Benachrichtigungen kamen an, im Abstand von {{apart}}. Der Webhook hatte die erste noch nicht beantwortet, als alertmanager-2 die zweite schickte.
   - en: webhook does not take {{slow_time}} to answer yet. Press “Try this step again”, set answer.delay to {{slow}}, and restart webhook before you stop app-2.
@@ -126,12 +126,12 @@ texts:
   - en: Let the Alertmanagers wait longer
     de: Die Alertmanager länger warten lassen
   - en: |-
-      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer.
+      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value.
 
       1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to more than {{slow}}, and click *Restart*.
       2. When it is ready again, do the same on **alertmanager-2**.
     de: |-
-      Du kannst den Empfänger nicht schneller machen. Aber der Alertmanager auf Position 1 kann länger warten.
+      Du kannst den Empfänger nicht schneller machen. Aber der Alertmanager auf Position 1 kann länger warten. Jeder der beiden kann diese Position bekommen, also brauchen beide den neuen Wert.
 
       1. Klick auf **alertmanager-1** und öffne *Konfiguration*. Setz unter *Flags* `--cluster.peer-timeout` auf mehr als {{slow}} und klick auf *Neu starten*.
       2. Sobald er wieder bereit ist, mach dasselbe auf **alertmanager-2**.
@@ -161,8 +161,6 @@ texts:
     de: Es ausprobieren
   - en: Click **app-3**, then **Stop**. Count the notifications.
     de: Klick auf **app-3** und dann auf **Stoppen**. Zähl die Benachrichtigungen.
-  - en: Exactly one notification arrives
-    de: Genau eine Benachrichtigung kommt an
   - en: Exactly one notification arrived, {{elapsed}} after the stop.
     de: Genau eine Benachrichtigung kam an, {{elapsed}} nach dem Stopp.
   - en: webhook is stopped. Press “Try this step again” and leave it running.
@@ -200,10 +198,10 @@ texts:
   - en: |-
       Alertmanager promises at least one notification, not exactly one.
 
-      A longer peer timeout avoids duplicates when a receiver is slow, but it delays the notification after a crash. No timeout helps when the receiver is down. So a receiver should expect duplicates: they have the same `groupKey`.
+      A longer peer timeout avoids duplicates when a receiver is slow, or down for less than that time. But it delays the notification after a crash, and a receiver can always be down for longer. So a receiver should expect duplicates: they have the same `groupKey`.
     de: |-
       Alertmanager verspricht mindestens eine Benachrichtigung, nicht genau eine.
 
-      Ein längerer Peer-Timeout vermeidet Duplikate, wenn ein Empfänger langsam ist, aber er verzögert die Benachrichtigung nach einem Absturz. Ist der Empfänger ganz ausgefallen, hilft kein Timeout. Ein Empfänger sollte also mit Duplikaten rechnen: Sie haben denselben `groupKey`.
+      Ein längerer Peer-Timeout vermeidet Duplikate, wenn ein Empfänger langsam ist oder kürzer als diese Zeit ausfällt. Aber er verzögert die Benachrichtigung nach einem Absturz, und ein Empfänger kann immer länger ausfallen. Ein Empfänger sollte also mit Duplikaten rechnen: Sie haben denselben `groupKey`.
   - en: webhook was running and received the notification. Press “Try this step again” and stop webhook first.
     de: Der Webhook lief und hat die Benachrichtigung bekommen. Klick auf „Schritt wiederholen“ und stopp zuerst den Webhook.

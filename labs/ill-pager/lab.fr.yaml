@@ -3,16 +3,16 @@ made_by: model
 texts:
   - en: A receiver that is down or slow
     fr: Un destinataire en panne ou lent
-  - en: Explain why a receiver that fails or answers late gets duplicates
-    fr: Expliquer pourquoi un destinataire en panne ou lent à répondre reçoit des doublons
+  - en: Explain what a receiver gets when it fails or answers late
+    fr: Expliquer ce que reçoit un destinataire quand il tombe en panne ou répond tard
   - en: Choose a peer timeout, and know what it costs
     fr: Choisir un « peer timeout » et savoir ce qu'il coûte
   - en: both Alertmanagers are ready
     fr: les deux Alertmanagers soient prêts
   - en: prometheus-1 has scraped all three apps
     fr: prometheus-1 ait collecté les trois applications
-  - en: webhook does not answer. alertmanager-1 will try again, and writes nothing into its notification log.
-    fr: Le webhook ne répond pas. alertmanager-1 va réessayer, et n'inscrit rien dans son journal des notifications.
+  - en: webhook does not answer. alertmanager-1 will try again.
+    fr: Le webhook ne répond pas. alertmanager-1 va réessayer.
   - en: alertmanager-2 has found no entry in the notification log, so it tries, too.
     fr: alertmanager-2 n'a trouvé aucune entrée dans le journal des notifications, il essaie donc aussi.
   - en: The flag is saved. A program reads its flags only when it starts.
@@ -65,22 +65,22 @@ texts:
     fr: Redémarrer le destinataire
   - en: Click **webhook**, then **Start**. Count the notifications that arrive.
     fr: Cliquez sur **webhook**, puis sur **Démarrer**. Comptez les notifications qui arrivent.
-  - en: alertmanager-1 notifies
-    fr: alertmanager-1 notifie
+  - en: What alertmanager-1 does
+    fr: Ce que fait alertmanager-1
   - en: alertmanager-1 notified the webhook {{elapsed}} after the start.
     fr: alertmanager-1 a notifié le webhook {{elapsed}} après le démarrage.
   - en: alertmanager-1 has sent no notification. Press “Try this step again” and start webhook at once.
     fr: alertmanager-1 n'a pas envoyé de notification. Cliquez sur « Recommencer cette étape » et démarrez le webhook tout de suite.
-  - en: alertmanager-2 notifies, too
-    fr: alertmanager-2 notifie aussi
-  - en: alertmanager-2 notified the webhook {{elapsed}} after the start. So there were two notifications, although both Alertmanagers worked correctly.
-    fr: alertmanager-2 a notifié le webhook {{elapsed}} après le démarrage. Il y a donc eu deux notifications, et pourtant les deux Alertmanagers ont bien fonctionné.
+  - en: What alertmanager-2 does
+    fr: Ce que fait alertmanager-2
+  - en: alertmanager-2 notified, too, {{elapsed}} after the start. It had found no entry in the notification log, so both kept trying until webhook was back.
+    fr: alertmanager-2 a notifié aussi, {{elapsed}} après le démarrage. Il n'avait trouvé aucune entrée dans le journal des notifications, les deux ont donc réessayé jusqu'au retour du webhook.
   - en: alertmanager-2 has sent no notification. That can happen when webhook is down for long. Press “Try this step again” and start it at once.
     fr: alertmanager-2 n'a pas envoyé de notification. Cela peut arriver quand le webhook reste longtemps absent. Cliquez sur « Recommencer cette étape » et démarrez-le tout de suite.
   - en: Both Alertmanagers have tried, and both will try again. Start webhook now, then press “Continue”.
     fr: Les deux Alertmanagers ont essayé, et les deux vont réessayer. Démarrez le webhook maintenant, puis cliquez sur « Continuer ».
-  - en: Why both notified
-    fr: Pourquoi les deux ont notifié
+  - en: The notification log
+    fr: Le journal des notifications
   - en: Before alertmanager-2 sends a notification, it looks into the notification log. Usually it finds there what alertmanager-1 has sent, because gossip copies new entries at once. This time it found nothing.
     fr: Avant d'envoyer une notification, alertmanager-2 consulte le journal des notifications. D'habitude, il y trouve ce qu'alertmanager-1 a envoyé, car le gossip copie aussitôt les nouvelles entrées. Cette fois, il n'a rien trouvé.
   - en: Why the log was empty
@@ -111,8 +111,8 @@ texts:
 
       1. Cliquez sur **webhook** et ouvrez *Configuration*. Sous *Options*, mettez `--answer.delay` à `{{slow}}`, et cliquez sur *Redémarrer*.
       2. Cliquez sur **app-2**, puis sur **Arrêter**.
-  - en: Two notifications, {{turn_time}} apart
-    fr: Deux notifications à {{turn_time}} d'intervalle
+  - en: What the webhook receives
+    fr: Ce que reçoit le webhook
   - en: Two notifications arrived, {{apart}} apart. webhook had not answered the first one when alertmanager-2 sent the second.
     fr: Deux notifications sont arrivées, à {{apart}} d'intervalle. Le webhook n'avait pas répondu à la première quand alertmanager-2 a envoyé la seconde.
   - en: webhook does not take {{slow_time}} to answer yet. Press “Try this step again”, set answer.delay to {{slow}}, and restart webhook before you stop app-2.
@@ -126,12 +126,12 @@ texts:
   - en: Let the Alertmanagers wait longer
     fr: Faire attendre les Alertmanagers plus longtemps
   - en: |-
-      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer.
+      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value.
 
       1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to more than {{slow}}, and click *Restart*.
       2. When it is ready again, do the same on **alertmanager-2**.
     fr: |-
-      Vous ne pouvez pas accélérer le destinataire. Mais l'Alertmanager en position 1 peut attendre plus longtemps.
+      Vous ne pouvez pas accélérer le destinataire. Mais l'Alertmanager en position 1 peut attendre plus longtemps. Chacun des deux peut avoir cette position, les deux ont donc besoin de la nouvelle valeur.
 
       1. Cliquez sur **alertmanager-1** et ouvrez *Configuration*. Sous *Options*, mettez `--cluster.peer-timeout` à plus de {{slow}}, et cliquez sur *Redémarrer*.
       2. Quand il est de nouveau prêt, faites de même sur **alertmanager-2**.
@@ -161,8 +161,6 @@ texts:
     fr: L'essayer
   - en: Click **app-3**, then **Stop**. Count the notifications.
     fr: Cliquez sur **app-3**, puis sur **Arrêter**. Comptez les notifications.
-  - en: Exactly one notification arrives
-    fr: Exactement une notification arrive
   - en: Exactly one notification arrived, {{elapsed}} after the stop.
     fr: Exactement une notification est arrivée, {{elapsed}} après l'arrêt.
   - en: webhook is stopped. Press “Try this step again” and leave it running.
@@ -200,10 +198,10 @@ texts:
   - en: |-
       Alertmanager promises at least one notification, not exactly one.
 
-      A longer peer timeout avoids duplicates when a receiver is slow, but it delays the notification after a crash. No timeout helps when the receiver is down. So a receiver should expect duplicates: they have the same `groupKey`.
+      A longer peer timeout avoids duplicates when a receiver is slow, or down for less than that time. But it delays the notification after a crash, and a receiver can always be down for longer. So a receiver should expect duplicates: they have the same `groupKey`.
     fr: |-
       Alertmanager promet au moins une notification, et non exactement une.
 
-      Un « peer timeout » plus long évite les doublons quand un destinataire est lent, mais il retarde la notification après un plantage. Aucun délai n'aide quand le destinataire est en panne. Un destinataire doit donc s'attendre à des doublons : ils ont le même `groupKey`.
+      Un « peer timeout » plus long évite les doublons quand un destinataire est lent, ou en panne moins longtemps que ce délai. Mais il retarde la notification après un plantage, et une panne peut toujours durer plus longtemps. Un destinataire doit donc s'attendre à des doublons : ils ont le même `groupKey`.
   - en: webhook was running and received the notification. Press “Try this step again” and stop webhook first.
     fr: Le webhook tournait et a reçu la notification. Cliquez sur « Recommencer cette étape » et arrêtez d'abord le webhook.

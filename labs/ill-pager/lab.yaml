@@ -5,7 +5,7 @@ locale: en
 level: intermediate
 minutes: 9
 objectives:
-  - Explain why a receiver that fails or answers late gets duplicates
+  - Explain what a receiver gets when it fails or answers late
   - Choose a peer timeout, and know what it costs
 runtimes: [loopback, simulated]
 seed: 42
@@ -66,7 +66,7 @@ ready:
 
 narration:
   - on: {kind: notification.failed, at: alertmanager-1}
-    say: webhook does not answer. alertmanager-1 will try again, and writes nothing into its notification log.
+    say: webhook does not answer. alertmanager-1 will try again.
   - on: {kind: notification.failed, at: alertmanager-2}
     say: alertmanager-2 has found no entry in the notification log, so it tries, too.
   - on: {kind: flags.changed}
@@ -136,7 +136,7 @@ steps:
       - run_until: {check: c2b}
     checks:
       - id: c2
-        title: alertmanager-1 notifies
+        title: What alertmanager-1 does
         points: 25
         notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}, from: alertmanager-1}
         eventually: {within: {workshop: 60s, classroom: 20s}}
@@ -145,12 +145,12 @@ steps:
         fail:
           - say: alertmanager-1 has sent no notification. Press “Try this step again” and start webhook at once.
       - id: c2b
-        title: alertmanager-2 notifies, too
+        title: What alertmanager-2 does
         points: 0
         notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}, from: alertmanager-2}
         eventually: {within: {workshop: 60s, classroom: 20s}}
         tolerance: 3s
-        pass: alertmanager-2 notified the webhook {{elapsed}} after the start. So there were two notifications, although both Alertmanagers worked correctly.
+        pass: alertmanager-2 notified, too, {{elapsed}} after the start. It had found no entry in the notification log, so both kept trying until webhook was back.
         fail:
           - say: alertmanager-2 has sent no notification. That can happen when webhook is down for long. Press “Try this step again” and start it at once.
     pauses:
@@ -159,7 +159,7 @@ steps:
         say: Both Alertmanagers have tried, and both will try again. Start webhook now, then press “Continue”.
 
   - id: why
-    title: Why both notified
+    title: The notification log
     text: |-
       Before alertmanager-2 sends a notification, it looks into the notification log. Usually it finds there what alertmanager-1 has sent, because gossip copies new entries at once. This time it found nothing.
     kind: explain
@@ -200,7 +200,7 @@ steps:
       - run_until: {check: c3}
     checks:
       - id: c3
-        title: Two notifications, {{turn_time}} apart
+        title: What the webhook receives
         points: 15
         notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}}
         count: {min: 2, max: 2, window: {workshop: [40s, 80s], classroom: [4s, 7s]}, apart: {min: {workshop: 9500ms, classroom: 500ms}, max: {workshop: 10500ms, classroom: 1500ms}}}
@@ -220,7 +220,7 @@ steps:
   - id: repair
     title: Let the Alertmanagers wait longer
     text: |-
-      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer.
+      You cannot make the receiver faster. But the Alertmanager at position 1 can wait longer. Either of the two can get that position, so both need the new value.
 
       1. Click **alertmanager-1** and open *Configuration*. Under *Flags*, set `--cluster.peer-timeout` to more than {{slow}}, and click *Restart*.
       2. When it is ready again, do the same on **alertmanager-2**.
@@ -278,7 +278,7 @@ steps:
       - run_until: {check: c6}
     checks:
       - id: c5
-        title: Exactly one notification arrives
+        title: What the webhook receives
         points: 20
         notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}}
         count: {min: 1, max: 1, window: {workshop: [40s, 90s], classroom: [4s, 10s]}}
@@ -332,5 +332,5 @@ finish:
   text: |-
     Alertmanager promises at least one notification, not exactly one.
 
-    A longer peer timeout avoids duplicates when a receiver is slow, but it delays the notification after a crash. No timeout helps when the receiver is down. So a receiver should expect duplicates: they have the same `groupKey`.
+    A longer peer timeout avoids duplicates when a receiver is slow, or down for less than that time. But it delays the notification after a crash, and a receiver can always be down for longer. So a receiver should expect duplicates: they have the same `groupKey`.
 grading: {pass: 70}

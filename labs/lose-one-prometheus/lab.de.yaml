@@ -5,8 +5,8 @@ texts:
     de: Ein Prometheus fällt aus
   - en: See how two independent Prometheus servers watch each other
     de: Sehen, wie zwei unabhängige Prometheus-Server einander überwachen
-  - en: Explain why two Alertmanagers send only one notification
-    de: Erklären, warum zwei Alertmanager nur eine Benachrichtigung schicken
+  - en: Explain how two Alertmanagers decide which of them notifies
+    de: Erklären, wie zwei Alertmanager entscheiden, wer benachrichtigt
   - en: prometheus-1 has scraped all four targets
     de: prometheus-1 hat alle vier Targets gescrapt
   - en: prometheus-2 has scraped all four targets
@@ -23,10 +23,10 @@ texts:
     de: Der Alarm ist pending. Bleibt das Target {{hold}} lang weg, wird er firing.
   - en: The alert is firing. Prometheus sends it to every running Alertmanager.
     de: Der Alarm ist firing. Prometheus schickt ihn an jeden Alertmanager, der läuft.
-  - en: '{{from}} has notified the webhook. Now it tells the other Alertmanager by gossip.'
-    de: '{{from}} hat den Webhook benachrichtigt. Das teilt er dem anderen Alertmanager jetzt per Gossip mit.'
-  - en: '{{not-sender}} sends nothing, because {{sender}} has already notified the webhook.'
-    de: '{{not-sender}} schickt nichts, denn {{sender}} hat den Webhook schon benachrichtigt.'
+  - en: "{{from}} has notified the webhook. Watch the other Alertmanager."
+    de: "{{from}} hat den Webhook benachrichtigt. Beobachte den anderen Alertmanager."
+  - en: "{{not-sender}} has decided to send nothing."
+    de: "{{not-sender}} hat entschieden, nichts zu schicken."
   - en: Predict
     de: Vorhersagen
   - en: |-
@@ -89,10 +89,10 @@ texts:
     de: Beide Prometheus-Server sind gestoppt, also schickt niemand Alarme.
   - en: An Alertmanager has not received the alert. Press “Try this step again”.
     de: Ein Alertmanager hat den Alarm nicht bekommen. Klick auf „Schritt wiederholen“.
-  - en: The webhook receives exactly one notification
-    de: Der Webhook bekommt genau eine Benachrichtigung
-  - en: Exactly one notification arrived, {{elapsed}} after the stop. {{from}} sent it.
-    de: Genau eine Benachrichtigung kam an, {{elapsed}} nach dem Stopp. {{from}} hat sie geschickt.
+  - en: What the webhook receives
+    de: Was der Webhook bekommt
+  - en: Exactly one notification arrived, {{elapsed}} after the stop. {{from}} sent it, and its peer did not repeat it, because the two work as one cluster.
+    de: Genau eine Benachrichtigung kam an, {{elapsed}} nach dem Stopp. {{from}} schickte sie, und sein Peer wiederholte sie nicht, denn die beiden arbeiten als ein Cluster.
   - en: Both Prometheus servers are stopped, so nobody reports the failure. Press “Try this step again” and stop only one.
     de: Beide Prometheus-Server sind gestoppt, also meldet niemand den Ausfall. Klick auf „Schritt wiederholen“ und stopp nur einen.
   - en: The second notification is a reminder, because repeat_interval has passed. Press “Try this step again”.
@@ -105,16 +105,20 @@ texts:
     de: Klick im Bild auf einen Prometheus. Daneben öffnet sich seine Ansicht, und oben steht **Stoppen**.
   - en: 'Add up the times: up to {{scrape}} until a scrape fails, up to {{evaluation}} until the rules are evaluated, {{hold}} pending, and {{group_wait}} in Alertmanager.'
     de: 'Zähl die Zeiten zusammen: bis zu {{scrape}}, bis ein Scrape fehlschlägt, bis zu {{evaluation}} bis zur Auswertung der Regeln, {{hold}} pending und {{group_wait}} im Alertmanager.'
-  - en: Why only one notification
-    de: Warum nur eine Benachrichtigung
+  - en: The other Alertmanager
+    de: Der andere Alertmanager
   - en: |-
       Both Alertmanagers had the alert, but {{not-sender}} did not send a notification.
 
-      Alertmanagers notify in the order of their positions. The one at position 0 sends first. The one at position 1 waits another {{position_wait}} and then decides. Click **{{not-sender}}** and read its last entry under *Decisions*.
+      The Alertmanager at position 0 acts first. The one at position 1 waits another {{position_wait}} and then decides. Each has its alerts, its silences and a *notification log*: a list of notifications that were sent.
+
+      Click **{{not-sender}}** and read its last entry under *Decisions*.
     de: |-
       Beide Alertmanager hatten den Alarm, aber {{not-sender}} hat keine Benachrichtigung geschickt.
 
-      Alertmanager benachrichtigen in der Reihenfolge ihrer Positionen. Der auf Position 0 schickt zuerst. Der auf Position 1 wartet weitere {{position_wait}} und entscheidet dann. Klick auf **{{not-sender}}** und lies den letzten Eintrag unter *Entscheidungen*.
+      Der Alertmanager auf Position 0 handelt zuerst. Der auf Position 1 wartet weitere {{position_wait}} und entscheidet dann. Jeder hat seine Alarme, seine Silences und ein *Benachrichtigungsprotokoll*: eine Liste der geschickten Benachrichtigungen.
+
+      Klick auf **{{not-sender}}** und lies den letzten Eintrag unter *Entscheidungen*.
   - en: The other Alertmanager decides not to send
     de: Der andere Alertmanager schickt bewusst nichts
   - en: '{{not-sender}} decided {{elapsed}} after the notification.'
@@ -183,11 +187,11 @@ texts:
       - Die **Alertmanager** teilen ein Protokoll der verschickten Benachrichtigungen. Jeder hätte den Webhook benachrichtigen können, und das Protokoll hielt den zweiten davon ab, es noch einmal zu tun.
   - en: The link between the Alertmanagers is cut
     de: Die Verbindung zwischen den Alertmanagern ist getrennt
-  - en: The webhook receives two notifications. Neither Alertmanager learns that the other one has sent it.
-    de: Der Webhook bekommt zwei Benachrichtigungen. Keiner der Alertmanager erfährt, dass der andere sie geschickt hat.
+  - en: How many notifications does the webhook receive this time?
+    de: Wie viele Benachrichtigungen bekommt der Webhook diesmal?
   - en: The first Alertmanager crashes before it sends
     de: Der erste Alertmanager stürzt vor dem Senden ab
-  - en: The webhook is still notified, but later. The second Alertmanager waits {{position_wait}}, finds no entry in its log, and sends. A little later it also reports the crashed Alertmanager.
-    de: Der Webhook wird trotzdem benachrichtigt, nur später. Der zweite Alertmanager wartet {{position_wait}}, findet keinen Eintrag in seinem Protokoll und schickt die Benachrichtigung. Etwas später meldet er auch den abgestürzten Alertmanager.
+  - en: The second Alertmanager waits {{position_wait}} for the first. Is the webhook still notified, and when?
+    de: Der zweite Alertmanager wartet {{position_wait}} auf den ersten. Wird der Webhook trotzdem benachrichtigt, und wann?
   - en: '{{not-sender}} is not running, so it cannot notify. Press “Try this step again”.'
     de: '{{not-sender}} läuft nicht, kann also nicht benachrichtigen. Klick auf „Schritt wiederholen“.'

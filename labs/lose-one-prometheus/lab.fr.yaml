@@ -5,8 +5,8 @@ texts:
     fr: Un Prometheus tombe en panne
   - en: See how two independent Prometheus servers watch each other
     fr: Voir comment deux serveurs Prometheus indépendants se surveillent l'un l'autre
-  - en: Explain why two Alertmanagers send only one notification
-    fr: Expliquer pourquoi deux Alertmanagers n'envoient qu'une seule notification
+  - en: Explain how two Alertmanagers decide which of them notifies
+    fr: Expliquer comment deux Alertmanagers décident lequel notifie
   - en: prometheus-1 has scraped all four targets
     fr: prometheus-1 ait collecté ses quatre cibles
   - en: prometheus-2 has scraped all four targets
@@ -23,10 +23,10 @@ texts:
     fr: L'alerte est pending. Elle devient firing si la cible reste absente pendant {{hold}}.
   - en: The alert is firing. Prometheus sends it to every running Alertmanager.
     fr: L'alerte est firing. Prometheus l'envoie à chaque Alertmanager qui tourne.
-  - en: '{{from}} has notified the webhook. Now it tells the other Alertmanager by gossip.'
-    fr: '{{from}} a notifié le webhook. Il l''apprend maintenant à l''autre Alertmanager par gossip.'
-  - en: '{{not-sender}} sends nothing, because {{sender}} has already notified the webhook.'
-    fr: '{{not-sender}} n''envoie rien, car {{sender}} a déjà notifié le webhook.'
+  - en: "{{from}} has notified the webhook. Watch the other Alertmanager."
+    fr: "{{from}} a notifié le webhook. Observez l'autre Alertmanager."
+  - en: "{{not-sender}} has decided to send nothing."
+    fr: "{{not-sender}} a décidé de ne rien envoyer."
   - en: Predict
     fr: Prédire
   - en: |-
@@ -89,10 +89,10 @@ texts:
     fr: Les deux serveurs Prometheus sont arrêtés, personne n'envoie donc d'alertes.
   - en: An Alertmanager has not received the alert. Press “Try this step again”.
     fr: Un Alertmanager n'a pas reçu l'alerte. Cliquez sur « Recommencer cette étape ».
-  - en: The webhook receives exactly one notification
-    fr: Le webhook reçoit exactement une notification
-  - en: Exactly one notification arrived, {{elapsed}} after the stop. {{from}} sent it.
-    fr: Exactement une notification est arrivée, {{elapsed}} après l'arrêt. {{from}} l'a envoyée.
+  - en: What the webhook receives
+    fr: Ce que reçoit le webhook
+  - en: Exactly one notification arrived, {{elapsed}} after the stop. {{from}} sent it, and its peer did not repeat it, because the two work as one cluster.
+    fr: Une seule notification est arrivée, {{elapsed}} après l'arrêt. {{from}} l'a envoyée, et son pair ne l'a pas répétée, car les deux forment un cluster.
   - en: Both Prometheus servers are stopped, so nobody reports the failure. Press “Try this step again” and stop only one.
     fr: Les deux serveurs Prometheus sont arrêtés, personne ne signale donc la panne. Cliquez sur « Recommencer cette étape » et n'en arrêtez qu'un.
   - en: The second notification is a reminder, because repeat_interval has passed. Press “Try this step again”.
@@ -105,16 +105,20 @@ texts:
     fr: Cliquez sur un Prometheus dans l'image. Son panneau s'ouvre, avec **Arrêter** en haut.
   - en: 'Add up the times: up to {{scrape}} until a scrape fails, up to {{evaluation}} until the rules are evaluated, {{hold}} pending, and {{group_wait}} in Alertmanager.'
     fr: 'Additionnez les délais : jusqu''à {{scrape}} avant qu''une collecte échoue, jusqu''à {{evaluation}} avant l''évaluation des règles, {{hold}} en pending et {{group_wait}} dans Alertmanager.'
-  - en: Why only one notification
-    fr: Pourquoi une seule notification
+  - en: The other Alertmanager
+    fr: L'autre Alertmanager
   - en: |-
       Both Alertmanagers had the alert, but {{not-sender}} did not send a notification.
 
-      Alertmanagers notify in the order of their positions. The one at position 0 sends first. The one at position 1 waits another {{position_wait}} and then decides. Click **{{not-sender}}** and read its last entry under *Decisions*.
+      The Alertmanager at position 0 acts first. The one at position 1 waits another {{position_wait}} and then decides. Each has its alerts, its silences and a *notification log*: a list of notifications that were sent.
+
+      Click **{{not-sender}}** and read its last entry under *Decisions*.
     fr: |-
       Les deux Alertmanagers avaient l'alerte, mais {{not-sender}} n'a pas envoyé de notification.
 
-      Les Alertmanagers notifient dans l'ordre de leurs positions. Celui en position 0 envoie le premier. Celui en position 1 attend encore {{position_wait}}, puis décide. Cliquez sur **{{not-sender}}** et lisez sa dernière entrée sous *Décisions*.
+      L'Alertmanager en position 0 agit le premier. Celui en position 1 attend encore {{position_wait}}, puis décide. Chacun a ses alertes, ses silences et un *journal des notifications* : la liste des notifications envoyées.
+
+      Cliquez sur **{{not-sender}}** et lisez sa dernière entrée sous *Décisions*.
   - en: The other Alertmanager decides not to send
     fr: L'autre Alertmanager décide de ne rien envoyer
   - en: '{{not-sender}} decided {{elapsed}} after the notification.'
@@ -183,11 +187,11 @@ texts:
       - Les **Alertmanagers** partagent un journal des notifications envoyées. Chacun aurait pu notifier le webhook, et le journal a évité que le second le fasse à nouveau.
   - en: The link between the Alertmanagers is cut
     fr: La liaison entre les Alertmanagers est coupée
-  - en: The webhook receives two notifications. Neither Alertmanager learns that the other one has sent it.
-    fr: Le webhook reçoit deux notifications. Aucun des Alertmanagers n'apprend que l'autre l'a envoyée.
+  - en: How many notifications does the webhook receive this time?
+    fr: Combien de notifications le webhook reçoit-il cette fois ?
   - en: The first Alertmanager crashes before it sends
     fr: Le premier Alertmanager plante avant d'envoyer
-  - en: The webhook is still notified, but later. The second Alertmanager waits {{position_wait}}, finds no entry in its log, and sends. A little later it also reports the crashed Alertmanager.
-    fr: Le webhook est quand même notifié, mais plus tard. Le second Alertmanager attend {{position_wait}}, ne trouve aucune entrée dans son journal et envoie la notification. Un peu plus tard, il signale aussi l'Alertmanager planté.
+  - en: The second Alertmanager waits {{position_wait}} for the first. Is the webhook still notified, and when?
+    fr: Le second Alertmanager attend le premier pendant {{position_wait}}. Le webhook est-il quand même notifié, et quand ?
   - en: '{{not-sender}} is not running, so it cannot notify. Press “Try this step again”.'
     fr: '{{not-sender}} ne tourne pas, il ne peut donc pas notifier. Cliquez sur « Recommencer cette étape ».'

@@ -6,7 +6,7 @@ level: beginner
 minutes: 8
 objectives:
   - See how two independent Prometheus servers watch each other
-  - Explain why two Alertmanagers send only one notification
+  - Explain how two Alertmanagers decide which of them notifies
 runtimes: [loopback, simulated]
 seed: 42
 picture: [samples, phone]
@@ -96,10 +96,10 @@ narration:
   - on: {kind: notification.received, match: {status: firing}}
     when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
     once: false
-    say: "{{from}} has notified the webhook. Now it tells the other Alertmanager by gossip."
+    say: "{{from}} has notified the webhook. Watch the other Alertmanager."
   - on: {kind: decision, reason: deduplicated}
     once: false
-    say: "{{not-sender}} sends nothing, because {{sender}} has already notified the webhook."
+    say: "{{not-sender}} has decided to send nothing."
 
 steps:
   - id: predict
@@ -180,12 +180,12 @@ steps:
             say: Both Prometheus servers are stopped, so nobody sends alerts.
           - say: An Alertmanager has not received the alert. Press “Try this step again”.
       - id: c5
-        title: The webhook receives exactly one notification
+        title: What the webhook receives
         points: 20
         notification: {receiver: webhook, status: firing, match: {alertname: InstanceDown, instance: "{{stopped.web}}"}}
         count: {min: 1, max: 1, window: {workshop: [70s, 160s], classroom: [6s, 10s]}}
         tolerance: 3s
-        pass: Exactly one notification arrived, {{elapsed}} after the stop. {{from}} sent it.
+        pass: Exactly one notification arrived, {{elapsed}} after the stop. {{from}} sent it, and its peer did not repeat it, because the two work as one cluster.
         fail:
           - when: {node: {name: survivor, state: stopped}}
             say: Both Prometheus servers are stopped, so nobody reports the failure. Press “Try this step again” and stop only one.
@@ -202,11 +202,13 @@ steps:
 
   - id: one
     picture: [log, phone]
-    title: Why only one notification
+    title: The other Alertmanager
     text: |-
       Both Alertmanagers had the alert, but {{not-sender}} did not send a notification.
 
-      Alertmanagers notify in the order of their positions. The one at position 0 sends first. The one at position 1 waits another {{position_wait}} and then decides. Click **{{not-sender}}** and read its last entry under *Decisions*.
+      The Alertmanager at position 0 acts first. The one at position 1 waits another {{position_wait}} and then decides. Each has its alerts, its silences and a *notification log*: a list of notifications that were sent.
+
+      Click **{{not-sender}}** and read its last entry under *Decisions*.
     kind: explain
     production: >-
       for a in 127.0.0.1:9093 127.0.0.1:9094; do echo $a; curl -fsS http://$a/metrics | grep '^alertmanager_notifications_total{.*webhook'; done
@@ -301,14 +303,12 @@ finish:
       do:
         - partition: {a: alertmanager-1, b: alertmanager-2}
         - stop: {node: "{{victim}}"}
-      say: The webhook receives two notifications. Neither Alertmanager learns that the other one has sent it.
+      say: How many notifications does the webhook receive this time?
     - title: The first Alertmanager crashes before it sends
       from: stop
       do:
         - stop: {node: "{{victim}}"}
         - run_until: {check: c4}
         - kill: {node: first}
-      say: >-
-        The webhook is still notified, but later. The second Alertmanager waits {{position_wait}}, finds no entry in its log, and sends.
-        A little later it also reports the crashed Alertmanager.
+      say: The second Alertmanager waits {{position_wait}} for the first. Is the webhook still notified, and when?
 grading: {pass: 70}

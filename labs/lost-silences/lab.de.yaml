@@ -15,16 +15,16 @@ texts:
     de: Die Platte von alertmanager-2 ist jetzt leer. alertmanager-1 hat die Silence noch im Speicher.
   - en: alertmanager-2 starts with an empty disk, and gets all silences from alertmanager-1.
     de: alertmanager-2 startet mit einer leeren Platte und bekommt alle Silences von alertmanager-1.
-  - en: A killed Alertmanager has no time to save anything to its disk.
-    de: Ein abgeschossener Alertmanager kann nichts mehr auf seine Platte schreiben.
+  - en: The Alertmanager has crashed. Its disk is undamaged.
+    de: Der Alertmanager ist abgestürzt. Seine Platte ist unbeschädigt.
   - en: Silence an old alert
     de: Einen alten Alarm stummschalten
   - en: '**app-old** was switched off weeks ago, and its alert has been firing ever since. On **alertmanager-1**, create a silence with the matcher `instance="app-old:8080"`.'
     de: '**app-old** wurde vor Wochen abgeschaltet, und seitdem feuert ihr Alarm. Lege auf **alertmanager-1** eine Silence mit dem Matcher `instance="app-old:8080"` an.'
   - en: Both Alertmanagers have the silence
     de: Beide Alertmanager haben die Silence
-  - en: Both have it in memory. It is not on a disk yet.
-    de: Beide haben sie im Speicher. Auf einer Platte ist sie noch nicht.
+  - en: The old alert is silenced on both.
+    de: Der alte Alarm ist auf beiden stummgeschaltet.
   - en: A silence hides AppDown of other machines, too. Expire it, and silence only instance="app-old:8080".
     de: Eine Silence verbirgt AppDown auch für andere Maschinen. Beende sie und schalte nur instance="app-old:8080" stumm.
   - en: The instance label includes the port. Create a silence for app-old:8080.
@@ -67,18 +67,18 @@ texts:
     de: Mit leerer Platte starten
   - en: Start **alertmanager-2**, and open its *Silences*.
     de: Starte **alertmanager-2** und öffne seine *Silences*.
-  - en: The silence is back
-    de: Die Silence ist wieder da
-  - en: alertmanager-2 got it from alertmanager-1 right after the start.
-    de: alertmanager-2 bekam sie gleich nach dem Start von alertmanager-1.
+  - en: The silences of alertmanager-2
+    de: Die Silences von alertmanager-2
+  - en: The silence is back. alertmanager-2 got it from alertmanager-1 right after the start.
+    de: Die Silence ist wieder da. alertmanager-2 hat sie gleich nach dem Start von alertmanager-1 bekommen.
   - en: alertmanager-1 is stopped, so alertmanager-2 had nobody to ask. Press “Try this step again”, and leave alertmanager-1 running.
     de: alertmanager-1 ist gestoppt, also konnte alertmanager-2 niemanden fragen. Klick auf „Schritt wiederholen“ und lass alertmanager-1 laufen.
   - en: alertmanager-2 did not get the silence in time. Press “Try this step again”.
     de: alertmanager-2 hat die Silence nicht rechtzeitig bekommen. Klick auf „Schritt wiederholen“.
-  - en: No notification arrives
-    de: Es kommt keine Benachrichtigung
-  - en: Losing one disk has no effect on your silences.
-    de: Wenn eine Platte verloren geht, merken deine Silences nichts davon.
+  - en: What the webhook receives
+    de: Was der Webhook bekommt
+  - en: Nothing came. Losing one disk has no effect on your silences.
+    de: Es kam nichts. Der Verlust einer Platte ändert nichts an deinen Silences.
   - en: Save the silences to a file
     de: Die Silences in eine Datei speichern
   - en: Make a copy before something worse happens. Open *Silences* of one Alertmanager, press *Save…*, and choose a file.
@@ -109,16 +109,14 @@ texts:
     de: Beide wieder starten
   - en: Start both Alertmanagers, and open their *Silences*. Then watch the webhook.
     de: Starte beide Alertmanager und öffne ihre *Silences*. Dann beobachte den Webhook.
-  - en: The silence is lost
-    de: Die Silence ist verloren
-  - en: Neither of them has it. It was in memory only.
-    de: Keiner von beiden hat sie. Sie war nur im Speicher.
+  - en: The silences of both Alertmanagers
+    de: Die Silences beider Alertmanager
+  - en: Neither has the silence. Both lost their memory at the same time, so neither could get it from its peer.
+    de: Keiner hat die Silence. Beide haben gleichzeitig ihren Speicher verloren, also konnte keiner sie von seinem Peer bekommen.
   - en: An Alertmanager has the silence, and this test needs a crash of both. Kill both, wipe both disks, and start both again.
     de: Ein Alertmanager hat die Silence, und für diesen Test müssen beide abstürzen. Schieß beide ab, lösch beide Platten und starte beide wieder.
   - en: Start both Alertmanagers.
     de: Starte beide Alertmanager.
-  - en: The old alert sends a notification
-    de: Der alte Alarm sendet eine Benachrichtigung
   - en: Somebody was notified about a machine that has been off for weeks.
     de: Jemand wurde wegen einer Maschine benachrichtigt, die seit Wochen aus ist.
   - en: prometheus-1 is stopped, so nobody sends the alert. Start it.
@@ -145,8 +143,8 @@ texts:
     de: Der Alarm feuert noch, aber niemand wird benachrichtigt.
   - en: The alert is not silenced on both Alertmanagers yet.
     de: Der Alarm ist noch nicht auf beiden Alertmanagern stummgeschaltet.
-  - en: Why did the disks not help?
-    de: Warum halfen die Platten nicht?
+  - en: The two disks
+    de: Die beiden Platten
   - en: Both disks were undamaged after the crash, and the silence was still lost.
     de: Beide Platten waren nach dem Absturz unbeschädigt, und die Silence war trotzdem weg.
   - en: The missing silence

@@ -15,16 +15,16 @@ texts:
     fr: Le disque d'alertmanager-2 est vide maintenant. alertmanager-1 a encore le silence en mémoire.
   - en: alertmanager-2 starts with an empty disk, and gets all silences from alertmanager-1.
     fr: alertmanager-2 démarre avec un disque vide et reçoit tous les silences d'alertmanager-1.
-  - en: A killed Alertmanager has no time to save anything to its disk.
-    fr: Un Alertmanager tué n'a pas le temps d'écrire quoi que ce soit sur son disque.
+  - en: The Alertmanager has crashed. Its disk is undamaged.
+    fr: L'Alertmanager a planté. Son disque est intact.
   - en: Silence an old alert
     fr: Mettre une vieille alerte en silence
   - en: '**app-old** was switched off weeks ago, and its alert has been firing ever since. On **alertmanager-1**, create a silence with the matcher `instance="app-old:8080"`.'
     fr: '**app-old** a été éteinte il y a des semaines, et son alerte est firing depuis. Sur **alertmanager-1**, créez un silence avec le matcher `instance="app-old:8080"`.'
   - en: Both Alertmanagers have the silence
     fr: Les deux Alertmanagers ont le silence
-  - en: Both have it in memory. It is not on a disk yet.
-    fr: Les deux l'ont en mémoire. Il n'est encore sur aucun disque.
+  - en: The old alert is silenced on both.
+    fr: L'ancienne alerte est sous silence sur les deux.
   - en: A silence hides AppDown of other machines, too. Expire it, and silence only instance="app-old:8080".
     fr: Un silence cache aussi AppDown pour d'autres machines. Terminez-le et ne mettez sous silence que instance="app-old:8080".
   - en: The instance label includes the port. Create a silence for app-old:8080.
@@ -67,18 +67,18 @@ texts:
     fr: Le démarrer avec un disque vide
   - en: Start **alertmanager-2**, and open its *Silences*.
     fr: Démarrez **alertmanager-2** et ouvrez ses *Silences*.
-  - en: The silence is back
-    fr: Le silence est de retour
-  - en: alertmanager-2 got it from alertmanager-1 right after the start.
-    fr: alertmanager-2 l'a reçu d'alertmanager-1 juste après le démarrage.
+  - en: The silences of alertmanager-2
+    fr: Les silences d'alertmanager-2
+  - en: The silence is back. alertmanager-2 got it from alertmanager-1 right after the start.
+    fr: Le silence est de retour. alertmanager-2 l'a reçu d'alertmanager-1 juste après le démarrage.
   - en: alertmanager-1 is stopped, so alertmanager-2 had nobody to ask. Press “Try this step again”, and leave alertmanager-1 running.
     fr: alertmanager-1 est arrêté, alertmanager-2 n'avait donc personne à qui demander. Cliquez sur « Recommencer cette étape » et laissez tourner alertmanager-1.
   - en: alertmanager-2 did not get the silence in time. Press “Try this step again”.
     fr: alertmanager-2 n'a pas reçu le silence à temps. Cliquez sur « Recommencer cette étape ».
-  - en: No notification arrives
-    fr: Aucune notification n'arrive
-  - en: Losing one disk has no effect on your silences.
-    fr: La perte d'un seul disque n'a aucun effet sur vos silences.
+  - en: What the webhook receives
+    fr: Ce que reçoit le webhook
+  - en: Nothing came. Losing one disk has no effect on your silences.
+    fr: Rien n'est arrivé. La perte d'un disque n'a aucun effet sur vos silences.
   - en: Save the silences to a file
     fr: Enregistrer les silences dans un fichier
   - en: Make a copy before something worse happens. Open *Silences* of one Alertmanager, press *Save…*, and choose a file.
@@ -109,16 +109,14 @@ texts:
     fr: Redémarrer les deux
   - en: Start both Alertmanagers, and open their *Silences*. Then watch the webhook.
     fr: Démarrez les deux Alertmanagers et ouvrez leurs *Silences*. Regardez ensuite le webhook.
-  - en: The silence is lost
-    fr: Le silence est perdu
-  - en: Neither of them has it. It was in memory only.
-    fr: Aucun des deux ne l'a. Il n'était qu'en mémoire.
+  - en: The silences of both Alertmanagers
+    fr: Les silences des deux Alertmanagers
+  - en: Neither has the silence. Both lost their memory at the same time, so neither could get it from its peer.
+    fr: Aucun n'a le silence. Les deux ont perdu leur mémoire en même temps, aucun n'a donc pu l'obtenir de son pair.
   - en: An Alertmanager has the silence, and this test needs a crash of both. Kill both, wipe both disks, and start both again.
     fr: Un Alertmanager a le silence, et ce test demande que les deux plantent. Tuez les deux, effacez les deux disques et redémarrez les deux.
   - en: Start both Alertmanagers.
     fr: Démarrez les deux Alertmanagers.
-  - en: The old alert sends a notification
-    fr: La vieille alerte envoie une notification
   - en: Somebody was notified about a machine that has been off for weeks.
     fr: Quelqu'un a été notifié pour une machine éteinte depuis des semaines.
   - en: prometheus-1 is stopped, so nobody sends the alert. Start it.
@@ -145,8 +143,8 @@ texts:
     fr: L'alerte est toujours firing, mais personne n'est notifié.
   - en: The alert is not silenced on both Alertmanagers yet.
     fr: L'alerte n'est pas encore en silence sur les deux Alertmanagers.
-  - en: Why did the disks not help?
-    fr: Pourquoi les disques n'ont-ils pas aidé ?
+  - en: The two disks
+    fr: Les deux disques
   - en: Both disks were undamaged after the crash, and the silence was still lost.
     fr: Les deux disques étaient intacts après le plantage, et le silence était pourtant perdu.
   - en: The missing silence

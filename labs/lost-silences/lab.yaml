@@ -72,7 +72,7 @@ narration:
         - not: {event: {kind: node.stopped, at: alertmanager-1}}
     say: alertmanager-2 starts with an empty disk, and gets all silences from alertmanager-1.
   - on: {kind: node.killed, node_kind: alertmanager}
-    say: A killed Alertmanager has no time to save anything to its disk.
+    say: The Alertmanager has crashed. Its disk is undamaged.
 
 steps:
   - id: silence
@@ -94,7 +94,7 @@ steps:
           - am.silence: {at: alertmanager-1, covers: &oldAlert {alertname: AppDown, job: app, instance: "app-old:8080", severity: page}, state: active, equal_on: [alertmanager-1, alertmanager-2]}
           - not: {am.silence: {at: alertmanager-1, covers: &otherAlert {alertname: AppDown, job: app, instance: "app:8080", severity: page}, state: active}}
         eventually: {within: 15m}
-        pass: Both have it in memory. It is not on a disk yet.
+        pass: The old alert is silenced on both.
         fail:
           - when: {am.silence: {at: any, covers: *otherAlert, state: active}}
             say: A silence hides AppDown of other machines, too. Expire it, and silence only instance="app-old:8080".
@@ -166,25 +166,25 @@ steps:
       - run_until: {check: c4}
     checks:
       - id: c3
-        title: The silence is back
+        title: The silences of alertmanager-2
         points: 13
         am.silence: {at: alertmanager-2, covers: *oldAlert, state: active}
         eventually: {within: {workshop: 15s, classroom: 5s}}
         tolerance: 2s
-        pass: alertmanager-2 got it from alertmanager-1 right after the start.
+        pass: The silence is back. alertmanager-2 got it from alertmanager-1 right after the start.
         fail:
           - when: {node: {name: alertmanager-1, state: stopped}}
             say: alertmanager-1 is stopped, so alertmanager-2 had nobody to ask. Press “Try this step again”, and leave alertmanager-1 running.
           - say: alertmanager-2 did not get the silence in time. Press “Try this step again”.
       - id: c4
-        title: No notification arrives
+        title: What the webhook receives
         points: 5
         any:
           - notification: {receiver: webhook}
           - node: {name: [alertmanager-1, alertmanager-2], state: away}
         never: {until: {workshop: 70s, classroom: 8s}}
         guard: true
-        pass: Losing one disk has no effect on your silences.
+        pass: Nothing came. Losing one disk has no effect on your silences.
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
             say: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
@@ -253,17 +253,17 @@ steps:
       - run_until: {check: c6}
     checks:
       - id: c5
-        title: The silence is lost
+        title: The silences of both Alertmanagers
         points: 13
         am.silence: {at: [alertmanager-1, alertmanager-2], covers: *oldAlert, state: active, count: {op: "==", value: 0}}
         eventually: {within: 15m}
-        pass: Neither of them has it. It was in memory only.
+        pass: Neither has the silence. Both lost their memory at the same time, so neither could get it from its peer.
         fail:
           - when: {am.silence: {at: any, covers: *oldAlert, state: active}}
             say: An Alertmanager has the silence, and this test needs a crash of both. Kill both, wipe both disks, and start both again.
           - say: Start both Alertmanagers.
       - id: c6
-        title: The old alert sends a notification
+        title: What the webhook receives
         points: 10
         notification: {receiver: webhook, status: firing, match: {instance: "app-old:8080"}}
         eventually: {within: 15m}
@@ -313,7 +313,7 @@ steps:
           - say: The alert is not silenced on both Alertmanagers yet.
 
   - id: why
-    title: Why did the disks not help?
+    title: The two disks
     text: Both disks were undamaged after the crash, and the silence was still lost.
     kind: explain
     solve:

@@ -69,10 +69,30 @@ texts:
     de: Ein Alertmanager, der nicht bereit ist, benachrichtigt nicht. Alarme nimmt er aber schon an.
   - en: Yes. Prometheus sends alerts only to the addresses in its configuration.
     de: Ja. Prometheus sendet Alarme nur an die Adressen in seiner Konfiguration.
-  - en: Add the new address to Prometheus
-    de: Prometheus die neue Adresse geben
-  - en: 'Open *Configuration* of **prometheus-1**. Under `alerting`, add a line `- alertmanager-3:9093` below `alertmanager-2`, and press **Reload**. Do the same on **prometheus-2**. Keep the old address: **alertmanager-2** is still running, so it needs every alert.'
-    de: 'Öffne *Konfiguration* von **prometheus-1**. Füge unter `alerting` nach `alertmanager-2` eine Zeile `- alertmanager-3:9093` ein und drücke **Neu laden**. Mach dasselbe bei **prometheus-2**. Behalte die alte Adresse: **alertmanager-2** läuft noch und braucht jeden Alarm.'
+  - en: Add the new address
+    de: Die neue Adresse eintragen
+  - en: |-
+      Open *Configuration* of **prometheus-1**. Under `alerting`, add a third address, indented like the other two:
+
+      ```yaml
+      - targets:
+        - alertmanager-1:9093
+        - alertmanager-2:9093
+        - alertmanager-3:9093
+      ```
+
+      Press **Reload**, and do the same on **prometheus-2**. Keep the old address: **alertmanager-2** is still running, so it needs every alert.
+    de: |-
+      Öffne *Konfiguration* von **prometheus-1**. Füge unter `alerting` eine dritte Adresse ein, eingerückt wie die anderen beiden:
+
+      ```yaml
+      - targets:
+        - alertmanager-1:9093
+        - alertmanager-2:9093
+        - alertmanager-3:9093
+      ```
+
+      Drücke **Neu laden** und mach dasselbe bei **prometheus-2**. Behalte die alte Adresse: **alertmanager-2** läuft noch und braucht jeden Alarm.
   - en: Both send to all three Alertmanagers
     de: Beide senden an alle drei Alertmanager
   - en: alertmanager-3 receives every alert, and alertmanager-2 still does.

@@ -69,10 +69,30 @@ texts:
     fr: Un Alertmanager qui n'est pas prêt ne notifie pas, mais il accepte déjà les alertes.
   - en: Yes. Prometheus sends alerts only to the addresses in its configuration.
     fr: Oui. Prometheus n'envoie des alertes qu'aux adresses de sa configuration.
-  - en: Add the new address to Prometheus
-    fr: Donner la nouvelle adresse à Prometheus
-  - en: 'Open *Configuration* of **prometheus-1**. Under `alerting`, add a line `- alertmanager-3:9093` below `alertmanager-2`, and press **Reload**. Do the same on **prometheus-2**. Keep the old address: **alertmanager-2** is still running, so it needs every alert.'
-    fr: 'Ouvrez *Configuration* de **prometheus-1**. Sous `alerting`, ajoutez une ligne `- alertmanager-3:9093` après `alertmanager-2` et appuyez sur **Recharger**. Faites de même sur **prometheus-2**. Gardez l''ancienne adresse : **alertmanager-2** tourne encore et a besoin de chaque alerte.'
+  - en: Add the new address
+    fr: Ajouter la nouvelle adresse
+  - en: |-
+      Open *Configuration* of **prometheus-1**. Under `alerting`, add a third address, indented like the other two:
+
+      ```yaml
+      - targets:
+        - alertmanager-1:9093
+        - alertmanager-2:9093
+        - alertmanager-3:9093
+      ```
+
+      Press **Reload**, and do the same on **prometheus-2**. Keep the old address: **alertmanager-2** is still running, so it needs every alert.
+    fr: |-
+      Ouvrez *Configuration* de **prometheus-1**. Sous `alerting`, ajoutez une troisième adresse, indentée comme les deux autres :
+
+      ```yaml
+      - targets:
+        - alertmanager-1:9093
+        - alertmanager-2:9093
+        - alertmanager-3:9093
+      ```
+
+      Appuyez sur **Recharger** et faites de même sur **prometheus-2**. Gardez l'ancienne adresse : **alertmanager-2** tourne encore et a besoin de chaque alerte.
   - en: Both send to all three Alertmanagers
     fr: Les deux envoient aux trois Alertmanagers
   - en: alertmanager-3 receives every alert, and alertmanager-2 still does.

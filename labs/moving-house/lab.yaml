@@ -171,10 +171,18 @@ steps:
         pass: Yes. Prometheus sends alerts only to the addresses in its configuration.
 
   - id: servers
-    title: Add the new address to Prometheus
-    text: >-
-      Open *Configuration* of **prometheus-1**. Under `alerting`, add a line `- alertmanager-3:9093` below `alertmanager-2`, and press **Reload**.
-      Do the same on **prometheus-2**. Keep the old address: **alertmanager-2** is still running, so it needs every alert.
+    title: Add the new address
+    text: |-
+      Open *Configuration* of **prometheus-1**. Under `alerting`, add a third address, indented like the other two:
+
+      ```yaml
+      - targets:
+        - alertmanager-1:9093
+        - alertmanager-2:9093
+        - alertmanager-3:9093
+      ```
+
+      Press **Reload**, and do the same on **prometheus-2**. Keep the old address: **alertmanager-2** is still running, so it needs every alert.
     kind: repair
     production: promtool check config prometheus.yml && systemctl reload prometheus
     anchor: {kind: alert.post_ok, at: prometheus-2, to: alertmanager-3}

@@ -5,8 +5,8 @@ texts:
     de: Nach einem Neustart wieder zusammenfinden
   - en: Write --cluster.peer so that the Alertmanagers find each other after any restart
     de: '--cluster.peer so schreiben, dass die Alertmanager nach jedem Neustart zusammenfinden'
-  - en: Know why a test with one restart proves nothing about a power failure
-    de: Wissen, warum ein Test mit einem Neustart nichts über einen Stromausfall sagt
+  - en: Compare the restart of one Alertmanager with a power failure
+    de: Den Neustart eines Alertmanagers mit einem Stromausfall vergleichen
   - en: the three Alertmanagers see each other and are ready
     de: die drei Alertmanager sehen einander und sind bereit
   - en: prometheus-1 scrapes both apps
@@ -31,8 +31,8 @@ texts:
     de: Einen Alertmanager neu starten
   - en: 'Is it a problem that nobody answers at the only known address? Test it: restart **alertmanager-3**.'
     de: 'Ist es schlimm, dass an der einzigen bekannten Adresse niemand antwortet? Probiere es aus: Starte **alertmanager-3** neu.'
-  - en: alertmanager-3 is back in the cluster
-    de: alertmanager-3 ist wieder im Cluster
+  - en: The members that each one sees
+    de: Die Mitglieder, die jeder sieht
   - en: Both see 2 members again, {{elapsed}} after the start. By this test, the configuration is fine.
     de: Beide sehen {{elapsed}} nach dem Start wieder 2 Mitglieder. Nach diesem Test ist die Konfiguration in Ordnung.
   - en: alertmanager-1 is running again, so the test proves nothing. Stop it, then restart alertmanager-3.
@@ -65,8 +65,8 @@ texts:
     de: Beende **alertmanager-2** und **alertmanager-3** mit **Abschießen**. Beide müssen aus sein, bevor du einen wieder startest.
   - en: Both are down
     de: Beide sind aus
-  - en: They kept the addresses of their peers only in memory, and that is gone now.
-    de: Die Adressen ihrer Peers hatten sie nur im Speicher, und der ist jetzt leer.
+  - en: No Alertmanager is running now.
+    de: Jetzt läuft kein Alertmanager mehr.
   - en: One Alertmanager is still running. Kill it as well.
     de: Ein Alertmanager läuft noch. Beende ihn ebenso.
   - en: Both are still running.
@@ -75,10 +75,8 @@ texts:
     de: Der Strom ist wieder da
   - en: Start **alertmanager-2** and **alertmanager-3**. Leave **alertmanager-1** stopped, because its machine is gone.
     de: Starte **alertmanager-2** und **alertmanager-3**. Lass **alertmanager-1** gestoppt, denn seine Maschine gibt es nicht mehr.
-  - en: Each one is a cluster of its own
-    de: Jeder ist ein Cluster für sich
-  - en: Both are ready, and each sees 1 member, itself.
-    de: 'Beide sind bereit, und jeder sieht 1 Mitglied: sich selbst.'
+  - en: Both are ready, and each sees only itself. The only address that they know is that of alertmanager-1, and it is gone.
+    de: Beide sind bereit, und jeder sieht nur sich selbst. Sie kennen nur die Adresse von alertmanager-1, und der ist weg.
   - en: alertmanager-1 is running, so the other two find each other there. Stop it, kill the other two, and start them again.
     de: alertmanager-1 läuft, und dort finden sich die anderen zwei. Stoppe ihn, schieß die anderen ab und starte sie wieder.
   - en: They have found each other. This test needs the old flags, and both down at the same time. Kill both before you start one of them again.
@@ -89,18 +87,18 @@ texts:
     de: Sie haben einander gefunden, also ist keiner allein.
   - en: They are not both running yet. Start the other one, too.
     de: Es laufen noch nicht beide. Starte auch den anderen.
-  - en: They stay alone
-    de: Sie bleiben allein
+  - en: The same, a while later
+    de: Dasselbe, etwas später
   - en: Both keep asking at the address of alertmanager-1, and nobody answers.
     de: Beide fragen weiter bei der Adresse von alertmanager-1, und niemand antwortet.
   - en: Break an app
     de: Eine App fällt aus
   - en: Both Alertmanagers look healthy. Stop **app-1**, and count the notifications that the webhook receives.
     de: Beide Alertmanager sehen gesund aus. Stoppe **app-1** und zähle die Benachrichtigungen, die der Webhook bekommt.
-  - en: Two notifications for one alert
-    de: Zwei Benachrichtigungen für einen Alarm
-  - en: They came {{apart}} apart. Each Alertmanager is at position 0 of its own cluster, so none of them waits.
-    de: Zwischen ihnen lagen {{apart}}. Jeder Alertmanager hat Position 0 in seinem eigenen Cluster, also wartet keiner.
+  - en: What the webhook receives
+    de: Was der Webhook bekommt
+  - en: Two notifications came, {{apart}} apart. Each Alertmanager is at position 0 of its own cluster, so neither waits.
+    de: Zwei Benachrichtigungen kamen, im Abstand von {{apart}}. Jeder Alertmanager ist auf Position 0 seines eigenen Clusters, also wartet keiner.
   - en: alertmanager-1 is running, so the other two found each other. Try this step again, and leave alertmanager-1 stopped.
     de: alertmanager-1 läuft, also haben die anderen zwei einander gefunden. Wiederhole den Schritt, und lass alertmanager-1 gestoppt.
   - en: The two found each other, so one of them did not notify. Try this step again.
@@ -113,8 +111,6 @@ texts:
     de: Der Strom fällt noch einmal aus
   - en: Now you repair the cluster. You have seen that restarting one after the other hides the mistake. So kill **alertmanager-2** and **alertmanager-3** again, before you start one of them.
     de: Jetzt reparierst du das Cluster. Wie du gesehen hast, verdeckt ein Neustart nacheinander den Fehler. Schieß also **alertmanager-2** und **alertmanager-3** wieder ab, bevor du einen startest.
-  - en: Neither of them remembers the other.
-    de: Keiner erinnert sich an den anderen.
   - en: The flags may be right now. To prove it, both must be down at the same time. Kill both.
     de: Die Flags sind jetzt vielleicht richtig. Das zeigt sich nur, wenn beide gleichzeitig aus waren. Schieß beide ab.
   - en: Give each one all addresses
@@ -149,10 +145,8 @@ texts:
     de: Die andere App fällt aus
   - en: Stop **app-2**, and count the notifications about it. The alert about app-1 may be sent again, because a kill loses the unsaved part of the notification log.
     de: Stoppe **app-2** und zähle die Benachrichtigungen dazu. Der Alarm zu app-1 kann erneut gesendet werden, weil beim Abschießen der ungespeicherte Teil des Benachrichtigungsprotokolls verloren geht.
-  - en: One notification
-    de: Eine Benachrichtigung
-  - en: '{{from}} sent it {{elapsed}} after the stop. The other Alertmanager found it in the notification log.'
-    de: '{{from}} hat sie {{elapsed}} nach dem Stopp gesendet. Der andere Alertmanager fand sie im Benachrichtigungsprotokoll.'
+  - en: One notification came. {{from}} sent it {{elapsed}} after the stop, and the other Alertmanager did not repeat it.
+    de: Eine Benachrichtigung kam. {{from}} sendete sie {{elapsed}} nach dem Stopp, und der andere Alertmanager wiederholte sie nicht.
   - en: alertmanager-2 is alone again. Try this step again, and leave both Alertmanagers running.
     de: alertmanager-2 ist wieder allein. Wiederhole den Schritt, und lass beide Alertmanager laufen.
   - en: The webhook received {{count}} notifications about app-2. Exactly 1 is right.
@@ -163,8 +157,8 @@ texts:
     de: Beide hatten den Alarm, und einer hat benachrichtigt.
   - en: A single Alertmanager never notifies twice, so this proves nothing. Try this step again, and leave both running.
     de: Ein einzelner Alertmanager benachrichtigt nie doppelt, also zeigt das nichts. Wiederhole den Schritt, und lass beide laufen.
-  - en: Why did the first test succeed?
-    de: Warum ging der erste Test gut?
+  - en: Back to the first test
+    de: Zurück zum ersten Test
   - en: At the beginning you restarted **alertmanager-3** while alertmanager-2 was running. It knew only the address of a stopped machine, and still came back into the cluster.
     de: Am Anfang hast du **alertmanager-3** neu gestartet, während alertmanager-2 lief. Er kannte nur die Adresse einer gestoppten Maschine und kam trotzdem ins Cluster zurück.
   - en: The first restart

@@ -5,8 +5,8 @@ texts:
     fr: Se retrouver après un redémarrage
   - en: Write --cluster.peer so that the Alertmanagers find each other after any restart
     fr: Écrire --cluster.peer pour que les Alertmanagers se retrouvent après tout redémarrage
-  - en: Know why a test with one restart proves nothing about a power failure
-    fr: Savoir pourquoi un test avec un seul redémarrage ne prouve rien pour une panne de courant
+  - en: Compare the restart of one Alertmanager with a power failure
+    fr: Comparer le redémarrage d'un Alertmanager à une panne de courant
   - en: the three Alertmanagers see each other and are ready
     fr: les trois Alertmanagers se voient et sont prêts
   - en: prometheus-1 scrapes both apps
@@ -31,8 +31,8 @@ texts:
     fr: Redémarrer un Alertmanager
   - en: 'Is it a problem that nobody answers at the only known address? Test it: restart **alertmanager-3**.'
     fr: 'Est-ce grave que personne ne réponde à la seule adresse connue ? Testez-le : redémarrez **alertmanager-3**.'
-  - en: alertmanager-3 is back in the cluster
-    fr: alertmanager-3 est de retour dans le cluster
+  - en: The members that each one sees
+    fr: Les membres que chacun voit
   - en: Both see 2 members again, {{elapsed}} after the start. By this test, the configuration is fine.
     fr: Les deux voient de nouveau 2 membres, {{elapsed}} après le démarrage. D'après ce test, la configuration est bonne.
   - en: alertmanager-1 is running again, so the test proves nothing. Stop it, then restart alertmanager-3.
@@ -65,8 +65,8 @@ texts:
     fr: Tuez **alertmanager-2** et **alertmanager-3**. Les deux doivent être éteints avant que vous en redémarriez un.
   - en: Both are down
     fr: Les deux sont éteints
-  - en: They kept the addresses of their peers only in memory, and that is gone now.
-    fr: Ils ne gardaient les adresses de leurs pairs qu'en mémoire, et elle est perdue.
+  - en: No Alertmanager is running now.
+    fr: Plus aucun Alertmanager ne tourne.
   - en: One Alertmanager is still running. Kill it as well.
     fr: Un Alertmanager tourne encore. Tuez-le aussi.
   - en: Both are still running.
@@ -75,10 +75,8 @@ texts:
     fr: Le courant revient
   - en: Start **alertmanager-2** and **alertmanager-3**. Leave **alertmanager-1** stopped, because its machine is gone.
     fr: Démarrez **alertmanager-2** et **alertmanager-3**. Laissez **alertmanager-1** arrêté, car sa machine n'existe plus.
-  - en: Each one is a cluster of its own
-    fr: Chacun est un cluster à lui seul
-  - en: Both are ready, and each sees 1 member, itself.
-    fr: Les deux sont prêts, et chacun ne voit que 1 membre, lui-même.
+  - en: Both are ready, and each sees only itself. The only address that they know is that of alertmanager-1, and it is gone.
+    fr: Les deux sont prêts, et chacun ne voit que lui-même. Ils ne connaissent que l'adresse d'alertmanager-1, et il n'est plus là.
   - en: alertmanager-1 is running, so the other two find each other there. Stop it, kill the other two, and start them again.
     fr: alertmanager-1 tourne, et les deux autres se retrouvent chez lui. Arrêtez-le, tuez les deux autres et redémarrez-les.
   - en: They have found each other. This test needs the old flags, and both down at the same time. Kill both before you start one of them again.
@@ -89,18 +87,18 @@ texts:
     fr: Ils se sont retrouvés, donc aucun des deux n'est seul.
   - en: They are not both running yet. Start the other one, too.
     fr: Ils ne tournent pas encore tous les deux. Démarrez l'autre aussi.
-  - en: They stay alone
-    fr: Ils restent seuls
+  - en: The same, a while later
+    fr: La même chose, un peu plus tard
   - en: Both keep asking at the address of alertmanager-1, and nobody answers.
     fr: Les deux continuent à demander à l'adresse d'alertmanager-1, et personne ne répond.
   - en: Break an app
     fr: Une app tombe en panne
   - en: Both Alertmanagers look healthy. Stop **app-1**, and count the notifications that the webhook receives.
     fr: Les deux Alertmanagers semblent en bonne santé. Arrêtez **app-1** et comptez les notifications que reçoit le webhook.
-  - en: Two notifications for one alert
-    fr: Deux notifications pour une alerte
-  - en: They came {{apart}} apart. Each Alertmanager is at position 0 of its own cluster, so none of them waits.
-    fr: Elles sont arrivées à {{apart}} d'intervalle. Chaque Alertmanager est en position 0 de son propre cluster, aucun n'attend donc.
+  - en: What the webhook receives
+    fr: Ce que reçoit le webhook
+  - en: Two notifications came, {{apart}} apart. Each Alertmanager is at position 0 of its own cluster, so neither waits.
+    fr: Deux notifications sont arrivées, à {{apart}} d'intervalle. Chaque Alertmanager est en position 0 de son propre cluster, aucun n'attend donc.
   - en: alertmanager-1 is running, so the other two found each other. Try this step again, and leave alertmanager-1 stopped.
     fr: alertmanager-1 tourne, les deux autres se sont donc retrouvés. Recommencez cette étape et laissez alertmanager-1 arrêté.
   - en: The two found each other, so one of them did not notify. Try this step again.
@@ -113,8 +111,6 @@ texts:
     fr: Couper encore le courant
   - en: Now you repair the cluster. You have seen that restarting one after the other hides the mistake. So kill **alertmanager-2** and **alertmanager-3** again, before you start one of them.
     fr: Vous réparez maintenant le cluster. Vous l'avez vu, des redémarrages l'un après l'autre cachent l'erreur. Tuez donc encore **alertmanager-2** et **alertmanager-3** avant d'en redémarrer un.
-  - en: Neither of them remembers the other.
-    fr: Aucun ne se souvient de l'autre.
   - en: The flags may be right now. To prove it, both must be down at the same time. Kill both.
     fr: Les options sont peut-être bonnes. Pour le prouver, les deux doivent être éteints en même temps. Tuez les deux.
   - en: Give each one all addresses
@@ -149,10 +145,8 @@ texts:
     fr: L'autre app tombe en panne
   - en: Stop **app-2**, and count the notifications about it. The alert about app-1 may be sent again, because a kill loses the unsaved part of the notification log.
     fr: Arrêtez **app-2** et comptez les notifications à son sujet. L'alerte sur app-1 peut être renvoyée, car un Alertmanager tué perd la partie non enregistrée du journal des notifications.
-  - en: One notification
-    fr: Une seule notification
-  - en: '{{from}} sent it {{elapsed}} after the stop. The other Alertmanager found it in the notification log.'
-    fr: '{{from}} l''a envoyée {{elapsed}} après l''arrêt. L''autre Alertmanager l''a trouvée dans le journal des notifications.'
+  - en: One notification came. {{from}} sent it {{elapsed}} after the stop, and the other Alertmanager did not repeat it.
+    fr: Une notification est arrivée. {{from}} l'a envoyée {{elapsed}} après l'arrêt, et l'autre Alertmanager ne l'a pas répétée.
   - en: alertmanager-2 is alone again. Try this step again, and leave both Alertmanagers running.
     fr: alertmanager-2 est de nouveau seul. Recommencez cette étape et laissez tourner les deux Alertmanagers.
   - en: The webhook received {{count}} notifications about app-2. Exactly 1 is right.
@@ -163,8 +157,8 @@ texts:
     fr: Les deux avaient l'alerte, et l'un des deux a notifié.
   - en: A single Alertmanager never notifies twice, so this proves nothing. Try this step again, and leave both running.
     fr: Un Alertmanager seul ne notifie jamais deux fois, cela ne prouve donc rien. Recommencez cette étape et laissez tourner les deux.
-  - en: Why did the first test succeed?
-    fr: Pourquoi le premier test a-t-il réussi ?
+  - en: Back to the first test
+    fr: Retour au premier test
   - en: At the beginning you restarted **alertmanager-3** while alertmanager-2 was running. It knew only the address of a stopped machine, and still came back into the cluster.
     fr: Au début, vous avez redémarré **alertmanager-3** pendant qu'alertmanager-2 tournait. Il ne connaissait que l'adresse d'une machine arrêtée, et il est pourtant revenu dans le cluster.
   - en: The first restart

@@ -6,7 +6,7 @@ level: intermediate
 minutes: 8
 objectives:
   - Write --cluster.peer so that the Alertmanagers find each other after any restart
-  - Know why a test with one restart proves nothing about a power failure
+  - Compare the restart of one Alertmanager with a power failure
 runtimes: [loopback, simulated]
 seed: 42
 picture: [log, phone]
@@ -111,7 +111,7 @@ steps:
       - run_until: {check: c2}
     checks:
       - id: c2
-        title: alertmanager-3 is back in the cluster
+        title: The members that each one sees
         points: 10
         am.cluster: {at: [alertmanager-2, alertmanager-3], members: 2}
         eventually: {within: {workshop: 30s, classroom: 15s}}
@@ -164,7 +164,7 @@ steps:
         points: 3
         node: {name: [alertmanager-2, alertmanager-3], state: stopped}
         eventually: {within: 15m}
-        pass: They kept the addresses of their peers only in memory, and that is gone now.
+        pass: No Alertmanager is running now.
         fail:
           - when: {any: [{node: {name: alertmanager-2, state: stopped}}, {node: {name: alertmanager-3, state: stopped}}]}
             say: One Alertmanager is still running. Kill it as well.
@@ -182,11 +182,11 @@ steps:
       - run_until: {check: c5}
     checks:
       - id: c4
-        title: Each one is a cluster of its own
+        title: The members that each one sees
         points: 12
         am.cluster: {at: [alertmanager-2, alertmanager-3], members: 1, status: ready}
         eventually: {within: 15m}
-        pass: Both are ready, and each sees 1 member, itself.
+        pass: Both are ready, and each sees only itself. The only address that they know is that of alertmanager-1, and it is gone.
         fail:
           - when: {node: {name: alertmanager-1, state: running}}
             say: alertmanager-1 is running, so the other two find each other there. Stop it, kill the other two, and start them again.
@@ -194,7 +194,7 @@ steps:
             say: They have found each other. This test needs the old flags, and both down at the same time. Kill both before you start one of them again.
           - say: They are not both running yet. Start the other one, too.
       - id: c5
-        title: They stay alone
+        title: The same, a while later
         points: 5
         am.cluster: {at: [alertmanager-2, alertmanager-3], members: 1}
         always: {for: {workshop: 40s, classroom: 10s}}
@@ -215,12 +215,12 @@ steps:
       - run_until: {check: c6}
     checks:
       - id: c6
-        title: Two notifications for one alert
+        title: What the webhook receives
         points: 15
         notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}}
         count: {min: 2, max: 2, window: {workshop: [40s, 70s], classroom: [4s, 6s]}, apart: {min: 0s, max: 500ms}}
         tolerance: 2s
-        pass: They came {{apart}} apart. Each Alertmanager is at position 0 of its own cluster, so none of them waits.
+        pass: Two notifications came, {{apart}} apart. Each Alertmanager is at position 0 of its own cluster, so neither waits.
         fail:
           - when: {node: {name: alertmanager-1, state: running}}
             say: alertmanager-1 is running, so the other two found each other. Try this step again, and leave alertmanager-1 stopped.
@@ -247,7 +247,7 @@ steps:
         points: 3
         node: {name: [alertmanager-2, alertmanager-3], state: stopped}
         eventually: {within: 15m}
-        pass: Neither of them remembers the other.
+        pass: No Alertmanager is running now.
         fail:
           - when: {event: {kind: flags.changed}}
             say: The flags may be right now. To prove it, both must be down at the same time. Kill both.
@@ -319,12 +319,12 @@ steps:
       - run_until: {check: c11}
     checks:
       - id: c10
-        title: One notification
+        title: What the webhook receives
         points: 10
         notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}}
         count: {min: 1, max: 1, window: {workshop: [40s, 85s], classroom: [4s, 9s]}}
         tolerance: 2s
-        pass: "{{from}} sent it {{elapsed}} after the stop. The other Alertmanager found it in the notification log."
+        pass: One notification came. {{from}} sent it {{elapsed}} after the stop, and the other Alertmanager did not repeat it.
         fail:
           - when: {am.cluster: {at: alertmanager-2, members: 1}}
             say: alertmanager-2 is alone again. Try this step again, and leave both Alertmanagers running.
@@ -340,7 +340,7 @@ steps:
           - say: A single Alertmanager never notifies twice, so this proves nothing. Try this step again, and leave both running.
 
   - id: why
-    title: Why did the first test succeed?
+    title: Back to the first test
     text: >-
       At the beginning you restarted **alertmanager-3** while alertmanager-2 was running. It knew only the address of a stopped machine, and still came back into the cluster.
     kind: explain

@@ -5,28 +5,28 @@ texts:
     de: Ein Label zu viel
   - en: Keep a replica label on stored samples, but not on alerts
     de: Ein Replica-Label bei gespeicherten Samples behalten, aber nicht bei Alarmen
-  - en: Find the label that turns one alert into two
-    de: Das Label finden, das aus einem Alarm zwei macht
+  - en: Know when two alerts are the same for Alertmanager
+    de: Wissen, wann zwei Alarme für Alertmanager derselbe sind
   - en: both Alertmanagers are ready
     de: beide Alertmanager sind bereit
   - en: both Prometheus servers have scraped the app
     de: beide Prometheus-Server haben die App gescrapt
   - en: This exercise compares two Prometheus servers. Start the one that is not running.
     de: Diese Übung vergleicht zwei Prometheus-Server. Starte den, der nicht läuft.
-  - en: 'alertmanager-1 has received an alert from prometheus-1. It carries the label replica="a".'
-    de: 'alertmanager-1 hat einen Alarm von prometheus-1 bekommen. Er trägt das Label replica="a".'
-  - en: 'alertmanager-1 has received an alert from prometheus-2. It carries the label replica="b".'
-    de: 'alertmanager-1 hat einen Alarm von prometheus-2 bekommen. Er trägt das Label replica="b".'
+  - en: alertmanager-1 has received an alert from prometheus-1.
+    de: alertmanager-1 hat einen Alarm von prometheus-1 bekommen.
+  - en: alertmanager-1 has received an alert from prometheus-2.
+    de: alertmanager-1 hat einen Alarm von prometheus-2 bekommen.
   - en: Prometheus has read its configuration. Its next alert follows the new rules.
     de: Prometheus hat seine Konfiguration gelesen. Sein nächster Alarm folgt den neuen Regeln.
   - en: Predict
     de: Vorhersagen
   - en: |-
-      Two Prometheus servers watch the same app with the same rule. Their samples go to one common store. So each server adds a label that says where a sample comes from: `replica: a` or `replica: b`.
+      Two Prometheus servers watch the same app with the same rule. Each adds a label to everything that it sends: prometheus-1 adds `replica: a`, prometheus-2 adds `replica: b`. A long-term store needs this to tell their samples apart. That store is not part of this lab.
 
       Both send their alerts to both Alertmanagers, which put alerts with the same name into one group. Soon the app fails. What will arrive?
     de: |-
-      Zwei Prometheus-Server überwachen dieselbe App mit derselben Regel. Ihre Samples landen in einem gemeinsamen Speicher. Darum fügt jeder Server ein Label hinzu, das sagt, woher ein Sample kommt: `replica: a` oder `replica: b`.
+      Zwei Prometheus-Server überwachen dieselbe App mit derselben Regel. Jeder fügt allem, was er schickt, ein Label hinzu: prometheus-1 `replica: a`, prometheus-2 `replica: b`. Ein Langzeitspeicher braucht das, um ihre Samples zu unterscheiden. Dieser Speicher gehört nicht zu diesem Lab.
 
       Beide schicken ihre Alarme an beide Alertmanager, und die legen Alarme mit demselben Namen in eine Gruppe. Gleich fällt die App aus. Was kommt an?
   - en: Alerts
@@ -47,30 +47,24 @@ texts:
     de: Wie viele Benachrichtigungen bekommt der Webhook?
   - en: Stop the app
     de: Die App stoppen
-  - en: |-
-      Click **app**, then **Stop**.
-
-      When the notification arrives, click **webhook**. How many alerts does the notification name?
-    de: |-
-      Klick auf **app** und dann auf **Stoppen**.
-
-      Wenn die Benachrichtigung ankommt, klick auf **webhook**. Wie viele Alarme nennt sie?
-  - en: Exactly one notification arrives
-    de: Genau eine Benachrichtigung kommt an
-  - en: One notification arrived, {{elapsed}} after the stop. So far everything looks right.
-    de: Eine Benachrichtigung kam an, {{elapsed}} nach dem Stopp. Bis hierher sieht alles richtig aus.
+  - en: Click **app**, then **Stop**. Then click **webhook**, and read what arrives. How many alerts are in it?
+    de: Klick auf **app** und dann auf **Stoppen**. Klick dann auf **webhook** und lies, was ankommt. Wie viele Alarme stehen darin?
+  - en: What the webhook receives
+    de: Was der Webhook bekommt
+  - en: One notification arrived, {{elapsed}} after the stop. Alertmanager sends one notification for a whole group.
+    de: Eine Benachrichtigung kam an, {{elapsed}} nach dem Stopp. Alertmanager schickt eine Benachrichtigung für eine ganze Gruppe.
   - en: The webhook received {{count}} notifications. There should be exactly one.
     de: Der Webhook bekam {{count}} Benachrichtigungen. Es sollte genau eine sein.
-  - en: It names two alerts
-    de: Sie nennt zwei Alarme
-  - en: One app has failed, and there are two alerts about it.
-    de: Eine App ist ausgefallen, und es gibt zwei Alarme darüber.
+  - en: The alerts that it is notified about
+    de: Die Alarme, die ihm gemeldet werden
+  - en: One app has failed, and there are two alerts about it. Alertmanager keeps the alert of each server, because the two are not equal.
+    de: Eine App ist ausgefallen, und es gibt zwei Alarme dazu. Alertmanager behält den Alarm jedes Servers, weil die beiden nicht gleich sind.
   - en: A server already removes the label from its alerts. That comes later. Press “Try this step again”.
     de: Ein Server entfernt das Label schon aus seinen Alarmen. Das kommt erst später. Klick auf „Schritt wiederholen“.
   - en: No notification with two alerts has arrived. Press “Try this step again”.
     de: Keine Benachrichtigung mit zwei Alarmen ist angekommen. Klick auf „Schritt wiederholen“.
-  - en: Compare the two alerts
-    de: Die beiden Alarme vergleichen
+  - en: Compare the labels
+    de: Die Labels vergleichen
   - en: |-
       Click **alertmanager-1** and open *Alerts*. Both alerts come from the same rule and are about the same app.
 
@@ -98,17 +92,31 @@ texts:
   - en: Remove the label from alerts
     de: Das Label aus Alarmen entfernen
   - en: |-
-      The common store needs the label, but Alertmanager does not. So remove it only from alerts.
+      The store needs the label, but Alertmanager does not. So remove it only from alerts.
 
-      1. Click **app**, then **Start**.
-      2. Click **prometheus-1** and open *Configuration*. Below `alerting`, add `alert_relabel_configs` with a rule that drops the label: `action: labeldrop`, `regex: replica`. Click *Reload*.
-      3. Do the same on **prometheus-2**. Do not change `external_labels`.
+      Start **app**. Then open *Configuration* of **prometheus-1**. Add three lines below `alerting`, with these spaces and this dash:
+
+      ```yaml
+      alerting:
+        alert_relabel_configs:
+        - action: labeldrop
+          regex: replica
+      ```
+
+      Click *Reload*, and do the same on **prometheus-2**. Do not change `external_labels`.
     de: |-
-      Der gemeinsame Speicher braucht das Label, Alertmanager nicht. Entferne es also nur aus Alarmen.
+      Der Speicher braucht das Label, Alertmanager aber nicht. Entferne es also nur aus den Alarmen.
 
-      1. Klick auf **app** und dann auf **Starten**.
-      2. Klick auf **prometheus-1** und öffne *Konfiguration*. Füge unter `alerting` den Schlüssel `alert_relabel_configs` hinzu, mit einer Regel, die das Label entfernt: `action: labeldrop`, `regex: replica`. Klick auf *Neu laden*.
-      3. Mach dasselbe auf **prometheus-2**. Ändere `external_labels` nicht.
+      Starte **app**. Öffne dann *Konfiguration* von **prometheus-1**. Füge unter `alerting` drei Zeilen ein, mit diesen Leerzeichen und diesem Strich:
+
+      ```yaml
+      alerting:
+        alert_relabel_configs:
+        - action: labeldrop
+          regex: replica
+      ```
+
+      Klick auf *Neu laden* und mach dasselbe auf **prometheus-2**. Ändere `external_labels` nicht.
   - en: Both servers drop the label from alerts
     de: Beide Server entfernen das Label aus Alarmen
   - en: Both servers use the new rule.
@@ -147,8 +155,8 @@ texts:
     de: Die App noch einmal stoppen
   - en: Click **app**, then **Stop**. How many alerts do the Alertmanagers have this time?
     de: Klick auf **app** und dann auf **Stoppen**. Wie viele Alarme haben die Alertmanager diesmal?
-  - en: Never more than one alert
-    de: Nie mehr als ein Alarm
+  - en: The alerts in the Alertmanagers
+    de: Die Alarme in den Alertmanagern
   - en: Both servers reported the failure, and it stayed one alert.
     de: Beide Server haben den Ausfall gemeldet, und es blieb ein Alarm.
   - en: A single Prometheus sends a single alert, so this proves nothing. Press “Try this step again” and leave both running.
@@ -159,19 +167,21 @@ texts:
     de: Der Alarm von prometheus-2 trägt noch das Label. Prüfe die Regel unter „alerting“, klick auf „Neu laden“ und stopp die App noch einmal.
   - en: An Alertmanager had two alerts about the app. Press “Try this step again”.
     de: Ein Alertmanager hatte zwei Alarme über die App. Klick auf „Schritt wiederholen“.
-  - en: The notification names one alert
-    de: Die Benachrichtigung nennt einen Alarm
   - en: One app has failed, and there is one alert about it.
     de: Eine App ist ausgefallen, und es gibt einen Alarm darüber.
   - en: No notification with a single alert has arrived. Press “Try this step again”.
     de: Keine Benachrichtigung mit einem einzigen Alarm ist angekommen. Klick auf „Schritt wiederholen“.
   - en: |-
-      Here both alerts shared one notification, because of `group_by: [alertname]`. That hides the duplicate. If you group by all labels, every notification arrives twice.
+      Here both alerts shared one notification, because of `group_by: [alertname]`. That hides the duplicate, but only as long as nobody groups by the label.
 
       On Kubernetes, the Prometheus operator drops its label `prometheus_replica` from alerts automatically. In your own files you have to do it yourself.
     de: |-
-      Hier standen beide Alarme in einer Benachrichtigung, wegen `group_by: [alertname]`. Das versteckt das Duplikat. Gruppierst du nach allen Labels, kommt jede Benachrichtigung doppelt.
+      Hier teilten sich beide Alarme eine Benachrichtigung, wegen `group_by: [alertname]`. Das verbirgt das Duplikat, aber nur, solange niemand nach dem Label gruppiert.
 
-      In Kubernetes entfernt der Prometheus Operator sein Label `prometheus_replica` automatisch aus Alarmen. In deinen eigenen Dateien musst du das selbst tun.
+      In Kubernetes entfernt der Prometheus-Operator sein Label `prometheus_replica` von selbst aus den Alarmen. In deinen eigenen Dateien musst du das selbst tun.
+  - en: The Alertmanagers group by all labels
+    de: Die Alertmanager gruppieren nach allen Labels
+  - en: How many notifications does the webhook receive this time?
+    de: Wie viele Benachrichtigungen bekommt der Webhook diesmal?
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.

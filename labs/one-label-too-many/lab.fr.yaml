@@ -5,30 +5,30 @@ texts:
     fr: Un label de trop
   - en: Keep a replica label on stored samples, but not on alerts
     fr: Garder un label de réplique sur les échantillons stockés, mais pas sur les alertes
-  - en: Find the label that turns one alert into two
-    fr: Trouver le label qui fait deux alertes d'une seule
+  - en: Know when two alerts are the same for Alertmanager
+    fr: Savoir quand deux alertes sont la même pour Alertmanager
   - en: both Alertmanagers are ready
     fr: les deux Alertmanagers soient prêts
   - en: both Prometheus servers have scraped the app
     fr: les deux serveurs Prometheus aient collecté l'application
   - en: This exercise compares two Prometheus servers. Start the one that is not running.
     fr: Cet exercice compare deux serveurs Prometheus. Démarrez celui qui ne tourne pas.
-  - en: 'alertmanager-1 has received an alert from prometheus-1. It carries the label replica="a".'
-    fr: 'alertmanager-1 a reçu une alerte de prometheus-1. Elle porte le label replica="a".'
-  - en: 'alertmanager-1 has received an alert from prometheus-2. It carries the label replica="b".'
-    fr: 'alertmanager-1 a reçu une alerte de prometheus-2. Elle porte le label replica="b".'
+  - en: alertmanager-1 has received an alert from prometheus-1.
+    fr: alertmanager-1 a reçu une alerte de prometheus-1.
+  - en: alertmanager-1 has received an alert from prometheus-2.
+    fr: alertmanager-1 a reçu une alerte de prometheus-2.
   - en: Prometheus has read its configuration. Its next alert follows the new rules.
     fr: Prometheus a lu sa configuration. Sa prochaine alerte suit les nouvelles règles.
   - en: Predict
     fr: Prédire
   - en: |-
-      Two Prometheus servers watch the same app with the same rule. Their samples go to one common store. So each server adds a label that says where a sample comes from: `replica: a` or `replica: b`.
+      Two Prometheus servers watch the same app with the same rule. Each adds a label to everything that it sends: prometheus-1 adds `replica: a`, prometheus-2 adds `replica: b`. A long-term store needs this to tell their samples apart. That store is not part of this lab.
 
       Both send their alerts to both Alertmanagers, which put alerts with the same name into one group. Soon the app fails. What will arrive?
     fr: |-
-      Deux serveurs Prometheus surveillent la même application avec la même règle. Leurs échantillons vont dans un stockage commun. Chaque serveur ajoute donc un label qui dit d'où vient un échantillon : `replica: a` ou `replica: b`.
+      Deux serveurs Prometheus surveillent la même application avec la même règle. Chacun ajoute un label à tout ce qu'il envoie : prometheus-1 ajoute `replica: a`, prometheus-2 ajoute `replica: b`. Un stockage à long terme en a besoin pour distinguer leurs échantillons. Ce stockage ne fait pas partie de ce lab.
 
-      Les deux envoient leurs alertes aux deux Alertmanagers, qui mettent les alertes de même nom dans un seul groupe. L'application va tomber en panne. Qu'est-ce qui arrivera ?
+      Les deux envoient leurs alertes aux deux Alertmanagers, qui mettent les alertes de même nom dans un même groupe. L'application va bientôt tomber en panne. Que va-t-il arriver ?
   - en: Alerts
     fr: Alertes
   - en: How many alerts will an Alertmanager have?
@@ -47,30 +47,24 @@ texts:
     fr: Combien de notifications le webhook recevra-t-il ?
   - en: Stop the app
     fr: Arrêter l'application
-  - en: |-
-      Click **app**, then **Stop**.
-
-      When the notification arrives, click **webhook**. How many alerts does the notification name?
-    fr: |-
-      Cliquez sur **app**, puis sur **Arrêter**.
-
-      Quand la notification arrive, cliquez sur **webhook**. Combien d'alertes nomme-t-elle ?
-  - en: Exactly one notification arrives
-    fr: Exactement une notification arrive
-  - en: One notification arrived, {{elapsed}} after the stop. So far everything looks right.
-    fr: Une notification est arrivée, {{elapsed}} après l'arrêt. Jusqu'ici, tout a l'air correct.
+  - en: Click **app**, then **Stop**. Then click **webhook**, and read what arrives. How many alerts are in it?
+    fr: Cliquez sur **app**, puis sur **Arrêter**. Cliquez ensuite sur **webhook** et lisez ce qui arrive. Combien d'alertes y a-t-il dedans ?
+  - en: What the webhook receives
+    fr: Ce que reçoit le webhook
+  - en: One notification arrived, {{elapsed}} after the stop. Alertmanager sends one notification for a whole group.
+    fr: Une notification est arrivée, {{elapsed}} après l'arrêt. Alertmanager envoie une notification pour tout un groupe.
   - en: The webhook received {{count}} notifications. There should be exactly one.
     fr: Le webhook a reçu {{count}} notifications. Il en faudrait exactement une.
-  - en: It names two alerts
-    fr: Elle nomme deux alertes
-  - en: One app has failed, and there are two alerts about it.
-    fr: Une application est en panne, et il y a deux alertes à son sujet.
+  - en: The alerts that it is notified about
+    fr: Les alertes qui lui sont notifiées
+  - en: One app has failed, and there are two alerts about it. Alertmanager keeps the alert of each server, because the two are not equal.
+    fr: Une application est en panne, et il y a deux alertes à son sujet. Alertmanager garde l'alerte de chaque serveur, car les deux ne sont pas égales.
   - en: A server already removes the label from its alerts. That comes later. Press “Try this step again”.
     fr: Un serveur retire déjà le label de ses alertes. Cela vient plus tard. Cliquez sur « Recommencer cette étape ».
   - en: No notification with two alerts has arrived. Press “Try this step again”.
     fr: Aucune notification avec deux alertes n'est arrivée. Cliquez sur « Recommencer cette étape ».
-  - en: Compare the two alerts
-    fr: Comparer les deux alertes
+  - en: Compare the labels
+    fr: Comparer les labels
   - en: |-
       Click **alertmanager-1** and open *Alerts*. Both alerts come from the same rule and are about the same app.
 
@@ -98,17 +92,31 @@ texts:
   - en: Remove the label from alerts
     fr: Retirer le label des alertes
   - en: |-
-      The common store needs the label, but Alertmanager does not. So remove it only from alerts.
+      The store needs the label, but Alertmanager does not. So remove it only from alerts.
 
-      1. Click **app**, then **Start**.
-      2. Click **prometheus-1** and open *Configuration*. Below `alerting`, add `alert_relabel_configs` with a rule that drops the label: `action: labeldrop`, `regex: replica`. Click *Reload*.
-      3. Do the same on **prometheus-2**. Do not change `external_labels`.
+      Start **app**. Then open *Configuration* of **prometheus-1**. Add three lines below `alerting`, with these spaces and this dash:
+
+      ```yaml
+      alerting:
+        alert_relabel_configs:
+        - action: labeldrop
+          regex: replica
+      ```
+
+      Click *Reload*, and do the same on **prometheus-2**. Do not change `external_labels`.
     fr: |-
-      Le stockage commun a besoin du label, mais pas Alertmanager. Retirez-le donc seulement des alertes.
+      Le stockage a besoin du label, mais pas Alertmanager. Retirez-le donc seulement des alertes.
 
-      1. Cliquez sur **app**, puis sur **Démarrer**.
-      2. Cliquez sur **prometheus-1** et ouvrez *Configuration*. Sous `alerting`, ajoutez `alert_relabel_configs` avec une règle qui supprime le label : `action: labeldrop`, `regex: replica`. Cliquez sur *Recharger*.
-      3. Faites de même sur **prometheus-2**. Ne modifiez pas `external_labels`.
+      Démarrez **app**. Ouvrez ensuite *Configuration* de **prometheus-1**. Ajoutez trois lignes sous `alerting`, avec ces espaces et ce tiret :
+
+      ```yaml
+      alerting:
+        alert_relabel_configs:
+        - action: labeldrop
+          regex: replica
+      ```
+
+      Cliquez sur *Recharger*, et faites de même sur **prometheus-2**. Ne modifiez pas `external_labels`.
   - en: Both servers drop the label from alerts
     fr: Les deux serveurs retirent le label des alertes
   - en: Both servers use the new rule.
@@ -147,8 +155,8 @@ texts:
     fr: Arrêter encore l'application
   - en: Click **app**, then **Stop**. How many alerts do the Alertmanagers have this time?
     fr: Cliquez sur **app**, puis sur **Arrêter**. Combien d'alertes les Alertmanagers ont-ils cette fois ?
-  - en: Never more than one alert
-    fr: Jamais plus d'une alerte
+  - en: The alerts in the Alertmanagers
+    fr: Les alertes dans les Alertmanagers
   - en: Both servers reported the failure, and it stayed one alert.
     fr: Les deux serveurs ont signalé la panne, et il n'y a eu qu'une alerte.
   - en: A single Prometheus sends a single alert, so this proves nothing. Press “Try this step again” and leave both running.
@@ -159,19 +167,21 @@ texts:
     fr: L'alerte de prometheus-2 porte encore le label. Vérifiez la règle sous « alerting », cliquez sur « Recharger » et arrêtez encore une fois l'application.
   - en: An Alertmanager had two alerts about the app. Press “Try this step again”.
     fr: Un Alertmanager avait deux alertes sur l'application. Cliquez sur « Recommencer cette étape ».
-  - en: The notification names one alert
-    fr: La notification nomme une alerte
   - en: One app has failed, and there is one alert about it.
     fr: Une application est en panne, et il y a une alerte à son sujet.
   - en: No notification with a single alert has arrived. Press “Try this step again”.
     fr: Aucune notification avec une seule alerte n'est arrivée. Cliquez sur « Recommencer cette étape ».
   - en: |-
-      Here both alerts shared one notification, because of `group_by: [alertname]`. That hides the duplicate. If you group by all labels, every notification arrives twice.
+      Here both alerts shared one notification, because of `group_by: [alertname]`. That hides the duplicate, but only as long as nobody groups by the label.
 
       On Kubernetes, the Prometheus operator drops its label `prometheus_replica` from alerts automatically. In your own files you have to do it yourself.
     fr: |-
-      Ici, les deux alertes partageaient une notification, à cause de `group_by: [alertname]`. Cela cache le doublon. Si vous groupez par tous les labels, chaque notification arrive deux fois.
+      Ici, les deux alertes ont partagé une notification, grâce à `group_by: [alertname]`. Cela cache le doublon, mais seulement tant que personne ne groupe par ce label.
 
       Sur Kubernetes, l'opérateur Prometheus retire automatiquement son label `prometheus_replica` des alertes. Dans vos propres fichiers, c'est à vous de le faire.
+  - en: The Alertmanagers group by all labels
+    fr: Les Alertmanagers groupent par tous les labels
+  - en: How many notifications does the webhook receive this time?
+    fr: Combien de notifications le webhook reçoit-il cette fois ?
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».

@@ -6,7 +6,7 @@ level: intermediate
 minutes: 8
 objectives:
   - Keep a replica label on stored samples, but not on alerts
-  - Find the label that turns one alert into two
+  - Know when two alerts are the same for Alertmanager
 runtimes: [loopback, simulated]
 seed: 42
 picture: [phone]
@@ -76,9 +76,9 @@ invariants:
 
 narration:
   - on: {kind: alert.received, at: alertmanager-1, match: {replica: a}}
-    say: alertmanager-1 has received an alert from prometheus-1. It carries the label replica="a".
+    say: alertmanager-1 has received an alert from prometheus-1.
   - on: {kind: alert.received, at: alertmanager-1, match: {replica: b}}
-    say: alertmanager-1 has received an alert from prometheus-2. It carries the label replica="b".
+    say: alertmanager-1 has received an alert from prometheus-2.
   - on: {kind: config.reloaded, match: {ok: "true"}}
     say: Prometheus has read its configuration. Its next alert follows the new rules.
 
@@ -86,7 +86,7 @@ steps:
   - id: predict
     title: Predict
     text: |-
-      Two Prometheus servers watch the same app with the same rule. Their samples go to one common store. So each server adds a label that says where a sample comes from: `replica: a` or `replica: b`.
+      Two Prometheus servers watch the same app with the same rule. Each adds a label to everything that it sends: prometheus-1 adds `replica: a`, prometheus-2 adds `replica: b`. A long-term store needs this to tell their samples apart. That store is not part of this lab.
 
       Both send their alerts to both Alertmanagers, which put alerts with the same name into one group. Soon the app fails. What will arrive?
     kind: predict
@@ -109,10 +109,7 @@ steps:
 
   - id: break
     title: Stop the app
-    text: |-
-      Click **app**, then **Stop**.
-
-      When the notification arrives, click **webhook**. How many alerts does the notification name?
+    text: Click **app**, then **Stop**. Then click **webhook**, and read what arrives. How many alerts are in it?
     kind: do
     production: systemctl stop app
     anchor: {kind: node.stopped, at: app}
@@ -122,28 +119,28 @@ steps:
       - run_until: {check: c2}
     checks:
       - id: c1
-        title: Exactly one notification arrives
+        title: What the webhook receives
         points: 15
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
         count: {min: 1, max: 1, window: {workshop: [60s, 90s], classroom: [5s, 7s]}}
         tolerance: 3s
-        pass: One notification arrived, {{elapsed}} after the stop. So far everything looks right.
+        pass: One notification arrived, {{elapsed}} after the stop. Alertmanager sends one notification for a whole group.
         fail:
           - say: "The webhook received {{count}} notifications. There should be exactly one."
       - id: c2
-        title: It names two alerts
+        title: The alerts that it is notified about
         points: 10
         event: {kind: notification.received, at: webhook, match: {status: firing, instance: "app:8080", firing: "2"}}
         eventually: {within: {workshop: 90s, classroom: 7s}}
         tolerance: 3s
-        pass: One app has failed, and there are two alerts about it.
+        pass: One app has failed, and there are two alerts about it. Alertmanager keeps the alert of each server, because the two are not equal.
         fail:
           - when: {config: {at: any, file: /etc/prometheus/prometheus.yml, path: alerting, has: replica}}
             say: A server already removes the label from its alerts. That comes later. Press “Try this step again”.
           - say: No notification with two alerts has arrived. Press “Try this step again”.
 
   - id: compare
-    title: Compare the two alerts
+    title: Compare the labels
     text: |-
       Click **alertmanager-1** and open *Alerts*. Both alerts come from the same rule and are about the same app.
 
@@ -169,11 +166,18 @@ steps:
   - id: repair
     title: Remove the label from alerts
     text: |-
-      The common store needs the label, but Alertmanager does not. So remove it only from alerts.
+      The store needs the label, but Alertmanager does not. So remove it only from alerts.
 
-      1. Click **app**, then **Start**.
-      2. Click **prometheus-1** and open *Configuration*. Below `alerting`, add `alert_relabel_configs` with a rule that drops the label: `action: labeldrop`, `regex: replica`. Click *Reload*.
-      3. Do the same on **prometheus-2**. Do not change `external_labels`.
+      Start **app**. Then open *Configuration* of **prometheus-1**. Add three lines below `alerting`, with these spaces and this dash:
+
+      ```yaml
+      alerting:
+        alert_relabel_configs:
+        - action: labeldrop
+          regex: replica
+      ```
+
+      Click *Reload*, and do the same on **prometheus-2**. Do not change `external_labels`.
     kind: repair
     production: promtool check config /etc/prometheus/prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, match: {ok: "true"}}
@@ -261,7 +265,7 @@ steps:
       - run_until: {check: c7}
     checks:
       - id: c6
-        title: Never more than one alert
+        title: The alerts in the Alertmanagers
         points: 20
         any:
           - am.alert: {at: any, match: {alertname: AppDown}, count: {op: ">", value: 1}}
@@ -280,7 +284,7 @@ steps:
             say: The alert of prometheus-2 still carries the label. Check the rule below “alerting”, press “Reload”, and stop the app once more.
           - say: An Alertmanager had two alerts about the app. Press “Try this step again”.
       - id: c7
-        title: The notification names one alert
+        title: What the webhook receives
         points: 15
         event: {kind: notification.received, at: webhook, match: {status: firing, instance: "app:8080", firing: "1"}}
         eventually: {within: {workshop: 90s, classroom: 7s}}
@@ -291,7 +295,17 @@ steps:
 
 finish:
   text: |-
-    Here both alerts shared one notification, because of `group_by: [alertname]`. That hides the duplicate. If you group by all labels, every notification arrives twice.
+    Here both alerts shared one notification, because of `group_by: [alertname]`. That hides the duplicate, but only as long as nobody groups by the label.
 
     On Kubernetes, the Prometheus operator drops its label `prometheus_replica` from alerts automatically. In your own files you have to do it yourself.
+  forks:
+    - title: The Alertmanagers group by all labels
+      from: break
+      do:
+        - config.set: {node: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, value: "['...']"}
+        - reload: {node: alertmanager-1}
+        - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, value: "['...']"}
+        - reload: {node: alertmanager-2}
+        - stop: {node: app}
+      say: How many notifications does the webhook receive this time?
 grading: {pass: 70}

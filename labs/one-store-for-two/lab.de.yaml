@@ -3,8 +3,8 @@ made_by: model
 texts:
   - en: One store for two servers
     de: Ein Speicher für zwei Server
-  - en: See what happens when two servers send the same series to one store
-    de: Sehen, was passiert, wenn zwei Server dieselbe Zeitreihe an einen Speicher senden
+  - en: See what happens when two servers send their samples to one store
+    de: Sehen, was passiert, wenn zwei Server ihre Messwerte an einen Speicher senden
   - en: Label a pair so that no samples are lost, and query it as one
     de: Ein Paar so benennen, dass nichts verloren geht, und es wie einen Server abfragen
   - en: both servers can scrape the app, and the store receives samples
@@ -23,8 +23,8 @@ texts:
     de: Richtig. Der Speicher macht eine Zeitreihe aus allen Messwerten mit denselben Labels, egal welcher Server sie sendet.
   - en: Find the error
     de: Den Fehler finden
-  - en: This store accepts a sample only if it is newer than the last one of its series. Open *Log* of **prometheus-1**, then of **prometheus-2**. One of them keeps getting an error from the store.
-    de: Dieser Speicher nimmt einen Messwert nur an, wenn er neuer ist als der letzte seiner Zeitreihe. Öffne *Log* von **prometheus-1**, dann von **prometheus-2**. Einer der beiden bekommt vom Speicher immer wieder einen Fehler.
+  - en: Open *Log* of **prometheus-1**, then of **prometheus-2**. One of them keeps getting an error from the store.
+    de: Öffne *Log* von **prometheus-1**, dann von **prometheus-2**. Einer der beiden bekommt vom Speicher immer wieder einen Fehler.
   - en: Answer of the store
     de: Antwort des Speichers
   - en: Which error does the store return?
@@ -39,20 +39,32 @@ texts:
     de: Der Speicher ist nicht überlastet. Lies den Fehler einer abgelehnten Anfrage.
   - en: One of the two servers may have no errors right now. Look at the other one, too.
     de: Einer der beiden Server hat gerade vielleicht keine Fehler. Sieh dir auch den anderen an.
-  - en: Right. As soon as one server has sent a newer sample, the store rejects the older one of the other server. Prometheus does not send it again.
-    de: Richtig. Sobald ein Server einen neueren Messwert gesendet hat, lehnt der Speicher den älteren des anderen ab. Prometheus sendet ihn nicht noch einmal.
+  - en: Right. This store accepts a sample only if it is newer than the last one of its series. So it rejects the server that sends later, and Prometheus does not try again.
+    de: Richtig. Dieser Speicher nimmt einen Messwert nur an, wenn er neuer ist als der letzte seiner Zeitreihe. Also weist er den Server ab, der später sendet, und Prometheus versucht es nicht noch einmal.
   - en: Look for a line with “non-recoverable error”, and read its end.
     de: Suche nach einer Zeile mit „non-recoverable error“ und lies ihr Ende.
   - en: Label each server
     de: Jedem Server ein Label geben
   - en: |-
-      Open *Configuration* of **prometheus-1**. In prometheus.yml, add this line below `global`: `external_labels: {replica: a}`. Press *Reload*.
+      Open *Configuration* of **prometheus-1**. In prometheus.yml, add two lines below `global`:
 
-      Then do the same on **prometheus-2**, but with another value for `replica`.
+      ```yaml
+      global:
+        external_labels:
+          replica: a
+      ```
+
+      Press *Reload*. Then do the same on **prometheus-2**, but with another value for `replica`.
     de: |-
-      Öffne *Konfiguration* von **prometheus-1**. Füge in prometheus.yml unter `global` diese Zeile ein: `external_labels: {replica: a}`. Drücke *Neu laden*.
+      Öffne *Konfiguration* von **prometheus-1**. Füge in prometheus.yml unter `global` zwei Zeilen ein:
 
-      Tu danach dasselbe bei **prometheus-2**, aber mit einem anderen Wert für `replica`.
+      ```yaml
+      global:
+        external_labels:
+          replica: a
+      ```
+
+      Drücke *Neu laden*. Tu danach dasselbe bei **prometheus-2**, aber mit einem anderen Wert für `replica`.
   - en: Two complete series
     de: Zwei vollständige Zeitreihen
   - en: The store has one series for each server, and no samples are missing.
@@ -69,10 +81,16 @@ texts:
     de: Nur eine Datei hat external_labels unter global. Die andere braucht sie auch.
   - en: The store has not received two complete series. Press “Try this step again”.
     de: Der Speicher hat keine zwei vollständigen Zeitreihen bekommen. Klick auf „Schritt wiederholen“.
-  - en: One answer from two series
-    de: Eine Antwort aus zwei Zeitreihen
-  - en: The store now has two series for one app. A dashboard should show a single line, even while one of the servers is down.
-    de: Der Speicher hat jetzt zwei Zeitreihen für eine App. Ein Dashboard soll eine einzige Linie zeigen, auch während einer der Server ausgefallen ist.
+  - en: A line for the dashboard
+    de: Eine Linie fürs Dashboard
+  - en: |-
+      The store now receives one series from each server. Their label is called `replica` below. The old series without it gets no more samples, but queries find it for five more minutes.
+
+      A dashboard should show a single line, even while one of the servers is down.
+    de: |-
+      Der Speicher bekommt jetzt von jedem Server eine Zeitreihe. Ihr Label heißt unten `replica`. Die alte Zeitreihe ohne Label bekommt keine Messwerte mehr, aber Abfragen finden sie noch fünf Minuten lang.
+
+      Ein Dashboard soll eine einzige Linie zeigen, auch wenn einer der Server ausgefallen ist.
   - en: The expression
     de: Der Ausdruck
   - en: Which expression returns that line?
@@ -83,8 +101,8 @@ texts:
     de: sum without (replica) (up{job="app"})
   - en: up{job="app", replica="a"}
     de: up{job="app", replica="a"}
-  - en: Both servers see the same app, so the sum is 2.
-    de: Beide Server sehen dieselbe App, also ist die Summe 2.
+  - en: Both servers see the same app, so the sum counts it more than once.
+    de: Beide Server sehen dieselbe App, also zählt die Summe sie mehrfach.
   - en: This line ends when the server with this label is down.
     de: Diese Linie endet, wenn der Server mit diesem Label ausfällt.
   - en: Right. It returns a value as long as one of the two servers sends samples.
@@ -115,11 +133,11 @@ texts:
       - Thanos keeps all series and merges them when you query (`--query.replica-label`).
       - Mimir and Cortex accept the samples of one server of each pair. They use the labels `cluster` and `__replica__` for this.
 
-      Use the labels that your store expects. Remove them from alerts, or Alertmanager treats each alert as two different ones.
+      Use the labels that your store expects. Remove only the replica label from alerts, or Alertmanager treats each alert as two. Keep `cluster`: it is the same on both servers.
     de: |-
       Ein gemeinsamer Speicher unterscheidet seine Absender nur an ihren Labels.
 
       - Thanos behält alle Zeitreihen und vereint sie bei der Abfrage (`--query.replica-label`).
       - Mimir und Cortex nehmen von jedem Paar nur die Messwerte eines Servers an. Dazu dienen die Labels `cluster` und `__replica__`.
 
-      Benutze die Labels, die dein Speicher erwartet. Entferne sie aus Alarmen, sonst sind es für den Alertmanager zwei verschiedene.
+      Benutze die Labels, die dein Speicher erwartet. Entferne nur das Replica-Label aus Alarmen, sonst sind es für den Alertmanager zwei verschiedene. Behalte `cluster`: Es ist auf beiden Servern gleich.

@@ -3,8 +3,8 @@ made_by: model
 texts:
   - en: One store for two servers
     fr: Un stockage pour deux serveurs
-  - en: See what happens when two servers send the same series to one store
-    fr: Voir ce qui se passe quand deux serveurs envoient la même série à un stockage
+  - en: See what happens when two servers send their samples to one store
+    fr: Voir ce qui arrive quand deux serveurs envoient leurs échantillons à un même stockage
   - en: Label a pair so that no samples are lost, and query it as one
     fr: Étiqueter une paire pour ne rien perdre, et l'interroger comme un seul serveur
   - en: both servers can scrape the app, and the store receives samples
@@ -23,8 +23,8 @@ texts:
     fr: Exact. Le stockage fait une seule série de tous les échantillons qui ont les mêmes labels, quel que soit le serveur qui les envoie.
   - en: Find the error
     fr: Trouver l'erreur
-  - en: This store accepts a sample only if it is newer than the last one of its series. Open *Log* of **prometheus-1**, then of **prometheus-2**. One of them keeps getting an error from the store.
-    fr: Ce stockage n'accepte un échantillon que s'il est plus récent que le dernier de sa série. Ouvrez *Journal* de **prometheus-1**, puis de **prometheus-2**. L'un d'eux reçoit sans cesse une erreur du stockage.
+  - en: Open *Log* of **prometheus-1**, then of **prometheus-2**. One of them keeps getting an error from the store.
+    fr: Ouvrez *Journal* de **prometheus-1**, puis de **prometheus-2**. L'un d'eux reçoit sans cesse une erreur du stockage.
   - en: Answer of the store
     fr: Réponse du stockage
   - en: Which error does the store return?
@@ -39,20 +39,32 @@ texts:
     fr: Le stockage n'est pas surchargé. Lisez l'erreur d'une requête refusée.
   - en: One of the two servers may have no errors right now. Look at the other one, too.
     fr: L'un des deux serveurs n'a peut-être aucune erreur en ce moment. Regardez aussi l'autre.
-  - en: Right. As soon as one server has sent a newer sample, the store rejects the older one of the other server. Prometheus does not send it again.
-    fr: Exact. Dès qu'un serveur a envoyé un échantillon plus récent, le stockage refuse le plus ancien de l'autre. Prometheus ne le renvoie pas.
+  - en: Right. This store accepts a sample only if it is newer than the last one of its series. So it rejects the server that sends later, and Prometheus does not try again.
+    fr: Exact. Ce stockage n'accepte un échantillon que s'il est plus récent que le dernier de sa série. Il rejette donc le serveur qui envoie plus tard, et Prometheus ne réessaie pas.
   - en: Look for a line with “non-recoverable error”, and read its end.
     fr: Cherchez une ligne avec « non-recoverable error », et lisez-en la fin.
   - en: Label each server
     fr: Étiqueter chaque serveur
   - en: |-
-      Open *Configuration* of **prometheus-1**. In prometheus.yml, add this line below `global`: `external_labels: {replica: a}`. Press *Reload*.
+      Open *Configuration* of **prometheus-1**. In prometheus.yml, add two lines below `global`:
 
-      Then do the same on **prometheus-2**, but with another value for `replica`.
+      ```yaml
+      global:
+        external_labels:
+          replica: a
+      ```
+
+      Press *Reload*. Then do the same on **prometheus-2**, but with another value for `replica`.
     fr: |-
-      Ouvrez *Configuration* de **prometheus-1**. Dans prometheus.yml, ajoutez cette ligne sous `global` : `external_labels: {replica: a}`. Appuyez sur *Recharger*.
+      Ouvrez *Configuration* de **prometheus-1**. Dans prometheus.yml, ajoutez deux lignes sous `global` :
 
-      Faites ensuite de même sur **prometheus-2**, mais avec une autre valeur pour `replica`.
+      ```yaml
+      global:
+        external_labels:
+          replica: a
+      ```
+
+      Appuyez sur *Recharger*. Faites ensuite de même sur **prometheus-2**, mais avec une autre valeur pour `replica`.
   - en: Two complete series
     fr: Deux séries complètes
   - en: The store has one series for each server, and no samples are missing.
@@ -69,10 +81,16 @@ texts:
     fr: Un seul fichier a external_labels sous global. L'autre en a besoin aussi.
   - en: The store has not received two complete series. Press “Try this step again”.
     fr: Le stockage n'a pas reçu deux séries complètes. Cliquez sur « Recommencer cette étape ».
-  - en: One answer from two series
-    fr: Une réponse à partir de deux séries
-  - en: The store now has two series for one app. A dashboard should show a single line, even while one of the servers is down.
-    fr: Le stockage a maintenant deux séries pour une app. Un tableau de bord doit montrer une seule ligne, même quand un des serveurs est en panne.
+  - en: A line for the dashboard
+    fr: Une ligne pour le tableau de bord
+  - en: |-
+      The store now receives one series from each server. Their label is called `replica` below. The old series without it gets no more samples, but queries find it for five more minutes.
+
+      A dashboard should show a single line, even while one of the servers is down.
+    fr: |-
+      Le stockage reçoit maintenant une série de chaque serveur. Leur label s'appelle `replica` ci-dessous. L'ancienne série sans ce label ne reçoit plus d'échantillons, mais les requêtes la trouvent encore pendant cinq minutes.
+
+      Un tableau de bord doit montrer une seule ligne, même quand l'un des serveurs est en panne.
   - en: The expression
     fr: L'expression
   - en: Which expression returns that line?
@@ -83,8 +101,8 @@ texts:
     fr: sum without (replica) (up{job="app"})
   - en: up{job="app", replica="a"}
     fr: up{job="app", replica="a"}
-  - en: Both servers see the same app, so the sum is 2.
-    fr: Les deux serveurs voient la même app, la somme est donc 2.
+  - en: Both servers see the same app, so the sum counts it more than once.
+    fr: Les deux serveurs voient la même app, la somme la compte donc plusieurs fois.
   - en: This line ends when the server with this label is down.
     fr: Cette ligne s'arrête quand le serveur qui a ce label tombe.
   - en: Right. It returns a value as long as one of the two servers sends samples.
@@ -115,11 +133,11 @@ texts:
       - Thanos keeps all series and merges them when you query (`--query.replica-label`).
       - Mimir and Cortex accept the samples of one server of each pair. They use the labels `cluster` and `__replica__` for this.
 
-      Use the labels that your store expects. Remove them from alerts, or Alertmanager treats each alert as two different ones.
+      Use the labels that your store expects. Remove only the replica label from alerts, or Alertmanager treats each alert as two. Keep `cluster`: it is the same on both servers.
     fr: |-
       Un stockage commun ne distingue ses expéditeurs que par leurs labels.
 
       - Thanos garde toutes les séries et les fusionne à la requête (`--query.replica-label`).
       - Mimir et Cortex n'acceptent que les échantillons d'un serveur de chaque paire. Ils utilisent pour cela les labels `cluster` et `__replica__`.
 
-      Utilisez les labels que votre stockage attend. Retirez-les des alertes, sinon Alertmanager voit deux alertes différentes.
+      Utilisez les labels que votre stockage attend. Ne retirez des alertes que le label de réplica, sinon Alertmanager voit deux alertes différentes. Gardez `cluster` : il est le même sur les deux serveurs.

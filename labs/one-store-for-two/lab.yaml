@@ -5,7 +5,7 @@ locale: en
 level: intermediate
 minutes: 10
 objectives:
-  - See what happens when two servers send the same series to one store
+  - See what happens when two servers send their samples to one store
   - Label a pair so that no samples are lost, and query it as one
 runtimes: [loopback, simulated]
 seed: 7
@@ -71,8 +71,7 @@ steps:
 
   - id: quarrel
     title: Find the error
-    text: >-
-      This store accepts a sample only if it is newer than the last one of its series. Open *Log* of **prometheus-1**, then of **prometheus-2**. One of them keeps getting an error from the store.
+    text: Open *Log* of **prometheus-1**, then of **prometheus-2**. One of them keeps getting an error from the store.
     kind: observe
     production: >-
       for a in 127.0.0.1:9090 127.0.0.1:9091; do echo $a; curl -fsS http://$a/metrics | grep '^prometheus_remote_storage_samples_failed_total'; done
@@ -95,16 +94,22 @@ steps:
             busy: The store is not overloaded. Read the error of a rejected request.
             none: One of the two servers may have no errors right now. Look at the other one, too.
           was: {out of order sample: order, too many requests: busy, all is well: none}
-        pass: Right. As soon as one server has sent a newer sample, the store rejects the older one of the other server. Prometheus does not send it again.
+        pass: Right. This store accepts a sample only if it is newer than the last one of its series. So it rejects the server that sends later, and Prometheus does not try again.
     hints:
       - {after: 45s, say: "Look for a line with “non-recoverable error”, and read its end."}
 
   - id: label
     title: Label each server
     text: |-
-      Open *Configuration* of **prometheus-1**. In prometheus.yml, add this line below `global`: `external_labels: {replica: a}`. Press *Reload*.
+      Open *Configuration* of **prometheus-1**. In prometheus.yml, add two lines below `global`:
 
-      Then do the same on **prometheus-2**, but with another value for `replica`.
+      ```yaml
+      global:
+        external_labels:
+          replica: a
+      ```
+
+      Press *Reload*. Then do the same on **prometheus-2**, but with another value for `replica`.
     kind: repair
     production: promtool check config /etc/prometheus/prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, match: {ok: "true"}}
@@ -144,9 +149,11 @@ steps:
           - say: The store has not received two complete series. Press “Try this step again”.
 
   - id: question
-    title: One answer from two series
-    text: >-
-      The store now has two series for one app. A dashboard should show a single line, even while one of the servers is down.
+    title: A line for the dashboard
+    text: |-
+      The store now receives one series from each server. Their label is called `replica` below. The old series without it gets no more samples, but queries find it for five more minutes.
+
+      A dashboard should show a single line, even while one of the servers is down.
     kind: explain
     solve:
       - answer: {id: question, value: max}
@@ -163,7 +170,7 @@ steps:
             one: 'up{job="app", replica="a"}'
           is: max
           wrong:
-            sum: Both servers see the same app, so the sum is 2.
+            sum: Both servers see the same app, so the sum counts it more than once.
             one: This line ends when the server with this label is down.
           was:
             'max without (replica) (up{job="app"})': max
@@ -202,5 +209,5 @@ finish:
     - Thanos keeps all series and merges them when you query (`--query.replica-label`).
     - Mimir and Cortex accept the samples of one server of each pair. They use the labels `cluster` and `__replica__` for this.
 
-    Use the labels that your store expects. Remove them from alerts, or Alertmanager treats each alert as two different ones.
+    Use the labels that your store expects. Remove only the replica label from alerts, or Alertmanager treats each alert as two. Keep `cluster`: it is the same on both servers.
 grading: {pass: 70}

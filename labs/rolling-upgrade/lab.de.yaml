@@ -61,12 +61,12 @@ texts:
     de: Das nächste AppDown folgt in {{slow}}. Bis dahin kommt nur PageSlow.
   - en: AppDown did not arrive. Press “Try this step again”.
     de: AppDown ist nicht angekommen. Klick auf „Schritt wiederholen“.
-  - en: Restart at the wrong moment
-    de: Im falschen Moment neu starten
+  - en: Restart alertmanager-2
+    de: alertmanager-2 neu starten
   - en: The lab pauses by itself when AppDown has just arrived at **alertmanager-2**. Restart **alertmanager-2** then, and press *Continue*. Watch what the webhook receives.
     de: Das Lab hält von selbst an, sobald AppDown bei **alertmanager-2** angekommen ist. Starte **alertmanager-2** dann neu und drücke *Weiter*. Was bekommt der Webhook?
-  - en: The webhook is notified of PageSlow
-    de: Der Webhook wird über PageSlow benachrichtigt
+  - en: What the webhook receives
+    de: Was der Webhook bekommt
   - en: '{{from}} sent PageSlow {{elapsed}} after its start. It was ready to notify, but had not received AppDown again.'
     de: '{{from}} hat PageSlow {{elapsed}} nach seinem Start gesendet. Er durfte schon benachrichtigen, hatte AppDown aber noch nicht wieder erhalten.'
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”, and restart only alertmanager-2.
@@ -85,8 +85,6 @@ texts:
     de: AppDown ist gerade angekommen und kommt in {{slow}} wieder. Starte alertmanager-2 jetzt neu und klick dann auf „Weiter“.
   - en: After a restart, Alertmanager waits {{settling}} before it notifies. AppDown must not arrive in that time.
     de: Nach einem Neustart wartet Alertmanager {{settling}}, bevor er benachrichtigt. In dieser Zeit darf AppDown nicht ankommen.
-  - en: Why did alertmanager-1 not help?
-    de: Warum half alertmanager-1 nicht?
   - en: '**alertmanager-1** had both alerts all the time, and it held back PageSlow. Both Alertmanagers saw each other again right after the restart.'
     de: '**alertmanager-1** hatte die ganze Zeit beide Alarme und hielt PageSlow zurück. Gleich nach dem Neustart sahen beide Alertmanager einander wieder.'
   - en: The healthy Alertmanager

@@ -61,12 +61,12 @@ texts:
     fr: Le prochain AppDown suit dans {{slow}}. D'ici là, seule PageSlow arrive.
   - en: AppDown did not arrive. Press “Try this step again”.
     fr: AppDown n'est pas arrivée. Cliquez sur « Recommencer cette étape ».
-  - en: Restart at the wrong moment
-    fr: Redémarrer au mauvais moment
+  - en: Restart alertmanager-2
+    fr: Redémarrer alertmanager-2
   - en: The lab pauses by itself when AppDown has just arrived at **alertmanager-2**. Restart **alertmanager-2** then, and press *Continue*. Watch what the webhook receives.
     fr: Le lab se met en pause dès qu'AppDown est arrivée chez **alertmanager-2**. Redémarrez alors **alertmanager-2** et appuyez sur *Continuer*. Que reçoit le webhook ?
-  - en: The webhook is notified of PageSlow
-    fr: Le webhook est notifié de PageSlow
+  - en: What the webhook receives
+    fr: Ce que reçoit le webhook
   - en: '{{from}} sent PageSlow {{elapsed}} after its start. It was ready to notify, but had not received AppDown again.'
     fr: '{{from}} a envoyé PageSlow {{elapsed}} après son démarrage. Il pouvait déjà notifier, mais n''avait pas encore reçu AppDown.'
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”, and restart only alertmanager-2.
@@ -85,8 +85,6 @@ texts:
     fr: AppDown vient d'arriver et revient dans {{slow}}. Redémarrez alertmanager-2 maintenant, puis cliquez sur « Continuer ».
   - en: After a restart, Alertmanager waits {{settling}} before it notifies. AppDown must not arrive in that time.
     fr: Après un redémarrage, Alertmanager attend {{settling}} avant de notifier. AppDown ne doit pas arriver pendant ce temps.
-  - en: Why did alertmanager-1 not help?
-    fr: Pourquoi alertmanager-1 n'a-t-il pas aidé ?
   - en: '**alertmanager-1** had both alerts all the time, and it held back PageSlow. Both Alertmanagers saw each other again right after the restart.'
     fr: '**alertmanager-1** avait les deux alertes tout le temps et retenait PageSlow. Juste après le redémarrage, les deux Alertmanagers se voyaient de nouveau.'
   - en: The healthy Alertmanager

@@ -156,7 +156,7 @@ steps:
           - say: AppDown did not arrive. Press “Try this step again”.
 
   - id: restart
-    title: Restart at the wrong moment
+    title: Restart alertmanager-2
     text: >-
       The lab pauses by itself when AppDown has just arrived at **alertmanager-2**. Restart **alertmanager-2** then, and press *Continue*.
       Watch what the webhook receives.
@@ -168,7 +168,7 @@ steps:
       - run_until: {check: c4}
     checks:
       - id: c4
-        title: The webhook is notified of PageSlow
+        title: What the webhook receives
         points: 25
         notification: {receiver: webhook, status: firing, match: {alertname: PageSlow, instance: "app-1:8080"}, from: alertmanager-2}
         eventually: {within: {workshop: 45s, classroom: 8s}}
@@ -193,7 +193,7 @@ steps:
       - {after: 45s, say: "After a restart, Alertmanager waits {{settling}} before it notifies. AppDown must not arrive in that time."}
 
   - id: peer
-    title: Why did alertmanager-1 not help?
+    title: The other Alertmanager
     text: >-
       **alertmanager-1** had both alerts all the time, and it held back PageSlow. Both Alertmanagers saw each other again right after the restart.
     kind: explain

@@ -5,16 +5,16 @@ texts:
     de: Eine Silence auf der falschen Seite
   - en: Predict what a silence does while the cluster is split, and after that
     de: Vorhersagen, was eine Silence tut, während der Cluster getrennt ist und danach
-  - en: Know that a silence also holds back the “resolved” notification
-    de: Wissen, dass eine Silence auch die Benachrichtigung „resolved“ zurückhält
+  - en: Know what a silence does when its alert is resolved
+    de: Wissen, was eine Silence tut, wenn ihr Alarm resolved ist
   - en: two minutes
     de: zwei Minuten
   - en: both Alertmanagers see each other and are ready
     de: beide Alertmanager sehen einander und sind bereit
   - en: prometheus-1 can scrape the app
     de: prometheus-1 kann die App scrapen
-  - en: alertmanager-2 has the silence, but cannot pass it on. The link to its peer is cut.
-    de: alertmanager-2 hat die Silence, kann sie aber nicht weitergeben. Die Verbindung zu seinem Peer ist getrennt.
+  - en: alertmanager-2 has a new silence. The link to its peer is cut.
+    de: alertmanager-2 hat eine neue Silence. Die Verbindung zu seinem Peer ist getrennt.
   - en: alertmanager-1 has received the silence from its peer.
     de: alertmanager-1 hat die Silence von seinem Peer bekommen.
   - en: Split the cluster
@@ -51,18 +51,14 @@ texts:
     de: Eine Seite stummschalten
   - en: Open the page *Silences* of **alertmanager-2** and create a silence for `alertname="AppDown"`. Then stop **app**.
     de: Öffne die Seite *Silences* von **alertmanager-2** und erstelle eine Silence für `alertname="AppDown"`. Stoppe dann **app**.
-  - en: alertmanager-1 notifies
-    de: alertmanager-1 benachrichtigt
+  - en: What alertmanager-1 does
+    de: Was alertmanager-1 tut
   - en: alertmanager-1 notified the webhook {{elapsed}} after the app stopped. It does not know about the silence.
     de: alertmanager-1 hat den Webhook {{elapsed}} nach dem Stopp der App benachrichtigt. Er weiß nichts von der Silence.
   - en: alertmanager-1 has a silence for AppDown. Press “Try this step again”, and create the silence on alertmanager-2 only.
     de: alertmanager-1 hat eine Silence für AppDown. Klicke auf „Schritt wiederholen“ und lege die Silence nur auf alertmanager-2 an.
   - en: alertmanager-1 sent no notification about the app.
     de: alertmanager-1 hat keine Benachrichtigung über die App gesendet.
-  - en: alertmanager-2 stays quiet
-    de: alertmanager-2 bleibt still
-  - en: alertmanager-2 sent nothing, because it has the silence.
-    de: alertmanager-2 hat nichts gesendet, weil er die Silence hat.
   - en: alertmanager-2 has no active silence for AppDown. Press “Try this step again”, and create the silence before you stop app.
     de: alertmanager-2 hat keine aktive Silence für AppDown. Klicke auf „Schritt wiederholen“ und lege die Silence an, bevor du app stoppst.
   - en: Only alertmanager-2 should have the silence.
@@ -75,14 +71,14 @@ texts:
     de: Die Verbindung wiederherstellen
   - en: The silence is on one side, and the other side has already notified. Right-click the cut link and choose *Restore*. What does each side learn from the other?
     de: Die Silence ist auf der einen Seite, und die andere hat schon benachrichtigt. Klicke mit rechts auf die getrennte Verbindung und wähle *Verbinden*. Was erfährt jede Seite von der anderen?
-  - en: Both have the silence
-    de: Beide haben die Silence
+  - en: What alertmanager-1 learns
+    de: Was alertmanager-1 erfährt
   - en: alertmanager-1 received the silence {{elapsed}} after you restored the link. It has the same ID on both sides. On a real network it can arrive seconds later, because TCP waits before it tries again.
     de: alertmanager-1 bekam die Silence {{elapsed}} nach dem Wiederherstellen der Verbindung. Sie hat auf beiden Seiten dieselbe ID. In einem echten Netz kann sie Sekunden später ankommen, weil TCP vor dem nächsten Versuch wartet.
   - en: alertmanager-1 has not received the silence. Restore the link in both directions.
     de: alertmanager-1 hat die Silence nicht bekommen. Stelle die Verbindung in beiden Richtungen wieder her.
-  - en: No further notification
-    de: Keine weitere Benachrichtigung
+  - en: What the webhook receives
+    de: Was der Webhook bekommt
   - en: The notification that was sent is neither repeated nor taken back.
     de: Die gesendete Benachrichtigung wird weder wiederholt noch zurückgenommen.
   - en: The webhook received another notification.
@@ -91,8 +87,6 @@ texts:
     de: Die App wieder starten
   - en: Start **app**. Watch the webhook for {{two_ticks}}. Does it learn that the app is back?
     de: Starte **app**. Beobachte den Webhook {{two_ticks}} lang. Erfährt er, dass die App wieder da ist?
-  - en: No “resolved” notification
-    de: Kein „resolved“
   - en: Nothing came. A silence also holds back the “resolved” notification.
     de: Es kam nichts. Eine Silence hält auch die Benachrichtigung „resolved“ zurück.
   - en: The webhook received “resolved”, because the silence had already ended. Press “Try this step again”, and leave the silence as it is.
@@ -103,8 +97,6 @@ texts:
     de: Die Silence beenden
   - en: Open the page *Silences* of either Alertmanager and expire the silence. Watch the webhook.
     de: Öffne die Seite *Silences* eines der beiden Alertmanager und beende die Silence. Beobachte den Webhook.
-  - en: “Resolved” arrives late
-    de: „Resolved“ kommt verspätet
   - en: “Resolved” came {{elapsed}} after the silence ended. Prometheus resends a resolved alert for 15 minutes, so it was still in time.
     de: „Resolved“ kam {{elapsed}} nach dem Ende der Silence. Prometheus sendet einen beendeten Alarm 15 Minuten lang immer wieder, das hat noch gereicht.
   - en: The app is stopped, so its alert is still firing. Start it.
@@ -130,13 +122,13 @@ texts:
   - en: Right. If you silence an alert after its notification was sent, close the incident yourself.
     de: Richtig. Wenn du einen schon gemeldeten Alarm stummschaltest, schließe den Vorfall selbst.
   - en: |-
-      A silence that is created during a split exists on one side only. After the split, the latest edit wins on both sides.
+      A silence that is created during a split exists on one side only, so the other side still notifies. When the link is restored, both sides have the silence.
 
-      So before you extend somebody's silence, check whether it was expired on the other side.
+      A silence also holds back “resolved”. If it ends more than 15 minutes after the alert, “resolved” never arrives. Close such an incident yourself.
     de: |-
-      Eine Silence, die während einer Trennung entsteht, gibt es nur auf einer Seite. Danach gewinnt auf beiden Seiten die letzte Änderung.
+      Eine Silence, die während einer Trennung angelegt wird, gibt es nur auf einer Seite. Die andere Seite benachrichtigt also weiter. Ist die Verbindung wieder da, haben beide Seiten die Silence.
 
-      Bevor du also die Silence von jemand anderem verlängerst, prüfe, ob sie auf der anderen Seite beendet wurde.
+      Eine Silence hält auch „resolved“ zurück. Endet sie mehr als 15 Minuten nach dem Alarm, kommt „resolved“ nie an. Schließe so einen Vorfall selbst.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
   - en: alertmanager-2 is not running, so its silence makes no difference. Press “Try this step again”.
@@ -149,6 +141,10 @@ texts:
     de: prometheus-1 schickt seine Alarme an beide Alertmanager.
   - en: alertmanager-2 has not received the alert. Press “Try this step again”, and check that its link to prometheus-1 is not cut.
     de: alertmanager-2 hat den Alarm nicht bekommen. Klicke auf „Schritt wiederholen“ und prüfe, dass seine Verbindung zu prometheus-1 nicht getrennt ist.
+  - en: What alertmanager-2 does
+    de: Was alertmanager-2 tut
+  - en: alertmanager-2 sent nothing, because it has the silence. The silence could not cross the cut link, so it does not hold back alertmanager-1.
+    de: alertmanager-2 hat nichts gesendet, weil er die Silence hat. Sie kam nicht über die getrennte Verbindung, also hält sie alertmanager-1 nicht zurück.
   - en: “Resolved” came too late, because the app was stopped. Press “Try this step again” and leave the app running.
     de: „Resolved“ kam zu spät, weil die App gestoppt war. Klick auf „Schritt wiederholen“ und lass die App laufen.
   - en: No “resolved” notification came. It comes only if all silences for AppDown end within 15 minutes after the alert. Press “Try this step again”.

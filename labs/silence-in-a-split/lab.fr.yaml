@@ -5,16 +5,16 @@ texts:
     fr: Un silence du mauvais côté
   - en: Predict what a silence does while the cluster is split, and after that
     fr: Prédire ce que fait un silence pendant la coupure du cluster, puis après
-  - en: Know that a silence also holds back the “resolved” notification
-    fr: Savoir qu'un silence retient aussi la notification « resolved »
+  - en: Know what a silence does when its alert is resolved
+    fr: Savoir ce que fait un silence quand son alerte est résolue
   - en: two minutes
     fr: deux minutes
   - en: both Alertmanagers see each other and are ready
     fr: les deux Alertmanagers se voient et sont prêts
   - en: prometheus-1 can scrape the app
     fr: prometheus-1 peut collecter l'app
-  - en: alertmanager-2 has the silence, but cannot pass it on. The link to its peer is cut.
-    fr: alertmanager-2 a le silence, mais ne peut pas le transmettre. La liaison avec son pair est coupée.
+  - en: alertmanager-2 has a new silence. The link to its peer is cut.
+    fr: alertmanager-2 a un nouveau silence. Le lien vers son pair est coupé.
   - en: alertmanager-1 has received the silence from its peer.
     fr: alertmanager-1 a reçu le silence de son pair.
   - en: Split the cluster
@@ -51,18 +51,14 @@ texts:
     fr: Mettre un côté sous silence
   - en: Open the page *Silences* of **alertmanager-2** and create a silence for `alertname="AppDown"`. Then stop **app**.
     fr: Ouvrez la page *Silences* de **alertmanager-2** et créez un silence pour `alertname="AppDown"`. Arrêtez ensuite **app**.
-  - en: alertmanager-1 notifies
-    fr: alertmanager-1 notifie
+  - en: What alertmanager-1 does
+    fr: Ce que fait alertmanager-1
   - en: alertmanager-1 notified the webhook {{elapsed}} after the app stopped. It does not know about the silence.
     fr: alertmanager-1 a notifié le webhook {{elapsed}} après l'arrêt de l'app. Il ne connaît pas le silence.
   - en: alertmanager-1 has a silence for AppDown. Press “Try this step again”, and create the silence on alertmanager-2 only.
     fr: alertmanager-1 a un silence pour AppDown. Cliquez sur « Recommencer cette étape » et créez le silence sur alertmanager-2 seulement.
   - en: alertmanager-1 sent no notification about the app.
     fr: alertmanager-1 n'a envoyé aucune notification sur l'app.
-  - en: alertmanager-2 stays quiet
-    fr: alertmanager-2 se tait
-  - en: alertmanager-2 sent nothing, because it has the silence.
-    fr: alertmanager-2 n'a rien envoyé, car il a le silence.
   - en: alertmanager-2 has no active silence for AppDown. Press “Try this step again”, and create the silence before you stop app.
     fr: alertmanager-2 n'a pas de silence actif pour AppDown. Cliquez sur « Recommencer cette étape » et créez le silence avant d'arrêter app.
   - en: Only alertmanager-2 should have the silence.
@@ -75,14 +71,14 @@ texts:
     fr: Rétablir la liaison
   - en: The silence is on one side, and the other side has already notified. Right-click the cut link and choose *Restore*. What does each side learn from the other?
     fr: Le silence est d'un côté, et l'autre a déjà notifié. Faites un clic droit sur la liaison coupée et choisissez *Rétablir*. Qu'apprend chaque côté de l'autre ?
-  - en: Both have the silence
-    fr: Les deux ont le silence
+  - en: What alertmanager-1 learns
+    fr: Ce qu'apprend alertmanager-1
   - en: alertmanager-1 received the silence {{elapsed}} after you restored the link. It has the same ID on both sides. On a real network it can arrive seconds later, because TCP waits before it tries again.
     fr: alertmanager-1 a reçu le silence {{elapsed}} après le rétablissement de la liaison. Il a le même ID des deux côtés. Sur un vrai réseau, il peut arriver quelques secondes plus tard, car TCP attend avant de réessayer.
   - en: alertmanager-1 has not received the silence. Restore the link in both directions.
     fr: alertmanager-1 n'a pas reçu le silence. Rétablissez la liaison dans les deux sens.
-  - en: No further notification
-    fr: Aucune autre notification
+  - en: What the webhook receives
+    fr: Ce que reçoit le webhook
   - en: The notification that was sent is neither repeated nor taken back.
     fr: La notification envoyée n'est ni répétée ni retirée.
   - en: The webhook received another notification.
@@ -91,8 +87,6 @@ texts:
     fr: Relancer l'app
   - en: Start **app**. Watch the webhook for {{two_ticks}}. Does it learn that the app is back?
     fr: Démarrez **app**. Observez le webhook pendant {{two_ticks}}. Apprend-il que l'app est revenue ?
-  - en: No “resolved” notification
-    fr: Pas de notification « resolved »
   - en: Nothing came. A silence also holds back the “resolved” notification.
     fr: Rien n'est arrivé. Un silence retient aussi la notification « resolved ».
   - en: The webhook received “resolved”, because the silence had already ended. Press “Try this step again”, and leave the silence as it is.
@@ -103,8 +97,6 @@ texts:
     fr: Terminer le silence
   - en: Open the page *Silences* of either Alertmanager and expire the silence. Watch the webhook.
     fr: Ouvrez la page *Silences* d'un des deux Alertmanagers et terminez le silence. Observez le webhook.
-  - en: “Resolved” arrives late
-    fr: « Resolved » arrive en retard
   - en: “Resolved” came {{elapsed}} after the silence ended. Prometheus resends a resolved alert for 15 minutes, so it was still in time.
     fr: « Resolved » est arrivé {{elapsed}} après la fin du silence. Prometheus renvoie une alerte résolue pendant 15 minutes, c'était donc encore à temps.
   - en: The app is stopped, so its alert is still firing. Start it.
@@ -130,13 +122,13 @@ texts:
   - en: Right. If you silence an alert after its notification was sent, close the incident yourself.
     fr: Exact. Si vous mettez sous silence une alerte déjà notifiée, fermez l'incident vous-même.
   - en: |-
-      A silence that is created during a split exists on one side only. After the split, the latest edit wins on both sides.
+      A silence that is created during a split exists on one side only, so the other side still notifies. When the link is restored, both sides have the silence.
 
-      So before you extend somebody's silence, check whether it was expired on the other side.
+      A silence also holds back “resolved”. If it ends more than 15 minutes after the alert, “resolved” never arrives. Close such an incident yourself.
     fr: |-
-      Un silence créé pendant une coupure n'existe que d'un côté. Après la coupure, la dernière modification l'emporte des deux côtés.
+      Un silence créé pendant une coupure n'existe que d'un côté, l'autre côté notifie donc toujours. Quand le lien est rétabli, les deux côtés ont le silence.
 
-      Avant de prolonger le silence de quelqu'un, vérifiez donc s'il a été terminé de l'autre côté.
+      Un silence retient aussi « resolved ». S'il finit plus de 15 minutes après l'alerte, « resolved » n'arrive jamais. Fermez vous-même un tel incident.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
   - en: alertmanager-2 is not running, so its silence makes no difference. Press “Try this step again”.
@@ -149,6 +141,10 @@ texts:
     fr: prometheus-1 envoie ses alertes aux deux Alertmanagers.
   - en: alertmanager-2 has not received the alert. Press “Try this step again”, and check that its link to prometheus-1 is not cut.
     fr: alertmanager-2 n'a pas reçu l'alerte. Cliquez sur « Recommencer cette étape » et vérifiez que sa liaison avec prometheus-1 n'est pas coupée.
+  - en: What alertmanager-2 does
+    fr: Ce que fait alertmanager-2
+  - en: alertmanager-2 sent nothing, because it has the silence. The silence could not cross the cut link, so it does not hold back alertmanager-1.
+    fr: alertmanager-2 n'a rien envoyé, car il a le silence. Le silence n'a pas pu franchir le lien coupé, il ne retient donc pas alertmanager-1.
   - en: “Resolved” came too late, because the app was stopped. Press “Try this step again” and leave the app running.
     fr: « Resolved » est arrivé trop tard, car l'application était arrêtée. Cliquez sur « Recommencer cette étape » et laissez tourner l'application.
   - en: No “resolved” notification came. It comes only if all silences for AppDown end within 15 minutes after the alert. Press “Try this step again”.

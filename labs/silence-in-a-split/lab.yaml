@@ -6,7 +6,7 @@ level: intermediate
 minutes: 9
 objectives:
   - Predict what a silence does while the cluster is split, and after that
-  - Know that a silence also holds back the “resolved” notification
+  - Know what a silence does when its alert is resolved
 runtimes: [loopback, simulated]
 seed: 42
 picture: [silences, phone]
@@ -63,7 +63,7 @@ ready:
 narration:
   - on: {kind: silence.created, at: alertmanager-2}
     when: {am.cluster: {at: alertmanager-2, members: 1}}
-    say: alertmanager-2 has the silence, but cannot pass it on. The link to its peer is cut.
+    say: alertmanager-2 has a new silence. The link to its peer is cut.
   - on: {kind: silence.merged, at: alertmanager-1}
     say: alertmanager-1 has received the silence from its peer.
 
@@ -130,7 +130,7 @@ steps:
       - run_until: {check: c2b}
     checks:
       - id: c2
-        title: alertmanager-1 notifies
+        title: What alertmanager-1 does
         points: 10
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}, from: alertmanager-1}
         eventually: {within: {workshop: 130s, classroom: 12s}}
@@ -156,7 +156,7 @@ steps:
         fail:
           - say: alertmanager-2 has not received the alert. Press “Try this step again”, and check that its link to prometheus-1 is not cut.
       - id: c2b
-        title: alertmanager-2 stays quiet
+        title: What alertmanager-2 does
         points: 10
         any:
           - notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}, from: alertmanager-2}
@@ -164,7 +164,7 @@ steps:
           - am.silence: {at: alertmanager-1, covers: *appDown, state: active}
           - node: {name: alertmanager-2, state: away}
         never: {until: {workshop: 90s, classroom: 10s}}
-        pass: alertmanager-2 sent nothing, because it has the silence.
+        pass: alertmanager-2 sent nothing, because it has the silence. The silence could not cross the cut link, so it does not hold back alertmanager-1.
         fail:
           - when: {node: {name: alertmanager-2, state: away}}
             say: alertmanager-2 is not running, so its silence makes no difference. Press “Try this step again”.
@@ -192,7 +192,7 @@ steps:
       - run_until: {check: c4}
     checks:
       - id: c3
-        title: Both have the silence
+        title: What alertmanager-1 learns
         points: 20
         am.silence: {at: alertmanager-1, covers: *appDown, state: active, equal_on: [alertmanager-1, alertmanager-2]}
         eventually: {within: {workshop: 20s, classroom: 8s}}
@@ -200,7 +200,7 @@ steps:
         fail:
           - say: alertmanager-1 has not received the silence. Restore the link in both directions.
       - id: c4
-        title: No further notification
+        title: What the webhook receives
         points: 5
         any:
           - notification: {receiver: webhook}
@@ -226,7 +226,7 @@ steps:
       - run_until: {check: c5}
     checks:
       - id: c5
-        title: No “resolved” notification
+        title: What the webhook receives
         points: 20
         any:
           - notification: {receiver: webhook, status: resolved}
@@ -258,7 +258,7 @@ steps:
       - run_until: {check: c6}
     checks:
       - id: c6
-        title: “Resolved” arrives late
+        title: What the webhook receives
         points: 10
         notification: {receiver: webhook, status: resolved, match: {instance: "app:8080"}}
         eventually: {within: {workshop: 130s, classroom: 14s}}
@@ -301,7 +301,7 @@ steps:
 
 finish:
   text: |-
-    A silence that is created during a split exists on one side only. After the split, the latest edit wins on both sides.
+    A silence that is created during a split exists on one side only, so the other side still notifies. When the link is restored, both sides have the silence.
 
-    So before you extend somebody's silence, check whether it was expired on the other side.
+    A silence also holds back “resolved”. If it ends more than 15 minutes after the alert, “resolved” never arrives. Close such an incident yourself.
 grading: {pass: 70}

@@ -5,16 +5,16 @@ texts:
     de: Eine Silence für alle Alertmanager
   - en: Create and expire a silence on any Alertmanager of a cluster
     de: Auf jedem Alertmanager eines Clusters eine Silence anlegen und beenden
-  - en: See how Alertmanagers share silences by gossip, without Prometheus
-    de: Sehen, wie Alertmanager ihre Silences per Gossip teilen, ganz ohne Prometheus
+  - en: See how Alertmanagers share their silences
+    de: Sehen, wie Alertmanager ihre Silences teilen
   - en: alertmanager-1 is ready and has found its peer
     de: alertmanager-1 ist bereit und hat seinen Peer gefunden
   - en: alertmanager-2 is ready and has found its peer
     de: alertmanager-2 ist bereit und hat seinen Peer gefunden
   - en: The two Alertmanagers cannot reach each other, and this exercise needs both. Start them, and restore the link between them.
     de: Die beiden Alertmanager erreichen einander nicht, und diese Übung braucht beide. Starte sie und stelle die Verbindung zwischen ihnen wieder her.
-  - en: alertmanager-1 has the silence now. It came from alertmanager-2 by gossip.
-    de: alertmanager-1 hat die Silence jetzt auch. Sie kam per Gossip von alertmanager-2.
+  - en: alertmanager-1 has the silence now.
+    de: alertmanager-1 hat die Silence jetzt auch.
   - en: alertmanager-2 knows that the silence has expired. alertmanager-1 told it by gossip.
     de: alertmanager-2 weiß jetzt, dass die Silence beendet ist. Er hat es per Gossip von alertmanager-1 erfahren.
   - en: alertmanager-1 knows that the silence has expired. alertmanager-2 told it by gossip.
@@ -22,17 +22,13 @@ texts:
   - en: Create a silence on alertmanager-2
     de: Eine Silence auf alertmanager-2 anlegen
   - en: |-
-      You will work on a few servers tonight. Nobody should be paged for it.
+      An Alertmanager receives alerts from Prometheus and notifies the person on call. If it fails, nobody is notified. So there are two, and each can do the work alone.
 
-      Click **alertmanager-2** in the picture. Open *Silences* and click *New silence…* to open the form. It is already filled in and silences the alert `InstanceDown` for two hours. Click *Create*.
-
-      Then watch **alertmanager-1**. You change nothing there.
+      You will work on a few servers tonight, and nobody should be paged. Click **alertmanager-2** in the picture. Open *Silences* and click *New silence…* to open the form. It silences the alert `InstanceDown` for two hours. Click *Create*, then watch **alertmanager-1**.
     de: |-
-      Du arbeitest heute Nacht an ein paar Servern. Deswegen soll niemand geweckt werden.
+      Ein Alertmanager bekommt Alarme von Prometheus und benachrichtigt die Bereitschaft. Fällt er aus, wird niemand benachrichtigt. Darum gibt es zwei, und jeder kann die Arbeit allein tun.
 
-      Klick im Bild auf **alertmanager-2**. Öffne *Silences* und dort mit *Neue Silence…* das Formular. Es ist schon ausgefüllt und schaltet den Alarm `InstanceDown` für zwei Stunden stumm. Klick auf *Anlegen*.
-
-      Beobachte dann **alertmanager-1**. Dort änderst du nichts.
+      Du arbeitest heute Nacht an ein paar Servern, und niemand soll geweckt werden. Klick im Bild auf **alertmanager-2**. Öffne *Silences* und dort mit *Neue Silence…* das Formular. Es schaltet den Alarm `InstanceDown` für zwei Stunden stumm. Klick auf *Anlegen* und beobachte dann **alertmanager-1**.
   - en: alertmanager-2 has the silence
     de: alertmanager-2 hat die Silence
   - en: You created the silence on this Alertmanager.
@@ -49,12 +45,12 @@ texts:
     de: 'alertmanager-2 hat keine aktive Silence für alertname="InstanceDown".'
   - en: alertmanager-1 has it, too
     de: alertmanager-1 hat sie auch
-  - en: alertmanager-1 received the silence by gossip. Both copies have the same ID.
-    de: alertmanager-1 hat die Silence per Gossip bekommen. Beide Kopien haben dieselbe ID.
+  - en: alertmanager-1 received the silence. Both copies have the same ID.
+    de: alertmanager-1 hat die Silence bekommen. Beide Kopien haben dieselbe ID.
   - en: alertmanager-1 has not received the silence. Press “Try this step again”.
     de: alertmanager-1 hat die Silence nicht bekommen. Klick auf „Schritt wiederholen“.
-  - en: alertmanager-2 is sending the silence to alertmanager-1 by gossip. Press “Continue” to let it arrive.
-    de: alertmanager-2 schickt die Silence gerade per Gossip an alertmanager-1. Klick auf „Weiter“, damit sie ankommt.
+  - en: A packet is on its way. Look at it in the picture, then press “Continue” to let it arrive.
+    de: Ein Paket ist unterwegs. Sieh es dir im Bild an und klick dann auf „Weiter“, damit es ankommt.
   - en: Click the card of **alertmanager-2**. Its panel opens, and *Silences* is one of the pages.
     de: Klick auf die Karte von **alertmanager-2**. Daneben öffnet sich eine Ansicht mit der Seite *Silences*.
   - en: 'Use one matcher only: `alertname="InstanceDown"`. The silence has to start now.'

@@ -5,16 +5,16 @@ texts:
     fr: Un silence pour tous les Alertmanagers
   - en: Create and expire a silence on any Alertmanager of a cluster
     fr: Créer et terminer un silence sur n'importe quel Alertmanager d'un cluster
-  - en: See how Alertmanagers share silences by gossip, without Prometheus
-    fr: Voir comment les Alertmanagers partagent leurs silences par gossip, sans Prometheus
+  - en: See how Alertmanagers share their silences
+    fr: Voir comment les Alertmanagers partagent leurs silences
   - en: alertmanager-1 is ready and has found its peer
     fr: alertmanager-1 soit prêt et ait trouvé son pair
   - en: alertmanager-2 is ready and has found its peer
     fr: alertmanager-2 soit prêt et ait trouvé son pair
   - en: The two Alertmanagers cannot reach each other, and this exercise needs both. Start them, and restore the link between them.
     fr: Les deux Alertmanagers ne peuvent pas se joindre, et cet exercice a besoin des deux. Démarrez-les et rétablissez la liaison entre eux.
-  - en: alertmanager-1 has the silence now. It came from alertmanager-2 by gossip.
-    fr: alertmanager-1 a maintenant le silence. Il l'a reçu d'alertmanager-2 par gossip.
+  - en: alertmanager-1 has the silence now.
+    fr: alertmanager-1 a maintenant le silence.
   - en: alertmanager-2 knows that the silence has expired. alertmanager-1 told it by gossip.
     fr: alertmanager-2 sait que le silence est terminé. Il l'a appris d'alertmanager-1 par gossip.
   - en: alertmanager-1 knows that the silence has expired. alertmanager-2 told it by gossip.
@@ -22,17 +22,13 @@ texts:
   - en: Create a silence on alertmanager-2
     fr: Créer un silence sur alertmanager-2
   - en: |-
-      You will work on a few servers tonight. Nobody should be paged for it.
+      An Alertmanager receives alerts from Prometheus and notifies the person on call. If it fails, nobody is notified. So there are two, and each can do the work alone.
 
-      Click **alertmanager-2** in the picture. Open *Silences* and click *New silence…* to open the form. It is already filled in and silences the alert `InstanceDown` for two hours. Click *Create*.
-
-      Then watch **alertmanager-1**. You change nothing there.
+      You will work on a few servers tonight, and nobody should be paged. Click **alertmanager-2** in the picture. Open *Silences* and click *New silence…* to open the form. It silences the alert `InstanceDown` for two hours. Click *Create*, then watch **alertmanager-1**.
     fr: |-
-      Cette nuit, vous allez intervenir sur quelques serveurs. Personne ne doit être réveillé pour cela.
+      Un Alertmanager reçoit les alertes de Prometheus et notifie l'astreinte. S'il tombe en panne, personne n'est notifié. Il y en a donc deux, et chacun peut faire le travail seul.
 
-      Cliquez sur **alertmanager-2** dans l'image. Ouvrez *Silences* et cliquez sur *Nouveau silence…* pour ouvrir le formulaire. Il est déjà rempli et met l'alerte `InstanceDown` sous silence pendant deux heures. Cliquez sur *Créer*.
-
-      Observez ensuite **alertmanager-1**. Vous n'y changez rien.
+      Cette nuit, vous intervenez sur quelques serveurs, et personne ne doit être réveillé. Cliquez sur **alertmanager-2** dans l'image. Ouvrez *Silences* et cliquez sur *Nouveau silence…* pour ouvrir le formulaire. Il met l'alerte `InstanceDown` sous silence pendant deux heures. Cliquez sur *Créer*, puis observez **alertmanager-1**.
   - en: alertmanager-2 has the silence
     fr: alertmanager-2 a le silence
   - en: You created the silence on this Alertmanager.
@@ -49,12 +45,12 @@ texts:
     fr: 'alertmanager-2 n''a aucun silence actif pour alertname="InstanceDown".'
   - en: alertmanager-1 has it, too
     fr: alertmanager-1 l'a aussi
-  - en: alertmanager-1 received the silence by gossip. Both copies have the same ID.
-    fr: alertmanager-1 a reçu le silence par gossip. Les deux copies ont le même identifiant.
+  - en: alertmanager-1 received the silence. Both copies have the same ID.
+    fr: alertmanager-1 a reçu le silence. Les deux copies ont le même ID.
   - en: alertmanager-1 has not received the silence. Press “Try this step again”.
     fr: alertmanager-1 n'a pas reçu le silence. Cliquez sur « Recommencer cette étape ».
-  - en: alertmanager-2 is sending the silence to alertmanager-1 by gossip. Press “Continue” to let it arrive.
-    fr: alertmanager-2 envoie le silence à alertmanager-1 par gossip. Cliquez sur « Continuer » pour le laisser arriver.
+  - en: A packet is on its way. Look at it in the picture, then press “Continue” to let it arrive.
+    fr: Un paquet est en route. Regardez-le dans l'image, puis cliquez sur « Continuer » pour le laisser arriver.
   - en: Click the card of **alertmanager-2**. Its panel opens, and *Silences* is one of the pages.
     fr: Cliquez sur la carte d'**alertmanager-2**. Son panneau s'ouvre, et *Silences* est l'une de ses pages.
   - en: 'Use one matcher only: `alertname="InstanceDown"`. The silence has to start now.'

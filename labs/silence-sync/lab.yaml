@@ -6,7 +6,7 @@ level: beginner
 minutes: 5
 objectives:
   - Create and expire a silence on any Alertmanager of a cluster
-  - See how Alertmanagers share silences by gossip, without Prometheus
+  - See how Alertmanagers share their silences
 runtimes: [loopback, simulated]
 seed: 42
 picture: [silences]
@@ -54,7 +54,7 @@ invariants:
 
 narration:
   - on: {kind: silence.merged, at: alertmanager-1, match: {state: active}}
-    say: alertmanager-1 has the silence now. It came from alertmanager-2 by gossip.
+    say: alertmanager-1 has the silence now.
   - on: {kind: silence.merged, at: alertmanager-2, match: {state: expired}}
     when: {event: {kind: silence.expired, at: alertmanager-1, by: api}}
     say: alertmanager-2 knows that the silence has expired. alertmanager-1 told it by gossip.
@@ -66,11 +66,9 @@ steps:
   - id: create
     title: Create a silence on alertmanager-2
     text: |-
-      You will work on a few servers tonight. Nobody should be paged for it.
+      An Alertmanager receives alerts from Prometheus and notifies the person on call. If it fails, nobody is notified. So there are two, and each can do the work alone.
 
-      Click **alertmanager-2** in the picture. Open *Silences* and click *New silence…* to open the form. It is already filled in and silences the alert `InstanceDown` for two hours. Click *Create*.
-
-      Then watch **alertmanager-1**. You change nothing there.
+      You will work on a few servers tonight, and nobody should be paged. Click **alertmanager-2** in the picture. Open *Silences* and click *New silence…* to open the form. It silences the alert `InstanceDown` for two hours. Click *Create*, then watch **alertmanager-1**.
     kind: do
     production: >-
       amtool --alertmanager.url=http://127.0.0.1:9094 silence add alertname=InstanceDown --duration=2h --comment="planned work"
@@ -99,13 +97,13 @@ steps:
         points: 25
         am.silence: {at: alertmanager-1, match: {alertname: InstanceDown}, state: active, origin: alertmanager-2, equal_on: [alertmanager-1, alertmanager-2]}
         eventually: {within: 5s}
-        pass: alertmanager-1 received the silence by gossip. Both copies have the same ID.
+        pass: alertmanager-1 received the silence. Both copies have the same ID.
         fail:
           - say: alertmanager-1 has not received the silence. Press “Try this step again”.
     pauses:
       - on: {kind: gossip.send, at: alertmanager-2, to: alertmanager-1, match: {message: silence}}
         when: {event: {kind: silence.created, at: alertmanager-2}}
-        say: alertmanager-2 is sending the silence to alertmanager-1 by gossip. Press “Continue” to let it arrive.
+        say: A packet is on its way. Look at it in the picture, then press “Continue” to let it arrive.
     hints:
       - {after: 60s, say: "Click the card of **alertmanager-2**. Its panel opens, and *Silences* is one of the pages."}
       - {after: 2 attempts, say: "Use one matcher only: `alertname=\"InstanceDown\"`. The silence has to start now.", cost: 5}

@@ -1,20 +1,20 @@
 language: de
 made_by: model
 texts:
-  - en: Two halves, two notifications
-    de: Zwei Hälften, zwei Benachrichtigungen
-  - en: Tell from the time between two notifications whether a split was noticed
-    de: Am Abstand zweier Benachrichtigungen erkennen, ob die Trennung bemerkt wurde
-  - en: Explain why a third Alertmanager would not prevent the duplicate
-    de: Erklären, warum ein dritter Alertmanager das Duplikat nicht verhindern würde
+  - en: A cluster in two halves
+    de: Ein Cluster in zwei Hälften
+  - en: Tell from the notifications whether a split was noticed
+    de: An den Benachrichtigungen erkennen, ob eine Trennung bemerkt wurde
+  - en: Explain what a third Alertmanager would change
+    de: Erklären, was ein dritter Alertmanager ändern würde
   - en: both Alertmanagers see each other and are ready
     de: beide Alertmanager sehen einander und sind bereit
   - en: prometheus-1 can scrape both apps
     de: prometheus-1 kann beide Apps scrapen
   - en: The link is cut. Each Alertmanager still believes that its peer is there.
     de: Die Verbindung ist getrennt. Jeder Alertmanager glaubt noch, dass sein Peer da ist.
-  - en: An Alertmanager has given up on its peer. It now takes position 0 and notifies without waiting.
-    de: Ein Alertmanager hat seinen Peer aufgegeben. Er hat jetzt Position 0 und benachrichtigt, ohne zu warten.
+  - en: An Alertmanager has given up on its peer.
+    de: Ein Alertmanager hat seinen Peer aufgegeben.
   - en: The Alertmanagers have found each other again. They exchange their silences and notification logs.
     de: Die Alertmanager haben einander wiedergefunden. Sie gleichen ihre Silences und Benachrichtigungsprotokolle ab.
   - en: Predict
@@ -41,8 +41,6 @@ texts:
     de: Verbindung trennen, dann eine App stoppen
   - en: Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. The lab then pauses, so that you can act before the Alertmanagers notice. Stop **app-1** and press *Continue*.
     de: Klicke mit rechts auf die Verbindung zwischen **alertmanager-1** und **alertmanager-2** und wähle *Trennen*. Das Lab hält dann an, damit du handeln kannst, bevor die Alertmanager etwas merken. Stoppe **app-1** und drücke *Weiter*.
-  - en: Two notifications, {{turn}} apart
-    de: Zwei Benachrichtigungen im Abstand von {{turn}}
   - en: The second notification came {{apart}} after the first. Its sender had waited {{turn}} and found no entry from its peer in the notification log.
     de: Die zweite Benachrichtigung kam {{apart}} nach der ersten. Ihr Absender hatte {{turn}} gewartet und im Benachrichtigungsprotokoll keinen Eintrag seines Peers gefunden.
   - en: The link between the Alertmanagers is not cut, so only one of them notifies. Press “Try this step again” and cut the link first.
@@ -55,6 +53,8 @@ texts:
     de: Du kannst auch mit rechts auf **alertmanager-1** klicken. Das Menü enthält seine Verbindungen.
   - en: The link is cut, and neither Alertmanager has noticed yet. Stop app-1 now, then press “Continue”.
     de: Die Verbindung ist getrennt, und noch hat es kein Alertmanager gemerkt. Stoppe jetzt app-1 und drücke dann „Weiter“.
+  - en: What the webhook receives
+    de: Was der Webhook bekommt
   - en: Wait until they notice
     de: Warten, bis sie es merken
   - en: 'Leave everything as it is. The Alertmanagers keep checking on each other. Wait until each of them sees only one member: itself.'
@@ -71,8 +71,6 @@ texts:
     de: Die andere App stoppen
   - en: The link is still cut, but now both Alertmanagers know it. Stop **app-2** and compare when the notifications arrive.
     de: Die Verbindung ist noch getrennt, aber jetzt wissen es beide Alertmanager. Stoppe **app-2** und vergleiche, wann die Benachrichtigungen ankommen.
-  - en: Two notifications at once
-    de: Zwei Benachrichtigungen gleichzeitig
   - en: This time they came only {{apart}} apart. Each Alertmanager considered itself alone, so neither waited.
     de: Diesmal lagen nur {{apart}} dazwischen. Jeder Alertmanager hielt sich für allein, deshalb hat keiner gewartet.
   - en: 2 notifications about app-2 were expected, and the webhook received {{count}}. Press “Try this step again”.
@@ -87,8 +85,6 @@ texts:
     de: Beide Alertmanager sehen wieder zwei Mitglieder, {{elapsed}} nachdem du die Verbindung wiederhergestellt hast. In einem echten Netz kann das Sekunden länger dauern, weil TCP vor dem nächsten Versuch wartet.
   - en: The Alertmanagers do not see each other yet. Restore the link in both directions.
     de: Die Alertmanager sehen einander noch nicht. Stelle die Verbindung in beiden Richtungen wieder her.
-  - en: No further notification
-    de: Keine weitere Benachrichtigung
   - en: Nothing came, because these alerts have already been reported.
     de: Es kam nichts, weil diese Alarme schon gemeldet sind.
   - en: The webhook received another notification.
@@ -123,8 +119,8 @@ texts:
       Betreibe jeden Alertmanager dort, wo er deine Empfänger erreicht, und richte einen Alarm auf `alertmanager_cluster_members` ein.
   - en: Only one direction is cut
     de: Nur eine Richtung ist getrennt
-  - en: One notification about the app. alertmanager-1 can still tell alertmanager-2 what it has sent.
-    de: Eine Benachrichtigung über die App. alertmanager-1 kann alertmanager-2 noch mitteilen, was er gesendet hat.
+  - en: How many notifications does the webhook receive this time?
+    de: Wie viele Benachrichtigungen bekommt der Webhook diesmal?
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
   - en: You cut another link, or only one direction. Press “Try this step again”, and choose “Cut” on the link between the Alertmanagers.

@@ -1,20 +1,20 @@
 language: fr
 made_by: model
 texts:
-  - en: Two halves, two notifications
-    fr: Deux moitiés, deux notifications
-  - en: Tell from the time between two notifications whether a split was noticed
-    fr: Reconnaître à l'écart entre deux notifications si la coupure avait été remarquée
-  - en: Explain why a third Alertmanager would not prevent the duplicate
-    fr: Expliquer pourquoi un troisième Alertmanager n'éviterait pas le doublon
+  - en: A cluster in two halves
+    fr: Un cluster en deux moitiés
+  - en: Tell from the notifications whether a split was noticed
+    fr: Reconnaître aux notifications si une coupure a été remarquée
+  - en: Explain what a third Alertmanager would change
+    fr: Expliquer ce qu'un troisième Alertmanager changerait
   - en: both Alertmanagers see each other and are ready
     fr: les deux Alertmanagers se voient et sont prêts
   - en: prometheus-1 can scrape both apps
     fr: prometheus-1 peut collecter les deux apps
   - en: The link is cut. Each Alertmanager still believes that its peer is there.
     fr: La liaison est coupée. Chaque Alertmanager croit encore que son pair est là.
-  - en: An Alertmanager has given up on its peer. It now takes position 0 and notifies without waiting.
-    fr: Un Alertmanager a renoncé à son pair. Il passe en position 0 et notifie sans attendre.
+  - en: An Alertmanager has given up on its peer.
+    fr: Un Alertmanager a renoncé à son pair.
   - en: The Alertmanagers have found each other again. They exchange their silences and notification logs.
     fr: Les Alertmanagers se sont retrouvés. Ils échangent leurs silences et leurs journaux des notifications.
   - en: Predict
@@ -41,8 +41,6 @@ texts:
     fr: Couper la liaison, puis arrêter une app
   - en: Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. The lab then pauses, so that you can act before the Alertmanagers notice. Stop **app-1** and press *Continue*.
     fr: Faites un clic droit sur la liaison entre **alertmanager-1** et **alertmanager-2** et choisissez *Couper*. Le lab se met alors en pause, pour que vous puissiez agir avant que les Alertmanagers le remarquent. Arrêtez **app-1** et appuyez sur *Continuer*.
-  - en: Two notifications, {{turn}} apart
-    fr: Deux notifications à {{turn}} d'intervalle
   - en: The second notification came {{apart}} after the first. Its sender had waited {{turn}} and found no entry from its peer in the notification log.
     fr: La seconde notification est arrivée {{apart}} après la première. Son expéditeur avait attendu {{turn}} sans trouver d'entrée de son pair dans le journal des notifications.
   - en: The link between the Alertmanagers is not cut, so only one of them notifies. Press “Try this step again” and cut the link first.
@@ -55,6 +53,8 @@ texts:
     fr: Vous pouvez aussi faire un clic droit sur **alertmanager-1**. Son menu contient ses liaisons.
   - en: The link is cut, and neither Alertmanager has noticed yet. Stop app-1 now, then press “Continue”.
     fr: La liaison est coupée et aucun Alertmanager ne l'a encore remarqué. Arrêtez app-1 maintenant, puis appuyez sur « Continuer ».
+  - en: What the webhook receives
+    fr: Ce que reçoit le webhook
   - en: Wait until they notice
     fr: Attendre qu'ils le remarquent
   - en: 'Leave everything as it is. The Alertmanagers keep checking on each other. Wait until each of them sees only one member: itself.'
@@ -71,8 +71,6 @@ texts:
     fr: Arrêter l'autre app
   - en: The link is still cut, but now both Alertmanagers know it. Stop **app-2** and compare when the notifications arrive.
     fr: La liaison est toujours coupée, mais les deux Alertmanagers le savent maintenant. Arrêtez **app-2** et comparez l'heure d'arrivée des notifications.
-  - en: Two notifications at once
-    fr: Deux notifications en même temps
   - en: This time they came only {{apart}} apart. Each Alertmanager considered itself alone, so neither waited.
     fr: Cette fois, seulement {{apart}} les séparent. Chaque Alertmanager se croyait seul, aucun n'a donc attendu.
   - en: 2 notifications about app-2 were expected, and the webhook received {{count}}. Press “Try this step again”.
@@ -87,8 +85,6 @@ texts:
     fr: Les deux Alertmanagers voient de nouveau deux membres, {{elapsed}} après le rétablissement de la liaison. Sur un vrai réseau, cela peut prendre quelques secondes de plus, car TCP attend avant de réessayer.
   - en: The Alertmanagers do not see each other yet. Restore the link in both directions.
     fr: Les Alertmanagers ne se voient pas encore. Rétablissez la liaison dans les deux sens.
-  - en: No further notification
-    fr: Aucune autre notification
   - en: Nothing came, because these alerts have already been reported.
     fr: Rien n'est arrivé, car ces alertes ont déjà été notifiées.
   - en: The webhook received another notification.
@@ -123,8 +119,8 @@ texts:
       Placez chaque Alertmanager là où il peut joindre vos destinataires, et créez une alerte sur `alertmanager_cluster_members`.
   - en: Only one direction is cut
     fr: Un seul sens est coupé
-  - en: One notification about the app. alertmanager-1 can still tell alertmanager-2 what it has sent.
-    fr: Une notification sur l'app. alertmanager-1 peut encore dire à alertmanager-2 ce qu'il a envoyé.
+  - en: How many notifications does the webhook receive this time?
+    fr: Combien de notifications le webhook reçoit-il cette fois ?
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
   - en: You cut another link, or only one direction. Press “Try this step again”, and choose “Cut” on the link between the Alertmanagers.

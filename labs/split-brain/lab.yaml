@@ -1,12 +1,12 @@
 halab: 2
 id: split-brain
-title: Two halves, two notifications
+title: A cluster in two halves
 locale: en
 level: intermediate
 minutes: 9
 objectives:
-  - Tell from the time between two notifications whether a split was noticed
-  - Explain why a third Alertmanager would not prevent the duplicate
+  - Tell from the notifications whether a split was noticed
+  - Explain what a third Alertmanager would change
 runtimes: [loopback, simulated]
 seed: 42
 picture: [log, phone]
@@ -69,7 +69,7 @@ narration:
     say: The link is cut. Each Alertmanager still believes that its peer is there.
   - on: {kind: member.failed}
     when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
-    say: An Alertmanager has given up on its peer. It now takes position 0 and notifies without waiting.
+    say: An Alertmanager has given up on its peer.
   - on: {kind: member.joined}
     when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
     say: The Alertmanagers have found each other again. They exchange their silences and notification logs.
@@ -115,7 +115,7 @@ steps:
         say: The link is cut, and neither Alertmanager has noticed yet. Stop app-1 now, then press “Continue”.
     checks:
       - id: c1
-        title: Two notifications, {{turn}} apart
+        title: What the webhook receives
         points: 25
         notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}}
         count: {min: 2, max: 2, window: {workshop: [40s, 85s], classroom: [4s, 9s]}, apart: {min: {workshop: 14500ms, classroom: 2500ms}, max: {workshop: 15500ms, classroom: 3500ms}}}
@@ -163,7 +163,7 @@ steps:
       - run_until: {check: c3}
     checks:
       - id: c3
-        title: Two notifications at once
+        title: What the webhook receives
         points: 20
         notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}}
         count: {min: 2, max: 2, window: {workshop: [40s, 70s], classroom: [4s, 6s]}, apart: {min: 0s, max: 500ms}}
@@ -191,7 +191,7 @@ steps:
         fail:
           - say: The Alertmanagers do not see each other yet. Restore the link in both directions.
       - id: c5
-        title: No further notification
+        title: What the webhook receives
         points: 5
         any:
           - notification: {receiver: webhook, status: firing}
@@ -244,5 +244,5 @@ finish:
       do:
         - link: {from: alertmanager-2, to: alertmanager-1, cut: true}
         - stop: {node: app-1}
-      say: One notification about the app. alertmanager-1 can still tell alertmanager-2 what it has sent.
+      say: How many notifications does the webhook receive this time?
 grading: {pass: 70}

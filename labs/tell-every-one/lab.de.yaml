@@ -36,15 +36,15 @@ texts:
   - en: |-
       Click **app-1**, then **Stop**.
 
-      Watch which Alertmanager receives the alert. Then wait for the notification.
+      Watch where the alert goes. Then wait for the notification.
     de: |-
       Klick auf **app-1** und dann auf **Stoppen**.
 
-      Beobachte, welcher Alertmanager den Alarm bekommt. Warte dann auf die Benachrichtigung.
-  - en: Only one Alertmanager receives the alert
-    de: Nur ein Alertmanager bekommt den Alarm
-  - en: One Alertmanager received the alert, {{elapsed}} after the stop. The other one did not.
-    de: Ein Alertmanager bekam den Alarm {{elapsed}} nach dem Stopp. Der andere bekam ihn nicht.
+      Beobachte, wohin der Alarm geht. Warte dann auf die Benachrichtigung.
+  - en: Where the alert arrives
+    de: Wo der Alarm ankommt
+  - en: One Alertmanager received the alert, {{elapsed}} after the stop. The other one did not, because Alertmanagers do not pass alerts on.
+    de: Ein Alertmanager bekam den Alarm, {{elapsed}} nach dem Stopp. Der andere nicht, denn Alertmanager geben Alarme nicht weiter.
   - en: You stopped another app, and a later step needs it. Press “Try this step again” and stop app-1.
     de: Du hast eine andere App gestoppt, und ein späterer Schritt braucht sie. Klick auf „Schritt wiederholen“ und stopp app-1.
   - en: prometheus-1 already sends its alerts directly to an Alertmanager. That comes later. Press “Try this step again”.
@@ -82,33 +82,33 @@ texts:
   - en: Stop the second app
     de: Die zweite App stoppen
   - en: |-
-      A delay is not the worst that can happen. Click **app-2**, then **Stop**.
+      Now prepare a crash. Click **app-2**, then **Stop**.
 
-      Watch which Alertmanager receives the alert this time.
+      Watch where the new alert goes. The older alert about app-1 does not matter any more.
     de: |-
-      Eine Verzögerung ist nicht das Schlimmste, was passieren kann. Klick auf **app-2** und dann auf **Stoppen**.
+      Bereite jetzt einen Absturz vor. Klick auf **app-2** und dann auf **Stoppen**.
 
-      Beobachte, welcher Alertmanager den Alarm diesmal bekommt.
-  - en: Again only one Alertmanager has the alert
-    de: Wieder hat nur ein Alertmanager den Alarm
+      Beobachte, wohin der neue Alarm geht. Der ältere Alarm über app-1 spielt keine Rolle mehr.
+  - en: Where the new alert arrives
+    de: Wo der neue Alarm ankommt
   - en: Only {{holder}} has the alert about app-2.
     de: Nur {{holder}} hat den Alarm über app-2.
   - en: You stopped app-3, and a later step needs it. Press “Try this step again” and stop app-2.
     de: Du hast app-3 gestoppt, und ein späterer Schritt braucht sie. Klick auf „Schritt wiederholen“ und stopp app-2.
-  - en: Kill the Alertmanager with the alert
-    de: Den Alertmanager mit dem Alarm abschießen
+  - en: Kill an Alertmanager
+    de: Einen Alertmanager abschießen
   - en: |-
-      Click **{{holder}}**, then **Kill**. It is the only one that has the alert about app-2, and it has not notified the webhook yet.
+      Click **{{holder}}**, then **Kill**. It has the new alert about app-2, and has not notified the webhook yet. The other Alertmanager has at most the older alert about app-1.
 
-      The other Alertmanager keeps running. Watch how long the webhook waits.
+      Does the webhook still learn about app-2?
     de: |-
-      Klick auf **{{holder}}** und dann auf **Abschießen**. Nur er hat den Alarm über app-2, und er hat den Webhook noch nicht benachrichtigt.
+      Klick auf **{{holder}}** und dann auf **Abschießen**. Er hat den neuen Alarm über app-2 und hat den Webhook noch nicht benachrichtigt. Der andere Alertmanager hat höchstens den älteren Alarm über app-1.
 
-      Der andere Alertmanager läuft weiter. Beobachte, wie lange der Webhook wartet.
-  - en: The notification arrives much later
-    de: Die Benachrichtigung kommt viel später
-  - en: The notification arrived {{elapsed}} after the crash. {{from}} received the alert when prometheus-1 sent it again, as it does every {{repeated}}.
-    de: Die Benachrichtigung kam {{elapsed}} nach dem Absturz an. {{from}} bekam den Alarm, als prometheus-1 ihn wie alle {{repeated}} noch einmal schickte.
+      Erfährt der Webhook trotzdem von app-2?
+  - en: What the webhook receives
+    de: Was der Webhook bekommt
+  - en: "{{from}} notified {{elapsed}} after the crash. It had to wait until prometheus-1 sent the alert again, which happens every {{repeated}}."
+    de: "{{from}} benachrichtigte {{elapsed}} nach dem Absturz. Er musste warten, bis prometheus-1 den Alarm noch einmal schickte, was alle {{repeated}} geschieht."
   - en: You took away the Alertmanager without the alert. Press “Try this step again”, and kill the one that the step then names.
     de: Du hast den Alertmanager ohne den Alarm weggenommen. Klick auf „Schritt wiederholen“ und schieß den ab, den der Schritt dann nennt.
   - en: '{{holder}} had already notified the webhook. Press “Try this step again” and kill it before it does.'

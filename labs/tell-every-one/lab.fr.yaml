@@ -36,15 +36,15 @@ texts:
   - en: |-
       Click **app-1**, then **Stop**.
 
-      Watch which Alertmanager receives the alert. Then wait for the notification.
+      Watch where the alert goes. Then wait for the notification.
     fr: |-
       Cliquez sur **app-1**, puis sur **Arrêter**.
 
-      Observez quel Alertmanager reçoit l'alerte. Attendez ensuite la notification.
-  - en: Only one Alertmanager receives the alert
-    fr: Un seul Alertmanager reçoit l'alerte
-  - en: One Alertmanager received the alert, {{elapsed}} after the stop. The other one did not.
-    fr: Un Alertmanager a reçu l'alerte, {{elapsed}} après l'arrêt. L'autre ne l'a pas reçue.
+      Observez où va l'alerte. Attendez ensuite la notification.
+  - en: Where the alert arrives
+    fr: Où l'alerte arrive
+  - en: One Alertmanager received the alert, {{elapsed}} after the stop. The other one did not, because Alertmanagers do not pass alerts on.
+    fr: Un Alertmanager a reçu l'alerte, {{elapsed}} après l'arrêt. L'autre non, car les Alertmanagers ne se transmettent pas les alertes.
   - en: You stopped another app, and a later step needs it. Press “Try this step again” and stop app-1.
     fr: Vous avez arrêté une autre application, dont une étape suivante a besoin. Cliquez sur « Recommencer cette étape » et arrêtez app-1.
   - en: prometheus-1 already sends its alerts directly to an Alertmanager. That comes later. Press “Try this step again”.
@@ -82,33 +82,33 @@ texts:
   - en: Stop the second app
     fr: Arrêter la deuxième application
   - en: |-
-      A delay is not the worst that can happen. Click **app-2**, then **Stop**.
+      Now prepare a crash. Click **app-2**, then **Stop**.
 
-      Watch which Alertmanager receives the alert this time.
+      Watch where the new alert goes. The older alert about app-1 does not matter any more.
     fr: |-
-      Un retard n'est pas le pire qui puisse arriver. Cliquez sur **app-2**, puis sur **Arrêter**.
+      Préparez maintenant un plantage. Cliquez sur **app-2**, puis sur **Arrêter**.
 
-      Observez quel Alertmanager reçoit l'alerte cette fois.
-  - en: Again only one Alertmanager has the alert
-    fr: Encore un seul Alertmanager a l'alerte
+      Observez où va la nouvelle alerte. L'ancienne alerte sur app-1 ne compte plus.
+  - en: Where the new alert arrives
+    fr: Où la nouvelle alerte arrive
   - en: Only {{holder}} has the alert about app-2.
     fr: Seul {{holder}} a l'alerte sur app-2.
   - en: You stopped app-3, and a later step needs it. Press “Try this step again” and stop app-2.
     fr: Vous avez arrêté app-3, dont une étape suivante a besoin. Cliquez sur « Recommencer cette étape » et arrêtez app-2.
-  - en: Kill the Alertmanager with the alert
-    fr: Tuer l'Alertmanager qui a l'alerte
+  - en: Kill an Alertmanager
+    fr: Tuer un Alertmanager
   - en: |-
-      Click **{{holder}}**, then **Kill**. It is the only one that has the alert about app-2, and it has not notified the webhook yet.
+      Click **{{holder}}**, then **Kill**. It has the new alert about app-2, and has not notified the webhook yet. The other Alertmanager has at most the older alert about app-1.
 
-      The other Alertmanager keeps running. Watch how long the webhook waits.
+      Does the webhook still learn about app-2?
     fr: |-
-      Cliquez sur **{{holder}}**, puis sur **Tuer**. C'est le seul qui ait l'alerte sur app-2, et il n'a pas encore notifié le webhook.
+      Cliquez sur **{{holder}}**, puis sur **Tuer**. Il a la nouvelle alerte sur app-2 et n'a pas encore notifié le webhook. L'autre Alertmanager a tout au plus l'ancienne alerte sur app-1.
 
-      L'autre Alertmanager continue de tourner. Observez combien de temps le webhook attend.
-  - en: The notification arrives much later
-    fr: La notification arrive bien plus tard
-  - en: The notification arrived {{elapsed}} after the crash. {{from}} received the alert when prometheus-1 sent it again, as it does every {{repeated}}.
-    fr: La notification est arrivée {{elapsed}} après le plantage. {{from}} a reçu l'alerte quand prometheus-1 l'a renvoyée, comme toutes les {{repeated}}.
+      Le webhook apprend-il quand même la panne d'app-2 ?
+  - en: What the webhook receives
+    fr: Ce que reçoit le webhook
+  - en: "{{from}} notified {{elapsed}} after the crash. It had to wait until prometheus-1 sent the alert again, which happens every {{repeated}}."
+    fr: "{{from}} a notifié {{elapsed}} après le plantage. Il a dû attendre que prometheus-1 renvoie l'alerte, ce qui arrive toutes les {{repeated}}."
   - en: You took away the Alertmanager without the alert. Press “Try this step again”, and kill the one that the step then names.
     fr: Vous avez retiré l'Alertmanager qui n'a pas l'alerte. Cliquez sur « Recommencer cette étape » et tuez celui que l'étape nomme alors.
   - en: '{{holder}} had already notified the webhook. Press “Try this step again” and kill it before it does.'

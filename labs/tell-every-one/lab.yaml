@@ -92,7 +92,7 @@ steps:
     text: |-
       Click **app-1**, then **Stop**.
 
-      Watch which Alertmanager receives the alert. Then wait for the notification.
+      Watch where the alert goes. Then wait for the notification.
     kind: do
     production: systemctl stop app
     anchor: {kind: node.stopped, at: app-1}
@@ -102,12 +102,12 @@ steps:
       - run_until: {check: c2}
     checks:
       - id: c1
-        title: Only one Alertmanager receives the alert
+        title: Where the alert arrives
         points: 10
         event: {kind: alert.received, match: {instance: "app-1:8080"}}
         count: {min: 1, max: 1, window: {workshop: [0s, 55s], classroom: [0s, 10s]}}
         tolerance: 2s
-        pass: One Alertmanager received the alert, {{elapsed}} after the stop. The other one did not.
+        pass: One Alertmanager received the alert, {{elapsed}} after the stop. The other one did not, because Alertmanagers do not pass alerts on.
         fail:
           - when: {any: [{node: {name: app-2, state: stopped}}, {node: {name: app-3, state: stopped}}]}
             say: You stopped another app, and a later step needs it. Press “Try this step again” and stop app-1.
@@ -158,9 +158,9 @@ steps:
   - id: second
     title: Stop the second app
     text: |-
-      A delay is not the worst that can happen. Click **app-2**, then **Stop**.
+      Now prepare a crash. Click **app-2**, then **Stop**.
 
-      Watch which Alertmanager receives the alert this time.
+      Watch where the new alert goes. The older alert about app-1 does not matter any more.
     kind: do
     anchor: {kind: node.stopped, at: app-2}
     solve:
@@ -168,7 +168,7 @@ steps:
       - run_until: {check: h1}
     checks:
       - id: h1
-        title: Again only one Alertmanager has the alert
+        title: Where the new alert arrives
         points: 5
         am.alert: {at: [alertmanager-1, alertmanager-2], match: {instance: "app-2:8080"}, exactly: 1}
         eventually: {within: {workshop: 30s, classroom: 2s}}
@@ -180,11 +180,11 @@ steps:
           - say: Exactly one Alertmanager should have received the alert. Press “Try this step again”.
 
   - id: crash
-    title: Kill the Alertmanager with the alert
+    title: Kill an Alertmanager
     text: |-
-      Click **{{holder}}**, then **Kill**. It is the only one that has the alert about app-2, and it has not notified the webhook yet.
+      Click **{{holder}}**, then **Kill**. It has the new alert about app-2, and has not notified the webhook yet. The other Alertmanager has at most the older alert about app-1.
 
-      The other Alertmanager keeps running. Watch how long the webhook waits.
+      Does the webhook still learn about app-2?
     kind: do
     production: systemctl kill -s KILL prometheus-alertmanager && systemctl stop prometheus-alertmanager
     anchor: {kind: node.stopped, at: holder} # a kill, too
@@ -193,12 +193,12 @@ steps:
       - run_until: {check: c3}
     checks:
       - id: c3
-        title: The notification arrives much later
+        title: What the webhook receives
         points: 10
         notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}}
         eventually: {within: {workshop: 80s, classroom: 17s}}
         tolerance: 2s
-        pass: The notification arrived {{elapsed}} after the crash. {{from}} received the alert when prometheus-1 sent it again, as it does every {{repeated}}.
+        pass: "{{from}} notified {{elapsed}} after the crash. It had to wait until prometheus-1 sent the alert again, which happens every {{repeated}}."
         fail:
           - when:
               all:

@@ -5,26 +5,26 @@ texts:
     de: Drei Arten, einen Alertmanager zu verlieren
   - en: Tell from its notifications whether an Alertmanager was stopped, killed or paused
     de: An den Benachrichtigungen erkennen, ob ein Alertmanager gestoppt, abgeschossen oder angehalten wurde
-  - en: Know why a proper stop causes no delay, and why a paused server sends a duplicate
-    de: Wissen, warum ein ordentlicher Stopp nichts verzögert und ein angehaltener Server doppelt benachrichtigt
+  - en: Know what each of the three does to a notification that is due
+    de: Wissen, was jeder der drei Fälle mit einer fälligen Benachrichtigung macht
   - en: both Alertmanagers are ready
     de: beide Alertmanager sind bereit
   - en: prometheus-1 has scraped all three apps
     de: prometheus-1 hat alle drei Apps gescrapt
   - en: alertmanager-1 has left the cluster properly. alertmanager-2 moves to position 0 at once.
     de: alertmanager-1 hat den Cluster ordentlich verlassen. alertmanager-2 rückt sofort auf Position 0 vor.
-  - en: alertmanager-1 has crashed. alertmanager-2 does not know it yet and stays at position 1.
-    de: alertmanager-1 ist abgestürzt. alertmanager-2 weiß das noch nicht und bleibt auf Position 1.
-  - en: alertmanager-1 is frozen. alertmanager-2 does not know it yet and stays at position 1.
-    de: alertmanager-1 ist eingefroren. alertmanager-2 weiß das noch nicht und bleibt auf Position 1.
+  - en: alertmanager-1 has crashed. Watch alertmanager-2.
+    de: alertmanager-1 ist abgestürzt. Beobachte alertmanager-2.
+  - en: alertmanager-1 is frozen. Watch alertmanager-2.
+    de: alertmanager-1 ist eingefroren. Beobachte alertmanager-2.
   - en: alertmanager-2 has noticed that alertmanager-1 does not answer. It moves to position 0.
     de: alertmanager-2 hat bemerkt, dass alertmanager-1 nicht antwortet. Er rückt auf Position 0 vor.
   - en: alertmanager-1 continues where it stopped. It does not know yet that the webhook has been notified.
     de: alertmanager-1 macht da weiter, wo er aufgehört hat. Er weiß noch nicht, dass der Webhook schon benachrichtigt ist.
   - en: Both Alertmanagers have notified the webhook about app-3.
     de: Beide Alertmanager haben den Webhook über app-3 benachrichtigt.
-  - en: alertmanager-1 is ready again. Now you can stop the next app.
-    de: alertmanager-1 ist wieder bereit. Jetzt kannst du die nächste App stoppen.
+  - en: alertmanager-1 is ready again.
+    de: alertmanager-1 ist wieder bereit.
   - en: Predict
     de: Vorhersagen
   - en: |-
@@ -85,10 +85,10 @@ texts:
       Klick auf **alertmanager-1** und dann auf **Stoppen**, bevor er den Webhook benachrichtigt.
 
       Ein Alertmanager, der gestoppt wird, sagt seinem Peer, dass er geht. Beobachte, wann die Benachrichtigung ankommt.
-  - en: One notification, without a delay
-    de: Eine Benachrichtigung, ohne Verzögerung
-  - en: alertmanager-2 notified the webhook {{elapsed}} after the stop. It did so as soon as its {{group_wait}} were over.
-    de: alertmanager-2 benachrichtigte den Webhook {{elapsed}} nach dem Stopp, sobald seine {{group_wait}} um waren.
+  - en: What the webhook receives
+    de: Was der Webhook bekommt
+  - en: One notification arrived, {{elapsed}} after the stop. alertmanager-2 had the alert, too, and sent it as soon as its {{group_wait}} were over.
+    de: Eine Benachrichtigung kam an, {{elapsed}} nach dem Stopp. alertmanager-2 hatte den Alarm auch und schickte sie, sobald seine {{group_wait}} um waren.
   - en: You killed alertmanager-1, and this step needs a proper stop. Press “Try this step again”, then “Stop”.
     de: Du hast alertmanager-1 abgeschossen, und dieser Schritt braucht einen ordentlichen Stopp. Klick auf „Schritt wiederholen“ und dann auf „Stoppen“.
   - en: You stopped alertmanager-2. It is at position 1, so nothing depended on it. Press “Try this step again”.
@@ -132,15 +132,13 @@ texts:
   - en: |-
       Click **alertmanager-1**, then **Kill**. Do it before it notifies the webhook.
 
-      This time it cannot tell its peer. **alertmanager-2** still expects it to notify first.
+      This time it cannot tell its peer. Watch when the notification arrives.
     de: |-
-      Klick auf **alertmanager-1** und dann auf **Abschießen**, bevor er den Webhook benachrichtigt.
+      Klick auf **alertmanager-1** und dann auf **Abschießen**. Tu es, bevor er den Webhook benachrichtigt.
 
-      Diesmal kann er seinem Peer nichts mehr sagen. **alertmanager-2** erwartet weiter, dass er zuerst benachrichtigt.
-  - en: One notification, but later
-    de: Eine Benachrichtigung, aber später
-  - en: alertmanager-2 notified the webhook {{elapsed}} after the crash. It waited {{turn}} longer, because it left the first turn to alertmanager-1.
-    de: alertmanager-2 benachrichtigte den Webhook {{elapsed}} nach dem Absturz. Er wartete {{turn}} länger, weil er alertmanager-1 den Vortritt ließ.
+      Diesmal kann er seinem Peer nichts sagen. Beobachte, wann die Benachrichtigung ankommt.
+  - en: One notification arrived, {{elapsed}} after the crash. alertmanager-2 sent it, because alertmanager-1 had not.
+    de: Eine Benachrichtigung kam an, {{elapsed}} nach dem Absturz. alertmanager-2 schickte sie, weil alertmanager-1 es nicht getan hatte.
   - en: You killed alertmanager-2. It is at position 1, so nothing depended on it. Press “Try this step again”.
     de: Du hast alertmanager-2 abgeschossen. Er steht auf Position 1, also hing nichts von ihm ab. Klick auf „Schritt wiederholen“.
   - en: You stopped alertmanager-1, so it told its peer that it leaves. Press “Try this step again”, then “Kill”.
@@ -201,16 +199,12 @@ texts:
     de: alertmanager-1 fortsetzen
   - en: Click **alertmanager-1**, then **Resume**. Watch the webhook.
     de: Klick auf **alertmanager-1** und dann auf **Fortsetzen**. Beobachte den Webhook.
-  - en: The webhook receives a duplicate
-    de: Der Webhook bekommt ein Duplikat
   - en: alertmanager-1 sent a duplicate as soon as it continued. It had not yet read that its peer had notified.
     de: alertmanager-1 schickte ein Duplikat, sobald er weiterlief. Er hatte noch nicht gelesen, dass sein Peer schon benachrichtigt hat.
   - en: alertmanager-1 sent nothing when it continued. That can happen after a long pause. Press “Try this step again” and resume it sooner.
     de: alertmanager-1 hat beim Fortsetzen nichts geschickt. Das kann nach einer langen Pause passieren. Klick auf „Schritt wiederholen“ und setz ihn früher fort.
-  - en: Why the crash caused a delay
-    de: Warum der Absturz Zeit kostete
-  - en: Compare the first two notifications. After the stop, alertmanager-2 notified as soon as its {{group_wait}} were over. After the crash it notified {{turn}} later.
-    de: Vergleiche die ersten beiden Benachrichtigungen. Nach dem Stopp benachrichtigte alertmanager-2, sobald seine {{group_wait}} um waren. Nach dem Absturz tat er es {{turn}} später.
+  - en: alertmanager-2 has notified the webhook. Resume alertmanager-1 now, then press “Continue”.
+    de: alertmanager-2 hat den Webhook benachrichtigt. Setz alertmanager-1 jetzt fort und klick dann auf „Weiter“.
   - en: Where the time went
     de: Wo die Zeit blieb
   - en: What did alertmanager-2 wait for after the crash?
@@ -225,8 +219,8 @@ texts:
     de: Bis dahin hatte niemand den Absturz bemerkt. Welche Position hatte alertmanager-2 in diesem Moment?
   - en: Only an Alertmanager that has just started waits for that. alertmanager-2 had been running all the time.
     de: Darauf wartet nur ein Alertmanager, der gerade gestartet ist. alertmanager-2 lief die ganze Zeit.
-  - en: Yes. Position 1 gives position 0 {{turn}} to send the notification. Then it sends the notification itself.
-    de: Ja. Position 1 gibt Position 0 {{turn}} Zeit für die Benachrichtigung. Dann schickt sie die Benachrichtigung selbst.
+  - en: Yes. alertmanager-2 did not know of the crash yet. So it waited {{turn}} for alertmanager-1 to notify, and only then sent the notification itself.
+    de: Ja. alertmanager-2 wusste noch nichts vom Absturz. Also wartete er {{turn}} darauf, dass alertmanager-1 benachrichtigt, und schickte die Benachrichtigung erst dann selbst.
   - en: Click the third and the fifth bar at the top of the window. They show both notifications again.
     de: Klick oben im Fenster auf den dritten und den fünften Balken. Sie zeigen beide Benachrichtigungen noch einmal.
   - en: |-
@@ -241,7 +235,17 @@ texts:
       - **Gestoppt**, etwa bei einem Upgrade: eine Benachrichtigung, pünktlich.
       - **Abgestürzt**, etwa wenn der Speicher ausgeht: eine Benachrichtigung, {{turn}} zu spät.
       - **Eingefroren**, etwa mit der virtuellen Maschine: eine späte Benachrichtigung und ein Duplikat, sobald er weiterläuft.
-  - en: alertmanager-2 has notified the webhook, and alertmanager-1 does not know it. Resume alertmanager-1 now, then press “Continue”.
-    de: alertmanager-2 hat den Webhook benachrichtigt, und alertmanager-1 weiß es nicht. Setze jetzt alertmanager-1 fort und klick dann auf „Weiter“.
   - en: alertmanager-1 is still paused. Resume it now, then press “Continue”.
     de: alertmanager-1 ist noch angehalten. Setze ihn jetzt fort und klick dann auf „Weiter“.
+  - en: Compare the stop and the crash
+    de: Stopp und Absturz vergleichen
+  - en: |-
+      Both times, alertmanager-2 first waited {{group_wait}} for further alerts.
+
+      - After the stop, it then notified at once.
+      - After the crash, it waited another {{turn}}.
+    de: |-
+      Beide Male wartete alertmanager-2 zuerst {{group_wait}} auf weitere Alarme.
+
+      - Nach dem Stopp benachrichtigte er dann sofort.
+      - Nach dem Absturz wartete er weitere {{turn}}.

@@ -5,26 +5,26 @@ texts:
     fr: Trois façons de perdre un Alertmanager
   - en: Tell from its notifications whether an Alertmanager was stopped, killed or paused
     fr: Reconnaître à ses notifications si un Alertmanager a été arrêté, tué ou suspendu
-  - en: Know why a proper stop causes no delay, and why a paused server sends a duplicate
-    fr: Savoir pourquoi un arrêt propre ne retarde rien et pourquoi un serveur suspendu envoie un doublon
+  - en: Know what each of the three does to a notification that is due
+    fr: Savoir ce que chacun des trois cas fait d'une notification à envoyer
   - en: both Alertmanagers are ready
     fr: les deux Alertmanagers soient prêts
   - en: prometheus-1 has scraped all three apps
     fr: prometheus-1 ait collecté les trois applications
   - en: alertmanager-1 has left the cluster properly. alertmanager-2 moves to position 0 at once.
     fr: alertmanager-1 a quitté le cluster proprement. alertmanager-2 passe aussitôt en position 0.
-  - en: alertmanager-1 has crashed. alertmanager-2 does not know it yet and stays at position 1.
-    fr: alertmanager-1 a planté. alertmanager-2 ne le sait pas encore et reste en position 1.
-  - en: alertmanager-1 is frozen. alertmanager-2 does not know it yet and stays at position 1.
-    fr: alertmanager-1 est figé. alertmanager-2 ne le sait pas encore et reste en position 1.
+  - en: alertmanager-1 has crashed. Watch alertmanager-2.
+    fr: alertmanager-1 a planté. Observez alertmanager-2.
+  - en: alertmanager-1 is frozen. Watch alertmanager-2.
+    fr: alertmanager-1 est gelé. Observez alertmanager-2.
   - en: alertmanager-2 has noticed that alertmanager-1 does not answer. It moves to position 0.
     fr: alertmanager-2 a remarqué qu'alertmanager-1 ne répond pas. Il passe en position 0.
   - en: alertmanager-1 continues where it stopped. It does not know yet that the webhook has been notified.
     fr: alertmanager-1 reprend là où il s'était arrêté. Il ne sait pas encore que le webhook a été notifié.
   - en: Both Alertmanagers have notified the webhook about app-3.
     fr: Les deux Alertmanagers ont notifié le webhook au sujet de app-3.
-  - en: alertmanager-1 is ready again. Now you can stop the next app.
-    fr: alertmanager-1 est de nouveau prêt. Vous pouvez maintenant arrêter l'application suivante.
+  - en: alertmanager-1 is ready again.
+    fr: alertmanager-1 est de nouveau prêt.
   - en: Predict
     fr: Prédire
   - en: |-
@@ -85,10 +85,10 @@ texts:
       Cliquez sur **alertmanager-1**, puis sur **Arrêter**, avant qu'il notifie le webhook.
 
       Un Alertmanager qu'on arrête prévient son pair qu'il s'en va. Observez quand la notification arrive.
-  - en: One notification, without a delay
-    fr: Une notification, sans retard
-  - en: alertmanager-2 notified the webhook {{elapsed}} after the stop. It did so as soon as its {{group_wait}} were over.
-    fr: alertmanager-2 a notifié le webhook {{elapsed}} après l'arrêt. Il l'a fait dès que ses {{group_wait}} étaient écoulées.
+  - en: What the webhook receives
+    fr: Ce que reçoit le webhook
+  - en: One notification arrived, {{elapsed}} after the stop. alertmanager-2 had the alert, too, and sent it as soon as its {{group_wait}} were over.
+    fr: Une notification est arrivée, {{elapsed}} après l'arrêt. alertmanager-2 avait aussi l'alerte, et l'a envoyée dès la fin de ses {{group_wait}}.
   - en: You killed alertmanager-1, and this step needs a proper stop. Press “Try this step again”, then “Stop”.
     fr: Vous avez tué alertmanager-1, et cette étape demande un arrêt propre. Cliquez sur « Recommencer cette étape », puis sur « Arrêter ».
   - en: You stopped alertmanager-2. It is at position 1, so nothing depended on it. Press “Try this step again”.
@@ -132,15 +132,13 @@ texts:
   - en: |-
       Click **alertmanager-1**, then **Kill**. Do it before it notifies the webhook.
 
-      This time it cannot tell its peer. **alertmanager-2** still expects it to notify first.
+      This time it cannot tell its peer. Watch when the notification arrives.
     fr: |-
-      Cliquez sur **alertmanager-1**, puis sur **Tuer**, avant qu'il notifie le webhook.
+      Cliquez sur **alertmanager-1**, puis sur **Tuer**. Faites-le avant qu'il ne notifie le webhook.
 
-      Cette fois, il ne peut pas prévenir son pair. **alertmanager-2** s'attend toujours à ce qu'il notifie en premier.
-  - en: One notification, but later
-    fr: Une notification, mais plus tard
-  - en: alertmanager-2 notified the webhook {{elapsed}} after the crash. It waited {{turn}} longer, because it left the first turn to alertmanager-1.
-    fr: alertmanager-2 a notifié le webhook {{elapsed}} après le plantage. Il a attendu {{turn}} de plus, car il laissait le premier tour à alertmanager-1.
+      Cette fois, il ne peut pas prévenir son pair. Observez quand la notification arrive.
+  - en: One notification arrived, {{elapsed}} after the crash. alertmanager-2 sent it, because alertmanager-1 had not.
+    fr: Une notification est arrivée, {{elapsed}} après le plantage. alertmanager-2 l'a envoyée, car alertmanager-1 ne l'avait pas fait.
   - en: You killed alertmanager-2. It is at position 1, so nothing depended on it. Press “Try this step again”.
     fr: Vous avez tué alertmanager-2. Il est en position 1, rien ne dépendait donc de lui. Cliquez sur « Recommencer cette étape ».
   - en: You stopped alertmanager-1, so it told its peer that it leaves. Press “Try this step again”, then “Kill”.
@@ -201,16 +199,12 @@ texts:
     fr: Reprendre alertmanager-1
   - en: Click **alertmanager-1**, then **Resume**. Watch the webhook.
     fr: Cliquez sur **alertmanager-1**, puis sur **Reprendre**. Observez le webhook.
-  - en: The webhook receives a duplicate
-    fr: Le webhook reçoit un doublon
   - en: alertmanager-1 sent a duplicate as soon as it continued. It had not yet read that its peer had notified.
     fr: alertmanager-1 a envoyé un doublon dès la reprise. Il n'avait pas encore lu que son pair avait notifié.
   - en: alertmanager-1 sent nothing when it continued. That can happen after a long pause. Press “Try this step again” and resume it sooner.
     fr: alertmanager-1 n'a rien envoyé à sa reprise. Cela peut arriver après une longue pause. Cliquez sur « Recommencer cette étape » et reprenez-le plus tôt.
-  - en: Why the crash caused a delay
-    fr: Pourquoi le plantage a causé un retard
-  - en: Compare the first two notifications. After the stop, alertmanager-2 notified as soon as its {{group_wait}} were over. After the crash it notified {{turn}} later.
-    fr: Comparez les deux premières notifications. Après l'arrêt, alertmanager-2 a notifié dès que ses {{group_wait}} étaient écoulées. Après le plantage, il a notifié {{turn}} plus tard.
+  - en: alertmanager-2 has notified the webhook. Resume alertmanager-1 now, then press “Continue”.
+    fr: alertmanager-2 a notifié le webhook. Reprenez alertmanager-1 maintenant, puis cliquez sur « Continuer ».
   - en: Where the time went
     fr: Où est passé le temps
   - en: What did alertmanager-2 wait for after the crash?
@@ -225,8 +219,8 @@ texts:
     fr: Personne n'avait encore remarqué le plantage. Quelle était la position d'alertmanager-2 à ce moment-là ?
   - en: Only an Alertmanager that has just started waits for that. alertmanager-2 had been running all the time.
     fr: Seul un Alertmanager qui vient de démarrer attend cela. alertmanager-2 tournait depuis le début.
-  - en: Yes. Position 1 gives position 0 {{turn}} to send the notification. Then it sends the notification itself.
-    fr: Oui. La position 1 laisse {{turn}} à la position 0 pour envoyer la notification. Ensuite, elle l'envoie elle-même.
+  - en: Yes. alertmanager-2 did not know of the crash yet. So it waited {{turn}} for alertmanager-1 to notify, and only then sent the notification itself.
+    fr: Oui. alertmanager-2 ignorait encore le plantage. Il a donc attendu {{turn}} qu'alertmanager-1 notifie, et n'a envoyé la notification lui-même qu'ensuite.
   - en: Click the third and the fifth bar at the top of the window. They show both notifications again.
     fr: Cliquez sur la troisième et la cinquième barre en haut de la fenêtre. Elles montrent encore une fois les deux notifications.
   - en: |-
@@ -241,7 +235,17 @@ texts:
       - **Arrêté**, par exemple pour une mise à jour : une notification, à l'heure.
       - **Planté**, par exemple faute de mémoire : une notification, {{turn}} en retard.
       - **Figé**, par exemple avec sa machine virtuelle : une notification en retard, et un doublon quand il reprend.
-  - en: alertmanager-2 has notified the webhook, and alertmanager-1 does not know it. Resume alertmanager-1 now, then press “Continue”.
-    fr: alertmanager-2 a notifié le webhook, et alertmanager-1 ne le sait pas. Reprenez alertmanager-1 maintenant, puis cliquez sur « Continuer ».
   - en: alertmanager-1 is still paused. Resume it now, then press “Continue”.
     fr: alertmanager-1 est encore suspendu. Reprenez-le maintenant, puis cliquez sur « Continuer ».
+  - en: Compare the stop and the crash
+    fr: Comparer l'arrêt et le plantage
+  - en: |-
+      Both times, alertmanager-2 first waited {{group_wait}} for further alerts.
+
+      - After the stop, it then notified at once.
+      - After the crash, it waited another {{turn}}.
+    fr: |-
+      Les deux fois, alertmanager-2 a d'abord attendu d'autres alertes pendant {{group_wait}}.
+
+      - Après l'arrêt, il a ensuite notifié aussitôt.
+      - Après le plantage, il a encore attendu {{turn}}.

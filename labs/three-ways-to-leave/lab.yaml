@@ -6,7 +6,7 @@ level: beginner
 minutes: 9
 objectives:
   - Tell from its notifications whether an Alertmanager was stopped, killed or paused
-  - Know why a proper stop causes no delay, and why a paused server sends a duplicate
+  - Know what each of the three does to a notification that is due
 runtimes: [loopback, simulated]
 seed: 42
 picture: [log, phone]
@@ -72,10 +72,10 @@ narration:
     say: alertmanager-1 has left the cluster properly. alertmanager-2 moves to position 0 at once.
   - on: {kind: node.killed, at: alertmanager-1}
     when: {node: {name: alertmanager-2, state: running}}
-    say: alertmanager-1 has crashed. alertmanager-2 does not know it yet and stays at position 1.
+    say: alertmanager-1 has crashed. Watch alertmanager-2.
   - on: {kind: node.paused, at: alertmanager-1}
     when: {node: {name: alertmanager-2, state: running}}
-    say: alertmanager-1 is frozen. alertmanager-2 does not know it yet and stays at position 1.
+    say: alertmanager-1 is frozen. Watch alertmanager-2.
   - on: {kind: member.failed, at: alertmanager-2, match: {member: alertmanager-1}}
     once: false
     say: alertmanager-2 has noticed that alertmanager-1 does not answer. It moves to position 0.
@@ -93,7 +93,7 @@ narration:
     say: Both Alertmanagers have notified the webhook about app-3.
   - on: {kind: cluster.settled, at: alertmanager-1}
     once: false
-    say: alertmanager-1 is ready again. Now you can stop the next app.
+    say: alertmanager-1 is ready again.
 
 steps:
   - id: predict
@@ -155,12 +155,12 @@ steps:
       - run_until: {check: s1}
     checks:
       - id: s1
-        title: One notification, without a delay
+        title: What the webhook receives
         points: 20
         notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}, from: alertmanager-2}
         count: {min: 1, max: 1, window: {workshop: [0s, 30s], classroom: [0s, 8s]}}
         tolerance: 2s
-        pass: alertmanager-2 notified the webhook {{elapsed}} after the stop. It did so as soon as its {{group_wait}} were over.
+        pass: One notification arrived, {{elapsed}} after the stop. alertmanager-2 had the alert, too, and sent it as soon as its {{group_wait}} were over.
         fail:
           - when: {node: {name: alertmanager-1, state: killed}}
             say: You killed alertmanager-1, and this step needs a proper stop. Press “Try this step again”, then “Stop”.
@@ -218,7 +218,7 @@ steps:
     text: |-
       Click **alertmanager-1**, then **Kill**. Do it before it notifies the webhook.
 
-      This time it cannot tell its peer. **alertmanager-2** still expects it to notify first.
+      This time it cannot tell its peer. Watch when the notification arrives.
     kind: do
     production: systemctl kill -s KILL prometheus-alertmanager && systemctl stop prometheus-alertmanager
     anchor: {kind: node.killed, at: alertmanager-1, node_kind: alertmanager}
@@ -227,12 +227,12 @@ steps:
       - run_until: {check: k2}
     checks:
       - id: k2
-        title: One notification, but later
+        title: What the webhook receives
         points: 22
         notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}, from: alertmanager-2}
         count: {min: 1, max: 1, window: {workshop: [15s, 45s], classroom: [3s, 11s]}}
         tolerance: 2s
-        pass: alertmanager-2 notified the webhook {{elapsed}} after the crash. It waited {{turn}} longer, because it left the first turn to alertmanager-1.
+        pass: One notification arrived, {{elapsed}} after the crash. alertmanager-2 sent it, because alertmanager-1 had not.
         fail:
           - when: {node: {name: alertmanager-2, state: killed}}
             say: You killed alertmanager-2. It is at position 1, so nothing depended on it. Press “Try this step again”.
@@ -331,7 +331,7 @@ steps:
       - run_until: {check: z3}
     checks:
       - id: z3
-        title: The webhook receives a duplicate
+        title: What the webhook receives
         points: 20
         notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-1}
         eventually: {within: 1s}
@@ -341,15 +341,18 @@ steps:
           - say: alertmanager-1 sent nothing when it continued. That can happen after a long pause. Press “Try this step again” and resume it sooner.
     pauses: # a flush that was frozen for too long is given up
       - on: {kind: step.started, match: {step: wake}}
-        say: alertmanager-2 has notified the webhook, and alertmanager-1 does not know it. Resume alertmanager-1 now, then press “Continue”.
+        say: alertmanager-2 has notified the webhook. Resume alertmanager-1 now, then press “Continue”.
       - on: {kind: scrape.failed} # comes once more when the step is tried again
         when: {node: {name: alertmanager-1, state: paused}}
         say: alertmanager-1 is still paused. Resume it now, then press “Continue”.
 
   - id: why
-    title: Why the crash caused a delay
+    title: Compare the stop and the crash
     text: |-
-      Compare the first two notifications. After the stop, alertmanager-2 notified as soon as its {{group_wait}} were over. After the crash it notified {{turn}} later.
+      Both times, alertmanager-2 first waited {{group_wait}} for further alerts.
+
+      - After the stop, it then notified at once.
+      - After the crash, it waited another {{turn}}.
     kind: explain
     solve:
       - answer: {id: why, value: turn}
@@ -369,7 +372,7 @@ steps:
             death: Nobody had noticed the crash by then. Look at the position of alertmanager-2 at that moment.
             settling: Only an Alertmanager that has just started waits for that. alertmanager-2 had been running all the time.
           was: {the second in line waited its turn: turn, the crash had to be noticed first: death, the gossip had to settle: settling}
-        pass: Yes. Position 1 gives position 0 {{turn}} to send the notification. Then it sends the notification itself.
+        pass: Yes. alertmanager-2 did not know of the crash yet. So it waited {{turn}} for alertmanager-1 to notify, and only then sent the notification itself.
     hints:
       - {after: 30s, say: "Click the third and the fifth bar at the top of the window. They show both notifications again."}
 

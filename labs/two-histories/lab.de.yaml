@@ -3,8 +3,8 @@ made_by: model
 texts:
   - en: Two servers, two histories
     de: Zwei Server, zwei Verläufe
-  - en: Find a gap that a graph hides
-    de: Eine Lücke finden, die ein Graph versteckt
+  - en: Find out what a graph shows after a server was stopped
+    de: Herausfinden, was ein Graph zeigt, nachdem ein Server gestoppt war
   - en: Know what a second Prometheus gives you, and what it does not
     de: Wissen, was dir ein zweiter Prometheus bringt und was nicht
   - en: 15 seconds
@@ -15,14 +15,14 @@ texts:
     de: beide Prometheus-Server können die App scrapen
   - en: prometheus-1 has seen the app down, which this exercise does not ask for. You can go on, but its answers will differ from those that the exercise explains.
     de: prometheus-1 hat die App ausfallen sehen, was diese Übung nicht vorsieht. Du kannst weitermachen, aber seine Antworten werden andere sein, als die Übung erklärt.
-  - en: prometheus-2 records that the app is down. prometheus-1 is stopped and will never learn about it.
-    de: prometheus-2 zeichnet auf, dass die App weg ist. prometheus-1 ist gestoppt und wird nie davon erfahren.
-  - en: prometheus-1 loads the samples that it had stored. It has none for the time in which it was stopped.
-    de: prometheus-1 lädt die Messwerte, die er gespeichert hatte. Für die Zeit, in der er gestoppt war, hat er keine.
+  - en: prometheus-2 records that the app is down.
+    de: prometheus-2 zeichnet auf, dass die App weg ist.
+  - en: prometheus-1 loads the samples that it had stored.
+    de: prometheus-1 lädt die Messwerte, die er gespeichert hatte.
   - en: Count the scrapes
     de: Die Scrapes zählen
-  - en: Both Prometheus servers scrape the same app every {{scrape}}. They do not exchange any data. Watch the picture for a while.
-    de: Beide Prometheus-Server scrapen dieselbe App im Abstand von {{scrape}}. Sie tauschen keine Daten aus. Beobachte eine Weile das Bild.
+  - en: "Both Prometheus servers have the same configuration: scrape the app every {{scrape}}. Watch the picture for a while. Do they share the work?"
+    de: "Beide Prometheus-Server haben dieselbe Konfiguration: die App im Abstand von {{scrape}} scrapen. Beobachte eine Weile das Bild. Teilen sie sich die Arbeit?"
   - en: Load on the app
     de: Last für die App
   - en: How often is the app scraped, compared with a single Prometheus?
@@ -45,8 +45,8 @@ texts:
     de: Stoppe **prometheus-1**. Der andere Server scrapt weiter.
   - en: prometheus-1 is stopped
     de: prometheus-1 ist gestoppt
-  - en: From now on, prometheus-1 records no samples.
-    de: Ab jetzt zeichnet prometheus-1 keine Messwerte mehr auf.
+  - en: Leave it stopped for now.
+    de: Lass ihn vorerst gestoppt.
   - en: You stopped prometheus-2. Start it again, and stop prometheus-1.
     de: Du hast prometheus-2 gestoppt. Starte ihn wieder und stoppe prometheus-1.
   - en: Let the app fail
@@ -65,8 +65,8 @@ texts:
     de: Kein Scrape von prometheus-2 ist rechtzeitig fehlgeschlagen. Klick auf „Schritt wiederholen“.
   - en: prometheus-2 sees it up again
     de: prometheus-2 sieht sie wieder als up
-  - en: The failure is over, and prometheus-1 has missed all of it.
-    de: Der Ausfall ist vorbei, und prometheus-1 hat nichts davon mitbekommen.
+  - en: The failure is over.
+    de: Der Ausfall ist vorbei.
   - en: prometheus-1 was started too early and may have seen the failure. Try this step again, and leave prometheus-1 stopped.
     de: prometheus-1 wurde zu früh gestartet und hat den Ausfall vielleicht gesehen. Wiederhole den Schritt und lass prometheus-1 gestoppt.
   - en: Start the server again
@@ -75,8 +75,8 @@ texts:
     de: Starte **prometheus-1** und warte auf seinen ersten Scrape.
   - en: prometheus-1 scrapes again
     de: prometheus-1 scrapt wieder
-  - en: The first scrape came {{elapsed}} after the start. So the gap in its history is longer than its downtime.
-    de: Der erste Scrape kam {{elapsed}} nach dem Start. Die Lücke im Verlauf ist also länger als die Ausfallzeit.
+  - en: The first scrape came {{elapsed}} after the start.
+    de: Der erste Scrape kam {{elapsed}} nach dem Start.
   - en: The app is stopped. Start it.
     de: Die App ist gestoppt. Starte sie.
   - en: prometheus-1 has not scraped the app yet.
@@ -125,22 +125,18 @@ texts:
     de: prometheus-2 lief während dieses Ausfalls, prometheus-1 nicht. Die beiden Server tauschen nie Messwerte aus.
   - en: Click a Prometheus in the picture. *Expression* is one of its pages.
     de: Klicke im Bild auf einen Prometheus. *Ausdruck* ist eine seiner Seiten.
-  - en: Look into the gap
-    de: In die Lücke schauen
+  - en: Ask about the past
+    de: Nach der Vergangenheit fragen
   - en: |-
       Ask **prometheus-1** about a moment at which it was stopped.
 
-      1. Open its page *Log*. The line “See you next time!” shows when it stopped.
-      2. On its page *Expression*, enter `up{job="app"}`. Write a time 5 seconds later into the field *at*.
-
-      Without such a field, `offset 30s` after an expression looks back by 30 seconds.
+      1. Find the time of the stop on its page *Log*. It is the time of the line “See you next time!”.
+      2. On its page *Expression*, enter `up{job="app"}`. In the field *at*, write a time 5 seconds after the stop.
     de: |-
       Frage **prometheus-1** nach einem Zeitpunkt, zu dem er gestoppt war.
 
-      1. Öffne seine Seite *Log*. Die Zeile „See you next time!“ zeigt, wann er gestoppt wurde.
-      2. Gib auf seiner Seite *Ausdruck* `up{job="app"}` ein. Schreibe in das Feld *um* eine Zeit 5 Sekunden später.
-
-      Ohne ein solches Feld schaut `offset 30s` hinter einem Ausdruck 30 Sekunden zurück.
+      1. Such die Zeit des Stopps auf seiner Seite *Log*. Es ist die Zeit der Zeile „See you next time!“.
+      2. Gib auf seiner Seite *Ausdruck* `up{job="app"}` ein. Schreibe in das Feld *um* eine Zeit 5 Sekunden nach dem Stopp.
   - en: Answer for that moment
     de: Antwort für diesen Zeitpunkt
   - en: What does prometheus-1 answer for a moment shortly after you stopped it?
@@ -155,8 +151,8 @@ texts:
     de: Richtig. Das ist seine Antwort, obwohl er zu diesem Zeitpunkt nichts gescrapt hat.
   - en: The log and the field *at* use the same clock. If the log says `00:52.6`, write `00:57`.
     de: Das Log und das Feld *um* benutzen dieselbe Uhr. Steht im Log `00:52.6`, schreibe `00:57`.
-  - en: Where the value comes from
-    de: Woher der Wert kommt
+  - en: Explain the answer
+    de: Die Antwort erklären
   - en: prometheus-1 has no sample for that moment. It answers anyway, and a graph shows a line without a gap.
     de: prometheus-1 hat keinen Messwert für diesen Zeitpunkt. Er antwortet trotzdem, und ein Graph zeigt eine Linie ohne Lücke.
   - en: Source of the value

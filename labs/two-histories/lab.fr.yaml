@@ -3,8 +3,8 @@ made_by: model
 texts:
   - en: Two servers, two histories
     fr: Deux serveurs, deux historiques
-  - en: Find a gap that a graph hides
-    fr: Trouver un trou qu'un graphique cache
+  - en: Find out what a graph shows after a server was stopped
+    fr: Découvrir ce que montre un graphique après l'arrêt d'un serveur
   - en: Know what a second Prometheus gives you, and what it does not
     fr: Savoir ce qu'un second Prometheus vous apporte, et ce qu'il n'apporte pas
   - en: 15 seconds
@@ -15,14 +15,14 @@ texts:
     fr: les deux serveurs Prometheus peuvent collecter l'app
   - en: prometheus-1 has seen the app down, which this exercise does not ask for. You can go on, but its answers will differ from those that the exercise explains.
     fr: prometheus-1 a vu l'app en panne, ce que cet exercice ne demande pas. Vous pouvez continuer, mais ses réponses différeront de celles que l'exercice explique.
-  - en: prometheus-2 records that the app is down. prometheus-1 is stopped and will never learn about it.
-    fr: prometheus-2 enregistre que l'app est arrêtée. prometheus-1 est arrêté et ne le saura jamais.
-  - en: prometheus-1 loads the samples that it had stored. It has none for the time in which it was stopped.
-    fr: prometheus-1 charge les échantillons qu'il avait enregistrés. Il n'en a aucun pour le temps de son arrêt.
+  - en: prometheus-2 records that the app is down.
+    fr: prometheus-2 enregistre que l'app est arrêtée.
+  - en: prometheus-1 loads the samples that it had stored.
+    fr: prometheus-1 charge les échantillons qu'il avait enregistrés.
   - en: Count the scrapes
     fr: Compter les collectes
-  - en: Both Prometheus servers scrape the same app every {{scrape}}. They do not exchange any data. Watch the picture for a while.
-    fr: Les deux serveurs Prometheus collectent la même app toutes les {{scrape}}. Ils n'échangent aucune donnée. Observez l'image un moment.
+  - en: "Both Prometheus servers have the same configuration: scrape the app every {{scrape}}. Watch the picture for a while. Do they share the work?"
+    fr: "Les deux serveurs Prometheus ont la même configuration : collecter l'app toutes les {{scrape}}. Observez l'image un moment. Se partagent-ils le travail ?"
   - en: Load on the app
     fr: Charge sur l'app
   - en: How often is the app scraped, compared with a single Prometheus?
@@ -45,8 +45,8 @@ texts:
     fr: Arrêtez **prometheus-1**. L'autre serveur continue de collecter.
   - en: prometheus-1 is stopped
     fr: prometheus-1 est arrêté
-  - en: From now on, prometheus-1 records no samples.
-    fr: Désormais, prometheus-1 n'enregistre plus d'échantillons.
+  - en: Leave it stopped for now.
+    fr: Laissez-le arrêté pour l'instant.
   - en: You stopped prometheus-2. Start it again, and stop prometheus-1.
     fr: Vous avez arrêté prometheus-2. Relancez-le et arrêtez prometheus-1.
   - en: Let the app fail
@@ -65,8 +65,8 @@ texts:
     fr: Aucune collecte de prometheus-2 n'a échoué à temps. Cliquez sur « Recommencer cette étape ».
   - en: prometheus-2 sees it up again
     fr: prometheus-2 la revoit « up »
-  - en: The failure is over, and prometheus-1 has missed all of it.
-    fr: La panne est terminée, et prometheus-1 n'en a rien vu.
+  - en: The failure is over.
+    fr: La panne est finie.
   - en: prometheus-1 was started too early and may have seen the failure. Try this step again, and leave prometheus-1 stopped.
     fr: prometheus-1 a été démarré trop tôt et a peut-être vu la panne. Recommencez cette étape et laissez prometheus-1 arrêté.
   - en: Start the server again
@@ -75,8 +75,8 @@ texts:
     fr: Démarrez **prometheus-1** et attendez sa première collecte.
   - en: prometheus-1 scrapes again
     fr: prometheus-1 collecte de nouveau
-  - en: The first scrape came {{elapsed}} after the start. So the gap in its history is longer than its downtime.
-    fr: La première collecte est arrivée {{elapsed}} après le démarrage. Le trou dans l'historique est donc plus long que l'arrêt.
+  - en: The first scrape came {{elapsed}} after the start.
+    fr: La première collecte est arrivée {{elapsed}} après le démarrage.
   - en: The app is stopped. Start it.
     fr: L'app est arrêtée. Démarrez-la.
   - en: prometheus-1 has not scraped the app yet.
@@ -125,22 +125,18 @@ texts:
     fr: prometheus-2 tournait pendant cette panne, mais pas prometheus-1. Les deux serveurs n'échangent jamais d'échantillons.
   - en: Click a Prometheus in the picture. *Expression* is one of its pages.
     fr: Cliquez sur un Prometheus dans l'image. *Expression* est une de ses pages.
-  - en: Look into the gap
-    fr: Regarder dans le trou
+  - en: Ask about the past
+    fr: Interroger le passé
   - en: |-
       Ask **prometheus-1** about a moment at which it was stopped.
 
-      1. Open its page *Log*. The line “See you next time!” shows when it stopped.
-      2. On its page *Expression*, enter `up{job="app"}`. Write a time 5 seconds later into the field *at*.
-
-      Without such a field, `offset 30s` after an expression looks back by 30 seconds.
+      1. Find the time of the stop on its page *Log*. It is the time of the line “See you next time!”.
+      2. On its page *Expression*, enter `up{job="app"}`. In the field *at*, write a time 5 seconds after the stop.
     fr: |-
       Interrogez **prometheus-1** sur un moment où il était arrêté.
 
-      1. Ouvrez sa page *Journal*. La ligne « See you next time! » montre quand il s'est arrêté.
-      2. Sur sa page *Expression*, entrez `up{job="app"}`. Dans le champ *à*, écrivez une heure 5 secondes plus tard.
-
-      Sans un tel champ, `offset 30s` après une expression regarde 30 secondes en arrière.
+      1. Trouvez l'heure de l'arrêt sur sa page *Journal*. C'est celle de la ligne « See you next time! ».
+      2. Sur sa page *Expression*, entrez `up{job="app"}`. Dans le champ *à*, écrivez une heure 5 secondes après l'arrêt.
   - en: Answer for that moment
     fr: Réponse pour ce moment
   - en: What does prometheus-1 answer for a moment shortly after you stopped it?
@@ -155,8 +151,8 @@ texts:
     fr: Exact. C'est sa réponse, alors qu'il n'a rien collecté à ce moment-là.
   - en: The log and the field *at* use the same clock. If the log says `00:52.6`, write `00:57`.
     fr: Le journal et le champ *à* utilisent la même horloge. Si le journal indique `00:52.6`, écrivez `00:57`.
-  - en: Where the value comes from
-    fr: D'où vient la valeur
+  - en: Explain the answer
+    fr: Expliquer la réponse
   - en: prometheus-1 has no sample for that moment. It answers anyway, and a graph shows a line without a gap.
     fr: prometheus-1 n'a aucun échantillon pour ce moment. Il répond quand même, et un graphique montre une ligne sans trou.
   - en: Source of the value

@@ -5,7 +5,7 @@ locale: en
 level: beginner
 minutes: 8
 objectives:
-  - Find a gap that a graph hides
+  - Find out what a graph shows after a server was stopped
   - Know what a second Prometheus gives you, and what it does not
 runtimes: [loopback, simulated]
 seed: 42
@@ -49,15 +49,14 @@ invariants:
 narration:
   - on: {kind: target.down, at: prometheus-2}
     when: {node: {name: prometheus-1, state: stopped}}
-    say: prometheus-2 records that the app is down. prometheus-1 is stopped and will never learn about it.
+    say: prometheus-2 records that the app is down.
   - on: {kind: node.started, at: prometheus-1}
-    say: prometheus-1 loads the samples that it had stored. It has none for the time in which it was stopped.
+    say: prometheus-1 loads the samples that it had stored.
 
 steps:
   - id: rate
     title: Count the scrapes
-    text: >-
-      Both Prometheus servers scrape the same app every {{scrape}}. They do not exchange any data. Watch the picture for a while.
+    text: "Both Prometheus servers have the same configuration: scrape the app every {{scrape}}. Watch the picture for a while. Do they share the work?"
     kind: observe
     solve:
       - answer: {id: rate, value: twice}
@@ -93,7 +92,7 @@ steps:
         title: prometheus-1 is stopped
         points: 3
         node: {name: prometheus-1, state: stopped}
-        pass: From now on, prometheus-1 records no samples.
+        pass: Leave it stopped for now.
         fail:
           - when: {node: {name: prometheus-2, state: stopped}}
             say: You stopped prometheus-2. Start it again, and stop prometheus-1.
@@ -135,7 +134,7 @@ steps:
           - prom.target: {at: prometheus-2, instance: "app:8080", health: up}
           - node: {name: prometheus-1, state: stopped}
           - not: {event: {kind: node.started, at: prometheus-1}} # it would have seen the app down
-        pass: The failure is over, and prometheus-1 has missed all of it.
+        pass: The failure is over.
         fail:
           - when: {event: {kind: node.started, at: prometheus-1}}
             say: prometheus-1 was started too early and may have seen the failure. Try this step again, and leave prometheus-1 stopped.
@@ -156,7 +155,7 @@ steps:
         prom.target: {at: prometheus-1, instance: "app:8080", health: up}
         eventually: {within: {workshop: 23s, classroom: 9s}}
         tolerance: 2s
-        pass: The first scrape came {{elapsed}} after the start. So the gap in its history is longer than its downtime.
+        pass: The first scrape came {{elapsed}} after the start.
         fail:
           - when: {node: {name: app, state: stopped}}
             say: The app is stopped. Start it.
@@ -229,14 +228,12 @@ steps:
       - {after: 45s, say: "Click a Prometheus in the picture. *Expression* is one of its pages."}
 
   - id: moment
-    title: Look into the gap
+    title: Ask about the past
     text: |-
       Ask **prometheus-1** about a moment at which it was stopped.
 
-      1. Open its page *Log*. The line “See you next time!” shows when it stopped.
-      2. On its page *Expression*, enter `up{job="app"}`. Write a time 5 seconds later into the field *at*.
-
-      Without such a field, `offset 30s` after an expression looks back by 30 seconds.
+      1. Find the time of the stop on its page *Log*. It is the time of the line “See you next time!”.
+      2. On its page *Expression*, enter `up{job="app"}`. In the field *at*, write a time 5 seconds after the stop.
     kind: observe
     solve:
       - answer: {id: moment, value: "1"}
@@ -267,7 +264,7 @@ steps:
       - {after: 60s, say: "The log and the field *at* use the same clock. If the log says `00:52.6`, write `00:57`."}
 
   - id: source
-    title: Where the value comes from
+    title: Explain the answer
     text: prometheus-1 has no sample for that moment. It answers anyway, and a graph shows a line without a gap.
     kind: explain
     solve:

@@ -3,8 +3,8 @@ made_by: model
 texts:
   - en: Two servers, two opinions
     de: Zwei Server, zwei Meinungen
-  - en: Recognise a “resolved” that comes from two servers that disagree
-    de: Ein „resolved“ erkennen, das von zwei uneinigen Servern kommt
+  - en: Recognise the notifications of two servers that disagree
+    de: Die Benachrichtigungen zweier uneiniger Server erkennen
   - en: Find out which server sees what
     de: Herausfinden, welcher Server was sieht
   - en: both Alertmanagers see each other and are ready
@@ -67,18 +67,16 @@ texts:
     de: Eine Verbindung wiederherstellen
   - en: Right-click the link between **prometheus-1** and **app** and choose *Restore*. Leave the other link cut.
     de: Klicke mit rechts auf die Verbindung zwischen **prometheus-1** und **app** und wähle *Verbinden*. Lass die andere getrennt.
-  - en: “Resolved” arrives
-    de: „Resolved“ kommt an
-  - en: “Resolved” came after {{elapsed}}, although the alert of prometheus-2 is firing. More notifications of both kinds may follow.
-    de: „Resolved“ kam nach {{elapsed}}, obwohl der Alarm von prometheus-2 feuert. Weitere Benachrichtigungen beider Art können folgen.
+  - en: “Resolved” came after {{elapsed}}, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1. More notifications may follow.
+    de: „Resolved“ kam nach {{elapsed}}, obwohl der Alarm von prometheus-2 firing ist. Alertmanager glaubt der neuesten Meldung, und die kam von prometheus-1. Weitere Benachrichtigungen können folgen.
   - en: You restored the link of prometheus-2. Try this step again, and restore only the link of prometheus-1.
     de: Du hast die Verbindung von prometheus-2 wiederhergestellt. Wiederhole den Schritt und stelle nur die Verbindung von prometheus-1 wieder her.
   - en: prometheus-2 can reach the app too, so the servers agree. Try this step again, and restore only the link of prometheus-1.
     de: prometheus-2 erreicht die App auch, also sind sich die Server einig. Wiederhole den Schritt und stelle nur die Verbindung von prometheus-1 wieder her.
   - en: The webhook did not receive “resolved”.
     de: Der Webhook hat kein „resolved“ bekommen.
-  - en: One alert keeps firing
-    de: Ein Alarm feuert weiter
+  - en: The alert of prometheus-2
+    de: Der Alarm von prometheus-2
   - en: prometheus-2 reported all the time that the app is down.
     de: prometheus-2 hat die ganze Zeit gemeldet, dass die App weg ist.
   - en: prometheus-2 can reach the app again. Its link has to stay cut.

@@ -3,8 +3,8 @@ made_by: model
 texts:
   - en: Two servers, two opinions
     fr: Deux serveurs, deux avis
-  - en: Recognise a “resolved” that comes from two servers that disagree
-    fr: Reconnaître un « resolved » dû à deux serveurs en désaccord
+  - en: Recognise the notifications of two servers that disagree
+    fr: Reconnaître les notifications de deux serveurs en désaccord
   - en: Find out which server sees what
     fr: Trouver ce que voit chaque serveur
   - en: both Alertmanagers see each other and are ready
@@ -67,18 +67,16 @@ texts:
     fr: Rétablir une liaison
   - en: Right-click the link between **prometheus-1** and **app** and choose *Restore*. Leave the other link cut.
     fr: Faites un clic droit sur la liaison entre **prometheus-1** et **app** et choisissez *Rétablir*. Laissez l'autre coupée.
-  - en: “Resolved” arrives
-    fr: « Resolved » arrive
-  - en: “Resolved” came after {{elapsed}}, although the alert of prometheus-2 is firing. More notifications of both kinds may follow.
-    fr: « Resolved » est arrivé après {{elapsed}}, alors que l'alerte de prometheus-2 est « firing ». D'autres notifications des deux sortes peuvent suivre.
+  - en: “Resolved” came after {{elapsed}}, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1. More notifications may follow.
+    fr: « Resolved » est arrivé après {{elapsed}}, alors que l'alerte de prometheus-2 est firing. Alertmanager croit le dernier rapport, qui venait de prometheus-1. D'autres notifications peuvent suivre.
   - en: You restored the link of prometheus-2. Try this step again, and restore only the link of prometheus-1.
     fr: Vous avez rétabli la liaison de prometheus-2. Recommencez cette étape et ne rétablissez que la liaison de prometheus-1.
   - en: prometheus-2 can reach the app too, so the servers agree. Try this step again, and restore only the link of prometheus-1.
     fr: prometheus-2 atteint l'app aussi, les serveurs sont donc d'accord. Recommencez cette étape et ne rétablissez que la liaison de prometheus-1.
   - en: The webhook did not receive “resolved”.
     fr: Le webhook n'a pas reçu « resolved ».
-  - en: One alert keeps firing
-    fr: Une alerte reste « firing »
+  - en: The alert of prometheus-2
+    fr: L'alerte de prometheus-2
   - en: prometheus-2 reported all the time that the app is down.
     fr: prometheus-2 a signalé tout ce temps que l'app était arrêtée.
   - en: prometheus-2 can reach the app again. Its link has to stay cut.

@@ -5,7 +5,7 @@ locale: en
 level: advanced
 minutes: 9
 objectives:
-  - Recognise a “resolved” that comes from two servers that disagree
+  - Recognise the notifications of two servers that disagree
   - Find out which server sees what
 runtimes: [loopback, simulated]
 seed: 42
@@ -186,14 +186,14 @@ steps:
       - run_until: {check: c3}
     checks:
       - id: c3
-        title: “Resolved” arrives
+        title: What the webhook receives
         points: 20
         all:
           - notification: {receiver: webhook, status: resolved, match: {instance: "app:8080"}}
           - prom.alert: {at: prometheus-2, match: {alertname: AppDown}, state: firing}
         eventually: {within: {workshop: 80s, classroom: 10s}}
         tolerance: 3s
-        pass: “Resolved” came after {{elapsed}}, although the alert of prometheus-2 is firing. More notifications of both kinds may follow.
+        pass: “Resolved” came after {{elapsed}}, although the alert of prometheus-2 is firing. Alertmanager believes the latest report, and that came from prometheus-1. More notifications may follow.
         fail:
           - when: {all: [{prom.target: {at: prometheus-2, instance: "app:8080", health: up}}, {prom.target: {at: prometheus-1, instance: "app:8080", health: down}}]}
             say: You restored the link of prometheus-2. Try this step again, and restore only the link of prometheus-1.
@@ -201,7 +201,7 @@ steps:
             say: prometheus-2 can reach the app too, so the servers agree. Try this step again, and restore only the link of prometheus-1.
           - say: The webhook did not receive “resolved”.
       - id: c3b
-        title: One alert keeps firing
+        title: The alert of prometheus-2
         points: 10
         prom.alert: {at: prometheus-2, match: {alertname: AppDown}, state: firing}
         always: {for: {workshop: 20s, classroom: 3s}}

@@ -125,16 +125,16 @@ texts:
     de: Der Cluster ist getrennt
   - en: Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. Watch the alerts of both servers for {{quiet}}.
     de: Klicke mit rechts auf die Verbindung zwischen **alertmanager-1** und **alertmanager-2** und wähle *Trennen*. Beobachte {{quiet}} lang die Alarme beider Server.
-  - en: ProgramDown is not firing
-    de: ProgramDown feuert nicht
-  - en: Every program answers, so “up” is 1 everywhere. It cannot reveal a split cluster.
-    de: Jedes Programm antwortet, also ist „up“ überall 1. Einen getrennten Cluster zeigt es nicht.
+  - en: What ProgramDown does
+    de: Was ProgramDown tut
+  - en: It does not fire. Every program answers, so “up” is 1 everywhere and cannot reveal a split cluster.
+    de: Die Regel feuert nicht. Jedes Programm antwortet, also ist „up“ überall 1 und kann keinen getrennten Cluster zeigen.
   - en: ProgramDown is firing. Start all programs and restore all links. Then cut only the link between the Alertmanagers.
     de: ProgramDown feuert. Starte alle Programme und stelle alle Verbindungen wieder her. Trenne dann nur die Verbindung zwischen den Alertmanagern.
-  - en: ClusterTooSmall is firing
-    de: ClusterTooSmall feuert
-  - en: The alert is firing on both servers, {{elapsed}} after the cut. Until the link is restored, each Alertmanager sends its own notifications.
-    de: Der Alarm feuert auf beiden Servern, {{elapsed}} nach der Trennung. Bis die Verbindung wieder da ist, sendet jeder Alertmanager eigene Benachrichtigungen.
+  - en: What ClusterTooSmall does
+    de: Was ClusterTooSmall tut
+  - en: ClusterTooSmall is firing on both servers, {{elapsed}} after the cut. Each Alertmanager still answers, but no longer sees its peer.
+    de: ClusterTooSmall feuert auf beiden Servern, {{elapsed}} nach der Trennung. Jeder Alertmanager antwortet noch, sieht aber seinen Peer nicht mehr.
   - en: You cut another link. Restore it, and cut the one between the two Alertmanagers.
     de: Du hast eine andere Verbindung getrennt. Stelle sie wieder her und trenne die zwischen den beiden Alertmanagern.
   - en: ClusterTooSmall is not firing on both servers. Correct the rule on both, restore the link, and cut it again.

@@ -125,16 +125,16 @@ texts:
     fr: Le cluster est coupé en deux
   - en: Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. Watch the alerts of both servers for {{quiet}}.
     fr: Faites un clic droit sur la liaison entre **alertmanager-1** et **alertmanager-2** et choisissez *Couper*. Observez les alertes des deux serveurs pendant {{quiet}}.
-  - en: ProgramDown is not firing
-    fr: ProgramDown n'est pas « firing »
-  - en: Every program answers, so “up” is 1 everywhere. It cannot reveal a split cluster.
-    fr: Chaque programme répond, « up » vaut donc 1 partout. Il ne révèle pas un cluster coupé.
+  - en: What ProgramDown does
+    fr: Ce que fait ProgramDown
+  - en: It does not fire. Every program answers, so “up” is 1 everywhere and cannot reveal a split cluster.
+    fr: Elle ne se déclenche pas. Chaque programme répond, « up » vaut donc 1 partout et ne peut pas révéler un cluster coupé.
   - en: ProgramDown is firing. Start all programs and restore all links. Then cut only the link between the Alertmanagers.
     fr: ProgramDown est « firing ». Démarrez tous les programmes et rétablissez toutes les liaisons. Coupez ensuite seulement celle entre les Alertmanagers.
-  - en: ClusterTooSmall is firing
-    fr: ClusterTooSmall est « firing »
-  - en: The alert is firing on both servers, {{elapsed}} after the cut. Until the link is restored, each Alertmanager sends its own notifications.
-    fr: L'alerte est « firing » sur les deux serveurs, {{elapsed}} après la coupure. Tant que la liaison n'est pas rétablie, chaque Alertmanager envoie ses propres notifications.
+  - en: What ClusterTooSmall does
+    fr: Ce que fait ClusterTooSmall
+  - en: ClusterTooSmall is firing on both servers, {{elapsed}} after the cut. Each Alertmanager still answers, but no longer sees its peer.
+    fr: ClusterTooSmall est firing sur les deux serveurs, {{elapsed}} après la coupure. Chaque Alertmanager répond encore, mais ne voit plus son pair.
   - en: You cut another link. Restore it, and cut the one between the two Alertmanagers.
     fr: Vous avez coupé une autre liaison. Rétablissez-la et coupez celle entre les deux Alertmanagers.
   - en: ClusterTooSmall is not firing on both servers. Correct the rule on both, restore the link, and cut it again.

@@ -246,21 +246,21 @@ steps:
       - run_until: {check: c7}
     checks:
       - id: c6
-        title: ProgramDown is not firing
+        title: What ProgramDown does
         points: 5
         not: {prom.alert: {at: any, match: {alertname: ProgramDown}, state: firing}}
         always: {for: {workshop: 45s, classroom: 10s}}
         guard: true
-        pass: Every program answers, so “up” is 1 everywhere. It cannot reveal a split cluster.
+        pass: It does not fire. Every program answers, so “up” is 1 everywhere and cannot reveal a split cluster.
         fail:
           - say: ProgramDown is firing. Start all programs and restore all links. Then cut only the link between the Alertmanagers.
       - id: c7
-        title: ClusterTooSmall is firing
+        title: What ClusterTooSmall does
         points: 20
         prom.alert: {at: [prometheus-1, prometheus-2], match: {alertname: ClusterTooSmall}, state: firing}
         eventually: {within: {workshop: 40s, classroom: 8s}}
         tolerance: 3s
-        pass: The alert is firing on both servers, {{elapsed}} after the cut. Until the link is restored, each Alertmanager sends its own notifications.
+        pass: ClusterTooSmall is firing on both servers, {{elapsed}} after the cut. Each Alertmanager still answers, but no longer sees its peer.
         fail:
           - when: {all: [{event: {kind: link.changed, match: {state: cut}}}, {not: {any: [{event: {kind: link.changed, from: alertmanager-1, to: alertmanager-2}}, {event: {kind: link.changed, from: alertmanager-2, to: alertmanager-1}}]}}]}
             say: You cut another link. Restore it, and cut the one between the two Alertmanagers.

@@ -13,8 +13,8 @@ texts:
     de: beide Alertmanager haben den Alarm Watchdog
   - en: A heartbeat has arrived. So a Prometheus evaluates its rules, and an Alertmanager can notify.
     de: Ein Heartbeat ist da. Also wertet ein Prometheus seine Regeln aus, und ein Alertmanager kann benachrichtigen.
-  - en: No Prometheus has sent the alert for some time. So the Alertmanagers treat it as resolved.
-    de: Seit einiger Zeit hat kein Prometheus den Alarm geschickt. Darum gilt er für die Alertmanager als resolved.
+  - en: The webhook has received “resolved” instead of a heartbeat.
+    de: Der Webhook hat „resolved“ statt eines Heartbeats bekommen.
   - en: Count the heartbeats
     de: Die Heartbeats zählen
   - en: |-
@@ -34,13 +34,17 @@ texts:
   - en: Predict
     de: Vorhersagen
   - en: |-
-      A heartbeat can only say that everything works. Somebody has to notice when it stops.
+      In a moment you will stop both Prometheus servers. When does the heartbeat end?
 
-      In a moment you will stop both Prometheus servers. Until then they send the alert to the Alertmanagers every {{resend}}. When the alert has not arrived for four times as long, an Alertmanager treats it as *resolved*. It reports this when the next heartbeat is due.
+      - Prometheus sends a firing alert again every {{resend}}. This is the *resend delay*.
+      - Alertmanager keeps the alert firing for {{life}} after it last arrived. That is four resend delays.
+      - Then it sends “resolved” in place of the next heartbeat. One is due every {{beat}}.
     de: |-
-      Ein Heartbeat kann nur sagen, dass alles funktioniert. Jemand muss merken, wenn er aufhört.
+      Gleich stoppst du beide Prometheus-Server. Wann endet der Heartbeat?
 
-      Gleich stoppst du beide Prometheus-Server. Bis dahin schicken sie den Alarm alle {{resend}} an die Alertmanager. Kommt der Alarm viermal so lange nicht mehr an, gilt er für einen Alertmanager als *resolved*. Er meldet das, wenn der nächste Heartbeat fällig ist.
+      - Prometheus schickt einen feuernden Alarm alle {{resend}} noch einmal. Das ist das *Resend-Delay*.
+      - Alertmanager hält den Alarm noch {{life}} lang für firing, nachdem er zuletzt ankam. Das sind vier Resend-Delays.
+      - Dann schickt er „resolved“ anstelle des nächsten Heartbeats. Alle {{beat}} ist einer fällig.
   - en: The end of the heartbeat
     de: Das Ende des Heartbeats
   - en: Seconds from the second stop to the “resolved” notification
@@ -49,28 +53,22 @@ texts:
     de: Notiert.
   - en: Stop one Prometheus
     de: Einen Prometheus stoppen
-  - en: Click **prometheus-1**, then **Stop**. Wait for three more heartbeats.
-    de: Klick auf **prometheus-1** und dann auf **Stoppen**. Warte auf drei weitere Heartbeats.
-  - en: The heartbeat continues
-    de: Der Heartbeat geht weiter
-  - en: The other Prometheus has the same rule, so one is enough.
-    de: Der andere Prometheus hat dieselbe Regel, also genügt einer.
+  - en: Click **prometheus-1**, then **Stop**. Does the heartbeat change?
+    de: Klick auf **prometheus-1** und dann auf **Stoppen**. Ändert sich der Heartbeat?
+  - en: What the webhook receives
+    de: Was der Webhook bekommt
+  - en: The heartbeat continues. The other Prometheus has the same rule, so one is enough.
+    de: Der Heartbeat geht weiter. Der andere Prometheus hat dieselbe Regel, also genügt einer.
   - en: You stopped both Prometheus servers. Press “Try this step again” and stop only one.
     de: Du hast beide Prometheus-Server gestoppt. Klick auf „Schritt wiederholen“ und stopp nur einen.
   - en: Stop the other Prometheus
     de: Den anderen Prometheus stoppen
-  - en: |-
-      Click the other Prometheus, then **Stop**.
-
-      Now no rule is evaluated, and nobody sends the alert. Watch what the webhook receives.
-    de: |-
-      Klick auf den anderen Prometheus und dann auf **Stoppen**.
-
-      Jetzt wertet niemand die Regel aus, und niemand schickt den Alarm. Beobachte, was der Webhook bekommt.
+  - en: Click the other Prometheus, then **Stop**. Watch what the webhook receives, and when.
+    de: Klick auf den anderen Prometheus und dann auf **Stoppen**. Beobachte, was der Webhook bekommt und wann.
   - en: The webhook receives “resolved”
     de: Der Webhook bekommt „resolved“
-  - en: The alert counted as resolved {{elapsed}} after the last Prometheus had stopped.
-    de: Der Alarm galt {{elapsed}} nach dem Stopp des letzten Prometheus als resolved.
+  - en: “Resolved” came {{elapsed}} after the stop. The Alertmanagers kept the alert firing for up to {{life}}, and then waited for the next flush.
+    de: „Resolved“ kam {{elapsed}} nach dem Stopp. Die Alertmanager hielten den Alarm noch bis zu {{life}} für firing und warteten dann auf den nächsten Flush.
   - en: A Prometheus is still running and sends the alert. Stop it, too.
     de: Ein Prometheus läuft noch und schickt den Alarm. Stopp ihn auch.
   - en: The webhook received no “resolved” notification. Press “Try this step again”.
@@ -107,8 +105,8 @@ texts:
     de: Kein Heartbeat ist angekommen. Klick auf „Schritt wiederholen“.
   - en: Stop one Alertmanager
     de: Einen Alertmanager stoppen
-  - en: Now try the same with the Alertmanagers. Click one of them, then **Stop**. Wait for the next heartbeat.
-    de: Probier jetzt dasselbe mit den Alertmanagern. Klick auf einen von ihnen und dann auf **Stoppen**. Warte auf den nächsten Heartbeat.
+  - en: Now try the same with the Alertmanagers. Click one of them, then **Stop**. Does the heartbeat change?
+    de: Versuch jetzt dasselbe mit den Alertmanagern. Klick auf einen von ihnen und dann auf **Stoppen**. Ändert sich der Heartbeat?
   - en: One Alertmanager is enough for the heartbeat, too.
     de: Auch ein Alertmanager genügt für den Heartbeat.
   - en: You stopped both Alertmanagers. Press “Try this step again” and stop only one.
@@ -117,16 +115,8 @@ texts:
     de: Der Heartbeat hat aufgehört. Klick auf „Schritt wiederholen“.
   - en: Stop the other Alertmanager
     de: Den anderen Alertmanager stoppen
-  - en: |-
-      Click the other Alertmanager, then **Stop**.
-
-      Now nothing can send a notification, not even about this failure.
-    de: |-
-      Klick auf den anderen Alertmanager und dann auf **Stoppen**.
-
-      Jetzt kann nichts mehr benachrichtigen, auch nicht über diesen Ausfall.
-  - en: No notification arrives
-    de: Keine Benachrichtigung kommt an
+  - en: Click the other Alertmanager, then **Stop**. Does “resolved” arrive this time, too?
+    de: Klick auf den anderen Alertmanager und dann auf **Stoppen**. Kommt auch diesmal ein „resolved“?
   - en: No notification has arrived. Only somebody outside can notice that.
     de: Keine Benachrichtigung ist angekommen. Das kann nur jemand von außen bemerken.
   - en: An Alertmanager is still running. Stop both.
@@ -135,34 +125,24 @@ texts:
     de: Der Webhook hat eine Benachrichtigung bekommen. Klick auf „Schritt wiederholen“.
   - en: Choose the limit
     de: Die Grenze wählen
-  - en: |-
-      A service outside your own systems raises an alarm when the heartbeat stops.
-
-      If its limit is too short, it raises an alarm whenever a server restarts. If it is too long, nobody notices a real failure.
-
-      The *resend delay* is the time after which Prometheus sends a firing alert again, here {{resend}}.
-    de: |-
-      Ein Dienst außerhalb deiner eigenen Systeme schlägt Alarm, wenn der Heartbeat aufhört.
-
-      Ist seine Grenze zu kurz, schlägt er bei jedem Neustart eines Servers Alarm. Ist sie zu lang, bemerkt niemand einen echten Ausfall.
-
-      Das *Resend-Delay* ist die Zeit, nach der Prometheus einen feuernden Alarm noch einmal schickt, hier {{resend}}.
+  - en: A service outside your own systems raises an alarm when no heartbeat has arrived for some time. You choose that time. Here a heartbeat is due every {{beat}}.
+    de: Ein Dienst außerhalb deiner eigenen Systeme schlägt Alarm, wenn eine Zeit lang kein Heartbeat kam. Du wählst diese Zeit. Hier ist alle {{beat}} ein Heartbeat fällig.
   - en: A good limit
     de: Eine gute Grenze
   - en: After how long without a heartbeat should it raise an alarm?
     de: Nach wie langer Zeit ohne Heartbeat sollte er Alarm schlagen?
   - en: One heartbeat interval
     de: Nach einem Heartbeat-Abstand
-  - en: Four resend delays and two heartbeat intervals
-    de: Nach vier Resend-Delays und zwei Heartbeat-Abständen
+  - en: About four heartbeat intervals
+    de: Etwa vier Heartbeat-Abstände
   - en: One day
     de: Nach einem Tag
   - en: Then it raises an alarm whenever a heartbeat arrives a moment late.
     de: Dann schlägt er Alarm, sobald ein Heartbeat einen Moment zu spät kommt.
   - en: Then a whole day can pass without any alerts before somebody notices.
     de: Dann kann ein ganzer Tag ohne Alarme vergehen, bevor es jemand merkt.
-  - en: Yes. With a shorter limit, a simple restart can raise an alarm.
-    de: Ja. Bei einer kürzeren Grenze kann schon ein einfacher Neustart Alarm auslösen.
+  - en: Yes. One interval is the normal gap. A crashed Alertmanager or a restarted Prometheus can make it longer by one or two. The rest is a margin.
+    de: Ja. Ein Abstand ist die normale Lücke. Ein abgestürzter Alertmanager oder ein neu gestarteter Prometheus kann sie um einen oder zwei verlängern. Der Rest ist Reserve.
   - en: |-
       No notification can mean two things: everything works, or nobody is left to notify you. One rule, one route and one service outside tell you which one it is.
 

@@ -13,8 +13,8 @@ texts:
     fr: les deux Alertmanagers aient l'alerte Watchdog
   - en: A heartbeat has arrived. So a Prometheus evaluates its rules, and an Alertmanager can notify.
     fr: Un signal de vie est arrivé. Un Prometheus évalue donc ses règles, et un Alertmanager peut notifier.
-  - en: No Prometheus has sent the alert for some time. So the Alertmanagers treat it as resolved.
-    fr: Aucun Prometheus n'a envoyé l'alerte depuis un moment. Pour les Alertmanagers, elle est donc resolved.
+  - en: The webhook has received “resolved” instead of a heartbeat.
+    fr: Le webhook a reçu « resolved » au lieu d'un signal de vie.
   - en: Count the heartbeats
     fr: Compter les signaux de vie
   - en: |-
@@ -34,13 +34,17 @@ texts:
   - en: Predict
     fr: Prédire
   - en: |-
-      A heartbeat can only say that everything works. Somebody has to notice when it stops.
+      In a moment you will stop both Prometheus servers. When does the heartbeat end?
 
-      In a moment you will stop both Prometheus servers. Until then they send the alert to the Alertmanagers every {{resend}}. When the alert has not arrived for four times as long, an Alertmanager treats it as *resolved*. It reports this when the next heartbeat is due.
+      - Prometheus sends a firing alert again every {{resend}}. This is the *resend delay*.
+      - Alertmanager keeps the alert firing for {{life}} after it last arrived. That is four resend delays.
+      - Then it sends “resolved” in place of the next heartbeat. One is due every {{beat}}.
     fr: |-
-      Un signal de vie peut seulement dire que tout fonctionne. Quelqu'un doit remarquer quand il s'arrête.
+      Vous allez bientôt arrêter les deux serveurs Prometheus. Quand le signal de vie s'arrête-t-il ?
 
-      Vous allez bientôt arrêter les deux serveurs Prometheus. Jusque-là, ils envoient l'alerte aux Alertmanagers toutes les {{resend}}. Quand l'alerte n'arrive plus pendant quatre fois cette durée, un Alertmanager la considère comme *resolved*. Il le signale au moment du prochain signal de vie.
+      - Prometheus renvoie une alerte firing toutes les {{resend}}. C'est le *délai de renvoi*.
+      - Alertmanager garde l'alerte firing pendant {{life}} après sa dernière arrivée. Cela fait quatre délais de renvoi.
+      - Il envoie ensuite « resolved » à la place du prochain signal de vie. Un signal est dû toutes les {{beat}}.
   - en: The end of the heartbeat
     fr: La fin du signal de vie
   - en: Seconds from the second stop to the “resolved” notification
@@ -49,28 +53,22 @@ texts:
     fr: Noté.
   - en: Stop one Prometheus
     fr: Arrêter un Prometheus
-  - en: Click **prometheus-1**, then **Stop**. Wait for three more heartbeats.
-    fr: Cliquez sur **prometheus-1**, puis sur **Arrêter**. Attendez trois autres signaux de vie.
-  - en: The heartbeat continues
-    fr: Le signal de vie continue
-  - en: The other Prometheus has the same rule, so one is enough.
-    fr: L'autre Prometheus a la même règle, un seul suffit donc.
+  - en: Click **prometheus-1**, then **Stop**. Does the heartbeat change?
+    fr: Cliquez sur **prometheus-1**, puis sur **Arrêter**. Le signal de vie change-t-il ?
+  - en: What the webhook receives
+    fr: Ce que reçoit le webhook
+  - en: The heartbeat continues. The other Prometheus has the same rule, so one is enough.
+    fr: Le signal de vie continue. L'autre Prometheus a la même règle, un seul suffit donc.
   - en: You stopped both Prometheus servers. Press “Try this step again” and stop only one.
     fr: Vous avez arrêté les deux serveurs Prometheus. Cliquez sur « Recommencer cette étape » et n'en arrêtez qu'un.
   - en: Stop the other Prometheus
     fr: Arrêter l'autre Prometheus
-  - en: |-
-      Click the other Prometheus, then **Stop**.
-
-      Now no rule is evaluated, and nobody sends the alert. Watch what the webhook receives.
-    fr: |-
-      Cliquez sur l'autre Prometheus, puis sur **Arrêter**.
-
-      Plus aucune règle n'est évaluée, et personne n'envoie l'alerte. Observez ce que le webhook reçoit.
+  - en: Click the other Prometheus, then **Stop**. Watch what the webhook receives, and when.
+    fr: Cliquez sur l'autre Prometheus, puis sur **Arrêter**. Observez ce que reçoit le webhook, et quand.
   - en: The webhook receives “resolved”
     fr: Le webhook reçoit « resolved »
-  - en: The alert counted as resolved {{elapsed}} after the last Prometheus had stopped.
-    fr: L'alerte a été considérée comme resolved {{elapsed}} après l'arrêt du dernier Prometheus.
+  - en: “Resolved” came {{elapsed}} after the stop. The Alertmanagers kept the alert firing for up to {{life}}, and then waited for the next flush.
+    fr: « Resolved » est arrivé {{elapsed}} après l'arrêt. Les Alertmanagers ont gardé l'alerte firing jusqu'à {{life}}, puis ont attendu le flush suivant.
   - en: A Prometheus is still running and sends the alert. Stop it, too.
     fr: Un Prometheus tourne encore et envoie l'alerte. Arrêtez-le aussi.
   - en: The webhook received no “resolved” notification. Press “Try this step again”.
@@ -107,8 +105,8 @@ texts:
     fr: Aucun signal de vie n'est arrivé. Cliquez sur « Recommencer cette étape ».
   - en: Stop one Alertmanager
     fr: Arrêter un Alertmanager
-  - en: Now try the same with the Alertmanagers. Click one of them, then **Stop**. Wait for the next heartbeat.
-    fr: Essayez maintenant la même chose avec les Alertmanagers. Cliquez sur l'un d'eux, puis sur **Arrêter**. Attendez le prochain signal de vie.
+  - en: Now try the same with the Alertmanagers. Click one of them, then **Stop**. Does the heartbeat change?
+    fr: Essayez maintenant la même chose avec les Alertmanagers. Cliquez sur l'un d'eux, puis sur **Arrêter**. Le signal de vie change-t-il ?
   - en: One Alertmanager is enough for the heartbeat, too.
     fr: Un seul Alertmanager suffit aussi pour le signal de vie.
   - en: You stopped both Alertmanagers. Press “Try this step again” and stop only one.
@@ -117,16 +115,8 @@ texts:
     fr: Le signal de vie s'est arrêté. Cliquez sur « Recommencer cette étape ».
   - en: Stop the other Alertmanager
     fr: Arrêter l'autre Alertmanager
-  - en: |-
-      Click the other Alertmanager, then **Stop**.
-
-      Now nothing can send a notification, not even about this failure.
-    fr: |-
-      Cliquez sur l'autre Alertmanager, puis sur **Arrêter**.
-
-      Plus rien ne peut envoyer de notification, pas même sur cette panne.
-  - en: No notification arrives
-    fr: Aucune notification n'arrive
+  - en: Click the other Alertmanager, then **Stop**. Does “resolved” arrive this time, too?
+    fr: Cliquez sur l'autre Alertmanager, puis sur **Arrêter**. « Resolved » arrive-t-il aussi cette fois ?
   - en: No notification has arrived. Only somebody outside can notice that.
     fr: Aucune notification n'est arrivée. Seul quelqu'un de l'extérieur peut le remarquer.
   - en: An Alertmanager is still running. Stop both.
@@ -135,34 +125,24 @@ texts:
     fr: Le webhook a reçu une notification. Cliquez sur « Recommencer cette étape ».
   - en: Choose the limit
     fr: Choisir la limite
-  - en: |-
-      A service outside your own systems raises an alarm when the heartbeat stops.
-
-      If its limit is too short, it raises an alarm whenever a server restarts. If it is too long, nobody notices a real failure.
-
-      The *resend delay* is the time after which Prometheus sends a firing alert again, here {{resend}}.
-    fr: |-
-      Un service hors de vos propres systèmes donne l'alarme quand le signal de vie s'arrête.
-
-      Si sa limite est trop courte, il donne l'alarme à chaque redémarrage d'un serveur. Si elle est trop longue, personne ne remarque une vraie panne.
-
-      Le *délai de renvoi* est le temps après lequel Prometheus renvoie une alerte « firing », ici {{resend}}.
+  - en: A service outside your own systems raises an alarm when no heartbeat has arrived for some time. You choose that time. Here a heartbeat is due every {{beat}}.
+    fr: Un service hors de vos propres systèmes donne l'alarme quand aucun signal de vie n'est arrivé depuis un certain temps. Vous choisissez ce temps. Ici, un signal est dû toutes les {{beat}}.
   - en: A good limit
     fr: Une bonne limite
   - en: After how long without a heartbeat should it raise an alarm?
     fr: Après combien de temps sans signal de vie doit-il donner l'alarme ?
   - en: One heartbeat interval
     fr: Un intervalle entre deux signaux
-  - en: Four resend delays and two heartbeat intervals
-    fr: Quatre délais de renvoi et deux intervalles entre signaux
+  - en: About four heartbeat intervals
+    fr: Environ quatre intervalles du signal
   - en: One day
     fr: Un jour
   - en: Then it raises an alarm whenever a heartbeat arrives a moment late.
     fr: Il donnerait l'alarme dès qu'un signal arrive un instant trop tard.
   - en: Then a whole day can pass without any alerts before somebody notices.
     fr: Une journée entière peut alors passer sans alertes avant que quelqu'un le remarque.
-  - en: Yes. With a shorter limit, a simple restart can raise an alarm.
-    fr: Oui. Avec une limite plus courte, un simple redémarrage peut donner l'alarme.
+  - en: Yes. One interval is the normal gap. A crashed Alertmanager or a restarted Prometheus can make it longer by one or two. The rest is a margin.
+    fr: Oui. Un intervalle est l'écart normal. Un Alertmanager qui plante ou un Prometheus qui redémarre peut l'allonger d'un ou deux. Le reste est une marge.
   - en: |-
       No notification can mean two things: everything works, or nobody is left to notify you. One rule, one route and one service outside tell you which one it is.
 

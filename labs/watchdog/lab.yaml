@@ -13,10 +13,10 @@ picture: [heartbeat]
 
 timings:
   workshop:
-    values: {beat: 60 s, resend: 15 s, quiet_after: 90}
+    values: {beat: 60 s, resend: 15 s, life: 60 s, quiet_after: 90}
     args: {prometheus: {rules.alert.resend-delay: 15s}}
   classroom:
-    values: {beat: 4 s, resend: 2 s, quiet_after: 9}
+    values: {beat: 4 s, resend: 2 s, life: 8 s, quiet_after: 9}
     files:
       /etc/prometheus/prometheus.yml: {global.scrape_interval: 1s, global.evaluation_interval: 1s}
       /etc/alertmanager/config.yml: {route.group_interval: 4s, route.repeat_interval: 3s}
@@ -68,7 +68,7 @@ narration:
     say: A heartbeat has arrived. So a Prometheus evaluates its rules, and an Alertmanager can notify.
   - on: {kind: notification.received, match: {status: resolved}}
     when: {node: {name: [prometheus-1, prometheus-2], state: stopped}}
-    say: No Prometheus has sent the alert for some time. So the Alertmanagers treat it as resolved.
+    say: The webhook has received “resolved” instead of a heartbeat.
 
 steps:
   - id: count
@@ -99,9 +99,11 @@ steps:
   - id: predict
     title: Predict
     text: |-
-      A heartbeat can only say that everything works. Somebody has to notice when it stops.
+      In a moment you will stop both Prometheus servers. When does the heartbeat end?
 
-      In a moment you will stop both Prometheus servers. Until then they send the alert to the Alertmanagers every {{resend}}. When the alert has not arrived for four times as long, an Alertmanager treats it as *resolved*. It reports this when the next heartbeat is due.
+      - Prometheus sends a firing alert again every {{resend}}. This is the *resend delay*.
+      - Alertmanager keeps the alert firing for {{life}} after it last arrived. That is four resend delays.
+      - Then it sends “resolved” in place of the next heartbeat. One is due every {{beat}}.
     kind: predict
     solve:
       - answer: {id: last, value: "{{quiet_after}}"}
@@ -110,8 +112,7 @@ steps:
 
   - id: one
     title: Stop one Prometheus
-    text: |-
-      Click **prometheus-1**, then **Stop**. Wait for three more heartbeats.
+    text: Click **prometheus-1**, then **Stop**. Does the heartbeat change?
     kind: do
     production: systemctl stop prometheus
     anchor: {kind: node.stopped, node_kind: prometheus}
@@ -120,12 +121,12 @@ steps:
       - run_until: {check: c2}
     checks:
       - id: c2
-        title: The heartbeat continues
+        title: What the webhook receives
         points: 15
         notification: {receiver: webhook, status: firing, match: {alertname: Watchdog}}
         count: {min: 3, max: 4, window: {workshop: [0s, 3m], classroom: [0s, 12s]}}
         tolerance: {workshop: 5s, classroom: 1s}
-        pass: The other Prometheus has the same rule, so one is enough.
+        pass: The heartbeat continues. The other Prometheus has the same rule, so one is enough.
         fail:
           - when: {node: {name: [prometheus-1, prometheus-2], state: stopped}}
             say: You stopped both Prometheus servers. Press “Try this step again” and stop only one.
@@ -135,10 +136,7 @@ steps:
 
   - id: both
     title: Stop the other Prometheus
-    text: |-
-      Click the other Prometheus, then **Stop**.
-
-      Now no rule is evaluated, and nobody sends the alert. Watch what the webhook receives.
+    text: Click the other Prometheus, then **Stop**. Watch what the webhook receives, and when.
     kind: do
     anchor: {kind: node.stopped, node_kind: prometheus}
     solve:
@@ -151,7 +149,7 @@ steps:
         notification: {receiver: webhook, status: resolved, match: {alertname: Watchdog}}
         eventually: {within: {workshop: 120s, classroom: 12s}}
         tolerance: 2s
-        pass: The alert counted as resolved {{elapsed}} after the last Prometheus had stopped.
+        pass: “Resolved” came {{elapsed}} after the stop. The Alertmanagers kept the alert firing for up to {{life}}, and then waited for the next flush.
         fail:
           - when: {any: [{node: {name: prometheus-1, state: running}}, {node: {name: prometheus-2, state: running}}]}
             say: A Prometheus is still running and sends the alert. Stop it, too.
@@ -213,8 +211,7 @@ steps:
 
   - id: half
     title: Stop one Alertmanager
-    text: |-
-      Now try the same with the Alertmanagers. Click one of them, then **Stop**. Wait for the next heartbeat.
+    text: Now try the same with the Alertmanagers. Click one of them, then **Stop**. Does the heartbeat change?
     kind: do
     anchor: {kind: node.stopped, node_kind: alertmanager}
     solve:
@@ -222,7 +219,7 @@ steps:
       - run_until: {check: c5}
     checks:
       - id: c5
-        title: The heartbeat continues
+        title: What the webhook receives
         points: 5
         notification: {receiver: webhook, status: firing, match: {alertname: Watchdog}}
         eventually: {within: {workshop: 130s, classroom: 9s}}
@@ -235,10 +232,7 @@ steps:
 
   - id: silence
     title: Stop the other Alertmanager
-    text: |-
-      Click the other Alertmanager, then **Stop**.
-
-      Now nothing can send a notification, not even about this failure.
+    text: Click the other Alertmanager, then **Stop**. Does “resolved” arrive this time, too?
     kind: do
     anchor: {kind: node.stopped, node_kind: alertmanager}
     solve:
@@ -246,7 +240,7 @@ steps:
       - run_until: {check: c6}
     checks:
       - id: c6
-        title: No notification arrives
+        title: What the webhook receives
         points: 5
         any:
           - notification: {receiver: webhook}
@@ -260,12 +254,7 @@ steps:
 
   - id: limit
     title: Choose the limit
-    text: |-
-      A service outside your own systems raises an alarm when the heartbeat stops.
-
-      If its limit is too short, it raises an alarm whenever a server restarts. If it is too long, nobody notices a real failure.
-
-      The *resend delay* is the time after which Prometheus sends a firing alert again, here {{resend}}.
+    text: A service outside your own systems raises an alarm when no heartbeat has arrived for some time. You choose that time. Here a heartbeat is due every {{beat}}.
     kind: explain
     solve:
       - answer: {id: limit, value: enough}
@@ -278,14 +267,14 @@ steps:
           ask: After how long without a heartbeat should it raise an alarm?
           choices:
             beat: One heartbeat interval
-            enough: Four resend delays and two heartbeat intervals
+            enough: About four heartbeat intervals
             day: One day
           is: enough
           wrong:
             beat: Then it raises an alarm whenever a heartbeat arrives a moment late.
             day: Then a whole day can pass without any alerts before somebody notices.
           was: {one beat: beat, four resend delays and two beats: enough, a day: day}
-        pass: Yes. With a shorter limit, a simple restart can raise an alarm.
+        pass: Yes. One interval is the normal gap. A crashed Alertmanager or a restarted Prometheus can make it longer by one or two. The rest is a margin.
 
 finish:
   text: |-

@@ -5,8 +5,8 @@ texts:
     de: Wann kommt eine Benachrichtigung an?
   - en: Predict when Alertmanager sends the first notification, the next one and a reminder
     de: Vorhersagen, wann Alertmanager die erste Benachrichtigung, die nächste und eine Erinnerung schickt
-  - en: Know why the second failure of an outage is reported later than the first
-    de: Wissen, warum der zweite Ausfall einer Störung später gemeldet wird als der erste
+  - en: Know when the second failure of an outage is reported
+    de: Wissen, wann der zweite Fehler eines Ausfalls gemeldet wird
   - en: both Alertmanagers are ready
     de: beide Alertmanager sind bereit
   - en: prometheus-1 has scraped both apps
@@ -22,19 +22,17 @@ texts:
   - en: Predict
     de: Vorhersagen
   - en: |-
-      Two apps will fail, one shortly after the other. Alertmanager puts both alerts into one group. When will the webhook receive notifications?
+      Two apps will fail, and Alertmanager puts both alerts into one group. Each of these steps answers one question:
 
-      - Prometheus sends an alert only when the app has been down for a while. Click **prometheus-1** and open *Rules* to see how long.
-      - Before the first notification, Alertmanager waits {{group_wait}} for further alerts.
-      - After that it *flushes* the group every {{group_interval}}: it sends a notification if something has changed.
-      - If nothing changes, it sends a reminder after {{repeat}}.
+      1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.
+      2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.
+      3. After that nothing changes. A reminder is due after {{repeat}}.
     de: |-
-      Zwei Apps fallen aus, kurz nacheinander. Alertmanager legt beide Alarme in eine Gruppe. Wann bekommt der Webhook Benachrichtigungen?
+      Zwei Apps fallen aus, und Alertmanager legt beide Alarme in eine Gruppe. Jeder dieser Schritte beantwortet eine Frage:
 
-      - Prometheus schickt einen Alarm erst, wenn die App eine Weile ausgefallen ist. Wie lange, siehst du auf der Seite *Regeln* von **prometheus-1**.
-      - Vor der ersten Benachrichtigung wartet Alertmanager {{group_wait}} auf weitere Alarme.
-      - Danach macht er alle {{group_interval}} einen *Flush*: Hat sich in der Gruppe etwas geändert, schickt er eine Benachrichtigung.
-      - Ändert sich nichts, schickt er nach {{repeat}} eine Erinnerung.
+      1. Du stoppst app-1. Prometheus schickt den Alarm etwa {{noticed}} später. Dann wartet Alertmanager {{group_wait}} auf weitere Alarme.
+      2. Genau bei der ersten Benachrichtigung stoppst du app-2. Ab da macht Alertmanager alle {{group_interval}} einen *Flush*: Hat sich etwas geändert, benachrichtigt er.
+      3. Danach ändert sich nichts. Eine Erinnerung ist nach {{repeat}} fällig.
   - en: The first notification
     de: Die erste Benachrichtigung
   - en: Seconds from the first failure to the first notification
@@ -65,14 +63,8 @@ texts:
     de: Keine Benachrichtigung betraf app-1 allein. Klick auf „Schritt wiederholen“ und stopp nur app-1.
   - en: Stop the second app
     de: Die zweite App stoppen
-  - en: |-
-      Click **app-2**, then **Stop**.
-
-      The group has already sent a notification. So Alertmanager reports the second app when it flushes the group next.
-    de: |-
-      Klick auf **app-2** und dann auf **Stoppen**.
-
-      Die Gruppe hat schon eine Benachrichtigung geschickt. Darum meldet Alertmanager die zweite App erst beim nächsten Flush der Gruppe.
+  - en: Click **app-2**, then **Stop**. When does the webhook learn about it?
+    de: Klick auf **app-2** und dann auf **Stoppen**. Wann erfährt der Webhook davon?
   - en: The first notification was the only one
     de: Die erste Benachrichtigung kam nur einmal
   - en: The other Alertmanager sent no duplicate.
@@ -81,8 +73,8 @@ texts:
     de: Beide Alertmanager haben die erste Benachrichtigung geschickt. Klick auf „Schritt wiederholen“.
   - en: A notification names both apps
     de: Eine Benachrichtigung nennt beide Apps
-  - en: It arrived {{elapsed}} after the first one, when Alertmanager flushed the group.
-    de: Sie kam {{elapsed}} nach der ersten an, beim Flush der Gruppe.
+  - en: It arrived {{elapsed}} after the first one. A group that has notified once reports a new alert only at its next flush.
+    de: Sie kam {{elapsed}} nach der ersten an. Eine Gruppe, die schon benachrichtigt hat, meldet einen neuen Alarm erst beim nächsten Flush.
   - en: app-2 is still running. Stop it.
     de: app-2 läuft noch. Stopp sie.
   - en: No notification has named app-2. Press “Try this step again”, and leave app-2 stopped.
@@ -93,18 +85,12 @@ texts:
     de: Klick im Bild auf **app-2** und dann auf **Stoppen**. Unter *Entscheidungen* zeigt ein Alertmanager, wann der letzte Flush der Gruppe war.
   - en: Wait for the reminder
     de: Auf die Erinnerung warten
-  - en: |-
-      Change nothing. Both apps stay stopped, and no new alert arrives.
-
-      After {{repeat}} Alertmanager wants to remind you. Watch when it really does.
-    de: |-
-      Ändere nichts. Beide Apps bleiben gestoppt, und kein neuer Alarm kommt dazu.
-
-      Nach {{repeat}} will Alertmanager dich erinnern. Beobachte, wann er es wirklich tut.
+  - en: Change nothing. Both apps stay stopped, and no new alert arrives. Watch when the reminder comes.
+    de: Ändere nichts. Beide Apps bleiben gestoppt, und es kommt kein neuer Alarm. Beobachte, wann die Erinnerung kommt.
   - en: The reminder arrives
     de: Die Erinnerung kommt an
-  - en: The reminder arrived after {{elapsed}}, not after {{repeat}}.
-    de: Die Erinnerung kam nach {{elapsed}} an, nicht nach {{repeat}}.
+  - en: The reminder arrived after {{elapsed}}. It was due after {{repeat}}, but Alertmanager cannot send at every moment.
+    de: Die Erinnerung kam nach {{elapsed}}. Fällig war sie nach {{repeat}}, aber Alertmanager kann nicht in jedem Moment senden.
   - en: An app is running again. If no reminder arrives, press “Try this step again” and change nothing.
     de: Eine App läuft wieder. Wenn keine Erinnerung kommt, klick auf „Schritt wiederholen“ und ändere nichts.
   - en: No reminder has arrived. Press “Try this step again” and change nothing.
@@ -115,10 +101,10 @@ texts:
     de: Unter „Entscheidungen“ steht es auch. repeat_interval war vorbei.
   - en: No Alertmanager has sent a reminder.
     de: Kein Alertmanager hat eine Erinnerung geschickt.
-  - en: Why the reminder was late
-    de: Warum die Erinnerung spät kam
-  - en: Alertmanager should remind you after {{repeat}}. You waited {{reminder}} seconds.
-    de: Alertmanager sollte dich nach {{repeat}} erinnern. Du hast {{reminder}} Sekunden gewartet.
+  - en: The time of the reminder
+    de: Der Zeitpunkt der Erinnerung
+  - en: Alertmanager should remind you after {{repeat}}, but the reminder came later.
+    de: Alertmanager sollte dich nach {{repeat}} erinnern, aber die Erinnerung kam später.
   - en: Where the time went
     de: Wo die Zeit blieb
   - en: Why did the reminder take longer?
@@ -149,5 +135,5 @@ texts:
       - `repeat_interval`, 4 Stunden: bis zu einer Erinnerung, die auch auf den nächsten Flush wartet.
   - en: Both apps fail at the same moment
     de: Beide Apps fallen im selben Moment aus
-  - en: The first notification names both apps. The second alert arrived while Alertmanager was still waiting for further alerts.
-    de: Die erste Benachrichtigung nennt beide Apps. Der zweite Alarm kam an, als Alertmanager noch auf weitere Alarme wartete.
+  - en: Which apps does the first notification name?
+    de: Welche Apps nennt die erste Benachrichtigung?

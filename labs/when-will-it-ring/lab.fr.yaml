@@ -5,8 +5,8 @@ texts:
     fr: Quand une notification arrive-t-elle ?
   - en: Predict when Alertmanager sends the first notification, the next one and a reminder
     fr: Prévoir quand Alertmanager envoie la première notification, la suivante et un rappel
-  - en: Know why the second failure of an outage is reported later than the first
-    fr: Savoir pourquoi la seconde panne d'un incident est signalée plus tard que la première
+  - en: Know when the second failure of an outage is reported
+    fr: Savoir quand la deuxième défaillance d'une panne est signalée
   - en: both Alertmanagers are ready
     fr: les deux Alertmanagers soient prêts
   - en: prometheus-1 has scraped both apps
@@ -22,19 +22,17 @@ texts:
   - en: Predict
     fr: Prédire
   - en: |-
-      Two apps will fail, one shortly after the other. Alertmanager puts both alerts into one group. When will the webhook receive notifications?
+      Two apps will fail, and Alertmanager puts both alerts into one group. Each of these steps answers one question:
 
-      - Prometheus sends an alert only when the app has been down for a while. Click **prometheus-1** and open *Rules* to see how long.
-      - Before the first notification, Alertmanager waits {{group_wait}} for further alerts.
-      - After that it *flushes* the group every {{group_interval}}: it sends a notification if something has changed.
-      - If nothing changes, it sends a reminder after {{repeat}}.
+      1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.
+      2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.
+      3. After that nothing changes. A reminder is due after {{repeat}}.
     fr: |-
-      Deux applications vont tomber en panne, l'une peu après l'autre. Alertmanager met les deux alertes dans un même groupe. Quand le webhook recevra-t-il des notifications ?
+      Deux applications vont tomber en panne, et Alertmanager met les deux alertes dans un même groupe. Chacune de ces étapes répond à une question :
 
-      - Prometheus n'envoie une alerte que si l'application est en panne depuis un moment. Cliquez sur **prometheus-1** et ouvrez *Règles* pour voir cette durée.
-      - Avant la première notification, Alertmanager attend {{group_wait}} d'éventuelles autres alertes.
-      - Ensuite, il fait un *flush* du groupe toutes les {{group_interval}} : il envoie une notification si quelque chose a changé.
-      - Si rien ne change, il envoie un rappel après {{repeat}}.
+      1. Vous arrêtez app-1. Prometheus envoie son alerte environ {{noticed}} plus tard. Alertmanager attend alors d'autres alertes pendant {{group_wait}}.
+      2. Dès la première notification, vous arrêtez app-2. Alertmanager fait désormais un *flush* du groupe toutes les {{group_interval}} : il notifie si quelque chose a changé.
+      3. Ensuite, rien ne change. Un rappel est dû après {{repeat}}.
   - en: The first notification
     fr: La première notification
   - en: Seconds from the first failure to the first notification
@@ -65,14 +63,8 @@ texts:
     fr: Aucune notification ne concernait app-1 seule. Cliquez sur « Recommencer cette étape » et arrêtez seulement app-1.
   - en: Stop the second app
     fr: Arrêter la deuxième application
-  - en: |-
-      Click **app-2**, then **Stop**.
-
-      The group has already sent a notification. So Alertmanager reports the second app when it flushes the group next.
-    fr: |-
-      Cliquez sur **app-2**, puis sur **Arrêter**.
-
-      Le groupe a déjà envoyé une notification. Alertmanager signalera donc la deuxième application au prochain flush du groupe.
+  - en: Click **app-2**, then **Stop**. When does the webhook learn about it?
+    fr: Cliquez sur **app-2**, puis sur **Arrêter**. Quand le webhook l'apprend-il ?
   - en: The first notification was the only one
     fr: La première notification est unique
   - en: The other Alertmanager sent no duplicate.
@@ -81,8 +73,8 @@ texts:
     fr: Les deux Alertmanagers ont envoyé la première notification. Cliquez sur « Recommencer cette étape ».
   - en: A notification names both apps
     fr: Une notification nomme les deux applications
-  - en: It arrived {{elapsed}} after the first one, when Alertmanager flushed the group.
-    fr: Elle est arrivée {{elapsed}} après la première, au flush du groupe.
+  - en: It arrived {{elapsed}} after the first one. A group that has notified once reports a new alert only at its next flush.
+    fr: Elle est arrivée {{elapsed}} après la première. Un groupe qui a déjà notifié ne signale une nouvelle alerte qu'à son prochain flush.
   - en: app-2 is still running. Stop it.
     fr: app-2 tourne encore. Arrêtez-la.
   - en: No notification has named app-2. Press “Try this step again”, and leave app-2 stopped.
@@ -93,18 +85,12 @@ texts:
     fr: Cliquez sur **app-2** dans l'image, puis sur **Arrêter**. Sous *Décisions*, un Alertmanager montre quand il a traité le groupe.
   - en: Wait for the reminder
     fr: Attendre le rappel
-  - en: |-
-      Change nothing. Both apps stay stopped, and no new alert arrives.
-
-      After {{repeat}} Alertmanager wants to remind you. Watch when it really does.
-    fr: |-
-      Ne changez rien. Les deux applications restent arrêtées, et aucune nouvelle alerte n'arrive.
-
-      Après {{repeat}}, Alertmanager veut vous envoyer un rappel. Observez quand il le fait vraiment.
+  - en: Change nothing. Both apps stay stopped, and no new alert arrives. Watch when the reminder comes.
+    fr: Ne changez rien. Les deux applications restent arrêtées, et aucune nouvelle alerte n'arrive. Observez quand vient le rappel.
   - en: The reminder arrives
     fr: Le rappel arrive
-  - en: The reminder arrived after {{elapsed}}, not after {{repeat}}.
-    fr: Le rappel est arrivé après {{elapsed}}, et non après {{repeat}}.
+  - en: The reminder arrived after {{elapsed}}. It was due after {{repeat}}, but Alertmanager cannot send at every moment.
+    fr: Le rappel est arrivé après {{elapsed}}. Il était dû après {{repeat}}, mais Alertmanager ne peut pas envoyer à tout moment.
   - en: An app is running again. If no reminder arrives, press “Try this step again” and change nothing.
     fr: Une application tourne de nouveau. Si aucun rappel n'arrive, cliquez sur « Recommencer cette étape » et ne changez rien.
   - en: No reminder has arrived. Press “Try this step again” and change nothing.
@@ -115,10 +101,10 @@ texts:
     fr: '« Décisions » le dit aussi. repeat_interval était écoulé.'
   - en: No Alertmanager has sent a reminder.
     fr: Aucun Alertmanager n'a envoyé de rappel.
-  - en: Why the reminder was late
-    fr: Pourquoi le rappel était en retard
-  - en: Alertmanager should remind you after {{repeat}}. You waited {{reminder}} seconds.
-    fr: Alertmanager devait vous envoyer un rappel après {{repeat}}. Vous avez attendu {{reminder}} secondes.
+  - en: The time of the reminder
+    fr: Le moment du rappel
+  - en: Alertmanager should remind you after {{repeat}}, but the reminder came later.
+    fr: Alertmanager devait envoyer un rappel après {{repeat}}, mais le rappel est venu plus tard.
   - en: Where the time went
     fr: Où est passé le temps
   - en: Why did the reminder take longer?
@@ -149,5 +135,5 @@ texts:
       - `repeat_interval`, 4 heures : avant un rappel, qui attend lui aussi le prochain flush.
   - en: Both apps fail at the same moment
     fr: Les deux applications tombent en panne au même moment
-  - en: The first notification names both apps. The second alert arrived while Alertmanager was still waiting for further alerts.
-    fr: La première notification nomme les deux applications. La deuxième alerte est arrivée pendant qu'Alertmanager attendait encore d'autres alertes.
+  - en: Which apps does the first notification name?
+    fr: Quelles applications la première notification nomme-t-elle ?

@@ -6,18 +6,18 @@ level: beginner
 minutes: 8
 objectives:
   - Predict when Alertmanager sends the first notification, the next one and a reminder
-  - Know why the second failure of an outage is reported later than the first
+  - Know when the second failure of an outage is reported
 runtimes: [loopback, simulated]
 seed: 42
 picture: [phone]
 
 timings:
   workshop:
-    values: {group_wait: 10 s, group_interval: 60 s, repeat: 150 s, reminder: "180", first_after: 55, second_after: 60}
+    values: {noticed: 45 s, group_wait: 10 s, group_interval: 60 s, repeat: 150 s, reminder: "180", first_after: 55, second_after: 60}
     files:
       /etc/alertmanager/config.yml: {route.repeat_interval: 2m30s}
   classroom:
-    values: {group_wait: 2 s, group_interval: 5 s, repeat: 12 s, reminder: "15", first_after: 5, second_after: 5}
+    values: {noticed: 3 s, group_wait: 2 s, group_interval: 5 s, repeat: 12 s, reminder: "15", first_after: 5, second_after: 5}
     files:
       /etc/prometheus/prometheus.yml: {global.scrape_interval: 1s, global.evaluation_interval: 1s}
       /etc/prometheus/rules.yml: {"groups.0.rules.0.for": 2s}
@@ -81,12 +81,11 @@ steps:
   - id: predict
     title: Predict
     text: |-
-      Two apps will fail, one shortly after the other. Alertmanager puts both alerts into one group. When will the webhook receive notifications?
+      Two apps will fail, and Alertmanager puts both alerts into one group. Each of these steps answers one question:
 
-      - Prometheus sends an alert only when the app has been down for a while. Click **prometheus-1** and open *Rules* to see how long.
-      - Before the first notification, Alertmanager waits {{group_wait}} for further alerts.
-      - After that it *flushes* the group every {{group_interval}}: it sends a notification if something has changed.
-      - If nothing changes, it sends a reminder after {{repeat}}.
+      1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.
+      2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.
+      3. After that nothing changes. A reminder is due after {{repeat}}.
     kind: predict
     solve:
       - answer: {id: first, value: "{{first_after}}"}
@@ -124,10 +123,7 @@ steps:
 
   - id: second
     title: Stop the second app
-    text: |-
-      Click **app-2**, then **Stop**.
-
-      The group has already sent a notification. So Alertmanager reports the second app when it flushes the group next.
+    text: Click **app-2**, then **Stop**. When does the webhook learn about it?
     kind: do
     anchor: {kind: notification.received, at: webhook, match: {status: firing, instance: "app-1:8080"}}
     solve:
@@ -152,7 +148,7 @@ steps:
         points: 25
         notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}, reason: new_alerts_in_group}
         eventually: {within: {workshop: 15m, classroom: 2m}}
-        pass: It arrived {{elapsed}} after the first one, when Alertmanager flushed the group.
+        pass: It arrived {{elapsed}} after the first one. A group that has notified once reports a new alert only at its next flush.
         fail:
           - when: {node: {name: app-2, state: running}}
             say: app-2 is still running. Stop it.
@@ -166,10 +162,7 @@ steps:
 
   - id: reminder
     title: Wait for the reminder
-    text: |-
-      Change nothing. Both apps stay stopped, and no new alert arrives.
-
-      After {{repeat}} Alertmanager wants to remind you. Watch when it really does.
+    text: Change nothing. Both apps stay stopped, and no new alert arrives. Watch when the reminder comes.
     kind: observe
     anchor: {kind: notification.received, at: webhook, match: {status: firing, instance: "app-2:8080"}}
     solve:
@@ -181,7 +174,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}, reason: repeat_interval_elapsed}
         eventually: {within: {workshop: 185s, classroom: 17s}}
         tolerance: 1s
-        pass: The reminder arrived after {{elapsed}}, not after {{repeat}}.
+        pass: The reminder arrived after {{elapsed}}. It was due after {{repeat}}, but Alertmanager cannot send at every moment.
         fail:
           - when: {any: [{node: {name: app-1, state: running}}, {node: {name: app-2, state: running}}]}
             say: An app is running again. If no reminder arrives, press “Try this step again” and change nothing.
@@ -197,9 +190,8 @@ steps:
           - say: No Alertmanager has sent a reminder.
 
   - id: why
-    title: Why the reminder was late
-    text: |-
-      Alertmanager should remind you after {{repeat}}. You waited {{reminder}} seconds.
+    title: The time of the reminder
+    text: Alertmanager should remind you after {{repeat}}, but the reminder came later.
     kind: explain
     solve:
       - answer: {id: why, value: flush}
@@ -234,5 +226,5 @@ finish:
       do:
         - stop: {node: app-1}
         - stop: {node: app-2}
-      say: The first notification names both apps. The second alert arrived while Alertmanager was still waiting for further alerts.
+      say: Which apps does the first notification name?
 grading: {pass: 70}

@@ -253,7 +253,7 @@ private Q_SLOTS:
             "It will soon send a false");
         row("moving-house", "ring", "stop app; start alertmanager-1; wait 20", "alertmanager-1 is running");
         row("rolling-upgrade", "restart", "wait 8; restart alertmanager-2; wait 14",
-            "AppDown arrived before alertmanager-2 was ready");
+            "only if it is ready before AppDown arrives again");
         row("rolling-upgrade", "restart", "stop alertmanager-1; stop alertmanager-2; wait 12",
             "Both Alertmanagers are stopped");
         row("rolling-upgrade", "restart",

@@ -1,0 +1,97 @@
+// A student predicts, and then sees. No title tells the result before it has happened, and the check that shows the
+// result has a sentence about it.
+
+#include "lab/exercise/question.h"
+#include "support.h"
+#include "support/registry.h"
+
+#include <QRegularExpression>
+
+namespace lt = halab::test::lab;
+
+namespace think_first_detail {
+
+/// Whether a title says how many notifications or alerts there are, or of which sort.
+bool tellsResult(const std::string& title)
+{
+    static const QRegularExpression result(
+        QStringLiteral(
+            "\\b(no|one|two)( further| second)? (notification|alert)s?\\b|only one alertmanager|twice|duplicate|false|"
+            "\\bapart\\b|came back|is lost|is firing|stays quiet"),
+        QRegularExpression::CaseInsensitiveOption);
+    return QString::fromStdString(title).contains(result);
+}
+
+/// The checks that show what a student has predicted.
+std::vector<const halab::lab::Check*> resultsOf(const halab::lab::Exercise& exercise)
+{
+    std::vector<const halab::lab::Check*> out;
+    for (const auto& step : exercise.steps) {
+        for (const auto& check : step.checks) {
+            for (const auto* question : check.predicate->questions()) {
+                for (const auto& id : question->truth.checks)
+                    out.push_back(exercise.check(id));
+            }
+        }
+    }
+    return out;
+}
+
+} // namespace think_first_detail
+
+class ThinkFirstTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aResultIsRecognised_data()
+    {
+        QTest::addColumn<QString>("title");
+        QTest::addColumn<bool>("tells");
+        const auto row = [](const char* title, bool tells) { QTest::newRow(title) << title << tells; };
+        row("Two halves, two notifications", true);
+        row("Why only one notification", true);
+        row("No further notification", true);
+        row("The webhook receives a duplicate", true);
+        row("What the webhook receives", false);
+        row("Stop one Alertmanager", false);
+    }
+
+    void aResultIsRecognised()
+    {
+        QFETCH(QString, title);
+        QFETCH(bool, tells);
+        QCOMPARE(think_first_detail::tellsResult(title.toStdString()), tells);
+    }
+
+    void noTitleTellsTheResult_data()
+    {
+        QTest::addColumn<QString>("lab");
+        const auto machine = halab::makeMachineHost();
+        for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs"))
+            QTest::newRow(lab.id.c_str()) << QString::fromStdString(lab.folder);
+    }
+
+    void noTitleTellsTheResult()
+    {
+        QFETCH(QString, lab);
+        const auto machine = halab::makeMachineHost();
+        const auto exercise = halab::lab::loadExercise(machine->host().disk(), lab.toStdString(), "classroom");
+        QVERIFY(exercise);
+        std::vector<std::string> titles;
+        for (const auto* check : think_first_detail::resultsOf(*exercise)) {
+            QVERIFY2(!check->pass.empty(), check->id.c_str());
+            titles.push_back(check->title);
+        }
+        if (!titles.empty()) // without a prediction, the title may name the problem
+            titles.push_back(exercise->title);
+        for (const auto& step : exercise->steps)
+            titles.push_back(step.title);
+        for (const auto& fork : exercise->forks)
+            titles.push_back(fork.say);
+        for (const auto& title : titles)
+            QVERIFY2(!think_first_detail::tellsResult(title), title.c_str());
+    }
+};
+
+HALAB_TEST(ThinkFirstTest, "think_first")
+#include "think_first_test.moc"
