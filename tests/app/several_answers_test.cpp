@@ -100,13 +100,13 @@ private Q_SLOTS:
         QToolButton* place = nullptr;
         QVERIFY(student.waitFor([&] {
             for (auto* one : lab.window().findChildren<QToolButton*>(QStringLiteral("place")))
-                place = one->text().contains(QStringLiteral("rules.yml")) ? one : place;
+                place = one->accessibleName().endsWith(QStringLiteral("prometheus.yml, line 24")) ? one : place;
             return place != nullptr;
         }));
         place->click();
         auto* page = lab.page().inspector()->configuration();
         QVERIFY(student.waitFor(
-            [&] { return page->editor()->textCursor().selectedText().contains(QStringLiteral("up == 0")); }));
+            [&] { return page->editor()->textCursor().selectedText().contains(QStringLiteral("app:9100")); }));
         QCOMPARE(lab.page().inspector()->node(), QStringLiteral("prometheus-1"));
         lab.pictures(QStringLiteral("several-answers"));
     }
