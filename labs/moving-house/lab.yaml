@@ -407,8 +407,6 @@ steps:
         tolerance: 3s
         pass: The alert had started before alertmanager-3 joined the cluster. alertmanager-3 still sent “resolved” for it.
         fail:
-          - when: {am.silence: {at: any, covers: *appDown, state: active}}
-            say: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence. Then press “Try this step again”.
           - when: {node: {name: [alertmanager-1, app], state: running}}
             say: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you start app.
           - when: {notification: {receiver: webhook, status: resolved, from: alertmanager-1}}
@@ -432,8 +430,6 @@ steps:
         tolerance: 2s
         pass: It came {{elapsed}} after the stop. The move is complete.
         fail:
-          - when: {am.silence: {at: any, covers: *appDown, state: active}}
-            say: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence. Then press “Try this step again”.
           - when: {node: {name: alertmanager-1, state: running}}
             say: alertmanager-1 is running, so it may notify first. Try this step again, and stop alertmanager-1 before you stop app.
           - say: "The webhook received {{count}} notifications from alertmanager-3. Exactly 1 is right."

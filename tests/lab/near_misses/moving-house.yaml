@@ -78,7 +78,7 @@
   do: [{silence.create: {at: alertmanager-3, match: {job: app}}}, {stop: alertmanager-1}, {start: app}]
   for: 20s
   not: [c10]
-  says: A silence hides the alert AppDown
+  says: keeps alertmanager-3 from notifying
 - step: names
   name: the port has a digit too many
   do: [{args.set: {node: alertmanager-1, args: {cluster.peer: "alertmanager-3:90944"}}}, {restart: alertmanager-1}]
