@@ -18,3 +18,18 @@
   do: [{restart: shop}]
   for: 20s
   not: [c5, c6]
+- step: mend
+  name: a second “firing” arrives after the shop has been started
+  do:
+    - config.set: {node: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.routes, value: "[]"}
+    - reload: alertmanager-1
+    - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.routes, value: "[]"}
+    - reload: alertmanager-2
+    - stop: shop
+    - wait: 15s
+    - start: shop
+    - wait: 2s
+    - alert.post: {at: alertmanager-1, labels: {alertname: Late, instance: "shop:8080"}, lasts: 5s}
+  for: 12s
+  not: [c5]
+  says: “firing” 2× instead of once
