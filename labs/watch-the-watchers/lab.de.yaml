@@ -39,6 +39,8 @@ texts:
     de: Diese Zahl bleibt sechs Stunden lang über 0, nachdem du ein Mitglied ordentlich entfernt hast. Suche stattdessen die Zahl der Mitglieder.
   - en: absent(up) is true only if there is no “up” series at all. For a stopped program there is one, and its value is 0.
     de: absent(up) ist nur wahr, wenn es gar keine Zeitreihe „up“ gibt. Für ein gestopptes Programm gibt es eine, und ihr Wert ist 0.
+  - en: A rule names a metric or a label for which there is no series. Enter each metric with its labels on the page “Expression” to find the typing error.
+    de: Eine Regel nennt eine Metrik oder ein Label, zu dem es keine Zeitreihe gibt. Gib jede Metrik mit ihren Labels auf der Seite „Ausdruck“ ein, um den Tippfehler zu finden.
   - en: At least one rule still has the old expression.
     de: Mindestens eine Regel hat noch den alten Ausdruck.
   - en: prometheus-1 has not read the new rules yet. Press “Reload”.
@@ -197,8 +199,8 @@ texts:
     de: TooFewAddresses feuert nicht auf beiden Servern. Korrigiere die Regel auf beiden und lade prometheus-1 noch einmal neu.
   - en: '`prometheus_notifications_alertmanagers_discovered` is the number of Alertmanagers that a Prometheus sends its alerts to.'
     de: '`prometheus_notifications_alertmanagers_discovered` ist die Zahl der Alertmanager, an die ein Prometheus seine Alarme sendet.'
-  - en: The same rules twice
-    de: Zweimal dieselben Regeln
+  - en: The rules on both servers
+    de: Die Regeln auf beiden Servern
   - en: Both servers have the same four rules. Alertmanager combines their alerts, so you are notified only once.
     de: Beide Server haben dieselben vier Regeln. Der Alertmanager fasst ihre Alarme zusammen, du wirst also nur einmal benachrichtigt.
   - en: Why both need them

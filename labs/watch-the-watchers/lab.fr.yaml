@@ -39,6 +39,8 @@ texts:
     fr: Ce nombre reste au-dessus de 0 pendant six heures après le retrait normal d'un membre. Cherchez plutôt le nombre de membres.
   - en: absent(up) is true only if there is no “up” series at all. For a stopped program there is one, and its value is 0.
     fr: absent(up) n'est vrai que s'il n'y a aucune série « up ». Pour un programme arrêté, il y en a une, et sa valeur est 0.
+  - en: A rule names a metric or a label for which there is no series. Enter each metric with its labels on the page “Expression” to find the typing error.
+    fr: Une règle nomme une métrique ou un label pour lequel il n'existe aucune série. Saisissez chaque métrique avec ses labels sur la page « Expression » pour trouver la faute de frappe.
   - en: At least one rule still has the old expression.
     fr: Au moins une règle a encore l'ancienne expression.
   - en: prometheus-1 has not read the new rules yet. Press “Reload”.
@@ -197,8 +199,8 @@ texts:
     fr: TooFewAddresses n'est pas « firing » sur les deux serveurs. Corrigez la règle sur les deux et rechargez encore prometheus-1.
   - en: '`prometheus_notifications_alertmanagers_discovered` is the number of Alertmanagers that a Prometheus sends its alerts to.'
     fr: '`prometheus_notifications_alertmanagers_discovered` est le nombre d''Alertmanagers auxquels un Prometheus envoie ses alertes.'
-  - en: The same rules twice
-    fr: Deux fois les mêmes règles
+  - en: The rules on both servers
+    fr: Les règles sur les deux serveurs
   - en: Both servers have the same four rules. Alertmanager combines their alerts, so you are notified only once.
     fr: Les deux serveurs ont les mêmes quatre règles. Alertmanager regroupe leurs alertes, vous n'êtes donc notifié qu'une fois.
   - en: Why both need them

@@ -96,6 +96,7 @@ steps:
         all:
           - config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.3.expr, in_use: true}
           - not: {config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: vector(0)}}
+          - prom.rules: {at: prometheus-1, file: /etc/prometheus/rules.yml}
           - prom.query: {at: prometheus-1, expr: 'count(ALERTS{alertstate="firing"}) or vector(0)', op: "==", value: 0} # also of the rules before
         eventually: {within: 30m}
         pass: prometheus-1 uses your four expressions.
@@ -106,6 +107,8 @@ steps:
             say: This number stays above 0 for six hours after you remove a member properly. Look for the number of members instead.
           - when: {config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: absent(up}}
             say: absent(up) is true only if there is no “up” series at all. For a stopped program there is one, and its value is 0.
+          - when: {not: {prom.rules: {at: prometheus-1, file: /etc/prometheus/rules.yml}}}
+            say: A rule names a metric or a label for which there is no series. Enter each metric with its labels on the page “Expression” to find the typing error.
           - when: {config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: vector(0)}}
             say: At least one rule still has the old expression.
           - when: {not: {config: {at: prometheus-1, file: /etc/prometheus/rules.yml, in_use: true}}}
@@ -155,11 +158,14 @@ steps:
         all:
           - config: {at: prometheus-2, file: /etc/prometheus/rules.yml, path: groups.0.rules.3.expr, in_use: true}
           - not: {config: {at: prometheus-2, file: /etc/prometheus/rules.yml, path: groups, has: vector(0)}}
+          - prom.rules: {at: prometheus-2, file: /etc/prometheus/rules.yml}
         eventually: {within: 30m}
         pass: Each server now watches all four programs, including the other server.
         fail:
           - when: {all: [{event: {kind: config.reloaded, at: prometheus-2, match: {ok: "false"}}}, {not: {config: {at: prometheus-2, file: /etc/prometheus/rules.yml, in_use: true}}}]}
             say: prometheus-2 rejected the file and still uses the old one. Its log names the line with the mistake.
+          - when: {not: {prom.rules: {at: prometheus-2, file: /etc/prometheus/rules.yml}}}
+            say: A rule names a metric or a label for which there is no series. Enter each metric with its labels on the page “Expression” to find the typing error.
           - when: {config: {at: prometheus-2, file: /etc/prometheus/rules.yml, path: groups, has: vector(0)}}
             say: At least one rule of prometheus-2 still has the old expression.
           - when: {all: [{event: {kind: node.started, at: prometheus-2}}, {not: {event: {kind: config.reloaded, at: prometheus-2, match: {ok: "true"}}}}]}
@@ -346,7 +352,7 @@ steps:
       - {after: 60s, say: "`prometheus_notifications_alertmanagers_discovered` is the number of Alertmanagers that a Prometheus sends its alerts to."}
 
   - id: why
-    title: The same rules twice
+    title: The rules on both servers
     text: Both servers have the same four rules. Alertmanager combines their alerts, so you are notified only once.
     kind: explain
     solve:

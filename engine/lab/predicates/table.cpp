@@ -9,9 +9,9 @@ namespace halab::lab {
 std::span<const PredicateKind* const> predicateKinds()
 {
     static constexpr std::array table{&nodePredicate, &amSilencePredicate, &amAlertPredicate, &amClusterPredicate,
-        &amEqualPredicate, &promTargetPredicate, &promAlertPredicate, &promQueryPredicate, &notificationPredicate,
-        &decisionPredicate, &eventPredicate, &metricPredicate, &configPredicate, &uiPredicate, &answerPredicate,
-        &allPredicate, &anyPredicate, &notPredicate, &lintPredicate};
+        &amEqualPredicate, &promTargetPredicate, &promAlertPredicate, &promQueryPredicate, &promRulesPredicate,
+        &notificationPredicate, &decisionPredicate, &eventPredicate, &metricPredicate, &configPredicate, &uiPredicate,
+        &answerPredicate, &allPredicate, &anyPredicate, &notPredicate, &lintPredicate};
     return table;
 }
 

@@ -24,8 +24,8 @@ template <class T> PredicatePtr readPredicate(const yaml::Node& node, Reading& r
 std::span<const PredicateKind* const> predicateKinds();
 
 extern const PredicateKind nodePredicate, amSilencePredicate, amAlertPredicate, amClusterPredicate, amEqualPredicate,
-    promTargetPredicate, promAlertPredicate, promQueryPredicate, notificationPredicate, decisionPredicate,
-    eventPredicate, metricPredicate, configPredicate, uiPredicate, answerPredicate, allPredicate, anyPredicate,
-    notPredicate, lintPredicate;
+    promTargetPredicate, promAlertPredicate, promQueryPredicate, promRulesPredicate, notificationPredicate,
+    decisionPredicate, eventPredicate, metricPredicate, configPredicate, uiPredicate, answerPredicate, allPredicate,
+    anyPredicate, notPredicate, lintPredicate;
 
 } // namespace halab::lab

@@ -41,3 +41,24 @@
   do: [{config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, source: rules-written.yml}}, {reload: {node: prometheus-1}}, {stop: {node: prometheus-1}}]
   for: 15s
   not: [c2]
+- step: write
+  name: a metric is misspelt
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.0.expr, value: 'up{job="ha"} == 0'}
+    - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.1.expr, value: alertmanager_cluster_members < 2}
+    - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.2.expr, value: 'min(alertmanager_config_hash) != max(alertmanager_confg_hash)'}
+    - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.3.expr, value: prometheus_notifications_alertmanagers_discovered < 2}
+    - reload: {node: prometheus-1}
+  for: 12s
+  not: [c1]
+  says: for which there is no series
+- step: write
+  name: other expressions with the same effect
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.0.expr, value: 'up{job!="app"} < 1'}
+    - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.1.expr, value: 'max_over_time(alertmanager_cluster_members[3s]) != 2'}
+    - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.2.expr, value: 'min(alertmanager_config_hash) != max(alertmanager_config_hash)'}
+    - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, path: groups.0.rules.3.expr, value: prometheus_notifications_alertmanagers_discovered <= 1}
+    - reload: {node: prometheus-1}
+  for: 12s
+  ticks: [c1, c2]

@@ -1,0 +1,85 @@
+// prom.rules: {at, file}: each selector in the rules of this file finds a series now. A rule with a misspelt metric or
+// label loads without an error, and never fires.
+
+#include "base/text.h"
+#include "base/url.h"
+#include "lab/exercise/documents.h"
+#include "lab/predicates/answers.h"
+#include "lab/predicates/of_nodes.h"
+#include "lab/predicates/table.h"
+#include "promql/ast.h"
+
+#include <set>
+
+namespace halab::lab {
+
+namespace prom_rules_detail {
+
+void collectSelectors(const promql::Expr& expr, std::set<std::string>& out)
+{
+    if (const auto* selector = expr.as<promql::VectorSelector>()) {
+        std::vector<std::string> matchers;
+        matchers.reserve(selector->matchers.size());
+        for (const auto& matcher : selector->matchers)
+            matchers.push_back(matcher.toString());
+        out.insert("{" + joined(matchers) + "}");
+    }
+    for (const auto* child : promql::childrenOf(expr))
+        collectSelectors(**child, out);
+}
+
+/// Of each “expr” in a rule file. One that cannot be parsed has none: the server refuses it by itself.
+void collectSelectors(const yaml::Node& node, std::set<std::string>& out)
+{
+    const auto* written = node.kind == yaml::Node::Kind::Map ? node.find("expr") : nullptr;
+    if (const auto expr = written ? promql::parseOfAnyRelease(written->scalar) : nullptr)
+        collectSelectors(*expr, out);
+    for (const auto& item : node.items)
+        collectSelectors(item, out);
+    for (const auto& member : node.members)
+        collectSelectors(member.value, out);
+}
+
+class PromRules final : public OfNodes {
+public:
+    PromRules(const yaml::Node& node, Reading& reading)
+        : OfNodes({NodeKind::Prometheus})
+    {
+        MapReader fields(node, "a “prom.rules” predicate", reading);
+        readNodes(fields);
+        fields.required("file");
+        fields.string("file", m_file);
+        fields.finish();
+    }
+
+    bool needsScrape() const override { return true; }
+
+private:
+    Finding ofNode(const std::string& node, const Scope& scope, Evidence& evidence) const override
+    {
+        const auto* spec = evidence.exercise().node(node);
+        if (!spec || !spec->files.contains(m_file))
+            return Finding::no();
+        std::set<std::string> selectors;
+        if (const auto* document = documentOf(spec->files.at(m_file)))
+            collectSelectors(*document, selectors);
+        std::vector<Finding> findings{Finding::yes(evidence.now())};
+        for (const auto& selector : selectors) {
+            const auto path = "/api/v1/query?query=" + queryEscape("count(" + selector + ")");
+            const auto* sample = freshAnswer(node, path, scope, evidence);
+            if (!sample)
+                findings.push_back(Finding::unknown());
+            else if (sample->json["data"]["result"].size() == 0)
+                findings.push_back(Finding::no());
+        }
+        return allOf(findings);
+    }
+
+    std::string m_file;
+};
+
+} // namespace prom_rules_detail
+
+const PredicateKind promRulesPredicate{"prom.rules", readPredicate<prom_rules_detail::PromRules>};
+
+} // namespace halab::lab
