@@ -8,7 +8,7 @@
 
 #include "base/yaml.h"
 #include "lab/runner/solver.h"
-#include "student.h"
+#include "lab/student.h"
 #include "support/registry.h"
 
 #include <algorithm>

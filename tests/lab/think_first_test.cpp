@@ -2,7 +2,7 @@
 // result has a sentence about it.
 
 #include "lab/exercise/question.h"
-#include "support.h"
+#include "lab/support.h"
 #include "support/registry.h"
 
 #include <QRegularExpression>
