@@ -27,7 +27,7 @@ Runner::Runner(const Exercise& exercise, RunnerOptions options, Evidence& eviden
         progress.hintsShown.resize(step.hints.size(), false);
         for (const auto& check : step.checks) {
             if (applies(check))
-                progress.judges.emplace_back(check);
+                progress.attempt.add(check);
         }
     }
     m_begin = evidence.now();
@@ -47,7 +47,7 @@ const Step* Runner::step() const
 
 bool Runner::awaitsAnchor() const
 {
-    return m_current >= 0 && !m_steps[static_cast<std::size_t>(m_current)].anchor.set;
+    return m_current >= 0 && !m_steps[static_cast<std::size_t>(m_current)].attempt.anchor().set;
 }
 
 void Runner::noteNarration(const Event& event)
@@ -95,7 +95,7 @@ void Runner::update()
         return updateInvariants();
     updateAnchors();
     for (auto& progress : m_steps)
-        updateJudges(progress);
+        updateAttempt(progress);
     updateInvariants();
     updateTruths();
     advance();
@@ -134,71 +134,9 @@ void Runner::begin(std::size_t index)
     progress.seenSince = m_record(
         kind::stepStarted, {{"step", progress.step->id}, {"title", fillText(progress.step->title, {}, m_evidence)}});
     if (!progress.step->anchor)
-        progress.anchor = {.set = true, .event = progress.seenSince, .at = progress.currentSince};
+        progress.attempt.restart(StepAttempt::Cause::Untouched, progress.seenSince, progress.currentSince);
     else
         forgetEarlyFailure(progress);
-}
-
-void Runner::updateAnchors()
-{
-    EventId floor = m_readyEvent + 1;
-    for (std::size_t i = 0; i < m_steps.size(); ++i) {
-        auto& progress = m_steps[i];
-        if (!progress.step->anchor) // its clock is the guide's; what follows may not come before it
-            continue;
-        const bool again = progress.failedAt != 0 && progress.state != StepState::Passed;
-        const bool isPlayed = awaitsPlay(progress);
-        if (!progress.anchor.set || again || isPlayed) {
-            const auto since = isPlayed ? progress.playedFrom : again ? progress.failedAt + 1 : floor;
-            if (const auto* event = firstFit(*progress.step->anchor, std::max(since, progress.takenBackAt), m_evidence))
-                setAnchor(i, *event);
-        }
-        forgetStopTakenBack(i);
-        if (!progress.anchor.set)
-            return; // later steps build on this one
-        floor = progress.anchor.event + 1;
-    }
-}
-
-void Runner::updateJudges(Progress& progress)
-{
-    updateRounds(progress);
-    bool failed = false, doubtful = false, isOver = false;
-    const bool isRepeatable = progress.step->anchor || !progress.step->rounds.empty();
-    const bool isWaiting = !isRepeatable && isUntouched(progress);
-    const auto since = progress.seenSince != 0 ? progress.seenSince : newest() + 1;
-    for (auto& judge : progress.judges) {
-        const auto before = judge.verdict();
-        const auto& round = judge.check().round;
-        const auto anchor = round.empty() ? progress.anchor : progress.rounds.anchor(round);
-        const bool isVoid = provesNothing(progress, judge);
-        if (isVoid)
-            judge.reset();
-        judge.update(isVoid ? Judge::Anchor{} : anchor, since, m_evidence);
-        if (isWaiting && judge.verdict() == Verdict::Fail) { // no window ends before somebody has begun
-            judge.reset();
-            isOver = true;
-        }
-        noteSum(progress, judge);
-        const bool isPutRight = before == Verdict::Fail && judge.isSettled();
-        if (progress.state == StepState::Current && !isPutRight)
-            hear(static_cast<std::size_t>(&progress - m_steps.data()), judge);
-        if (judge.verdict() != before) {
-            m_record(kind::checkChanged,
-                {{"step", progress.step->id}, {"check", judge.check().id}, {"verdict", std::string(verdictName(judge.verdict()))},
-                    {"title", fillText(judge.check().title, {}, m_evidence)}});
-        }
-        failed = failed || (judge.verdict() == Verdict::Fail && judge.isSettled());
-        doubtful = doubtful || judge.isDoubtful();
-    }
-    if ((failed || doubtful) && progress.failedAt == 0)
-        progress.failedAt = std::max(newest(), progress.anchor.event);
-    if (failed && !std::exchange(progress.isCounted, true))
-        ++progress.attempts;
-    if (isOver)
-        progress.anchor = {.set = true, .event = newest(), .at = m_evidence.now()};
-    if ((failed || doubtful) && !isRepeatable && canBeginAgain(progress, failed))
-        beginAgain(progress);
 }
 
 void Runner::updateInvariants()
@@ -235,7 +173,7 @@ void Runner::hear(std::size_t step, const Judge& judge)
 void Runner::updateTruths()
 {
     for (const auto& progress : m_steps) {
-        for (const auto& judge : progress.judges) {
+        for (const auto& judge : progress.attempt.judges()) {
             if (const auto* question = judge.check().predicate->question())
                 m_truths.look(*question, [this](const std::string& id) { return this->judge(id); }, m_evidence);
         }
@@ -244,7 +182,7 @@ void Runner::updateTruths()
 
 bool Runner::stepPassed(const Progress& progress) const
 {
-    return std::all_of(progress.judges.begin(), progress.judges.end(), [](const Judge& j) { return j.verdict() == Verdict::Pass || j.isUntold(); });
+    return std::all_of(progress.attempt.judges().begin(), progress.attempt.judges().end(), [](const Judge& j) { return j.verdict() == Verdict::Pass || j.isUntold(); });
 }
 
 void Runner::advance()
@@ -255,10 +193,12 @@ void Runner::advance()
             if (!stepPassed(progress))
                 return;
             progress.state = StepState::Passed;
+            progress.attempt.note(StepAttempt::Outcome::Passed, newest());
             progress.title = fillText(progress.step->title, {}, m_evidence);
             progress.text = fillText(progress.step->text, {}, m_evidence);
             m_record(kind::stepPassed, {{"step", progress.step->id}, {"title", progress.title}});
         }
+        progress.attempt.forgetPlay();
         const auto next = static_cast<std::size_t>(m_current) + 1;
         if (next == m_steps.size()) {
             m_current = -1;
@@ -266,7 +206,7 @@ void Runner::advance()
         }
         begin(next);
         updateAnchors();
-        updateJudges(m_steps[next]);
+        updateAttempt(m_steps[next]);
     }
 }
 
@@ -370,7 +310,7 @@ void Runner::giveBack(std::size_t step, const SavedStep& saved)
     auto& progress = m_steps[step];
     progress.solved = saved.solved;
     progress.givenBack = saved.points;
-    for (auto& judge : progress.judges)
+    for (auto& judge : progress.attempt.judges())
         judge.accept();
     if (saved.skipped)
         progress.state = StepState::Skipped;
@@ -380,7 +320,7 @@ void Runner::giveBack(std::size_t step, const SavedStep& saved)
 std::optional<std::string> Runner::holder() const
 {
     for (const auto& progress : std::views::reverse(m_steps)) {
-        for (const auto& judge : progress.judges) {
+        for (const auto& judge : progress.attempt.judges()) {
             if (!judge.holder().empty())
                 return judge.holder();
         }

@@ -5,12 +5,13 @@
 //
 // A check runs from its step's anchor on, whether or not the guide has got to the step, so that
 // who acts ahead is judged fairly. A step with a failed check starts again with the next event
-// that fits its anchor: each is an attempt.
+// that fits its anchor: each is an attempt (step_attempt.h).
 
 #include "lab/checks/judge.h"
 #include "lab/runner/diary.h"
 #include "lab/runner/order.h"
 #include "lab/runner/rounds.h"
+#include "lab/runner/step_attempt.h"
 #include "lab/runner/truths.h"
 #include "lab/saved_run.h"
 #include "lab/exercise/snapshot.h"
@@ -52,7 +53,7 @@ public:
     void markSolved(); ///< the current step, by the Solver
     void endSolving();
 
-    // For who comes back (resumer.h).
+    // For who comes back (pilot/resumer.h).
     void beginReplay(); ///< the current step is done once more
     /// The step counts as passed, with the points and the deeds of that time.
     void giveBack(std::size_t step, const SavedStep& saved);
@@ -88,21 +89,13 @@ private:
         const Step* step = nullptr;
         StepState state = StepState::Waiting;
         bool solved = false;
-        int attempts = 0; ///< failed ones
-        Judge::Anchor anchor;
-        std::string anchorNode; ///< where that event happened
-        EventId takenBackAt = 0; ///< the start of `anchorNode` that has ended the last attempt; 0 = none has
+        StepAttempt attempt;
         EventId seenSince = 0; ///< when it became current
         Time currentSince = zeroTime;
-        EventId failedAt = 0;  ///< the newest event when a check failed
-        EventId playedFrom = 0; ///< what comes from here on may be played by the step's button; 0 = not pressed yet
-        bool isCounted = false; ///< this attempt as a failed one
-        std::vector<Judge> judges;
         Rounds rounds;
         std::vector<bool> hintsShown;
         std::string title, text; ///< of a step that is done, as it read then
         std::optional<std::map<std::string, int>> givenBack; ///< points by check, of another time
-        std::map<std::string, std::vector<SumPart>> sums; ///< by check: what its time is made of
     };
 
     bool applies(const Check& check) const;
@@ -117,19 +110,18 @@ private:
     std::string whoStarts() const; ///< of a cluster; empty = all have
     void updateReady();
     void updateAnchors();
-    bool awaitsPlay(const Progress& progress) const;
     void setAnchor(std::size_t index, const Event& event);
-    void forgetAnchors(std::size_t from);
+    /// Of this step, and of the later ones that build on it.
+    void restart(std::size_t index, StepAttempt::Cause cause, const Event& event);
+    void restartNow(Progress& progress, StepAttempt::Cause cause) const;
     void forgetStopTakenBack(std::size_t index);
-    void updateJudges(Progress& progress);
-    void updateRounds(Progress& progress);
-    void noteSum(Progress& progress, const Judge& judge);
+    void forgetEarlyFailure(Progress& progress) const;
+    void updateAttempt(Progress& progress);
+    /// False where it has failed although `mayFail` is false: then it begins again.
+    bool updateJudge(Progress& progress, Judge& judge, bool mayFail);
     /// The student has not begun with what the step asks for.
     bool isUntouched(const Progress& progress) const;
-    bool canBeginAgain(const Progress& progress, bool failed) const;
-    void beginAgain(Progress& progress);
-    void forgetEarlyFailure(Progress& progress) const;
-    static void forgetAttempt(Progress& progress);
+    bool wantsRetry(const Progress& progress) const;
     /// It would pass because nothing more came, but a guard of its step has failed.
     static bool provesNothing(const Progress& progress, const Judge& judge);
     void updateInvariants();

@@ -1,4 +1,4 @@
-// When a step of a Runner begins anew: with an event that fits its anchor, with a new trial, or by itself.
+// How a Runner judges the attempts at its steps, and when it begins the next one (step_attempt.h).
 
 #include "host/vocabulary.h"
 #include "lab/runner/asked_for.h"
@@ -20,53 +20,66 @@ bool isDownAgain(const Event& start, const EventLog& events)
     return std::max(newest(kind::nodeStopped), newest(kind::nodeKilled)) > newest(kind::nodeStarted);
 }
 
+StepAttempt::Outcome outcomeOf(const std::vector<Judge>& judges)
+{
+    const auto hasFailed = [](const Judge& judge) { return judge.verdict() == Verdict::Fail && judge.isSettled(); };
+    if (std::ranges::any_of(judges, hasFailed))
+        return StepAttempt::Outcome::Failed;
+    return std::ranges::any_of(judges, &Judge::isDoubtful) ? StepAttempt::Outcome::Doubtful
+                                                           : StepAttempt::Outcome::Open;
+}
+
+/// Neither an event nor a trial begins another attempt at it.
+bool retriesByItself(const Step& step) { return !step.anchor && step.rounds.empty(); }
+
 } // namespace runner_attempts_detail
 
-/// Whoever plays a step again wants it judged again, also where the attempt before could still succeed.
 void Runner::beginPlay()
 {
     tell({.kind = Order::Kind::Play});
     if (m_current >= 0)
-        m_steps[static_cast<std::size_t>(m_current)].playedFrom = newest() + 1;
+        m_steps[static_cast<std::size_t>(m_current)].attempt.notePlay(newest());
 }
 
-/// The button was pressed, and the event with which the new attempt begins has not come yet.
-bool Runner::awaitsPlay(const Progress& progress) const
+void Runner::updateAnchors()
 {
-    return progress.state == StepState::Current && progress.playedFrom > progress.anchor.event;
-}
-
-void Runner::forgetAttempt(Progress& progress)
-{
-    progress.anchor = {};
-    progress.failedAt = 0;
-    progress.isCounted = false;
-    progress.sums.clear();
-    for (auto& judge : progress.judges) {
-        if (!judge.check().predicate->question())
-            judge.reset();
-    }
-}
-
-/// Of this step, and of the later ones that build on it.
-void Runner::forgetAnchors(std::size_t from)
-{
-    for (auto i = from; i < m_steps.size(); ++i) {
-        if (i == from || m_steps[i].step->anchor)
-            forgetAttempt(m_steps[i]);
+    EventId earliest = m_readyEvent + 1;
+    for (std::size_t i = 0; i < m_steps.size(); ++i) {
+        const auto& pattern = m_steps[i].step->anchor;
+        const auto& attempt = m_steps[i].attempt;
+        if (!pattern) // its clock is the guide's; what follows may not come before it
+            continue;
+        const auto from = attempt.wantsAnchorFrom(earliest);
+        if (const auto* event = from ? firstFit(*pattern, *from, m_evidence) : nullptr)
+            setAnchor(i, *event);
+        forgetStopTakenBack(i);
+        if (!attempt.anchor().set)
+            return; // later steps build on this one
+        earliest = attempt.anchor().event + 1;
     }
 }
 
 void Runner::setAnchor(std::size_t index, const Event& event)
 {
-    forgetAnchors(index);
-    m_steps[index].anchorNode = event.node;
-    m_steps[index].takenBackAt = 0;
-    m_steps[index].anchor = {.set = true, .event = event.id, .at = event.at};
+    restart(index, StepAttempt::Cause::Anchor, event);
     if (event.kind == kind::nodeStopped || event.kind == kind::nodeKilled) {
         m_stopped = event.node;
         m_stoppedEvent = event.id;
     }
+}
+
+void Runner::restart(std::size_t index, StepAttempt::Cause cause, const Event& event)
+{
+    m_steps[index].attempt.restart(cause, event.id, event.at, event.node);
+    for (auto i = index + 1; i < m_steps.size(); ++i) {
+        if (m_steps[i].step->anchor)
+            m_steps[i].attempt.restart(StepAttempt::Cause::EarlierStep);
+    }
+}
+
+void Runner::restartNow(Progress& progress, StepAttempt::Cause cause) const
+{
+    progress.attempt.restart(cause, newest(), m_evidence.now());
 }
 
 /// What somebody does before a step has asked for it counts where it goes well. Where it has failed, or the node that
@@ -74,36 +87,78 @@ void Runner::setAnchor(std::size_t index, const Event& event)
 /// simply be done once more; after anything else the student has to read what went wrong.
 void Runner::forgetEarlyFailure(Progress& progress) const
 {
+    auto& attempt = progress.attempt;
     const auto& events = m_evidence.events();
-    const auto isAnchor = [&](const Event& event) { return event.id == progress.anchor.event; };
+    const auto isAnchor = [&](const Event& event) { return event.id == attempt.anchor().event; };
     const auto* start = events.last(kind::nodeStarted, isAnchor);
     const bool isRepeatable = start || events.last(kind::configReloaded, isAnchor);
     const bool isUndone = start && runner_attempts_detail::isDownAgain(*start, events);
-    if (!progress.anchor.set || stepPassed(progress) || !(isUndone || (isRepeatable && progress.failedAt != 0)))
-        return;
-    forgetAttempt(progress);
-    progress.failedAt = progress.seenSince; // only what comes from now on is another attempt
-    progress.attempts = 0;
+    if (attempt.anchor().set && !stepPassed(progress) && (isUndone || (isRepeatable && attempt.isLost())))
+        attempt.restart(StepAttempt::Cause::EarlyFailure, progress.seenSince);
 }
 
 /// A restart is no stop, and neither is a stop that ends before anything came of it. The step waits for the next one.
 void Runner::forgetStopTakenBack(std::size_t index)
 {
-    auto& progress = m_steps[index];
+    const auto& progress = m_steps[index];
+    const auto& attempt = progress.attempt;
     const auto& kind = progress.step->anchor->kind;
     const bool isStop = kind == kind::nodeStopping || kind == kind::nodeStopped || kind == kind::nodeKilled;
-    const bool isOpen = progress.state == StepState::Waiting || progress.state == StepState::Current;
-    if (!isStop || !isOpen || !progress.anchor.set || progress.failedAt != 0)
+    if (!isStop || progress.state == StepState::Skipped || attempt.phase() != StepAttempt::Phase::Running)
         return;
-    const auto* start = m_evidence.events().first(kind::nodeStarted, progress.anchor.event,
-        [&](const Event& event) { return event.node == progress.anchorNode; });
+    const auto* start = m_evidence.events().first(kind::nodeStarted, attempt.anchor().event,
+        [&](const Event& event) { return event.node == attempt.anchorNode(); });
     const auto hasResult = [](const Judge& judge) {
         return !judge.check().guard && (judge.verdict() == Verdict::Pass || judge.isRightSoFar());
     };
-    if (!start || asksFor(*progress.step, start->id, m_evidence) || std::ranges::any_of(progress.judges, hasResult))
-        return;
-    forgetAnchors(index);
-    progress.takenBackAt = start->id;
+    if (start && !asksFor(*progress.step, start->id, m_evidence) && std::ranges::none_of(attempt.judges(), hasResult))
+        restart(index, StepAttempt::Cause::StopTakenBack, *start);
+}
+
+void Runner::updateAttempt(Progress& progress)
+{
+    namespace detail = runner_attempts_detail;
+    auto& attempt = progress.attempt;
+    // What has passed before a new trial did so with another configuration.
+    if (progress.state == StepState::Current && progress.rounds.look(progress.seenSince, m_evidence))
+        attempt.restart(StepAttempt::Cause::NewTrial);
+    // No window ends before somebody has begun.
+    const bool mayFail = !detail::retriesByItself(*progress.step) || !isUntouched(progress);
+    bool isInTime = true;
+    for (auto& judge : attempt.judges())
+        isInTime = updateJudge(progress, judge, mayFail) && isInTime;
+    if (!isInTime)
+        restartNow(progress, StepAttempt::Cause::Untouched);
+    attempt.note(detail::outcomeOf(attempt.judges()), newest());
+    if (wantsRetry(progress))
+        restartNow(progress, StepAttempt::Cause::Retry);
+}
+
+bool Runner::updateJudge(Progress& progress, Judge& judge, bool mayFail)
+{
+    const auto before = judge.verdict();
+    const auto& check = judge.check();
+    auto anchor = check.round.empty() ? progress.attempt.anchor() : progress.rounds.anchor(check.round);
+    if (provesNothing(progress, judge)) {
+        judge.reset();
+        anchor = {};
+    }
+    judge.update(anchor, progress.seenSince != 0 ? progress.seenSince : newest() + 1, m_evidence);
+    const bool isInTime = mayFail || judge.verdict() != Verdict::Fail;
+    if (!isInTime)
+        judge.reset();
+    auto& sums = progress.attempt.sums();
+    if ((judge.verdict() == Verdict::Pass || judge.isRightSoFar()) && !sums.contains(check.id))
+        sums[check.id] = timeSum(judge, m_evidence);
+    const bool isPutRight = before == Verdict::Fail && judge.isSettled();
+    if (progress.state == StepState::Current && !isPutRight)
+        hear(static_cast<std::size_t>(&progress - m_steps.data()), judge);
+    if (judge.verdict() != before) {
+        m_record(kind::checkChanged,
+            {{"step", progress.step->id}, {"check", check.id}, {"verdict", std::string(verdictName(judge.verdict()))},
+                {"title", fillText(check.title, {}, m_evidence)}});
+    }
+    return isInTime;
 }
 
 bool Runner::provesNothing(const Progress& progress, const Judge& judge)
@@ -113,25 +168,7 @@ bool Runner::provesNothing(const Progress& progress, const Judge& judge)
     const bool waitsForNoMore =
         check.temporal.kind == Temporal::Kind::Never || check.temporal.kind == Temporal::Kind::Count;
     return waitsForNoMore && !judge.isSettled() && !check.guard && check.round.empty() &&
-        std::ranges::any_of(progress.judges, isBroken);
-}
-
-/// A new trial is judged as a whole: what has passed before it did so with another configuration.
-void Runner::updateRounds(Progress& progress)
-{
-    if (progress.state != StepState::Current || !progress.rounds.look(progress.seenSince, m_evidence))
-        return;
-    progress.failedAt = 0;
-    progress.isCounted = false;
-    progress.sums.clear();
-    for (auto& judge : progress.judges)
-        judge.reset();
-}
-
-void Runner::noteSum(Progress& progress, const Judge& judge)
-{
-    if ((judge.verdict() == Verdict::Pass || judge.isRightSoFar()) && !progress.sums.contains(judge.check().id))
-        progress.sums[judge.check().id] = timeSum(judge, m_evidence);
+        std::ranges::any_of(progress.attempt.judges(), isBroken);
 }
 
 bool Runner::isUntouched(const Progress& progress) const
@@ -144,22 +181,12 @@ bool Runner::isUntouched(const Progress& progress) const
 
 /// Where no event begins the step anew, the checks look again by themselves: what the machine's slowness has spoilt at
 /// once, what has failed as soon as the student does something about it.
-bool Runner::canBeginAgain(const Progress& progress, bool failed) const
+bool Runner::wantsRetry(const Progress& progress) const
 {
-    if (progress.state != StepState::Current)
+    const auto& attempt = progress.attempt;
+    if (progress.state != StepState::Current || !runner_attempts_detail::retriesByItself(*progress.step))
         return false;
-    return !failed || (!m_isSolving && std::max(m_diary.lastDeed(), progress.playedFrom) > progress.failedAt);
-}
-
-void Runner::beginAgain(Progress& progress)
-{
-    progress.anchor = {.set = true, .event = newest(), .at = m_evidence.now()};
-    progress.failedAt = 0;
-    progress.isCounted = false;
-    for (auto& judge : progress.judges) {
-        if (judge.isSettled() && judge.verdict() != Verdict::Pass)
-            judge.reset();
-    }
+    return attempt.phase() == StepAttempt::Phase::Doubtful || (!m_isSolving && attempt.isRetried(m_diary.lastDeed()));
 }
 
 } // namespace halab::lab

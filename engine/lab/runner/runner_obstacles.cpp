@@ -30,7 +30,7 @@ std::vector<Obstacle> Runner::missedNodes() const
             add(m_invariants[i].check().predicate->wantsUp());
     }
     if (m_current >= 0) {
-        for (const auto& judge : m_steps[static_cast<std::size_t>(m_current)].judges) {
+        for (const auto& judge : m_steps[static_cast<std::size_t>(m_current)].attempt.judges()) {
             const bool isWaiting = judge.verdict() != Verdict::Pass && (judge.isRunning() || judge.isSettled());
             if (isWaiting && judge.check().temporal.kind != Temporal::Kind::Never)
                 add(judge.check().predicate->needs());
@@ -71,9 +71,10 @@ std::vector<Obstacle> Runner::obstacles() const
             out.push_back(std::move(one));
     }
     const auto& progress = m_steps[static_cast<std::size_t>(m_current)];
-    if (progress.takenBackAt > progress.seenSince && !isAway(m_evidence.state(progress.anchorNode))) {
+    const auto& stopped = progress.attempt.anchorNode();
+    if (progress.attempt.isTakenBackAfter(progress.seenSince) && !isAway(m_evidence.state(stopped))) {
         const auto text = Words::tr("%1 is running again, so the stop does not count. Stop it and leave it stopped.");
-        out.push_back({.text = filled(text, {progress.anchorNode}), .node = progress.anchorNode, .cure = {}});
+        out.push_back({.text = filled(text, {stopped}), .node = stopped, .cure = {}});
     }
     return out;
 }

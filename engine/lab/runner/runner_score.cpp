@@ -15,7 +15,7 @@ bool Runner::hasFailed() const
 {
     if (m_current < 0)
         return false;
-    const auto& judges = m_steps[static_cast<std::size_t>(m_current)].judges;
+    const auto& judges = m_steps[static_cast<std::size_t>(m_current)].attempt.judges();
     return std::any_of(judges.begin(), judges.end(), [](const Judge& j) { return j.verdict() == Verdict::Fail; });
 }
 
@@ -23,7 +23,7 @@ bool Runner::isDoubtful() const
 {
     if (m_current < 0)
         return false;
-    const auto& judges = m_steps[static_cast<std::size_t>(m_current)].judges;
+    const auto& judges = m_steps[static_cast<std::size_t>(m_current)].attempt.judges();
     return std::any_of(judges.begin(), judges.end(), [](const Judge& j) { return j.isDoubtful(); });
 }
 
@@ -31,7 +31,7 @@ Verdict Runner::worst() const
 {
     auto out = Verdict::Pass;
     for (const auto& progress : m_steps) {
-        for (const auto& judge : progress.judges) {
+        for (const auto& judge : progress.attempt.judges()) {
             if (judge.verdict() == Verdict::Fail)
                 return Verdict::Fail;
             if (judge.verdict() == Verdict::Unknown && !judge.isUntold())
@@ -44,7 +44,7 @@ Verdict Runner::worst() const
 const Judge* Runner::judge(const std::string& checkId) const
 {
     for (const auto& progress : m_steps) {
-        for (const auto& judge : progress.judges) {
+        for (const auto& judge : progress.attempt.judges()) {
             if (judge.check().id == checkId)
                 return &judge;
         }
@@ -63,7 +63,7 @@ int Runner::score() const
 int Runner::earned(const Progress& progress) const
 {
     int points = 0;
-    for (const auto& judge : progress.judges)
+    for (const auto& judge : progress.attempt.judges())
         points += earned(progress, judge);
     return points;
 }
@@ -84,7 +84,7 @@ int Runner::doubtfulPoints() const
 {
     int points = 0;
     for (const auto& progress : m_steps) {
-        for (const auto& judge : progress.judges)
+        for (const auto& judge : progress.attempt.judges())
             points += judge.isDoubtful() ? judge.check().points : 0;
     }
     return points;
@@ -94,7 +94,7 @@ int Runner::scoreMax() const
 {
     int points = 0;
     for (const auto& progress : m_steps) {
-        for (const auto& judge : progress.judges)
+        for (const auto& judge : progress.attempt.judges())
             points += judge.isUntold() ? 0 : judge.check().points;
     }
     return points;

@@ -123,24 +123,24 @@ StepView Runner::stepView(std::size_t index) const
     out.earned = earned(progress);
     out.wrongWays = m_diary.wrongWays(index);
     out.deeds = m_diary.deeds(index);
-    for (const auto& judge : progress.judges) {
+    for (const auto& judge : progress.attempt.judges()) {
         out.checks.push_back(runner_view_detail::checkView(judge, m_truths, m_evidence));
         out.points += judge.check().points;
         out.checks.back().earned = earned(progress, judge);
-        if (const auto sum = progress.sums.find(judge.check().id); sum != progress.sums.end())
+        if (const auto sum = progress.attempt.sums().find(judge.check().id); sum != progress.attempt.sums().end())
             out.checks.back().sum = sum->second;
         const bool isPlayed = !progress.step->play.empty() && judge.anchor().event > progress.seenSince;
         const bool isTried = isPlayed || m_diary.hasReloaded() || !isUntouched(progress);
         if (judge.verdict() != Verdict::Pass && !judge.isDoubtful() && !isTried)
             out.checks.back().text.clear(); // it would explain what nobody has tried
     }
-    out.rounds = progress.rounds.view(out.checks, progress.judges, m_evidence);
-    if (progress.state == StepState::Current && progress.isCounted && !out.rounds.empty())
+    out.rounds = progress.rounds.view(out.checks, progress.attempt.judges(), m_evidence);
+    if (progress.state == StepState::Current && progress.attempt.phase() == StepAttempt::Phase::Failed && !out.rounds.empty())
         out.again = filled(Words::tr("To try again, fix the mistake and press “%1”. All rounds start over."), {out.play});
     for (std::size_t i = 0; i < progress.hintsShown.size(); ++i) {
         const auto& hint = progress.step->hints[i];
         const bool timeHasCome = hint.afterAttempts > 0
-            ? progress.attempts >= hint.afterAttempts
+            ? progress.attempt.failures() >= hint.afterAttempts
             : progress.currentSince != zeroTime && m_evidence.now() - progress.currentSince >= hint.after;
         out.hints.push_back({.text = fillText(hint.say, {}, m_evidence),
             .cost = hint.cost,
