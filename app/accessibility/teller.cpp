@@ -8,6 +8,8 @@
 
 #include <QCoreApplication>
 
+#include <utility>
+
 namespace halab::app {
 
 namespace {
@@ -62,7 +64,8 @@ QStringList Teller::newsOf(const lab::Snapshot& snapshot)
                 out << TellerText::tr("Yes: %1").arg(shownLine(check.text));
     }
     tellStep(guide, out);
-    if (m_telling != Telling::Steps && isNews(m_narration, guide.narration))
+    const bool isSaid = std::exchange(m_narrationNumber, guide.narrationNumber) != guide.narrationNumber;
+    if (m_telling != Telling::Steps && isSaid && !guide.narration.empty())
         out << shownLine(guide.narration);
     if (guide.finished && !m_isFinished)
         out << TellerText::tr("Finished: %1 of %2 points.").arg(guide.score).arg(guide.scoreMax);

@@ -39,7 +39,8 @@ private:
 
     Telling m_telling;
     std::string m_step; ///< the one that was told last
-    std::string m_narration, m_waiting, m_error;
+    std::string m_waiting, m_error;
+    std::uint64_t m_narrationNumber = 0;
     std::map<std::string, std::string> m_checks; ///< by id: what it said last
     bool m_isFinished = false;
 };

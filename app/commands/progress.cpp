@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <sstream>
+#include <utility>
 
 namespace halab::app {
 
@@ -189,11 +190,8 @@ void Progress::update()
         if (!m_waiting.empty())
             terminal::line("… waiting until " + m_waiting);
     }
-    if (guide.narration != m_narration) {
-        m_narration = guide.narration;
-        if (!m_narration.empty()) // a step that begins again has no words yet
-            terminal::line("  “" + m_narration.substr(0, m_narration.find_last_not_of(' ') + 1) + "”");
-    }
+    if (std::exchange(m_narrationNumber, guide.narrationNumber) != guide.narrationNumber && !guide.narration.empty())
+        terminal::line("  “" + guide.narration + "”");
     steps(guide);
     if (m_live)
         liveLine(guide);

@@ -44,7 +44,8 @@ private:
     std::map<std::string, std::pair<lab::Verdict, std::string>> m_checks;
     std::map<std::string, lab::Verdict> m_rounds; ///< by step and name
     std::vector<lab::LintFinding> m_findings; ///< those that were told last
-    std::string m_waiting, m_narration;
+    std::string m_waiting;
+    std::uint64_t m_narrationNumber = 0;
 };
 
 } // namespace halab::app

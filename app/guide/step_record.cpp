@@ -23,7 +23,7 @@ std::string everythingIn(const lab::StepView& step)
     std::string out = step.kind + (step.solved ? "solved" : "");
     const auto add = [&](const std::string& text) { out += '\n' + text; };
     for (const auto& way : step.wrongWays)
-        add(way.deed + way.said);
+        add(way.answer + way.said);
     for (const auto& deed : step.deeds)
         add(deed);
     for (const auto& check : step.checks) {
@@ -108,7 +108,7 @@ void StepRecord::addWrongWays(const lab::StepView& step)
         const auto& way = step.wrongWays[i];
         auto* box = new QFrame(this);
         box->setProperty("card", "alert");
-        box->setAccessibleName(tr("Wrong attempt: %1 %2").arg(shownText(way.deed), shownText(way.said)));
+        box->setAccessibleName(tr("Wrong attempt: %1 %2").arg(shownText(way.answer), shownText(way.said)));
         auto* row = new QHBoxLayout(box);
         row->setContentsMargins(12, 7, 12, 7);
         row->setSpacing(9);
@@ -116,7 +116,7 @@ void StepRecord::addWrongWays(const lab::StepView& step)
         texts->setSpacing(1);
         // Its advice is no longer to be followed.
         auto* deed = plainLabel(
-            way.deed.empty() ? tr("Earlier attempt") : tr("Earlier attempt: %1").arg(shownText(way.deed)), box);
+            way.answer.empty() ? tr("Earlier attempt") : tr("Earlier attempt: %1").arg(shownText(way.answer)), box);
         deed->setProperty("role", "muted");
         texts->addWidget(deed);
         texts->addWidget(plainLabel(shownText(way.said), box));

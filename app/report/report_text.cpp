@@ -204,7 +204,7 @@ private:
             return;
         m_out += tag("h3", tr("Wrong attempts"));
         for (const auto& way : step.wrongWays)
-            m_out += tag("p", (way.deed.empty() ? QString() : shownLine(way.deed) + u' ') + shownText(way.said));
+            m_out += tag("p", (way.answer.empty() ? QString() : shownLine(way.answer) + u' ') + shownText(way.said));
     }
 
     void writeChecks(const lab::StepView& step)

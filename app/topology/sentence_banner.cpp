@@ -111,10 +111,13 @@ void SentenceBanner::showSnapshot(const lab::Snapshot& snapshot)
     if (std::exchange(m_isResuming, snapshot.guide.resuming > 0) &&
         !m_isResuming) { // it was about what the lab has played
         m_narration = snapshot.guide.narration;
+        m_narrationNumber = snapshot.guide.narrationNumber;
         m_isOver = true;
         return tell();
     }
-    if (std::exchange(m_narration, snapshot.guide.narration) != snapshot.guide.narration) {
+    if (std::exchange(m_narrationNumber, snapshot.guide.narrationNumber) != snapshot.guide.narrationNumber ||
+        m_narration != snapshot.guide.narration) { // another run counts from the beginning
+        m_narration = snapshot.guide.narration;
         m_told.start();
         m_toldAt = snapshot.now;
         m_situation.clear();
@@ -162,9 +165,8 @@ void SentenceBanner::tellProgress(double done)
     say(text.arg(qRound(done * 100)).toStdString(), false);
 }
 
-void SentenceBanner::say(const std::string& said, bool canGoOn)
+void SentenceBanner::say(const std::string& text, bool canGoOn)
 {
-    const auto text = said.substr(0, said.find_last_not_of(' ') + 1);
     if (text.empty() || !canGoOn) {
         if (m_goOn->hasFocus())
             m_canvas.currentWidget()->setFocus(Qt::OtherFocusReason);

@@ -45,7 +45,7 @@ private:
     void showSnapshot(const lab::Snapshot& snapshot);
     void tell();
     void tellProgress(double done);
-    void say(const std::string& said, bool canGoOn);
+    void say(const std::string& text, bool canGoOn);
     void arrange();
     void dress(qreal letters);
     int pad() const;
@@ -59,6 +59,7 @@ private:
     QLabel *m_sentence, *m_more;
     QPushButton* m_goOn;
     std::string m_narration; ///< the exercise's last words
+    std::uint64_t m_narrationNumber = 0;
     std::string m_situation; ///< of the nodes and links when these were said
     std::vector<std::string> m_waiting; ///< of the nodes that they speak of: these waited for their turn
     QElapsedTimer m_told;

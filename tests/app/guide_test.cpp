@@ -103,7 +103,7 @@ class GuideTest : public QObject {
                 check("The alert fires", Verdict::Pass, 4.7, 15, "It fires 4.7 s after the stop."),
                 check("One notification arrives", Verdict::Pass, 6.7, 20,
                     "One notification, 6.7 s after the stop, sent by alertmanager-1.")});
-        out.wrongWays = {{.deed = "You paused alertmanager-1.",
+        out.wrongWays = {{.answer = "You paused alertmanager-1.",
             .said = "This exercise is about Prometheus. Please let both Alertmanagers run."}};
         return out;
     }
@@ -519,7 +519,7 @@ private Q_SLOTS:
         window.show(guide);
         window.show(guide);
         QVERIFY(window.find<StepCard>("step:one") && !window.find<StepCard>("step:back"));
-        guide.steps[3].wrongWays = {{.deed = "You killed prometheus-1.", .said = "This step needs it."}};
+        guide.steps[3].wrongWays = {{.answer = {}, .said = "This step needs it."}};
         window.show(guide);
         QVERIFY(window.find<StepCard>("step:back") && !window.find<StepCard>("step:one"));
     }

@@ -179,10 +179,10 @@ private Q_SLOTS:
         session->answer("what", "it stopped");
         const auto guide = session->snapshot().guide;
         QCOMPARE(guide.steps[0].wrongWays.size(), std::size_t(1));
-        QCOMPARE(guide.steps[0].wrongWays[0].deed, std::string("You stopped spare."));
+        QCOMPARE(guide.steps[0].wrongWays[0].answer, std::string());
         QCOMPARE(guide.steps[0].wrongWays[0].said, std::string("That was the spare one."));
         QCOMPARE(guide.steps[1].wrongWays.size(), std::size_t(1));
-        QCOMPARE(guide.steps[1].wrongWays[0].deed, std::string("You answered “it sang”."));
+        QCOMPARE(guide.steps[1].wrongWays[0].answer, std::string("You answered “it sang”."));
         QCOMPARE(guide.steps[1].earned, 20);
         QCOMPARE(guide.steps[1].points, 40);
         QCOMPARE(guide.steps[1].checks[0].wrongAnswers, 1);
@@ -212,7 +212,7 @@ private Q_SLOTS:
         const auto guide = session->snapshot().guide;
         const auto& ways = guide.steps[0].wrongWays;
         QCOMPARE(ways.size(), std::size_t(1));
-        QCOMPARE(ways[0].deed, std::string());
+        QCOMPARE(ways[0].answer, std::string());
         QCOMPARE(ways[0].said, std::string("You stopped spare, and it was the wrong one."));
     }
 

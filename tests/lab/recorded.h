@@ -45,7 +45,7 @@ inline QString told(const GuideView& guide)
             }
         }
         for (const auto& way : step.wrongWays)
-            out += "  " + way.deed + " " + way.said + "\n";
+            out += "  " + way.answer + " " + way.said + "\n";
         for (const auto& deed : step.deeds)
             out += "  " + deed + "\n";
     }

@@ -181,9 +181,9 @@ struct HintView {
     bool due = false; ///< its time or attempts have come: the guide offers it
 };
 
-/// What somebody did that the step did not want, and what it said to it.
+/// What a step said when something went wrong in it.
 struct WrongWay {
-    std::string deed; ///< "You stopped prometheus-2."; may be empty
+    std::string answer; ///< where it was a wrong answer: "You answered “3”."
     std::string said;
 };
 
@@ -271,6 +271,7 @@ struct GuideView {
     int resuming = 0;                  ///< steps that the lab plays again for who comes back; 0 = none
     bool isOnWayBack = false;          ///< to a later moment of a repeated run, and `resuming` does not tell how many
     std::string narration; ///< last sentence spoken
+    std::uint64_t narrationNumber = 0; ///< another one for each sentence, also where it is said again
     std::string translation; ///< who has translated the texts, or why they are not; empty = nothing to say
 };
 

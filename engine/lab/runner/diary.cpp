@@ -5,7 +5,7 @@
 #include "lab/words/event_words.h"
 
 #include <algorithm>
-#include <string_view>
+#include <utility>
 
 namespace halab::lab {
 
@@ -17,14 +17,6 @@ std::string sentence(std::string deed, const std::string& node)
     if (!deed.empty() && deed.front() >= 'a' && deed.front() <= 'z' && (node.empty() || !deed.starts_with(node)))
         deed.front() = static_cast<char>(deed.front() - 'a' + 'A');
     return deed + ".";
-}
-
-/// "You stopped app-2, and the next step needs it." tells of the deed "You stopped app-2." by itself.
-bool tellsOf(const std::string& said, const std::string& deed)
-{
-    const auto words = deed.substr(0, deed.find_last_not_of('.') + 1);
-    return !words.empty() && said.starts_with(words) &&
-        (said.size() == words.size() || std::string_view(" .,;:").find(said[words.size()]) != std::string_view::npos);
 }
 
 } // namespace diary_detail
@@ -51,7 +43,8 @@ void Diary::note(const Event& event, int solved, bool isSolving)
     const auto by = event.fieldText("by");
     const bool isByLab = solved >= 0 && (by == "solve" || (isSolving && by != "student"));
     if (!isByLab) {
-        m_lastDeed = filled(Words::tr("You %1.", "started prometheus-1"), {*deed});
+        const bool isAnswer = event.kind == kind::answerGiven;
+        m_lastAnswer = isAnswer ? filled(Words::tr("You %1.", "started prometheus-1"), {*deed}) : std::string();
         m_lastDeedEvent = event.id;
         return;
     }
@@ -77,19 +70,20 @@ std::string Diary::secrets() const
     return out.empty() ? out : filled(Words::tr("What you had to find out: the lab had %1."), {out});
 }
 
-void Diary::hear(std::size_t step, const std::string& who, const std::string& said, bool isFailure)
+void Diary::hear(std::size_t step, const std::string& who, const std::string& said, Remark remark)
 {
     auto& page = m_pages[step];
     if (std::exchange(page.heard[who], said) == said || said.empty())
         return;
     // What stands there from the beginning is advice; what comes after a deed is about the deed.
-    if (!isFailure && m_lastDeed.empty())
+    if (remark == Remark::Advice && m_lastDeedEvent == 0)
         return;
-    const auto deed = diary_detail::tellsOf(said, m_lastDeed) ? std::string() : m_lastDeed;
-    const auto isKnown =
-        std::ranges::any_of(page.wrongWays, [&](const WrongWay& way) { return way.said == said && way.deed == deed; });
+    // Only of an answer is it certain what the mistake was.
+    const auto answer = remark == Remark::WrongAnswer ? m_lastAnswer : std::string();
+    const auto isKnown = std::ranges::any_of(
+        page.wrongWays, [&](const WrongWay& way) { return way.said == said && way.answer == answer; });
     if (!isKnown && page.wrongWays.size() < entriesMax)
-        page.wrongWays.push_back({.deed = deed, .said = said});
+        page.wrongWays.push_back({.answer = answer, .said = said});
 }
 
 } // namespace halab::lab

@@ -1,7 +1,7 @@
 #pragma once
 
-// What was done in each step: by the lab where it solved the step, and by the student where the step wanted something
-// else, with what it said to it.
+// What happened in each step: what the lab did where it solved the step, and what the step said where the student went
+// a wrong way.
 
 #include "host/trace.h"
 #include "lab/exercise/snapshot.h"
@@ -18,6 +18,9 @@ class Diary {
 public:
     static constexpr std::size_t entriesMax = 20; ///< a step
 
+    /// What a check or an invariant says while it has not passed.
+    enum class Remark { Advice, Failure, WrongAnswer };
+
     explicit Diary(std::size_t steps)
         : m_pages(steps)
     {
@@ -27,7 +30,7 @@ public:
     void note(const Event& event, int solved, bool isSolving);
     void beginStep()
     {
-        m_lastDeed.clear();
+        m_lastAnswer.clear();
         m_lastDeedEvent = 0;
         m_hasReloaded = false;
     }
@@ -39,8 +42,8 @@ public:
     void noteSecret(const Event& event);
     /// "What you had to find out: the lab had cut the link from a to b."; empty if there was nothing.
     std::string secrets() const;
-    /// A check or an invariant (`who`) says this now, and has not passed. `isFailure`: whatever was done before.
-    void hear(std::size_t step, const std::string& who, const std::string& said, bool isFailure);
+    /// A check or an invariant (`who`) says this now; empty: it has nothing against the student.
+    void hear(std::size_t step, const std::string& who, const std::string& said, Remark remark);
 
     const std::vector<WrongWay>& wrongWays(std::size_t step) const { return m_pages[step].wrongWays; }
     const std::vector<std::string>& deeds(std::size_t step) const { return m_pages[step].deeds; }
@@ -58,7 +61,7 @@ private:
     std::vector<Page> m_pages;
     std::set<std::string> m_starting; ///< nodes, which read their files by themselves
     std::vector<std::string> m_secrets;
-    std::string m_lastDeed; ///< of the student in this step
+    std::string m_lastAnswer; ///< as a sentence, if it is the last thing that the student did
     EventId m_lastDeedEvent = 0;
     bool m_hasReloaded = false;
 };

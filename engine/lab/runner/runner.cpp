@@ -64,10 +64,8 @@ void Runner::noteNarration(const Event& event)
             continue;
         m_narrated[i] = true;
         m_said = &narration;
-        auto sentence = fillText(narration.say, {{"from", event.fieldText("from")}}, m_evidence);
-        if (sentence == m_narration) // a blank more: whoever waits for another sentence hears that it is said again
-            sentence += ' ';
-        m_narration = std::move(sentence);
+        m_narration = fillText(narration.say, {{"from", event.fieldText("from")}}, m_evidence);
+        ++m_narrationNumber;
     }
 }
 
@@ -149,7 +147,7 @@ void Runner::updateInvariants()
         else if (m_brokenSince[i] == zeroTime)
             m_brokenSince[i] = m_evidence.now();
         if (m_current >= 0)
-            m_diary.hear(static_cast<std::size_t>(m_current), "invariant " + check.id, isLasting(i) ? fillText(check.say, {}, m_evidence) : std::string(), true);
+            m_diary.hear(static_cast<std::size_t>(m_current), "invariant " + check.id, isLasting(i) ? fillText(check.say, {}, m_evidence) : std::string(), Diary::Remark::Failure);
     }
 }
 
@@ -167,7 +165,8 @@ void Runner::hear(std::size_t step, const Judge& judge)
     };
     const bool isNews = judge.verdict() != Verdict::Pass && !judge.isDoubtful() && !m_isSolving
         && (hasFailed || (!judge.text().empty() && isWrongWay()));
-    m_diary.hear(step, judge.check().id, isNews ? judge.text() : std::string(), hasFailed);
+    const auto failure = judge.check().predicate->question() ? Diary::Remark::WrongAnswer : Diary::Remark::Failure;
+    m_diary.hear(step, judge.check().id, isNews ? judge.text() : std::string(), hasFailed ? failure : Diary::Remark::Advice);
 }
 
 void Runner::updateTruths()

@@ -147,6 +147,7 @@ private:
     std::vector<Progress> m_steps;
     std::vector<bool> m_narrated;
     std::string m_narration;
+    std::uint64_t m_narrationNumber = 0;
     const Narration* m_said = nullptr; ///< to the newest event
     bool m_isSettled = false; ///< all that has to be ready was so at once
     bool m_ready = false, m_finished = false, m_readyLate = false;

@@ -171,6 +171,7 @@ GuideView Runner::view() const
     out.finished = m_finished;
     out.verdict = m_verdict;
     out.narration = m_narration;
+    out.narrationNumber = m_narrationNumber;
     if (m_finished) {
         out.finishText = finishText();
         for (const auto& fork : m_exercise.forks)
