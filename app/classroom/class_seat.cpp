@@ -28,7 +28,7 @@ ClassSeat::ClassSeat(LabController& controller, QObject* parent)
 /// Until a step has begun again, the class sees what the student had.
 void ClassSeat::tellProgress(const lab::GuideView& guide)
 {
-    if (guide.resuming > 0 && m_progress.lab == guide.labId)
+    if (guide.isCatchingUp() && m_progress.lab == guide.labId)
         m_progress.isWaiting = true;
     else
         m_progress = progressOf(guide);

@@ -30,9 +30,9 @@ classroom::Progress progressOf(const lab::GuideView& guide)
         return progress;
     progress.steps = int(guide.steps.size());
     // A lab that plays the finished steps again is starting.
-    progress.step = guide.resuming > 0 ? -1 : guide.finished ? progress.steps : guide.currentStep;
+    progress.step = guide.isCatchingUp() ? -1 : guide.finished ? progress.steps : guide.currentStep;
     progress.points = guide.score;
-    progress.isWaiting = guide.solving || guide.resuming > 0;
+    progress.isWaiting = guide.mode != lab::LabMode::Student;
     for (std::size_t i = 0; i < guide.steps.size(); ++i) {
         const auto& step = guide.steps[i];
         progress.hints += int(std::ranges::count_if(step.hints, &lab::HintView::shown));

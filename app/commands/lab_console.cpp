@@ -188,19 +188,19 @@ std::string LabConsole::obey(lab::Session& session, const std::string& line)
     return help(session.exercise().isCluster());
 }
 
-/// The current step begins again, or the lab does it; attend() sees to both.
+/// The current step begins again, or the lab does it.
 std::string LabConsole::repeat(const lab::Session& session, bool solve)
 {
     if (session.runner().currentStep() < 0)
         return "No step is running.";
     if (solve)
-        m_solving.begin();
+        m_pilot.solveStep();
     else
-        m_beginning = lab::journal::Beginning::AsItWas;
+        m_pilot.beginStepAgain(lab::journal::Beginning::AsItWas);
     return {};
 }
 
-bool LabConsole::attend(lab::journal::Keeper& run)
+bool LabConsole::attend()
 {
     constexpr std::size_t typedMax = 64 * 1024; // then the lab has its turn, however much comes
     pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
@@ -216,18 +216,12 @@ bool LabConsole::attend(lab::journal::Keeper& run)
     for (auto end = m_typed.find('\n'); end != std::string::npos; end = m_typed.find('\n')) {
         const auto line = m_typed.substr(0, end);
         m_typed.erase(0, end + 1);
-        if (const auto answer = obey(run, line); !answer.empty())
+        if (const auto answer = obey(*m_pilot.run(), line); !answer.empty())
             terminal::lines("", answer);
     }
     if (m_typed.size() >= typedMax)
         m_typed.clear(); // no line is that long
-    if (m_beginning)
-        m_solving = {}; // the student wants to do it
-    else
-        m_beginning = m_solving.look(run);
-    if (const auto error = m_solving.takeError(); !error.empty())
-        terminal::lines("", error);
-    return !m_left && !m_beginning;
+    return !m_left && !m_pilot.needsNewRun();
 }
 
 } // namespace halab::app

@@ -73,24 +73,31 @@ Result<std::string> layOut(const lab::Recording& recording, const QTemporaryDir&
     return lab::layOutLab(machine->host().disk(), folder.path().toStdString(), recording.lab);
 }
 
+/// Tells on the terminal what the Pilot does.
+class Terminal final : public lab::Pilot::Listener {
+public:
+    void runFailed(const Error& error) override { failure = tl::unexpected(error); }
+    void declined(const std::string& why) override { terminal::lines("", why); }
+
+    Status failure;
+};
+
 /// A student plays: a step that has to begin again does so in a new run.
-Result<PlayResult> playByHand(std::unique_ptr<lab::journal::Keeper>& run, const lab::SessionOptions& options, Progress& progress)
+Result<PlayResult> playByHand(lab::Pilot& pilot, const Terminal& told, Progress& progress)
 {
-    LabConsole console;
-    terminal::line(LabConsole::help(run->exercise().isCluster()));
+    LabConsole console(pilot);
+    terminal::line(LabConsole::help(pilot.run()->exercise().isCluster()));
     for (;;) {
-        auto result = play(*run, {.between = [&](lab::Session&) {
+        auto result = play(*pilot.run(), {.between = [&](lab::Session&) {
             progress.update();
-            return !terminal::isLost() && console.attend(*run);
+            return !terminal::isLost() && console.attend();
         }});
-        const auto beginning = console.takeBeginning();
-        if (!beginning)
+        if (wasInterrupted() || !pilot.needsNewRun())
             return result;
         progress.leave();
-        auto again = lab::journal::again(std::move(run), options, *beginning);
-        HALAB_TRY(again);
-        run = std::move(*again);
-        progress.goOn(*run);
+        pilot.attend();
+        HALAB_TRY(told.failure);
+        progress.goOn(*pilot.run());
     }
 }
 
@@ -185,18 +192,21 @@ int runLab(const Arguments& arguments)
     if (!session)
         return run_detail::complain(session.error().toString());
 
-    Progress progress(**session, isatty(STDOUT_FILENO) == 1);
+    run_detail::Terminal told;
+    lab::Pilot pilot(told);
+    pilot.adopt(std::move(*session), options);
+    Progress progress(*pilot.run(), isatty(STDOUT_FILENO) == 1);
     progress.begin();
-    const auto played = solve ? run_detail::playSolved(**session, progress) : run_detail::playByHand(*session, options, progress);
+    const auto played = solve ? run_detail::playSolved(*pilot.run(), progress) : run_detail::playByHand(pilot, told, progress);
     if (!played)
         return run_detail::complain(played.error().toString());
     const auto& result = *played;
     progress.end();
-    if (const auto status = record.empty() ? Status{} : run_detail::save(**session, record); !status)
+    if (const auto status = record.empty() ? Status{} : run_detail::save(*pilot.run(), record); !status)
         return run_detail::complain(status.error().toString());
     if (!result.why.empty())
         terminal::lines("", result.why);
-    if ((*session)->exercise().isCluster() && result.code == exitPass)
+    if (pilot.run()->exercise().isCluster() && result.code == exitPass)
         terminal::line(solve ? "The cluster is ready." : "The cluster has stopped.");
     else
         terminal::line(run_detail::verdictText(result.code));

@@ -29,7 +29,7 @@ bool SavedRuns::save(
     const auto before = load(labId);
     const auto run = savedRunOf(guide, timing, seed);
     const bool isBehind = before && before->steps.size() > run.steps.size() && !startedOver;
-    if (guide.resuming > 0 || run.steps.empty() || isBehind)
+    if (guide.isCatchingUp() || run.steps.empty() || isBehind)
         return !before;
     if (run.steps.size() < guide.steps.size())
         QSettings().setValue(keyOf(labId), QString::fromStdString(toJson(run)));

@@ -39,7 +39,7 @@ bool hasBegun(const lab::GuideView& guide, const lab::StepView& step)
         return (step.kind == "do" && check.running)
             || std::ranges::any_of(check.questions, [](const auto& question) { return !question.answer.empty(); });
     };
-    return guide.solving || std::ranges::any_of(step.checks, isTouched) || std::ranges::any_of(step.hints, &lab::HintView::shown);
+    return guide.mode != lab::LabMode::Student || std::ranges::any_of(step.checks, isTouched) || std::ranges::any_of(step.hints, &lab::HintView::shown);
 }
 
 /// The step says that something was wrong: with what was done, or with how things went.
@@ -266,9 +266,10 @@ void GuidePanel::show(const lab::GuideView& guide)
     }
     for (qsizetype i = 0; i < m_cards.size(); ++i)
         m_cards[i]->show(guide.steps[std::size_t(i)], guide);
-    const bool wasResuming = std::exchange(m_isResuming, guide.resuming > 0);
+    const bool wasResuming = std::exchange(m_isResuming, guide.isCatchingUp());
     if (m_isResuming) // a repeated run may come to its end before the next look, and nothing in it is new
-        m_wanted = guide.isOnWayBack ? int(m_cards.size()) : std::max(0, guide.currentStep) + guide.resuming;
+        m_wanted = guide.mode == lab::LabMode::Repeating ? int(m_cards.size())
+                                                         : std::max(0, guide.currentStep) + guide.stepsToResume;
     m_isFinished = guide.finished;
     if (!m_isCalm)
         m_numbers->arrange(m_isSmall);
@@ -290,7 +291,7 @@ void GuidePanel::show(const lab::GuideView& guide)
         foldWhatWasRead(guide);
     }
     if (hasStep)
-        m_help->show(guide.steps[std::size_t(guide.currentStep)], guide.solving);
+        m_help->show(guide.steps[std::size_t(guide.currentStep)], guide.mode != lab::LabMode::Student);
     m_steps->show(guide);
     arrangeSteps();
     // Last: the step that led there has opened, and wants to be seen as well.

@@ -86,10 +86,10 @@ void Notices::showProblem(const QString& text)
 void Notices::show(const lab::GuideView& guide)
 {
     const auto waiting = shownText(guide.waitingFor);
-    const bool isResuming = guide.resuming > 0;
+    const bool isResuming = guide.isCatchingUp();
     m_waitingTitle->setText(isResuming ? tr("Restoring your progress") : tr("Getting ready"));
-    m_waitingText->setText(isResuming && guide.ready
-            ? tr("The lab is replaying the steps that you have finished. Steps left: %1").arg(guide.resuming)
+    m_waitingText->setText(guide.stepsToResume > 0 && guide.ready
+            ? tr("The lab is replaying the steps that you have finished. Steps left: %1").arg(guide.stepsToResume)
             : waiting.isEmpty() ? tr("The cluster is starting.")
                                 : tr("Waiting until: %1").arg(waiting));
     m_waiting->setVisible((!guide.ready || isResuming) && !guide.finished);

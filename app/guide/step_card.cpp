@@ -283,7 +283,7 @@ void StepCard::show(const lab::StepView& step, const lab::GuideView& guide)
             m_questions->show(step.checks);
         m_again->setText(shownText(step.again));
         m_again->setVisible(!step.again.empty());
-        m_help->show(step, guide.solving, step.solved ? shownText(guide.solveError) : QString());
+        m_help->show(step, guide.mode != lab::LabMode::Student, step.solved ? shownText(guide.solveError) : QString());
     }
     m_step = step;
     arrange();

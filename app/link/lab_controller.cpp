@@ -19,9 +19,8 @@ constexpr int frameIntervalMs = 25; // smooth for what is so small, and half the
 
 /// The lab may have gone on while a message is on its way in the picture. What costs points must not cost those of a
 /// step that nobody sees yet.
-bool isAhead(const EngineWorker& worker, const lab::SnapshotPtr& shown)
+bool isAhead(const lab::Session* run, const lab::SnapshotPtr& shown)
 {
-    const auto* run = worker.keeper();
     return run && shown && shown->guide.currentStep >= 0 && run->runner().currentStep() > shown->guide.currentStep;
 }
 
@@ -86,6 +85,7 @@ LabController::LabController(QObject* parent)
         Q_EMIT failed(message);
     });
     hear(&EngineWorker::refused, &LabController::refused);
+    hear(&EngineWorker::notice, &LabController::notice);
     hear(&EngineWorker::rehearsing, [this](double done, quint64 generation) {
         if (generation == m_generation)
             Q_EMIT repeating(done);
@@ -138,7 +138,7 @@ void LabController::open(const lab::SessionOptions& options)
     const auto generation = beginOpening();
     Q_EMIT pauseChanged();
     present();
-    callLater(m_worker, [this, options, generation] { m_worker->open(options, generation); });
+    callLater(m_worker, [this, options, generation] { m_worker->open(options, generation, &lab::Pilot::open); });
 }
 
 void LabController::openAgain(
@@ -154,7 +154,9 @@ void LabController::openFork(const lab::journal::Journal& journal, const lab::jo
     standStill(why);
     m_isBack = true;
     callLater(m_worker, [this, journal, from, fork, end, options = m_options, generation] {
-        m_worker->repeat(journal, from, fork, end, options, generation);
+        m_worker->open(options, generation, [&](lab::Pilot& pilot, const lab::SessionOptions& heard) {
+            pilot.repeat(journal, from, fork, end, heard);
+        });
     });
 }
 
@@ -168,7 +170,7 @@ void LabController::openSolved()
     const auto generation = beginOpening();
     standStill({});
     m_isBack = true;
-    callLater(m_worker, [this, options, generation] { m_worker->openSolved(options, generation); });
+    callLater(m_worker, [this, options, generation] { m_worker->open(options, generation, &lab::Pilot::openSolved); });
 }
 
 void LabController::standStill(const QString& why)
@@ -186,8 +188,8 @@ void LabController::journal(
     QObject* context, std::function<void(const lab::journal::Journal&, const lab::journal::Place& now)> done)
 {
     callLater(m_worker, [this, toWindow = toWindow(context), done = std::move(done)] {
-        if (const auto* keeper = m_worker->keeper())
-            toWindow([done, journal = keeper->journal(), now = keeper->place()] { done(journal, now); });
+        if (const auto* session = m_worker->session())
+            toWindow([done, journal = session->journal(), now = session->place()] { done(journal, now); });
     });
 }
 
@@ -204,7 +206,7 @@ void LabController::close()
     m_presentation.clear();
     m_frames.stop();
     m_worker->want(++m_generation);
-    callLater(m_worker, [this] { m_worker->close(); });
+    callLater(m_worker, [this] { m_worker->ask(&lab::Pilot::close); });
     m_isPaused = m_isLanding = false;
     Q_EMIT pauseChanged();
 }
@@ -275,7 +277,7 @@ void LabController::run(double speed, lab::RunUntil until, bool isSolving)
         m_worker->run(speed, until);
         callLater(this, [this] { --m_runsUnderWay; });
         if (isSolving) // before any time has passed
-            m_worker->solveStep();
+            m_worker->ask(&lab::Pilot::solveStep);
     });
     Q_EMIT pauseChanged();
     present();
@@ -308,7 +310,7 @@ void LabController::tellWhatLanded(const std::vector<Event>& events)
 void LabController::setLabPauses(bool on)
 {
     m_options.labPauses = on;
-    callLater(m_worker, [this, on] { m_worker->setLabPauses(on); });
+    callLater(m_worker, [this, on] { m_worker->ask([on](lab::Pilot& pilot) { pilot.setLabPauses(on); }); });
 }
 
 /// The engine has stopped its time by itself. What left at that moment is to be seen in the air. Where a step ended or
@@ -364,7 +366,7 @@ void LabController::answer(const QString& questionId, const QString& value)
 void LabController::showHint(int index)
 {
     callLater(m_worker, [this, index, shown = m_snapshot] {
-        if (auto* session = m_worker->session(); session && !isAhead(*m_worker, shown))
+        if (auto* session = m_worker->session(); session && !isAhead(session, shown))
             m_worker->report(session->showHint(std::size_t(index)));
     });
 }
@@ -381,12 +383,12 @@ void LabController::play()
 
 void LabController::tryStepAgain()
 {
-    callLater(m_worker, [this] { m_worker->tryStepAgain(); });
+    callLater(m_worker, [this] { m_worker->ask(&lab::Pilot::tryStepAgain); });
 }
 
 void LabController::replayFinishedSteps()
 {
-    callLater(m_worker, [this] { m_worker->replayFinishedSteps(); });
+    callLater(m_worker, [this] { m_worker->ask(&lab::Pilot::replayFinishedSteps); });
 }
 
 void LabController::solveStep()
@@ -395,14 +397,14 @@ void LabController::solveStep()
     if (m_isPaused)
         setPaused(false); // nothing is done while time stands still
     callLater(m_worker, [this, shown] {
-        if (!isAhead(*m_worker, shown))
-            m_worker->solveStep();
+        if (!isAhead(m_worker->session(), shown))
+            m_worker->ask(&lab::Pilot::solveStep);
     });
 }
 
 void LabController::skipStep()
 {
-    callLater(m_worker, [this] { m_worker->skipStep(); });
+    callLater(m_worker, [this] { m_worker->ask(&lab::Pilot::skipStep); });
 }
 
 quint64 LabController::request(const Request& asked, QObject* context, std::function<void(const Answer&)> done)

@@ -123,6 +123,7 @@ Q_SIGNALS:
     void restarting();
     /// Nothing has happened: to try the step again would replace files or flags that the student wrote before it.
     void editsAtStake();
+    void notice(const QString& text); ///< something was done in another way than the student expects
     void repeating(double done); ///< of openAgain and of a step that begins again: 0 to 1
     void failed(const QString& message); ///< the lab could not be opened
     /// A file, a flag or a node is not as the lab gave it any more.

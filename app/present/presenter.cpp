@@ -133,7 +133,7 @@ void Presenter::goOn()
     if (!m_controller.hasOwnTime() && !isBySolution() && askUnasked(step))
         return tellAll(); // nobody can stop those programs before the answer
     m_isUnderWay = true;
-    if (m_way == Way::Skip && guide.resuming > 0)
+    if (m_way == Way::Skip && guide.isCatchingUp())
         return m_controller.setPaused(false);
     const bool isSolved = (isBySolution() && m_way == Way::On) || isDoneByHand();
     if (m_way == Way::Skip) {
@@ -168,7 +168,7 @@ QString Presenter::waiting() const
 {
     if (!m_isUnderWay || m_controller.isPaused() || !m_controller.hasOwnTime() || m_controller.isSimulated())
         return {};
-    if (m_isRestarting || (m_live && m_live->guide.resuming > 0))
+    if (m_isRestarting || (m_live && m_live->guide.isCatchingUp()))
         return tr("The lab starts this step again");
     return m_usualSpeed > 0 ? tr("Time runs faster until something happens")
         : isBySolution()    ? tr("The lab is running. Space: faster")

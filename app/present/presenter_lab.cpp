@@ -116,7 +116,7 @@ void Presenter::notePause()
 void Presenter::noteSnapshot(const lab::SnapshotPtr& snapshot)
 {
     const auto live = m_live = snapshot; // a pause may bring the next one before this returns
-    if (live->guide.ready && live->guide.resuming == 0)
+    if (live->guide.ready && !live->guide.isCatchingUp())
         noteGuide(live->guide);
     keepPicture();
     if (m_moments.isAtEnd())

@@ -108,7 +108,7 @@ void SentenceBanner::showSnapshot(const lab::Snapshot& snapshot)
 {
     constexpr Duration settles = std::chrono::milliseconds{1500}; ///< of the lab: at ×20 much may happen in a second
     constexpr int staysMs = 40'000;
-    if (std::exchange(m_isResuming, snapshot.guide.resuming > 0) &&
+    if (std::exchange(m_isResuming, snapshot.guide.isCatchingUp()) &&
         !m_isResuming) { // it was about what the lab has played
         m_narration = snapshot.guide.narration;
         m_narrationNumber = snapshot.guide.narrationNumber;

@@ -111,6 +111,7 @@ void LabPage::connectLab()
     connect(&m_controller, &LabController::eventsArrived, rewind(), &Rewind::add);
     connect(&m_controller, &LabController::messagesMoved, rewind(), &Rewind::showMessages);
     connect(&m_controller, &LabController::refused, m_message, &MessageBar::say);
+    connect(&m_controller, &LabController::notice, m_message, &MessageBar::say);
     connect(&m_controller, &LabController::failed, this, &LabPage::showFailure);
     connect(&m_controller, &LabController::repeating, this,
         [this](double done) { m_status->say(tr("replaying the run: %1 %").arg(qRound(done * 100))); });
@@ -313,7 +314,7 @@ void LabPage::keepProgress(const lab::GuideView& guide)
         return; // the lab plays
     const QString key =
         m_lab.id + progress.step + QString::number(progress.score) + (progress.finished ? u'f' : u'-');
-    if (guide.resuming == 0 && key != m_savedProgress) {
+    if (!guide.isCatchingUp() && key != m_savedProgress) {
         m_savedProgress = key;
         if (!SavedRuns::save(m_lab.id, guide, m_snapshot->timing, m_snapshot->seed, m_hasStartedOver))
             progress.step = LabProgress::load(m_lab.id).step;

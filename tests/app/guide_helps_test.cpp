@@ -129,7 +129,7 @@ private Q_SLOTS:
         QVERIFY2(
             student.waitFor([&] { return student.snapshot() && student.snapshot()->guide.ready; }), student.story());
         lab.pictures(QStringLiteral("continue-playing"));
-        QVERIFY2(student.waitFor([&] { return student.snapshot()->guide.resuming == 0; }), student.story());
+        QVERIFY2(student.waitFor([&] { return !student.snapshot()->guide.isCatchingUp(); }), student.story());
         QCOMPARE(student.step(), QStringLiteral("one"));
         QVERIFY2(student.snapshot()->guide.score >= 70, student.story());
         QCOMPARE(student.snapshot()->speed, 1.0);
@@ -137,7 +137,7 @@ private Q_SLOTS:
         lab.page().startAgain(); // and not back to there
         QVERIFY2(
             student.hurryUntil([&] { return student.snapshot() && student.snapshot()->guide.ready; }), student.story());
-        QCOMPARE(student.snapshot()->guide.resuming, 0);
+        QVERIFY(!student.snapshot()->guide.isCatchingUp());
         QCOMPARE(student.step(), QStringLiteral("predict"));
     }
 

@@ -502,8 +502,7 @@ private Q_SLOTS:
             window.panel.clear();
             auto before = at(seen);
             before.ready = seen >= 0;
-            before.resuming = 1;
-            before.isOnWayBack = true;
+            before.mode = lab::LabMode::Repeating;
             window.show(before);
             window.show(at(2));
             QVERIFY(window.find<StepCard>("step:one") && !window.find<StepCard>("step:stop"));

@@ -184,7 +184,7 @@ private Q_SLOTS:
         bool hasLostPoints = false;
         const auto isBack = [&] {
             hasLostPoints = hasLostPoints || pointsInClass() != score;
-            return student.step() == u"stop" && student.snapshot()->guide.resuming == 0 &&
+            return student.step() == u"stop" && !student.snapshot()->guide.isCatchingUp() &&
                 stateOf("alertmanager-1") == lab::NodeState::Running;
         };
         stop();

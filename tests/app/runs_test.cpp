@@ -86,7 +86,7 @@ private Q_SLOTS:
         page->select(0);
         m_student->click(m_student->find<QPushButton>(QStringLiteral("showRun")));
         QVERIFY(m_student->waitFor([&] {
-            return m_student->snapshot() && m_student->snapshot()->guide.resuming == 0 &&
+            return m_student->snapshot() && !m_student->snapshot()->guide.isCatchingUp() &&
                 m_lab->page().branching()->runs().current() == 0 && stateOf("prometheus-2") == lab::NodeState::Stopped;
         }));
         QCOMPARE(stateOf("prometheus-1"), lab::NodeState::Running);
@@ -178,7 +178,7 @@ private:
     bool isBackAt(Time moment)
     {
         const auto snapshot = m_student->snapshot();
-        return snapshot && snapshot->guide.resuming == 0 && snapshot->speed <= 0 &&
+        return snapshot && !snapshot->guide.isCatchingUp() && snapshot->speed <= 0 &&
             std::chrono::abs(snapshot->now - moment) < std::chrono::milliseconds{100};
     }
 

@@ -130,7 +130,7 @@ private:
         const auto& controller = m_lab->window().controller();
         m_student->hearsFromLab();
         m_student->waitFor([&] { return !controller.isBehind() || controller.isPaused(); }); // the picture shows it
-        const auto isThere = [&] { return m_student->snapshot() && m_student->snapshot()->guide.resuming == 0; };
+        const auto isThere = [&] { return m_student->snapshot() && !m_student->snapshot()->guide.isCatchingUp(); };
         if (m_student->waitFor(isThere)) // a step may be beginning again
             return true;
         complain(QStringLiteral("the lab does not come back"));

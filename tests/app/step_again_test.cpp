@@ -111,7 +111,8 @@ private Q_SLOTS:
         student.click(student.find(QStringLiteral("nextStep")));
         student.click(student.find(QStringLiteral("again")));
         QVERIFY(student.waitFor([&] { return restarted.size() == 2; }));
-        QVERIFY(student.waitFor([&] { return student.step() == u"build" && student.snapshot()->guide.resuming == 0; }));
+        QVERIFY(
+            student.waitFor([&] { return student.step() == u"build" && !student.snapshot()->guide.isCatchingUp(); }));
         QVERIFY(student.find(QStringLiteral("step:build")) && !student.find(QStringLiteral("nextStep")));
     }
 };

@@ -47,7 +47,7 @@ const std::vector<Room>& rooms()
                 {"words"},
                 {"runner"},
                 {"journal"},
-                {"recording"},
+                {"recording", "pilot"},
                 {"live"},
             }},
         {"engine/deploy/", "deploy/",

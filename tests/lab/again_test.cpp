@@ -152,9 +152,9 @@ private Q_SLOTS:
         QVERIFY(run.doItRight());
         const int score = run->runner().score();
         const auto place = run->place();
-        QCOMPARE(journal::passableBeginning(*run) == journal::Beginning::AsItWas, isAsItWas);
+        QCOMPARE(halab::lab::passableBeginning(*run) == journal::Beginning::AsItWas, isAsItWas);
         QVERIFY2(run->place() == place, "the rehearsal has changed the student's run");
-        QCOMPARE(journal::hasEarlierEdits(*run), hasEdits);
+        QCOMPARE(halab::lab::hasEarlierEdits(*run), hasEdits);
 
         QCOMPARE(run.tryAgain(), std::string());
         QCOMPARE(run.step(), 1);

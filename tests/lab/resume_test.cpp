@@ -57,10 +57,10 @@ private Q_SLOTS:
         auto second = open(folder, "classroom", run);
         QVERIFY(second.has_value());
         auto& after = **second;
-        QCOMPARE(after.snapshot().guide.resuming, 2);
+        QCOMPARE(after.snapshot().guide.stepsToResume, 2);
         QVERIFY(!lt::act(after, "stop", "alertmanager-1").has_value()); // who cannot wait spoils nothing
-        QVERIFY2(
-            until(after, 2min, [&] { return after.snapshot().guide.resuming == 0; }), lt::describe(after).constData());
+        QVERIFY2(until(after, 2min, [&] { return after.snapshot().guide.stepsToResume == 0; }),
+            lt::describe(after).constData());
         const auto guide = after.snapshot().guide;
         QCOMPARE(guide.currentStep, 2);
         QVERIFY2(guide.score >= 70, lt::describe(after).constData());
@@ -87,7 +87,7 @@ private Q_SLOTS:
         auto session = open(folder.path(), "fast", run);
         QVERIFY(session.has_value());
         QVERIFY(until(**session, 1min, [&] { return (*session)->runner().isReady(); }));
-        QCOMPARE((*session)->snapshot().guide.resuming, 0);
+        QCOMPARE((*session)->snapshot().guide.stepsToResume, 0);
         QCOMPARE((*session)->snapshot().guide.score, 0);
     }
 };

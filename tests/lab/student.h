@@ -4,11 +4,12 @@
 
 #include "host/random.h"
 #include "lab/exercise/question.h"
-#include "lab/journal/rehearsal.h"
-#include "lab/journal/solving.h"
+#include "lab/pilot/pilot.h"
+#include "lab/pilot/rehearsal.h"
 #include "support.h"
 
 #include <array>
+#include <utility>
 
 namespace halab::test::lab {
 
@@ -60,20 +61,18 @@ inline bool goTo(halab::lab::Session& session, const std::string& step)
     return session.world().runUntil(isThere, std::chrono::hours{1});
 }
 
-class Run {
+class Run : private halab::lab::Pilot::Listener {
 public:
-    explicit Run(halab::lab::SessionOptions options)
-        : m_options(std::move(options))
+    explicit Run(const halab::lab::SessionOptions& options)
+        : m_speed(options.speed)
+        , m_pilot(*this)
     {
-        auto run = journal::open(m_options);
-        if (!run)
-            qFatal("%s", run.error().toString().c_str());
-        m_run = std::move(*run);
+        m_pilot.open(options);
         (void)pass([this] { return step() >= 0; }, std::chrono::minutes{10});
     }
 
     journal::Keeper& operator*() const { return *m_run; }
-    journal::Keeper* operator->() const { return m_run.get(); }
+    journal::Keeper* operator->() const { return m_run; }
     int step() const { return m_run->runner().currentStep(); }
     const halab::lab::Step& spec() const { return *m_run->runner().step(); }
     halab::lab::StepView view(int step) const { return m_run->runner().view().steps.at(std::size_t(step)); }
@@ -87,17 +86,15 @@ public:
     /// The current step begins again; on real time this waits until it does. Why it could not, else empty.
     std::string again(journal::Beginning beginning = journal::Beginning::AsItWas)
     {
-        auto next = journal::again(std::move(m_run), m_options, beginning);
-        if (!next)
-            qFatal("%s", next.error().toString().c_str()); // there is no run any more
-        m_run = std::move(*next);
+        m_pilot.beginStepAgain(beginning);
+        m_pilot.attend();
         const bool isBack =
             pass([this] { return m_run->runner().isReady() && !m_run->isResuming(); }, std::chrono::minutes{30});
         return isBack ? std::string() : "the step did not begin again: " + m_run->solveError();
     }
 
     /// The button “Try this step again”.
-    std::string tryAgain() { return again(journal::passableBeginning(*m_run)); }
+    std::string tryAgain() { return again(halab::lab::passableBeginning(*m_run)); }
 
     /// The right deeds, from wherever the step is now. Whether it has passed.
     bool doItRight() const
@@ -120,32 +117,34 @@ public:
     {
         const int solved = step();
         m_repeats = 0;
-        m_solving.begin();
-        const auto end = m_run->world().now() + std::chrono::hours{2};
-        while (m_solving.isBusy()) {
-            const auto beginning = m_solving.look(*m_run);
-            auto error = m_solving.takeError();
-            if (beginning) {
-                ++m_repeats;
-                if (auto why = again(*beginning); !why.empty())
-                    return why;
-            }
-            if (!error.empty())
-                return error;
-            if (m_run->world().now() > end)
-                return "the solution has no end";
-            if (!beginning)
-                (void)pass([&] { return step() != solved && !m_run->isResuming(); }, std::chrono::seconds{1});
+        m_declined.clear();
+        m_pilot.solveStep();
+        for (Duration passed{}; passed < std::chrono::hours{2}; passed += std::chrono::seconds{1}) {
+            m_pilot.attend();
+            if (m_pilot.mode() == halab::lab::LabMode::Student && m_run->runner().isReady())
+                return m_declined;
+            const auto isOver = [&] { return m_run->runner().isReady() && !m_run->isResuming() && step() != solved; };
+            (void)pass(isOver, std::chrono::seconds{1});
         }
-        return {};
+        return "the solution has no end";
     }
     /// How often the step had to begin again for the last solution.
     int repeats() const { return m_repeats; }
 
 private:
-    halab::lab::SessionOptions m_options;
-    std::unique_ptr<journal::Keeper> m_run;
-    journal::Solving m_solving;
+    void stepBeginsAgain() override { ++m_repeats; }
+    void runBegins() override
+    {
+        m_run = m_pilot.run();
+        m_run->run(m_speed, halab::lab::RunUntil::Nothing);
+    }
+    void runFailed(const Error& error) override { qFatal("%s", error.toString().c_str()); }
+    void declined(const std::string& why) override { m_declined = why; }
+
+    double m_speed;
+    halab::lab::Pilot m_pilot;
+    journal::Keeper* m_run = nullptr; ///< the Pilot's
+    std::string m_declined;
     int m_repeats = 0;
 };
 

@@ -247,6 +247,15 @@ struct FormsView {
     std::string silence; ///< matchers: of the last step so far that creates one, else of the first that will
 };
 
+/// Who drives the lab (pilot/pilot.h).
+enum class LabMode {
+    Student,
+    Solving,    ///< the lab does the current step
+    Resuming,   ///< it plays the finished steps of a student who comes back
+    Repeating,  ///< it plays a simulated run up to a moment, at once
+    Rehearsing, ///< it tries the current step in a run that nobody sees
+};
+
 struct GuideView {
     std::string labId;
     std::string title;
@@ -265,14 +274,16 @@ struct GuideView {
     std::vector<std::string> warnings; ///< invariants that do not hold
     std::vector<Obstacle> obstacles;   ///< why the lab does not go on, with the cure
     int hintCost = 0;                  ///< points that hints have taken
-    bool solving = false;              ///< the lab does the current step
+    LabMode mode = LabMode::Student;
+    int stepsToResume = 0;             ///< while it is Resuming
     bool playing = false;              ///< what the current step's button plays is under way
     std::string solveError;            ///< why it gave up; empty if it did not
-    int resuming = 0;                  ///< steps that the lab plays again for who comes back; 0 = none
-    bool isOnWayBack = false;          ///< to a later moment of a repeated run, and `resuming` does not tell how many
     std::string narration; ///< last sentence spoken
     std::uint64_t narrationNumber = 0; ///< another one for each sentence, also where it is said again
     std::string translation; ///< who has translated the texts, or why they are not; empty = nothing to say
+
+    /// The lab is still on its way to where the student goes on: nothing that it shows is new.
+    bool isCatchingUp() const { return mode == LabMode::Resuming || mode == LabMode::Repeating; }
 };
 
 /// The last time that the lab stood still by itself.

@@ -97,19 +97,6 @@ Status goBack(Keeper& run, const WayBack& way, const GoOn& goOn)
     return {};
 }
 
-Result<std::unique_ptr<Keeper>> again(
-    std::unique_ptr<Keeper> run, const SessionOptions& options, Beginning beginning, const GoOn& goOn)
-{
-    const auto way = wayBack(*run, beginning);
-    HALAB_TRY(way);
-    run.reset();
-    auto next = open(optionsOf(way->journal, options));
-    HALAB_TRY(next);
-    HALAB_TRY(goBack(**next, *way, goOn));
-    (*next)->run(options.speed, RunUntil::Nothing);
-    return next;
-}
-
 bool isTouched(const Keeper& run)
 {
     const auto& entries = run.journal().entries;

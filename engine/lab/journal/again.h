@@ -2,8 +2,7 @@
 
 // A step of an exercise begins again, with nodes, files, silences and alerts as they were then. What the student has
 // done and answered in it is forgotten. Hints stay shown and paid for, and finished steps keep their points.
-//
-//     auto again = journal::again(std::move(run), options); // stands at the beginning of the step that `run` was in
+// The Pilot (pilot/pilot.h) replaces the run for that.
 
 #include "lab/journal/repeat.h"
 
@@ -29,11 +28,6 @@ Result<WayBack> wayBack(Keeper& run, Beginning beginning = Beginning::AsItWas);
 
 /// Brings a run there that has just been opened. On real time that takes a while, and this does not wait for it.
 Status goBack(Keeper& run, const WayBack& way, const GoOn& goOn = {});
-
-/// The same for who has nothing to do in between. The old run ends in any case, since both would want the same
-/// addresses.
-Result<std::unique_ptr<Keeper>> again(std::unique_ptr<Keeper> run, const SessionOptions& options,
-    Beginning beginning = Beginning::AsItWas, const GoOn& goOn = {});
 
 /// Whether something was done since the step began that can be in the way of its solution.
 bool isTouched(const Keeper& run);

@@ -78,7 +78,7 @@ Result<std::unique_ptr<Session>> Session::open(SessionOptions options)
 }
 
 LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_ptr<World> world)
-    : m_options(std::move(options)), m_exercise(std::move(exercise)), m_given(m_exercise.nodes), m_world(std::move(world)), m_wiring(wiringOf(m_exercise))
+    : m_options(std::move(options)), m_exercise(std::move(exercise)), m_given(m_exercise.nodes), m_world(std::move(world))
 {
     m_startedAt = m_world->now();
     m_student = &m_world->addHost({.name = session_detail::studentName, .publishedPorts = {}, .mountedFiles = {}});
@@ -103,12 +103,14 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
     m_poller = std::make_unique<Poller>(*m_student, web, pace);
     m_fleet = std::make_unique<Fleet>(*m_world, *m_student, m_exercise, [this](const std::string& node) { m_poller->drop(node); });
     m_wires = std::make_unique<Wires>(*m_world, *m_student);
+    m_view = std::make_unique<SessionView>(
+        *m_world, m_startedAt, static_cast<Evidence&>(*this), *m_fleet, *m_wires, *m_poller);
     if (m_world->programs() != nullptr)
         m_prometheusWatch = std::make_unique<PrometheusWatch>(*m_fleet, *m_poller, m_student->clock());
     const RunnerOptions runner{.runtime = m_options.runtime,
         .headless = m_options.headless,
         .solveCounts = m_options.solveCounts,
-        .prepare = [this] { return m_setup->isDone(); },
+        .prepare = [this] { return m_autopilot->setup().isDone(); },
         .heard =
             [this](const Order& order) {
                 if (m_recorder)
@@ -116,21 +118,13 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
             }};
     m_runner = std::make_unique<Runner>(m_exercise, runner, m_recorder ? *m_recorder : static_cast<Evidence&>(*this),
         [this](std::string_view kind, Fields fields) { return m_student->trace().record(kind, std::move(fields)); });
-    const auto makeSolver = [this](Actor by) {
-        return std::make_unique<Solver>(*this, *m_runner, m_student->clock(),
-            [this](const std::string& text) { return resolveName(text, *this); }, by);
-    };
-    m_solver = makeSolver(Actor::Solve);
-    // Where there is something to find out, a button does not give it away either.
-    m_solver->setBeforeAnswer([this](const std::string& question) {
+    const auto resolve = [this](const std::string& text) { return resolveName(text, *this); };
+    m_autopilot = std::make_unique<Autopilot>(*this, *m_runner, m_student->clock(), resolve, m_options.resume);
+    m_autopilot->setBeforeAnswer([this](const std::string& question) {
         m_nextQuestion = question;
         stopBeforeAnswer();
     });
-    m_player = makeSolver(m_exercise.setup.empty() ? Actor::Solve : Actor::Setup);
-    m_preparer = makeSolver(Actor::Setup);
     m_fired = std::make_unique<PostedAlerts>(*this, m_student->clock());
-    m_setup = std::make_unique<Setup>(m_exercise, *m_preparer);
-    m_resumer = std::make_unique<Resumer>(m_options.resume, m_exercise, *m_runner, *m_solver, *m_world);
     m_stops = std::make_unique<StopPoints>(m_exercise, *m_runner, static_cast<Evidence&>(*this));
     m_stops->setLabPauses(m_options.labPauses);
 }
@@ -140,12 +134,8 @@ LabSession::~LabSession()
     m_tick.stop();
     m_soon.stop();
     m_world->trace().unsubscribe(m_subscription);
-    m_resumer.reset();
     m_stops.reset();
-    m_solver.reset();
-    m_player.reset();
-    m_setup.reset();
-    m_preparer.reset();
+    m_autopilot.reset();
     m_fired.reset();
     m_calls.clear();
     m_runner.reset();
@@ -157,7 +147,7 @@ LabSession::~LabSession()
 
 Status LabSession::begin()
 {
-    HALAB_TRY(m_setup->layOut());
+    HALAB_TRY(m_autopilot->setup().layOut());
     for (const auto& node : m_exercise.nodes) {
         if (!node.start)
             continue;
@@ -175,46 +165,29 @@ Status LabSession::begin()
 void LabSession::noteEvent(const Event& event)
 {
     m_events.add(event);
-    m_traffic.add(event);
-    m_newest.note(event);
-    if (event.kind == kind::nodeStarted || (event.kind == kind::configReloaded && event.fieldBool("ok")))
-        rewire(event.node);
     if (!m_stops)
         return;
+    m_view->note(event);
     if (isSecret(event))
         return m_runner->noteSecret(event);
     m_runner->noteNarration(event);
-    const bool canStop = m_world->speed() > 0 && m_world->programs() == nullptr;
-    if (canStop && !m_resumer->isBusy() && m_stops->isAt(event))
+    if (canStop() && m_stops->isAt(event))
         m_world->setSpeed(0);
     if (session_detail::isNoise(event.kind))
         return;
-    m_isCalm = false;
+    m_isIdle = false;
     m_poller->touch(event.node);
     lookSoon();
 }
 
 bool LabSession::isSecret(const Event& event) const
 {
-    if (m_exercise.setup.empty() || !m_setup || m_exercise.isCluster())
+    if (m_exercise.setup.empty() || !m_autopilot || m_exercise.isCluster())
         return false; // nobody has to find out what is in a cluster of their own
     const auto by = event.fieldText("by");
     // A silence does not say whose it is.
-    return by == actorName(Actor::Setup) || (m_setup->isBusy() && by != actorName(Actor::Student) &&
+    return by == actorName(Actor::Setup) || (m_autopilot->setup().isBusy() && by != actorName(Actor::Student) &&
             (deedOf(event) || event.kind == kind::silenceMerged || event.kind == kind::configReloaded));
-}
-
-/// A node has read its configuration, and may talk to others now.
-void LabSession::rewire(const std::string& node)
-{
-    const auto now = wiringOf(m_exercise);
-    std::vector<LinkView> out;
-    for (const auto& spec : m_exercise.nodes) {
-        const auto& from = spec.name == node ? now : m_wiring;
-        std::copy_if(from.begin(), from.end(), std::back_inserter(out),
-            [&](const LinkView& link) { return link.from == spec.name; });
-    }
-    m_wiring = std::move(out);
 }
 
 void LabSession::lookSoon()
@@ -241,16 +214,9 @@ void LabSession::tick()
     if (m_prometheusWatch)
         m_prometheusWatch->look();
     if (isVirtual())
-        askForViews();
+        m_view->keepAsking();
     judge();
-    m_solver->tick();
-    m_player->tick();
-    if (!m_solver->isBusy()) {
-        m_runner->endSolving();
-        if (const auto next = std::exchange(m_solvedNext, -1); next >= 0 && next == m_runner->currentStep())
-            beginSolving();
-    }
-    m_resumer->tick();
+    m_autopilot->tick();
     if (m_runner->isFinished())
         m_wires->reveal();
     m_poller->tick([this](const std::string& node) { return m_fleet->isUp(node); });
@@ -269,15 +235,19 @@ void LabSession::judge()
 void LabSession::run(double speed, RunUntil until)
 {
     m_stops->setUntil(speed > 0 ? until : RunUntil::Nothing);
-    m_world->setSpeed(m_resumer->speedFor(speed));
+    m_world->setSpeed(m_autopilot->resumer().speedFor(speed));
     stopBeforeAnswer();
+}
+
+bool LabSession::canStop() const
+{
+    return m_world->speed() > 0 && m_world->programs() == nullptr && m_autopilot->mode() != LabMode::Resuming;
 }
 
 /// Also where time stood still already when the lab came to the question.
 void LabSession::stopBeforeAnswer()
 {
-    const bool canStop = m_world->speed() > 0 && m_world->programs() == nullptr && !m_resumer->isBusy();
-    if (!canStop || m_nextQuestion.empty() || !m_stops->isBefore(m_nextQuestion))
+    if (!canStop() || m_nextQuestion.empty() || !m_stops->isBefore(m_nextQuestion))
         return;
     m_nextQuestion.clear();
     m_world->setSpeed(0);
@@ -285,12 +255,27 @@ void LabSession::stopBeforeAnswer()
 
 const Sample* LabSession::said(const std::string& node, const std::string& path) const
 {
-    constexpr auto every = std::chrono::seconds{2}; // where nothing happens and no check depends on it
-    if (!m_isShown)
-        return m_poller->get(node, path);
-    if (!isVirtual())
-        m_poller->keep(node, path, every);
-    return m_poller->known(node, path);
+    return m_isShown ? m_view->said(node, path) : m_poller->get(node, path);
+}
+
+Snapshot LabSession::snapshot()
+{
+    if (m_world->speed() <= 0 && !isVirtual())
+        lookWhileItStands();
+    auto out = m_view->snapshot();
+    out.runtime = m_options.runtime;
+    out.speedReached = m_pace.speed();
+    out.fired = m_fired->view();
+    out.error = m_error;
+    m_isShown = true;
+    out.guide = m_runner->view();
+    out.pause = m_stops->last();
+    m_isShown = false;
+    m_autopilot->describe(out.guide);
+    for (auto& step : out.guide.steps)
+        step.production = m_view->asPublished(std::move(step.production));
+    out.hasSecrets = !m_exercise.setup.empty() && !out.guide.finished;
+    return out;
 }
 
 /// No timer runs then, yet what is done in a pause is to be seen. In virtual time the nodes could not answer; and a run
@@ -328,6 +313,14 @@ NodeState LabSession::state(const std::string& node) const
 {
     const auto* slot = m_fleet->find(node);
     return slot ? slot->state : NodeState::Stopped;
+}
+
+bool LabSession::isGuest(const std::string& address) const
+{
+    const auto names = m_world->hostNames();
+    return !address.empty() && std::none_of(names.begin(), names.end(), [&](const std::string& name) {
+        return address.starts_with(m_world->host(name)->network().ownAddress().toString() + ":");
+    });
 }
 
 /// Which Alertmanager has this place in the cluster, by its own word.
@@ -386,11 +379,6 @@ void LabSession::keepSecret(const Deed& deed)
         given->arguments = now->arguments;
 }
 
-std::string LabSession::solveError() const
-{
-    return m_preparer->error().empty() ? m_solver->error() : m_preparer->error();
-}
-
 std::uint64_t LabSession::request(const std::string& node, http::Request request, Duration timeout, Answer answer)
 {
     static constexpr std::size_t callsMax = 256;
@@ -444,8 +432,8 @@ Status LabSession::resolve(std::uint64_t alert)
 void LabSession::opened(const std::string& what)
 {
     m_student->trace().record(kind::uiOpened, {{"what", what}});
-    if (what.ends_with(silencesSaved) && !m_solver->isBusy())
-        m_solver->keepSilences(what.substr(0, what.find('/')), [](const Status& /*status*/) {});
+    if (what.ends_with(silencesSaved))
+        m_autopilot->noteSavedSilences(what.substr(0, what.find('/')));
     judge();
 }
 
@@ -458,52 +446,6 @@ void LabSession::answer(const std::string& questionId, const std::string& value)
         fields.emplace_back("says", question->textOf(question->choiceFor(value)));
     m_student->trace().record(kind::answerGiven, std::move(fields));
     judge();
-}
-
-Status LabSession::solveStep()
-{
-    const auto* step = m_runner->step();
-    if (m_exercise.isCluster())
-        return fail(ErrorKind::InvalidInput, "a cluster of your own has no steps");
-    if (!step)
-        return fail(ErrorKind::InvalidInput, m_runner->isFinished() ? "the exercise is finished" : "the exercise is not ready yet");
-    if (m_resumer->isBusy() || (m_solver->isBusy() && m_solved == m_runner->currentStep()))
-        return fail(ErrorKind::InvalidInput, "the step is already being solved");
-    if (m_solver->isBusy())
-        m_solvedNext = m_runner->currentStep(); // it still ends with the step before
-    else
-        beginSolving();
-    return {};
-}
-
-/// The current step.
-void LabSession::beginSolving()
-{
-    m_solved = m_runner->currentStep();
-    m_runner->markSolved();
-    m_solver->begin(m_runner->step()->solve);
-}
-
-Status LabSession::play()
-{
-    const auto* step = m_runner->step();
-    if (!step || step->play.empty())
-        return fail(ErrorKind::InvalidInput, "this step has nothing to play");
-    if (m_player->isBusy())
-        return fail(ErrorKind::InvalidInput, "this is already being played");
-    m_runner->beginPlay();
-    m_player->begin(step->play);
-    return {};
-}
-
-Status LabSession::tryFork(std::size_t index)
-{
-    if (index >= m_exercise.forks.size())
-        return fail(ErrorKind::InvalidInput, "the exercise has no such variation to try");
-    if (m_player->isBusy())
-        return fail(ErrorKind::InvalidInput, "something else is still being played");
-    m_player->begin(m_exercise.forks[index].actions);
-    return {};
 }
 
 void LabSession::beginRound(const std::string& name, const std::string& title)

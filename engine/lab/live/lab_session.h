@@ -1,6 +1,6 @@
 #pragma once
 
-// The Session (session.h) itself: joins world, fleet, poller, runner and solver.
+// The Session (session.h) itself: joins world, fleet, poller, runner, autopilot and view.
 
 #include "host/http/client.h"
 #include "lab/evidence/evidence.h"
@@ -9,15 +9,12 @@
 #include "lab/nodes/poller.h"
 #include "lab/nodes/prometheus_watch.h"
 #include "lab/nodes/wires.h"
-#include "lab/nodes/wiring.h"
-#include "lab/live/newest_alert.h"
 #include "lab/live/pace_log.h"
+#include "lab/live/session_view.h"
+#include "lab/pilot/autopilot.h"
 #include "lab/recording/recorder.h"
 #include "lab/runner/posted_alerts.h"
-#include "lab/runner/resumer.h"
 #include "lab/runner/runner.h"
-#include "lab/runner/setup.h"
-#include "lab/runner/solver.h"
 #include "lab/session.h"
 #include "lab/live/stop_points.h"
 
@@ -45,13 +42,13 @@ public:
     void opened(const std::string& what) override;
     void answer(const std::string& questionId, const std::string& value) override;
     Status showHint(std::size_t index) override { return m_runner->showHint(index); }
-    Status solveStep() override;
-    Status play() override;
-    Status tryFork(std::size_t index) override;
+    Status solveStep() override { return m_autopilot->solveStep(); }
+    Status play() override { return m_autopilot->play(); }
+    Status tryFork(std::size_t index) override { return m_autopilot->tryFork(index); }
     void beginRound(const std::string& name, const std::string& title) override;
-    bool isSolving() const override { return m_solver->isBusy() || m_solvedNext >= 0; }
-    bool isResuming() const override { return !m_resumer->isOver(); }
-    std::string solveError() const override;
+    bool isSolving() const override { return m_autopilot->isSolving(); }
+    bool isResuming() const override { return !m_autopilot->resumer().isOver(); }
+    std::string solveError() const override { return m_autopilot->solveError(); }
     Status skipStep() override;
     NodeSettings settings(const std::string& node) const override;
     std::vector<std::pair<std::string, std::string>> configuration(const std::string& node) const override;
@@ -86,35 +83,21 @@ private:
     Result<NodeSpec> whatItMissed(const std::string& node, std::vector<NodeSpec> past) const;
 
     void noteEvent(const Event& event);
-    void rewire(const std::string& node);
     void lookSoon();
     void tick();
     void lookWhileItStands();
     void judge();
+    bool canStop() const;
     void stopBeforeAnswer();
     void recordPicture();
     RecordedLab recordedLab() const;
     bool isVirtual() const { return m_student->clock().isVirtual(); }
-    void askForViews();
     /// The newest answer of a node's API, and more of them as long as somebody wants to know.
     const Sample* said(const std::string& node, const std::string& path) const;
-    Snapshot view();
     void keepSecret(const Deed& deed);
-    void beginSolving();
     void watchStarting();
     void watchPace();
     void armTick();
-
-    NodeView nodeView(const Fleet::Slot& slot);
-    void viewAlertmanager(const Fleet::Slot& slot, NodeView& out);
-    void viewPrometheus(const Fleet::Slot& slot, NodeView& out);
-    void viewReceiver(const Fleet::Slot& slot, NodeView& out);
-    std::string lifeText(const Fleet::Slot& slot) const;
-    std::string asPublished(std::string command) const;
-    void viewAddress(const Fleet::Slot& slot, NodeView& out) const;
-    void addGuests(Snapshot& out) const;
-    void viewWait(const Fleet::Slot& slot, NodeView& out) const;
-    void viewDeed(const Fleet::Slot& slot, NodeView& out) const;
 
     /// A node that was taken out, and the others before and after that.
     struct Removed {
@@ -133,33 +116,26 @@ private:
     Host* m_student = nullptr;
     EventLog m_events;
     LintedNodes m_linted;
-    Traffic m_traffic;
-    NewestAlert m_newest;
-    std::vector<LinkView> m_wiring;
     int m_subscription = 0;
     Time m_startedAt = zeroTime;
-    std::uint64_t m_serial = 0;
     std::string m_error;
 
     std::unique_ptr<Poller> m_poller;
     std::unique_ptr<Fleet> m_fleet;
     std::unique_ptr<Wires> m_wires;
+    std::unique_ptr<SessionView> m_view;
     std::unique_ptr<PrometheusWatch> m_prometheusWatch; ///< where the real programs run
     std::unique_ptr<Recorder> m_recorder; ///< null: the run is not taken down
     std::unique_ptr<Runner> m_runner;
-    std::unique_ptr<Solver> m_solver, m_player, m_preparer;
-    int m_solved = -1; ///< the step that m_solver has begun last
-    int m_solvedNext = -1; ///< that it does when it has ended
-    std::string m_nextQuestion; ///< that it answers next, and nobody was told of yet
+    std::unique_ptr<Autopilot> m_autopilot;
+    std::string m_nextQuestion; ///< that a solution answers next, and nobody was told of yet
     std::unique_ptr<PostedAlerts> m_fired; ///< by hand
-    std::unique_ptr<Setup> m_setup;
-    std::unique_ptr<Resumer> m_resumer;
     std::unique_ptr<StopPoints> m_stops;
     std::unique_ptr<http::Client> m_client;
     std::map<std::uint64_t, Call> m_calls;
     std::uint64_t m_nextCall = 1;
     Timer m_tick, m_soon;
-    bool m_isCalm = false; ///< nothing has happened since the last recorded picture, and no node waits for its turn
+    bool m_isIdle = false; ///< nothing has happened since the last recorded picture, and no node waits for its turn
     bool m_isShown = false; ///< somebody looks at it, who must not change a run that can be repeated
 };
 

@@ -44,7 +44,7 @@ Status LabSession::rearrange(const std::vector<NodeSpec>& wanted, Actor by)
             given->arguments = one.arguments;
         HALAB_TRY(m_fleet->rearrange(one, by));
     }
-    m_wiring = wiringOf(m_exercise);
+    m_view->rewireAll();
     return {};
 }
 

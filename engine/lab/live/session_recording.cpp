@@ -21,16 +21,16 @@ void LabSession::recordPicture()
 {
     // Of real time, as a window shows it. In virtual time nobody waits, and a long lab is not to cost more than it
     // tells.
-    constexpr auto apart = std::chrono::milliseconds{80}, apartCalm = std::chrono::milliseconds{180},
+    constexpr auto apart = std::chrono::milliseconds{80}, apartIdle = std::chrono::milliseconds{180},
                    apartVirtual = std::chrono::milliseconds{150};
     const bool isReal = m_world->kind() != "simulated";
     const auto pace = isReal ? std::max(1.0, m_world->speed()) : 1.0;
-    const auto gap = Duration{!isReal ? apartVirtual : m_isCalm ? apartCalm : apart};
+    const auto gap = Duration{!isReal ? apartVirtual : m_isIdle ? apartIdle : apart};
     if (!m_recorder ||
         !m_recorder->wantsPicture(Duration{static_cast<Duration::rep>(static_cast<double>(gap.count()) * pace)}))
         return;
     const auto picture = snapshot();
-    m_isCalm = std::ranges::none_of(picture.nodes, [](const NodeView& node) { return node.waitFraction >= 0; });
+    m_isIdle = std::ranges::none_of(picture.nodes, [](const NodeView& node) { return node.waitFraction >= 0; });
     m_recorder->note(picture);
 }
 

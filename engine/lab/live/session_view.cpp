@@ -1,6 +1,4 @@
-// The Session's snapshot: nodes and links folded from the trace and the nodes' own answers.
-
-#include "lab/live/lab_session.h"
+#include "lab/live/session_view.h"
 
 #include "base/rfc3339.h"
 #include "base/words.h"
@@ -12,6 +10,7 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
+#include <iterator>
 #include <set>
 
 namespace halab::lab {
@@ -27,18 +26,33 @@ std::string clockText(Duration d)
     return out;
 }
 
-std::string shortSeconds(double s)
+std::string shortSeconds(double s) { return Words::number(s, s < 10 && s != std::floor(s) ? 1 : 0); }
+
+/// The wait that began last among those that no decision has ended yet; null if there is none. Each group and each
+/// integration has its own.
+const Event* openWait(const explain::MemberState& member, Time now)
 {
-    return Words::number(s, s < 10 && s != std::floor(s) ? 1 : 0);
+    const Event* out = nullptr;
+    for (const auto& [key, group] : member.groups) {
+        for (const auto& [integration, delivery] : group.deliveries) {
+            const auto& wait = delivery.wait;
+            const bool isOpen = wait && !delivery.decision && seconds(now - wait->at) < wait->fieldNumber("wait");
+            if (isOpen && (!out || wait->id > out->id))
+                out = &*wait;
+        }
+    }
+    return out;
 }
 
 /// "stopped by you, 01:48". A solution's deeds are the lab's, too: a node's card has no room for more.
 std::string doneText(NodeState state, const std::string& by, Duration when)
 {
     const bool byStudent = by == "student";
-    const auto text = state == NodeState::Killed ? (byStudent ? Words::tr("killed by you, %1") : Words::tr("killed by the lab, %1"))
-        : state == NodeState::Paused ? (byStudent ? Words::tr("paused by you, %1") : Words::tr("paused by the lab, %1"))
-                                     : (byStudent ? Words::tr("stopped by you, %1") : Words::tr("stopped by the lab, %1"));
+    const auto text = state == NodeState::Killed
+        ? (byStudent ? Words::tr("killed by you, %1") : Words::tr("killed by the lab, %1"))
+        : state == NodeState::Paused
+        ? (byStudent ? Words::tr("paused by you, %1") : Words::tr("paused by the lab, %1"))
+        : (byStudent ? Words::tr("stopped by you, %1") : Words::tr("stopped by the lab, %1"));
     return filled(text, {clockText(when)});
 }
 
@@ -119,47 +133,81 @@ const Event* decidedAfter(const EventLog& events, const std::string& node, Event
 
 } // namespace session_view_detail
 
-Snapshot LabSession::snapshot()
+SessionView::SessionView(
+    World& world, Time startedAt, const Evidence& evidence, const Fleet& fleet, const Wires& wires, Poller& poller)
+    : m_world(world)
+    , m_evidence(evidence)
+    , m_exercise(evidence.exercise())
+    , m_events(evidence.events())
+    , m_fleet(fleet)
+    , m_wires(wires)
+    , m_poller(poller)
+    , m_startedAt(startedAt)
+    , m_wiring(wiringOf(m_exercise))
 {
-    if (m_world->speed() <= 0 && !isVirtual())
-        lookWhileItStands();
-    m_isShown = true;
-    auto out = view();
-    m_isShown = false;
-    return out;
 }
 
-/// In virtual time to look at a lab must not change it, or it would not take the same way again: what is shown is asked
-/// for all the time, seen or not.
-void LabSession::askForViews()
+void SessionView::note(const Event& event)
+{
+    constexpr std::size_t groupsMax = 5000;
+    m_traffic.add(event);
+    m_newest.note(event);
+    if (event.kind == kind::groupCreated && ++m_groups > groupsMax) {
+        m_deliveries.clear();
+        m_groups = 0;
+    }
+    m_deliveries.take(event);
+    if (event.kind == kind::nodeStarted || (event.kind == kind::configReloaded && event.fieldBool("ok")))
+        rewire(event.node);
+}
+
+/// A node has read its configuration, and may talk to others now.
+void SessionView::rewire(const std::string& node)
+{
+    const auto now = wiringOf(m_exercise);
+    std::vector<LinkView> out;
+    for (const auto& spec : m_exercise.nodes) {
+        const auto& from = spec.name == node ? now : m_wiring;
+        std::copy_if(from.begin(), from.end(), std::back_inserter(out),
+            [&](const LinkView& link) { return link.from == spec.name; });
+    }
+    m_wiring = std::move(out);
+}
+
+const Sample* SessionView::said(const std::string& node, const std::string& path) const
+{
+    constexpr auto every = std::chrono::seconds{2}; // where nothing happens and no check depends on it
+    if (!isVirtual())
+        m_poller.keep(node, path, every);
+    return m_poller.known(node, path);
+}
+
+void SessionView::keepAsking()
 {
     constexpr auto every = std::chrono::seconds{15};
-    for (const auto& slot : m_fleet->slots()) {
+    for (const auto& slot : m_fleet.slots()) {
         for (const auto* path : kindOf(slot.spec->kind).shown)
-            m_poller->keep(slot.spec->name, path, every);
+            m_poller.keep(slot.spec->name, path, every);
     }
 }
 
-Snapshot LabSession::view()
+Snapshot SessionView::snapshot()
 {
     Snapshot out;
     out.serial = ++m_serial;
-    out.runtime = m_options.runtime;
     out.timing = m_exercise.timing;
-    out.seed = m_options.seed;
-    out.speed = m_world->speed();
-    out.speedReached = m_pace.speed();
-    out.clockBehind = m_world->pace().behind;
+    out.seed = m_evidence.seed();
+    out.speed = m_world.speed();
+    out.clockBehind = m_world.pace().behind;
     out.startedAt = m_startedAt;
-    out.now = m_world->now();
-    for (const auto& slot : m_fleet->slots())
+    out.now = m_world.now();
+    for (const auto& slot : m_fleet.slots())
         out.nodes.push_back(nodeView(slot));
     out.links = m_wiring;
     addGuests(out);
     for (auto& link : out.links) {
-        const auto there = m_wires->shown(link.from, link.to);
-        const auto back =
-            session_view_detail::hasAnswers(link) ? m_wires->shown(link.to, link.from) : LinkFaults(there);
+        const auto there = m_wires.shown(link.from, link.to);
+        const auto back = session_view_detail::hasAnswers(link) ? m_wires.shown(link.to, link.from) : LinkFaults(there);
         link.cut = there.cut || back.cut;
         link.isOneWay = there.cut != back.cut;
         link.degraded = !link.cut && !(there.isHealthy() && back.isHealthy());
@@ -167,48 +215,41 @@ Snapshot LabSession::view()
         if (link.cut || link.degraded)
             link.fault = session_view_detail::faultText(link, m_events, m_startedAt);
     }
-    out.answers = m_poller->answers();
-    out.fired = m_fired->view();
-    out.guide = m_runner->view();
-    out.hasSecrets = !m_exercise.setup.empty() && !out.guide.finished;
-    out.guide.solveError = solveError();
-    out.guide.playing = m_player->isBusy();
-    if (!m_preparer->error().empty())
-        out.guide.warnings.push_back(filled(Words::tr("The lab cannot start: %1"), {m_preparer->error()}));
-    out.guide.resuming = m_resumer->left();
-    for (auto& step : out.guide.steps)
-        step.production = asPublished(std::move(step.production));
-    out.pause = m_stops->last();
+    out.answers = m_poller.answers();
     out.eventsDropped = m_events.dropped();
-    out.error = m_error;
     return out;
 }
 
-std::string LabSession::lifeText(const Fleet::Slot& slot) const
+std::string SessionView::lifeText(const Fleet::Slot& slot) const
 {
     namespace detail = session_view_detail;
     switch (slot.state) {
-    case NodeState::Starting: return Words::tr("starting");
-    case NodeState::Stopping: return Words::tr("stopping");
+    case NodeState::Starting:
+        return Words::tr("starting");
+    case NodeState::Stopping:
+        return Words::tr("stopping");
     case NodeState::Stopped:
         if (slot.by.empty())
             return Words::tr("not started");
         [[fallthrough]];
     case NodeState::Killed:
-    case NodeState::Paused: return detail::doneText(slot.state, slot.by, slot.since - m_startedAt);
-    case NodeState::Failed: return filled(Words::tr("did not start: %1"), {slot.error});
-    default: return {};
+    case NodeState::Paused:
+        return detail::doneText(slot.state, slot.by, slot.since - m_startedAt);
+    case NodeState::Failed:
+        return filled(Words::tr("did not start: %1"), {slot.error});
+    default:
+        return {};
     }
 }
 
-/// Commands name the usual ports; where another program has one, they have to name the node's own.
-std::string LabSession::asPublished(std::string command) const
+std::string SessionView::asPublished(std::string command) const
 {
     if (isVirtual()) // there is nothing to reach but a real cluster, with the usual ports
         return command;
-    for (const auto& port : m_world->ports()) {
+    for (const auto& port : m_world.ports()) {
         const auto* spec = m_exercise.node(port.host);
-        const auto wanted = spec ? spec->publish.find(port.port) : std::map<std::uint16_t, std::uint16_t>::const_iterator{};
+        const auto wanted =
+            spec ? spec->publish.find(port.port) : std::map<std::uint16_t, std::uint16_t>::const_iterator{};
         if (!spec || wanted == spec->publish.end() || wanted->second == port.published)
             continue;
         const auto usual = "127.0.0.1:" + std::to_string(wanted->second);
@@ -219,14 +260,14 @@ std::string LabSession::asPublished(std::string command) const
     return command;
 }
 
-void LabSession::viewAddress(const Fleet::Slot& slot, NodeView& out) const
+void SessionView::viewAddress(const Fleet::Slot& slot, NodeView& out) const
 {
     out.address = slot.spec->name + ":" + std::to_string(slot.spec->webPort);
     if (isVirtual()) {
         out.addressNote = Words::tr("simulated: not reachable from outside");
         return;
     }
-    for (const auto& port : m_world->ports()) {
+    for (const auto& port : m_world.ports()) {
         if (port.host != slot.spec->name || port.port != slot.spec->webPort)
             continue;
         out.address = port.published != 0 ? "127.0.0.1:" + std::to_string(port.published) : port.actual.toString();
@@ -235,7 +276,7 @@ void LabSession::viewAddress(const Fleet::Slot& slot, NodeView& out) const
     }
 }
 
-NodeView LabSession::nodeView(const Fleet::Slot& slot)
+NodeView SessionView::nodeView(const Fleet::Slot& slot)
 {
     NodeView out;
     out.name = slot.spec->name;
@@ -251,15 +292,23 @@ NodeView LabSession::nodeView(const Fleet::Slot& slot)
         return out;
     }
     switch (slot.spec->kind) {
-    case NodeKind::Alertmanager: viewAlertmanager(slot, out); break;
-    case NodeKind::Prometheus: viewPrometheus(slot, out); break;
-    case NodeKind::Receiver: viewReceiver(slot, out); break;
-    default: out.stateText = Words::tr("ready"); break;
+    case NodeKind::Alertmanager:
+        viewAlertmanager(slot, out);
+        break;
+    case NodeKind::Prometheus:
+        viewPrometheus(slot, out);
+        break;
+    case NodeKind::Receiver:
+        viewReceiver(slot, out);
+        break;
+    default:
+        out.stateText = Words::tr("ready");
+        break;
     }
     return out;
 }
 
-void LabSession::viewAlertmanager(const Fleet::Slot& slot, NodeView& out)
+void SessionView::viewAlertmanager(const Fleet::Slot& slot, NodeView& out)
 {
     namespace detail = session_view_detail;
     const auto& name = slot.spec->name;
@@ -296,29 +345,21 @@ void LabSession::viewAlertmanager(const Fleet::Slot& slot, NodeView& out)
     viewWait(slot, out);
 }
 
-bool LabSession::isGuest(const std::string& address) const
-{
-    const auto names = m_world->hostNames();
-    return !address.empty() && std::none_of(names.begin(), names.end(), [&](const std::string& name) {
-        return address.starts_with(m_world->host(name)->network().ownAddress().toString() + ":");
-    });
-}
-
 /// Who has joined the lab's Alertmanagers by gossip stands beside them, and is linked to those that see it.
-void LabSession::addGuests(Snapshot& out) const
+void SessionView::addGuests(Snapshot& out) const
 {
     const auto own = out.nodes.size();
     for (std::size_t i = 0; i < own; ++i) {
         const auto name = out.nodes[i].name;
-        const auto* status = out.nodes[i].kind == NodeKind::Alertmanager && m_fleet->isUp(name)
-            ? said(name, "/api/v2/status")
-            : nullptr;
+        const auto* status =
+            out.nodes[i].kind == NodeKind::Alertmanager && m_fleet.isUp(name) ? said(name, "/api/v2/status") : nullptr;
         const auto* peers = status ? &status->json["cluster"]["peers"] : nullptr;
         for (std::size_t p = 0; peers && p < peers->size(); ++p) {
             const std::string address{peers->at(p)["address"].text()};
             if (!isGuest(address))
                 continue;
-            const auto known = std::any_of(out.nodes.begin(), out.nodes.end(), [&](const NodeView& n) { return n.name == address; });
+            const auto known =
+                std::any_of(out.nodes.begin(), out.nodes.end(), [&](const NodeView& n) { return n.name == address; });
             if (!known) {
                 auto& guest = out.nodes.emplace_back();
                 guest.name = address;
@@ -334,27 +375,22 @@ void LabSession::addGuests(Snapshot& out) const
     }
 }
 
-void LabSession::viewWait(const Fleet::Slot& slot, NodeView& out) const
+void SessionView::viewWait(const Fleet::Slot& slot, NodeView& out) const
 {
     namespace detail = session_view_detail;
-    const auto isMine = [&](const Event& e) { return e.node == slot.spec->name && e.id > slot.startedEvent; };
-    const auto* wait = m_events.last(kind::notifyWait, isMine);
-    const auto* decided = m_events.last(kind::decision, isMine);
-    if (wait && (!decided || decided->id < wait->id)) {
-        const auto whole = wait->fieldNumber("wait");
-        const auto left = whole - seconds(m_world->now() - wait->at);
-        if (whole > 0 && left > 0) {
-            out.badge = filled(Words::tr("waits %1 s, %2 left"), {detail::shortSeconds(whole), detail::shortSeconds(left)});
-            out.badgeKind = "pending";
-            out.waitFraction = std::clamp(1 - left / whole, 0.0, 1.0);
-            return;
-        }
-    }
-    viewDeed(slot, out);
+    const auto* member = m_deliveries.member(slot.spec->name);
+    const auto* wait = member ? detail::openWait(*member, m_world.now()) : nullptr;
+    if (!wait)
+        return viewDeed(slot, out);
+    const auto whole = wait->fieldNumber("wait");
+    const auto left = whole - seconds(m_world.now() - wait->at);
+    out.badge = filled(Words::tr("waits %1 s, %2 left"), {detail::shortSeconds(whole), detail::shortSeconds(left)});
+    out.badgeKind = "pending";
+    out.waitFraction = std::clamp(1 - left / whole, 0.0, 1.0);
 }
 
 /// What came of the newest alert here. Before anything came of its end, its begin is what counts.
-void LabSession::viewDeed(const Fleet::Slot& slot, NodeView& out) const
+void SessionView::viewDeed(const Fleet::Slot& slot, NodeView& out) const
 {
     namespace detail = session_view_detail;
     const auto& name = slot.spec->name;
@@ -391,7 +427,7 @@ void LabSession::viewDeed(const Fleet::Slot& slot, NodeView& out) const
     }
 }
 
-void LabSession::viewPrometheus(const Fleet::Slot& slot, NodeView& out)
+void SessionView::viewPrometheus(const Fleet::Slot& slot, NodeView& out)
 {
     namespace detail = session_view_detail;
     const auto& name = slot.spec->name;
@@ -401,7 +437,8 @@ void LabSession::viewPrometheus(const Fleet::Slot& slot, NodeView& out)
         for (std::size_t i = 0; i < active.size(); ++i)
             out.targetsUp += active.at(i)["health"].text() == "up";
     }
-    out.stateText = filled(Words::tr("%1 of %n target up|%1 of %n targets up", nullptr, out.targetsTotal), {std::to_string(out.targetsUp)});
+    out.stateText = filled(Words::tr("%1 of %n target up|%1 of %n targets up", nullptr, out.targetsTotal),
+        {std::to_string(out.targetsUp)});
     said(name, "/api/v1/rules"); // only for the past: see Snapshot::answers
     const auto* alerts = said(name, "/api/v1/alerts");
     if (!alerts)
@@ -430,12 +467,12 @@ void LabSession::viewPrometheus(const Fleet::Slot& slot, NodeView& out)
         const auto* pending = m_events.last(kind::alertPending, [&](const Event& e) { return e.node == name; });
         out.badge = !pending ? Words::tr("%n alert pending|%n alerts pending", nullptr, out.alertsPending)
                              : filled(Words::tr("%n pending for %1 s", "alerts", out.alertsPending),
-                                   {detail::shortSeconds(std::floor(seconds(m_world->now() - pending->at)))});
+                                   {detail::shortSeconds(std::floor(seconds(m_world.now() - pending->at)))});
         out.badgeKind = "pending";
     }
 }
 
-void LabSession::viewReceiver(const Fleet::Slot& slot, NodeView& out)
+void SessionView::viewReceiver(const Fleet::Slot& slot, NodeView& out)
 {
     out.stateText = Words::tr("ready");
     said(slot.spec->name, "/api/notifications"); // as above, for the past

@@ -65,6 +65,7 @@ public:
     std::optional<std::string> role(const std::string& name) const;
 
     bool isReady() const { return m_ready; }
+    bool isSolving() const { return m_isSolving; } ///< from markSolved() or beginReplay() to endSolving()
     bool isFinished() const { return m_finished; }
     Verdict verdict() const { return m_verdict; }
     int currentStep() const { return m_current; }

@@ -161,7 +161,7 @@ GuideView Runner::view() const
     for (std::size_t i = 0; i < m_steps.size(); ++i)
         out.steps.push_back(stepView(i));
     out.hintCost = m_hintCost;
-    out.solving = m_isSolving;
+    out.mode = m_isSolving ? LabMode::Solving : LabMode::Student;
     out.obstacles = obstacles();
     out.currentStep = m_current;
     out.forms = formsFor(out.currentStep, m_evidence);

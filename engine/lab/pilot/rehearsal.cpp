@@ -1,14 +1,14 @@
-#include "lab/journal/rehearsal.h"
+#include "lab/pilot/rehearsal.h"
 
 #include "base/words.h"
 #include "lab/exercise/exercise.h"
-#include "lab/journal/solving.h"
+#include "lab/pilot/solving.h"
 #include "lab/runner/runner.h"
 
 #include <algorithm>
 #include <span>
 
-namespace halab::lab::journal {
+namespace halab::lab {
 
 namespace rehearsal_detail {
 
@@ -16,7 +16,7 @@ constexpr auto slice = std::chrono::seconds{1}; ///< of the lab's time, between 
 constexpr double usualSeconds = 30; ///< of a solution, whose progress nobody knows
 
 /// Solving ends by itself: the step passes, or it asks for another beginning.
-bool solves(Keeper& run, const GoOn& goOn)
+bool solves(journal::Keeper& run, const journal::GoOn& goOn)
 {
     Solving solving;
     solving.begin();
@@ -35,16 +35,17 @@ bool solves(Keeper& run, const GoOn& goOn)
 
 } // namespace rehearsal_detail
 
-Beginning passableBeginning(Keeper& run, const GoOn& goOn)
+journal::Beginning passableBeginning(journal::Keeper& run, const journal::GoOn& goOn)
 {
-    const auto way = wayBack(run);
+    const auto way = journal::wayBack(run);
     if (!way || !way->until)
-        return Beginning::AsSolved;
+        return journal::Beginning::AsSolved;
     if (run.runner().currentStep() == 0) // nothing was before it
-        return Beginning::AsItWas;
+        return journal::Beginning::AsItWas;
     const auto firstHalf = [&](double done) { return !goOn || goOn(done / 2); };
-    const auto unseen = repeat(way->journal, *way->until, {.labFolder = run.exercise().folder}, firstHalf);
-    return unseen && rehearsal_detail::solves(**unseen, goOn) ? Beginning::AsItWas : Beginning::AsSolved;
+    const auto unseen = journal::repeat(way->journal, *way->until, {.labFolder = run.exercise().folder}, firstHalf);
+    return unseen && rehearsal_detail::solves(**unseen, goOn) ? journal::Beginning::AsItWas
+                                                              : journal::Beginning::AsSolved;
 }
 
 std::string whyNotAsItWas()
@@ -53,14 +54,14 @@ std::string whyNotAsItWas()
                      "You keep your points.");
 }
 
-bool hasEarlierEdits(const Keeper& run)
+bool hasEarlierEdits(const journal::Keeper& run)
 {
     const std::span entries(run.journal().entries);
     return std::ranges::any_of(
-        entries.first(std::min(run.stepStart().entries, entries.size())), [](const Entry& entry) {
-            const auto* done = std::get_if<Perform>(&entry.input);
+        entries.first(std::min(run.stepStart().entries, entries.size())), [](const journal::Entry& entry) {
+            const auto* done = std::get_if<journal::Perform>(&entry.input);
             return done && changesConfiguration(done->deed);
         });
 }
 
-} // namespace halab::lab::journal
+} // namespace halab::lab

@@ -1,4 +1,4 @@
-#include "lab/runner/setup.h"
+#include "lab/pilot/setup.h"
 
 #include "lab/nodes/faults.h"
 

@@ -1,4 +1,4 @@
-#include "lab/journal/solving.h"
+#include "lab/pilot/solving.h"
 
 #include "base/words.h"
 #include "lab/exercise/exercise.h"
@@ -8,15 +8,15 @@
 #include <array>
 #include <utility>
 
-namespace halab::lab::journal {
+namespace halab::lab {
 
 namespace solving_detail {
 
 /// Where the solution begins after it has failed. What was done in earlier steps can be in its way as well.
-constexpr std::array tries{Beginning::AsItWas, Beginning::AsSolved};
+constexpr std::array tries{journal::Beginning::AsItWas, journal::Beginning::AsSolved};
 
 /// As the guide calls a check of the current step, with this run's names.
-std::string titleOf(const Keeper& run, const std::string& check)
+std::string titleOf(const journal::Keeper& run, const std::string& check)
 {
     const auto guide = run.runner().view();
     const auto& checks = guide.steps.at(static_cast<std::size_t>(guide.currentStep)).checks;
@@ -43,7 +43,7 @@ void Solving::begin()
         m_state = State::Asked;
 }
 
-std::optional<Beginning> Solving::look(Keeper& run)
+std::optional<journal::Beginning> Solving::look(journal::Keeper& run)
 {
     const auto& runner = run.runner();
     if (m_state == State::Idle || !runner.isReady() || run.isResuming())
@@ -52,7 +52,7 @@ std::optional<Beginning> Solving::look(Keeper& run)
         m_step = runner.currentStep();
         m_tries = 0;
         m_state = State::Waiting;
-        if (m_step >= 0 && isTouched(run))
+        if (m_step >= 0 && journal::isTouched(run))
             return goBack({});
     }
     if (m_step < 0 || runner.currentStep() != m_step) { // it has passed
@@ -65,25 +65,25 @@ std::optional<Beginning> Solving::look(Keeper& run)
     return why.empty() ? std::nullopt : goBack(why);
 }
 
-void Solving::start(Keeper& run)
+void Solving::start(journal::Keeper& run)
 {
     m_state = State::Running;
     m_until = run.world().now() + solving_detail::longest(*run.runner().step());
     (void)run.solveStep(); // that can only say that it is being solved already
 }
 
-std::optional<Beginning> Solving::goBack(const std::string& why)
+std::optional<journal::Beginning> Solving::goBack(const std::string& why)
 {
     m_state = State::Waiting;
     if (m_tries < solving_detail::tries.size())
         return solving_detail::tries.at(m_tries++);
     m_state = State::Idle;
     m_error = filled(Words::tr("The lab could not solve this step. The step starts again. %1"), {why});
-    return Beginning::AsItWas;
+    return journal::Beginning::AsItWas;
 }
 
 /// Empty while all goes well.
-std::string Solving::failure(Keeper& run) const
+std::string Solving::failure(journal::Keeper& run) const
 {
     if (run.world().now() > m_until)
         return Words::tr("The solution took too long.");
@@ -101,4 +101,4 @@ std::string Solving::failure(Keeper& run) const
 
 std::string Solving::takeError() { return std::exchange(m_error, {}); }
 
-} // namespace halab::lab::journal
+} // namespace halab::lab

@@ -1,4 +1,4 @@
-#include "lab/runner/resumer.h"
+#include "lab/pilot/resumer.h"
 
 #include "lab/runner/runner.h"
 #include "lab/runner/solver.h"

@@ -6,15 +6,15 @@
 
 #include "lab/journal/again.h"
 
-namespace halab::lab::journal {
+namespace halab::lab {
 
 /// AsItWas where the run can come back there, and the step's own solution passes from there. `run` stays as it is.
-Beginning passableBeginning(Keeper& run, const GoOn& goOn = {});
+journal::Beginning passableBeginning(journal::Keeper& run, const journal::GoOn& goOn = {});
 
 /// What a student of a simulated lab is told whose step did not begin as it was.
 std::string whyNotAsItWas();
 
 /// Whether the student has changed files or flags in the finished steps. Beginning::AsSolved replaces them.
-bool hasEarlierEdits(const Keeper& run);
+bool hasEarlierEdits(const journal::Keeper& run);
 
-} // namespace halab::lab::journal
+} // namespace halab::lab

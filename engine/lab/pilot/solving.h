@@ -1,14 +1,14 @@
 #pragma once
 
 // Has the lab do the current step until it has passed, whatever was done in it before. Where the step has to begin
-// again for that, the owner of the run does so (again.h) and goes on with the new one.
+// again for that, the Pilot does so and goes on with the new run.
 
 #include "lab/journal/again.h"
 
 #include <optional>
 #include <string>
 
-namespace halab::lab::journal {
+namespace halab::lab {
 
 class Solving {
 public:
@@ -18,16 +18,16 @@ public:
 
     /// Call after begin(), for each new run, and then now and then, between two events. Says which beginning of the
     /// step is needed, if one is.
-    std::optional<Beginning> look(Keeper& run);
+    std::optional<journal::Beginning> look(journal::Keeper& run);
     /// Why it has given up, once; empty if it has not. The step is to begin again then, too.
     std::string takeError();
 
 private:
     enum class State { Idle, Asked, Waiting, Running };
 
-    void start(Keeper& run);
-    std::optional<Beginning> goBack(const std::string& why);
-    std::string failure(Keeper& run) const;
+    void start(journal::Keeper& run);
+    std::optional<journal::Beginning> goBack(const std::string& why);
+    std::string failure(journal::Keeper& run) const;
 
     State m_state = State::Idle;
     int m_step = -1;
@@ -36,4 +36,4 @@ private:
     std::string m_error;
 };
 
-} // namespace halab::lab::journal
+} // namespace halab::lab

@@ -1,0 +1,110 @@
+#include "lab/pilot/autopilot.h"
+
+#include "base/words.h"
+
+#include <utility>
+
+namespace halab::lab {
+
+Autopilot::Autopilot(
+    Session& session, Runner& runner, Clock& clock, const Solver::Resolve& resolve, const SavedRun& resume)
+    : m_exercise(session.exercise())
+    , m_runner(runner)
+    , m_preparer(session, runner, clock, resolve, Actor::Setup)
+    // Where there is something to find out, a button does not give it away either.
+    , m_player(session, runner, clock, resolve, m_exercise.setup.empty() ? Actor::Solve : Actor::Setup)
+    , m_solver(session, runner, clock, resolve, Actor::Solve)
+    , m_setup(m_exercise, m_preparer)
+    , m_resumer(resume, m_exercise, runner, m_solver, session.world())
+{
+}
+
+LabMode Autopilot::mode() const
+{
+    if (m_resumer.isBusy())
+        return LabMode::Resuming;
+    return m_runner.isSolving() ? LabMode::Solving : LabMode::Student;
+}
+
+void Autopilot::tick()
+{
+    m_solver.tick();
+    m_player.tick();
+    if (!m_solver.isBusy()) {
+        m_runner.endSolving();
+        if (const auto next = std::exchange(m_solvedNext, -1); next >= 0 && next == m_runner.currentStep())
+            beginSolving();
+    }
+    m_resumer.tick();
+}
+
+void Autopilot::describe(GuideView& guide) const
+{
+    guide.mode = mode();
+    guide.stepsToResume = m_resumer.left();
+    guide.playing = m_player.isBusy();
+    guide.solveError = solveError();
+    if (!m_preparer.error().empty())
+        guide.warnings.push_back(filled(Words::tr("The lab cannot start: %1"), {m_preparer.error()}));
+}
+
+void Autopilot::setBeforeAnswer(std::function<void(const std::string& question)> tell)
+{
+    m_solver.setBeforeAnswer(std::move(tell));
+}
+
+void Autopilot::noteSavedSilences(const std::string& node)
+{
+    if (!m_solver.isBusy())
+        m_solver.keepSilences(node, [](const Status& /*status*/) {});
+}
+
+Status Autopilot::solveStep()
+{
+    if (m_exercise.isCluster())
+        return fail(ErrorKind::InvalidInput, "a cluster of your own has no steps");
+    if (!m_runner.step())
+        return fail(ErrorKind::InvalidInput,
+            m_runner.isFinished() ? "the exercise is finished" : "the exercise is not ready yet");
+    if (m_resumer.isBusy() || (m_solver.isBusy() && m_solved == m_runner.currentStep()))
+        return fail(ErrorKind::InvalidInput, "the step is already being solved");
+    if (m_solver.isBusy())
+        m_solvedNext = m_runner.currentStep(); // it still ends with the step before
+    else
+        beginSolving();
+    return {};
+}
+
+/// The current step.
+void Autopilot::beginSolving()
+{
+    m_solved = m_runner.currentStep();
+    m_runner.markSolved();
+    m_solver.begin(m_runner.step()->solve);
+}
+
+Status Autopilot::play()
+{
+    const auto* step = m_runner.step();
+    if (!step || step->play.empty())
+        return fail(ErrorKind::InvalidInput, "this step has nothing to play");
+    if (m_player.isBusy())
+        return fail(ErrorKind::InvalidInput, "this is already being played");
+    m_runner.beginPlay();
+    m_player.begin(step->play);
+    return {};
+}
+
+Status Autopilot::tryFork(std::size_t index)
+{
+    if (index >= m_exercise.forks.size())
+        return fail(ErrorKind::InvalidInput, "the exercise has no such variation to try");
+    if (m_player.isBusy())
+        return fail(ErrorKind::InvalidInput, "something else is still being played");
+    m_player.begin(m_exercise.forks[index].actions);
+    return {};
+}
+
+std::string Autopilot::solveError() const { return m_preparer.error().empty() ? m_solver.error() : m_preparer.error(); }
+
+} // namespace halab::lab

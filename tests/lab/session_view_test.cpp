@@ -1,0 +1,53 @@
+// What the cards say about Alertmanagers that have several groups at a time.
+
+#include "host/vocabulary.h"
+#include "lab/runner/posted_alerts.h"
+#include "support.h"
+#include "support/registry.h"
+
+#include <algorithm>
+
+using namespace std::chrono_literals;
+namespace lt = halab::test::lab;
+
+class SessionViewTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void oneGroupsDecisionLeavesAnotherGroupsCountdown()
+    {
+        int waits = 0, decisions = 0;
+        const auto count = [&](const halab::Event& event) {
+            if (event.node != "alertmanager-2")
+                return;
+            waits += event.kind == halab::kind::notifyWait ? 1 : 0;
+            decisions += event.kind == halab::kind::decision ? 1 : 0;
+        };
+        const auto opened = halab::lab::Session::open({.labFolder = lt::sourceFolder() + "/labs/ill-pager",
+            .runtime = "simulated",
+            .timing = "classroom",
+            .headless = true,
+            .listener = count});
+        QVERIFY(opened);
+        auto& session = **opened;
+        QVERIFY(session.world().runUntil([&] { return session.runner().isReady(); }, 2min));
+        for (const char* instance : {"one", "other"}) {
+            const halab::lab::PostedAlert alert{.nodes = {"alertmanager-1", "alertmanager-2"},
+                .labels = {{"alertname", "Test"}, {"instance", instance}}};
+            QVERIFY(session.fire(alert, [](const halab::Status& /*status*/) {}));
+            session.world().runUntil([] { return false; }, 500ms); // half of what position 1 waits
+        }
+        const auto waited = [&] {
+            const auto nodes = session.snapshot().nodes;
+            return std::ranges::find(nodes, "alertmanager-2", &halab::lab::NodeView::name)->waitFraction;
+        };
+        QVERIFY(session.world().runUntil([&] { return decisions == 1; }, 1min));
+        QCOMPARE(waits, 2);
+        QVERIFY2(waited() > 0.4 && waited() < 0.6, qPrintable(QString::number(waited())));
+        QVERIFY(session.world().runUntil([&] { return decisions == 2; }, 1min));
+        QCOMPARE(waited(), -1.0);
+    }
+};
+
+HALAB_TEST(SessionViewTest, "session_view")
+#include "session_view_test.moc"
