@@ -88,7 +88,7 @@ void GuidePanel::arrangeOneStep()
         m_cards[i]->setVisible(i == shown);
     }
     m_finish->setVisible(m_isFinished && shown < 0);
-    m_steps->setShown(shown);
+    m_steps->setShown(shown, m_kept >= 0 ? m_kept + 1 : -1);
     Q_EMIT stepRead(shown == m_current ? -1 : shown);
     arrangeNext();
 }

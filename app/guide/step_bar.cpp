@@ -18,18 +18,6 @@ namespace {
 constexpr double segmentWide = 2.3, segmentNarrow = 1.2, segmentHigh = 1.9, barMost = 13;
 constexpr int segmentGap = 5;
 
-/// "Step 3 of 5 · 35 points".
-QString progressText(const lab::GuideView& guide)
-{
-    const auto points = StepBar::tr("%1 points").arg(guide.score);
-    const auto joined = [&](const QString& where) { return QStringLiteral("%1 · %2").arg(where, points); };
-    if (guide.finished)
-        return joined(StepBar::tr("Finished"));
-    if (guide.currentStep >= 0)
-        return joined(StepBar::tr("Step %1 of %2").arg(guide.currentStep + 1).arg(guide.steps.size()));
-    return guide.ready ? joined(StepBar::tr("All steps done")) : StepBar::tr("%1 steps").arg(guide.steps.size());
-}
-
 } // namespace
 
 StepSegment::StepSegment(QWidget* parent)
@@ -120,11 +108,16 @@ void StepBar::clear()
 {
     qDeleteAll(m_segments);
     m_segments.clear();
+    m_earned.clear();
+    m_shown = m_unread = -1;
     m_text->clear();
 }
 
-void StepBar::setShown(int step)
+void StepBar::setShown(int step, int unread)
 {
+    m_shown = step;
+    m_unread = unread;
+    showText();
     for (int i = 0; i < int(m_segments.size()); ++i)
         m_segments[i]->setShown(i == step);
 }
@@ -143,7 +136,27 @@ void StepBar::show(const lab::GuideView& guide)
     }
     for (int i = 0; i < int(m_segments.size()); ++i)
         m_segments[i]->show(i + 1, int(m_segments.size()), guide.steps[std::size_t(i)]);
-    m_text->setText(progressText(guide));
+    m_earned.clear();
+    for (const auto& step : guide.steps)
+        m_earned << step.earned;
+    m_score = guide.score;
+    m_stage = guide.finished ? tr("Finished") : guide.ready ? tr("All steps done") : QString();
+    m_current = guide.currentStep;
+    showText();
+}
+
+/// The lab may be ahead of the student, who has not seen those steps and their points yet.
+void StepBar::showText()
+{
+    if (m_earned.isEmpty())
+        return;
+    const int step = m_shown >= 0 ? m_shown : m_current;
+    const auto where = step >= 0 ? tr("Step %1 of %2").arg(step + 1).arg(m_earned.size()) : m_stage;
+    int points = m_score;
+    for (int i = m_unread; i >= 0 && i < int(m_earned.size()); ++i)
+        points -= m_earned[i];
+    m_text->setText(where.isEmpty() ? tr("%1 steps").arg(m_earned.size())
+                                    : QStringLiteral("%1 · %2").arg(where, tr("%1 points").arg(std::max(0, points))));
 }
 
 } // namespace halab::app

@@ -44,8 +44,9 @@ public:
     explicit StepBar(QWidget* parent = nullptr);
 
     void show(const lab::GuideView& guide);
-    /// The step that the guide shows, from 0; -1: none.
-    void setShown(int step);
+    /// The step that the guide shows, from 0; -1: none. `unread`: the first one that waits behind *Next step*; -1: none
+    /// does.
+    void setShown(int step, int unread);
     void clear();
     /// "Step 3 of 5 · 35 points"; goes first where there is little room.
     QLabel* text() const { return m_text; }
@@ -54,6 +55,11 @@ Q_SIGNALS:
     void chosen(int step);
 
 private:
+    void showText();
+
+    QList<int> m_earned; ///< by step
+    int m_score = 0, m_current = -1, m_shown = -1, m_unread = -1;
+    QString m_stage; ///< in the place of a step, after the last one
     QHBoxLayout* m_row;
     QList<StepSegment*> m_segments;
     QLabel* m_text;

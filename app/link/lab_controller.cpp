@@ -322,8 +322,12 @@ void LabController::noteStandstill(const lab::Snapshot& snapshot)
         m_pause.number = pause.number;
         return;
     }
-    if (pause.number == m_pause.number)
+    if (pause.number == m_pause.number) {
+        const bool isShown = m_isPaused && m_pause.byLab && !m_pause.text.empty();
+        if (isShown && std::exchange(m_pause.text, pause.text) != pause.text) // the student has done what it asked for
+            Q_EMIT pauseChanged();
         return;
+    }
     m_pause = pause;
     m_until = lab::RunUntil::Nothing;
     if (m_runsUnderWay > 0) {

@@ -7,6 +7,7 @@
 #include "guide/check_row.h"
 #include "guide/guide_panel.h"
 #include "guide/prediction_view.h"
+#include "guide/step_bar.h"
 #include "guide/step_card.h"
 #include "guide/step_numbers.h"
 #include "guide/step_title.h"
@@ -18,6 +19,7 @@
 
 #include <QApplication>
 #include <QCursor>
+#include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -490,6 +492,33 @@ private Q_SLOTS:
         QVERIFY(window.find<StepCard>("step:back") && !next->isVisible());
         window.show(at(4));
         QCOMPARE(next->text(), QStringLiteral("Show the result"));
+    }
+
+    void theHeadNamesTheStepThatIsShown()
+    {
+        Panel window;
+        window.panel.setCalm(true);
+        const auto head = [&] { return window.panel.steps()->text()->text(); };
+        const auto with = [](int current) {
+            auto guide = at(current);
+            for (int i = 0; i < int(guide.steps.size()); ++i)
+                guide.steps[std::size_t(i)].earned = i < current ? 25 : 0;
+            guide.score = 25 * current;
+            return guide;
+        };
+        window.show(with(0));
+        QCOMPARE(head(), QStringLiteral("Step 1 of 4 · 0 points"));
+        window.show(with(1));
+        QCOMPARE(head(), QStringLiteral("Step 1 of 4 · 25 points"));
+        window.show(with(4)); // the others pass while the first is read
+        QCOMPARE(head(), QStringLiteral("Step 1 of 4 · 25 points"));
+        for (const char* text : {"Step 2 of 4 · 50 points", "Step 3 of 4 · 75 points", "Step 4 of 4 · 100 points",
+                 "Finished · 100 points"}) {
+            window.find<QPushButton>("nextStep")->click();
+            QCOMPARE(head(), QString::fromUtf8(text));
+        }
+        Q_EMIT window.panel.steps()->chosen(1);
+        QCOMPARE(head(), QStringLiteral("Step 2 of 4 · 100 points"));
     }
 
     /// The guide sees only some of the moments that the lab repeats.

@@ -184,6 +184,22 @@ private Q_SLOTS:
         QCOMPARE(m_session->runner().narration(), std::string(isSpareStopped ? "Now both are stopped." : ""));
     }
 
+    void aSentenceIsCountedEachTimeAndGoesWhenTheStepFails()
+    {
+        open(lt::with(lt::smallLab(), "steps:\n",
+            "narration:\n  - {on: {kind: node.skewed}, once: false, say: Go on.}\nsteps:\n"));
+        for (const std::uint64_t number : {1, 2}) {
+            QVERIFY(m_session->perform(
+                {.fault = "skew", .node = "hook", .other = {}, .by = 1s * number}, halab::lab::Actor::Student));
+            QCOMPARE(m_session->runner().view().narration, std::string("Go on."));
+            QCOMPARE(m_session->runner().view().narrationNumber, number);
+        }
+        QVERIFY(lt::act(*m_session, "stop", "spare"));
+        pass(30s);
+        QCOMPARE(check().verdict, Verdict::Fail);
+        QCOMPARE(m_session->runner().view().narration, std::string());
+    }
+
     void aChoiceIsKnownByItsIdItsTextAndAnEarlierText_data()
     {
         QTest::addColumn<QString>("said");

@@ -231,6 +231,23 @@ private Q_SLOTS:
         QVERIFY2(!play.standsStill(), "once is enough");
     }
 
+    void aPauseLosesItsWordsWhenTheStudentHasActed()
+    {
+        const lt::LabFolder folder(lt::with(lt::smallLab(), "    hints:\n",
+            "    pauses:\n      - on: {kind: node.stopped, at: spare}\n"
+            "        when: {node: {name: hook, state: running}}\n        say: hook is still running.\n    hints:\n"));
+        Play play(folder.path(), "simulated", true);
+        QVERIFY(play.session && play.isReady());
+        QVERIFY(lt::act(*play.session, "stop", "spare"));
+        QVERIFY(play.until([&] { return play.standsStill(); }));
+        QVERIFY(lt::act(*play.session, "start", "spare"));
+        QCOMPARE(play.session->snapshot().pause.text, std::string("hook is still running."));
+        QVERIFY(lt::act(*play.session, "stop", "hook"));
+        const auto pause = play.session->snapshot().pause;
+        QCOMPARE(pause.text, std::string("The lab is still paused. Press “Continue”."));
+        QCOMPARE(pause.number, std::uint64_t{1});
+    }
+
     /// Who goes on too early gets another chance at the next such moment, and not a moment later.
     void aPauseComesAgainUntilTheStepHasBegun()
     {

@@ -171,6 +171,7 @@ void LabSession::noteEvent(const Event& event)
     if (isSecret(event))
         return m_runner->noteSecret(event);
     m_runner->noteNarration(event);
+    m_stops->note(event);
     if (canStop() && m_stops->isAt(event))
         m_world->setSpeed(0);
     if (session_detail::isNoise(event.kind))

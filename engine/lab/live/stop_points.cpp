@@ -52,6 +52,7 @@ bool StopPoints::isBefore(const std::string& question)
     if (m_until != RunUntil::Moment || !m_asked.insert(question).second)
         return false;
     m_until = RunUntil::Nothing;
+    m_when = nullptr;
     m_last = {.number = m_last.number + 1, .event = m_newest, .text = {}, .question = question};
     return true;
 }
@@ -101,6 +102,7 @@ bool StopPoints::isAt(const Event& event)
 {
     m_newest = event.id;
     std::string text, asWritten;
+    PredicatePtr when;
     bool byLab = false;
     const auto* step = m_hasLabPauses ? m_runner.step() : nullptr;
     for (std::size_t i = 0; step && i < step->pauses.size() && !byLab; ++i) {
@@ -110,6 +112,7 @@ bool StopPoints::isAt(const Event& event)
         text = fillText(
             pause.say, {{"from", event.fieldText("from").empty() ? event.node : event.fieldText("from")}}, m_evidence);
         asWritten = pause.say;
+        when = pause.when;
         byLab = true;
     }
     const bool isWanted = isAsked(event);
@@ -121,12 +124,29 @@ bool StopPoints::isAt(const Event& event)
         asWritten = said->say;
     }
     m_until = RunUntil::Nothing;
+    m_when = when;
     m_last = {.number = m_last.number + 1,
         .event = event.id,
         .text = text.empty() && !isMoment ? inWords(event) : text,
         .asWritten = asWritten,
         .byLab = byLab};
     return true;
+}
+
+void StopPoints::note(const Event& event)
+{
+    if (const auto by = m_when ? event.fieldText("by") : std::string(); by == "student" || by == "api")
+        m_actedAt = event.id;
+}
+
+PauseView StopPoints::last() const
+{
+    auto out = m_last;
+    if (m_when && m_actedAt > m_last.event && m_when->judge({}, m_evidence).truth == Truth::False) {
+        out.text = Words::tr("The lab is still paused. Press “Continue”.");
+        out.asWritten.clear();
+    }
+    return out;
 }
 
 std::string StopPoints::inWords(const Event& event) const

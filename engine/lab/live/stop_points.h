@@ -30,8 +30,10 @@ public:
     bool isAt(const Event& event);
     /// The same before the lab's solution answers a question, which somebody may want to ask a class first.
     bool isBefore(const std::string& question);
-    /// Why it did so last.
-    const PauseView& last() const { return m_last; }
+    /// Each event, also while time stands still.
+    void note(const Event& event);
+    /// Why it did so last. A pause of the lab loses its words when the student has made its `when` false.
+    PauseView last() const;
 
 private:
     bool isAsked(const Event& event);
@@ -51,6 +53,8 @@ private:
     std::set<std::string> m_asked; ///< questions
     EventId m_newest = 0;
     PauseView m_last;
+    PredicatePtr m_when; ///< of m_last, if the lab has placed it
+    EventId m_actedAt = 0; ///< the newest event that somebody has caused by hand
 };
 
 } // namespace halab::lab

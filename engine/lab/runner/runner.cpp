@@ -98,6 +98,16 @@ void Runner::update()
     updateTruths();
     advance();
     finishIfDone();
+    withdrawNarration();
+}
+
+/// It was written for a step that goes well: “Now you can stop the next app.”
+void Runner::withdrawNarration()
+{
+    if (m_current < 0 || m_narration.empty() || m_steps[static_cast<std::size_t>(m_current)].attempt.phase() != StepAttempt::Phase::Failed)
+        return;
+    m_narration.clear();
+    ++m_narrationNumber;
 }
 
 std::string Runner::whoStarts() const

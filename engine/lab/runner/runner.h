@@ -103,6 +103,7 @@ private:
     void tell(const Order& order) const;
     void beginSolving();
     void updateTruths();
+    void withdrawNarration();
     void hear(std::size_t step, const Judge& judge);
     std::vector<Obstacle> obstacles() const;
     std::vector<Obstacle> missedNodes() const;
