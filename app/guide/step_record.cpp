@@ -3,11 +3,10 @@
 #include "guide/check_row.h"
 #include "guide/prediction_view.h"
 #include "guide/rounds_table.h"
-#include "widgets/card_widget.h"
 #include "widgets/shown_text.h"
 #include "widgets/wrap_label.h"
 
-#include <QHBoxLayout>
+#include <QFrame>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -16,14 +15,10 @@ namespace halab::app {
 
 namespace {
 
-constexpr std::size_t wrongWaysMax = 3; ///< the last ones
-
 std::string everythingIn(const lab::StepView& step)
 {
     std::string out = step.kind + (step.solved ? "solved" : "");
     const auto add = [&](const std::string& text) { out += '\n' + text; };
-    for (const auto& way : step.wrongWays)
-        add(way.answer + way.said);
     for (const auto& deed : step.deeds)
         add(deed);
     for (const auto& check : step.checks) {
@@ -79,7 +74,6 @@ void StepRecord::show(const lab::StepView& step)
     }
     addPredictions(step);
     addChecks(step);
-    addWrongWays(step); // below the results: they may be many, and so may the lab's deeds
     addDeeds(step);
 }
 
@@ -94,36 +88,6 @@ void StepRecord::addPredictions(const lab::StepView& step)
     auto* view = new PredictionView(questions, step.solved, this);
     connect(view, &PredictionView::eventWanted, this, &StepRecord::eventWanted);
     m_column->addWidget(view);
-}
-
-void StepRecord::addWrongWays(const lab::StepView& step)
-{
-    const auto count = step.wrongWays.size();
-    if (count > wrongWaysMax) {
-        auto* title = plainLabel(tr("The last %1 of %2 wrong attempts").arg(wrongWaysMax).arg(count), this);
-        title->setProperty("role", "muted");
-        m_column->addWidget(title);
-    }
-    for (std::size_t i = count > wrongWaysMax ? count - wrongWaysMax : 0; i < count; ++i) {
-        const auto& way = step.wrongWays[i];
-        auto* box = new QFrame(this);
-        box->setProperty("card", "alert");
-        box->setAccessibleName(tr("Wrong attempt: %1 %2").arg(shownText(way.answer), shownText(way.said)));
-        auto* row = new QHBoxLayout(box);
-        row->setContentsMargins(12, 7, 12, 7);
-        row->setSpacing(9);
-        auto* texts = new QVBoxLayout;
-        texts->setSpacing(1);
-        // Its advice is no longer to be followed.
-        auto* deed = plainLabel(
-            way.answer.empty() ? tr("Earlier attempt") : tr("Earlier attempt: %1").arg(shownText(way.answer)), box);
-        deed->setProperty("role", "muted");
-        texts->addWidget(deed);
-        texts->addWidget(plainLabel(shownText(way.said), box));
-        row->addWidget(new RowMark(CardRow::Mark::Stop, box), 0, Qt::AlignTop);
-        row->addLayout(texts, 1);
-        m_column->addWidget(box);
-    }
 }
 
 void StepRecord::addDeeds(const lab::StepView& step)

@@ -9,7 +9,7 @@ class QVBoxLayout;
 namespace halab::app {
 
 /// What a finished step has to tell: what was said before beside what came, its checks with their times and
-/// explanations, the wrong ways, and what the lab did.
+/// explanations, and what the lab did. What went wrong on the way holds no longer; only the report has it.
 class StepRecord : public QWidget {
     Q_OBJECT
 
@@ -23,7 +23,6 @@ Q_SIGNALS:
 
 private:
     void addPredictions(const lab::StepView& step);
-    void addWrongWays(const lab::StepView& step);
     void addDeeds(const lab::StepView& step);
     void addChecks(const lab::StepView& step);
 

@@ -105,8 +105,8 @@ class GuideTest : public QObject {
                 check("The alert fires", Verdict::Pass, 4.7, 15, "It fires 4.7 s after the stop."),
                 check("One notification arrives", Verdict::Pass, 6.7, 20,
                     "One notification, 6.7 s after the stop, sent by alertmanager-1.")});
-        out.wrongWays = {{.answer = "You paused alertmanager-1.",
-            .said = "This exercise is about Prometheus. Please let both Alertmanagers run."}};
+        out.wrongWays = {
+            {.answer = {}, .said = "This exercise is about Prometheus. Please let both Alertmanagers run."}};
         return out;
     }
 
@@ -253,15 +253,9 @@ private Q_SLOTS:
                 QStringLiteral("6.7 seconds: scrape fails 0.5, rules look 0.2, the rule holds 4.0, the group waits "
                                "2.0. Your answer: 3."));
             QCOMPARE(first->accessibleName(), QStringLiteral("Step 1, Predict, done, 10 of 10 points, expanded"));
-            const auto labels = window.panel.findChildren<WrapLabel*>(); // advice that was for then says so
-            const auto isOfThen = [](const auto* label) {
-                return label->isVisible() && label->text().startsWith(QStringLiteral("Earlier attempt: You paused"));
-            };
-            QCOMPARE(std::ranges::count_if(labels, isOfThen), 1);
+            for (const auto* label : window.panel.findChildren<WrapLabel*>()) // advice that was for then has gone
+                QVERIFY(!label->text().contains(QStringLiteral("Please let both Alertmanagers run")));
             window.pictures(width == 316 ? "finished-narrow" : "finished-wide");
-            const auto* advice = (*std::ranges::find_if(labels, isOfThen))->parentWidget(); // below the results
-            for (const auto* result : advice->parentWidget()->findChildren<CheckRow*>())
-                QVERIFY(result->geometry().bottom() < advice->y());
             first->setFocus();
             QTest::keyClick(first, Qt::Key_Left);
             QVERIFY(!bar->isVisible());

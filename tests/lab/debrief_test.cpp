@@ -201,6 +201,23 @@ private Q_SLOTS:
         QVERIFY(session->snapshot().guide.steps[0].wrongWays.empty());
     }
 
+    void aRepairIsNoWrongWay()
+    {
+        const auto session = openSmall(lt::with(
+            lt::with(lt::smallLab(), "{kind: node.stopped, node_kind: receiver}", "{kind: node.stopped, at: hook}"),
+            "          - say: It runs on.\n",
+            "          - when: {event: {kind: node.started, at: spare}}\n            say: Now stop hook.\n"));
+        QVERIFY(session && untilReady(*session));
+        for (const char* verb : {"stop", "start"}) {
+            QVERIFY(lt::act(*session, verb, "spare").has_value());
+            pass(*session, 1s);
+        }
+        const auto step = session->snapshot().guide.steps[0];
+        QCOMPARE(step.checks[0].text, std::string("Now stop hook."));
+        QCOMPARE(step.wrongWays.size(), std::size_t(1));
+        QCOMPARE(step.wrongWays[0].said, std::string("That was the spare one."));
+    }
+
     void aDeedIsToldOnce()
     {
         const auto session = openSmall(lt::with(

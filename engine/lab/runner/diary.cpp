@@ -46,6 +46,7 @@ void Diary::note(const Event& event, int solved, bool isSolving)
         const bool isAnswer = event.kind == kind::answerGiven;
         m_lastAnswer = isAnswer ? filled(Words::tr("You %1.", "started prometheus-1"), {*deed}) : std::string();
         m_lastDeedEvent = event.id;
+        m_isRepair = !m_complaining.empty();
         return;
     }
     auto& deeds = m_pages[static_cast<std::size_t>(solved)].deeds;
@@ -73,11 +74,14 @@ std::string Diary::secrets() const
 void Diary::hear(std::size_t step, const std::string& who, const std::string& said, Remark remark)
 {
     auto& page = m_pages[step];
+    if (said.empty())
+        m_complaining.erase(who);
     if (std::exchange(page.heard[who], said) == said || said.empty())
         return;
-    // What stands there from the beginning is advice; what comes after a deed is about the deed.
-    if (remark == Remark::Advice && m_lastDeedEvent == 0)
+    // Advice tells of a mistake only after the student has acted, and not while the student follows earlier advice.
+    if (remark == Remark::Advice && (m_lastDeedEvent == 0 || m_isRepair))
         return;
+    m_complaining.insert(who);
     // Only of an answer is it certain what the mistake was.
     const auto answer = remark == Remark::WrongAnswer ? m_lastAnswer : std::string();
     const auto isKnown = std::ranges::any_of(

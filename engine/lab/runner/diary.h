@@ -32,7 +32,8 @@ public:
     {
         m_lastAnswer.clear();
         m_lastDeedEvent = 0;
-        m_hasReloaded = false;
+        m_hasReloaded = m_isRepair = false;
+        m_complaining.clear();
     }
     /// The newest thing that the student did in this step; 0 = nothing yet.
     EventId lastDeed() const { return m_lastDeedEvent; }
@@ -63,6 +64,8 @@ private:
     std::vector<std::string> m_secrets;
     std::string m_lastAnswer; ///< as a sentence, if it is the last thing that the student did
     EventId m_lastDeedEvent = 0;
+    std::set<std::string> m_complaining; ///< checks and invariants whose complaint of this step still stands
+    bool m_isRepair = false; ///< one stood when the student acted last
     bool m_hasReloaded = false;
 };
 
