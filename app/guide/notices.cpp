@@ -104,7 +104,10 @@ QString Notices::cureText(const lab::Obstacle& obstacle)
 {
     if (obstacle.cure == "heal")
         return tr("Restore the link");
-    return (obstacle.cure == "resume" ? tr("Resume %1") : tr("Start %1")).arg(QString::fromStdString(obstacle.node));
+    const auto node = QString::fromStdString(obstacle.node);
+    if (obstacle.cure == "restart")
+        return tr("Restart %1").arg(node);
+    return (obstacle.cure == "resume" ? tr("Resume %1") : tr("Start %1")).arg(node);
 }
 
 void Notices::showObstacles(const lab::GuideView& guide)

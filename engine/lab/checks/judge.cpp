@@ -2,6 +2,7 @@
 
 #include "base/words.h"
 #include "lab/evidence/absence.h"
+#include "lab/evidence/general_causes.h"
 #include "lab/evidence/given_answers.h"
 #include "lab/predicates/occurrence.h"
 
@@ -340,6 +341,8 @@ void Judge::say(const Scope& scope, Evidence& evidence)
     for (const auto& entry : m_check->feedback) {
         if (!entry.when && !m_ownWords.empty())
             break; // it would explain something else
+        if (!entry.when && sayGeneralCause(evidence))
+            return;
         if (!entry.when && m_wasExplained) {
             m_text = Words::tr("The cause is gone. Press “Try this step again”.");
             return;
@@ -355,8 +358,26 @@ void Judge::say(const Scope& scope, Evidence& evidence)
             return;
         }
     }
-    if (!sayWhoIsAway(evidence))
+    if (!sayWhoIsAway(evidence) && !sayGeneralCause(evidence))
         m_text = m_ownWords;
+}
+
+bool Judge::sayGeneralCause(const Evidence& evidence)
+{
+    const auto& predicate = *m_check->predicate;
+    if (m_verdict != Verdict::Fail || !m_ownWords.empty() || m_check->guard || predicate.question() ||
+        !awayOf(predicate.needs(), evidence).empty())
+        return false;
+    auto causes = unusedChanges(evidence);
+    const auto& time = m_check->temporal;
+    const bool isMissing = time.kind == Temporal::Kind::Eventually || (time.kind == Temporal::Kind::Count && m_counted < time.min);
+    if (causes.empty() && isMissing)
+        causes = unwantedSilences(evidence);
+    if (causes.empty())
+        return false;
+    m_text = causes.front().text;
+    m_wasExplained = true;
+    return true;
 }
 
 bool Judge::isKept(const Scope& scope, Evidence& evidence) const

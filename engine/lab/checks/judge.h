@@ -95,6 +95,8 @@ private:
     void say(const Scope& scope, Evidence& evidence);
     /// Where a node that it asks is away, that is the cause.
     bool sayWhoIsAway(Evidence& evidence);
+    /// In the place of the lab's guess: what spoils a step of any lab (general_causes.h).
+    bool sayGeneralCause(const Evidence& evidence);
     bool isKept(const Scope& scope, Evidence& evidence) const; ///< what has to hold all the time does, so far
     bool isLasting() const; ///< one moment is enough to fail it
 

@@ -191,7 +191,7 @@ struct WrongWay {
 struct Obstacle {
     std::string text; ///< "prometheus-2 is stopped."
     std::string node;
-    std::string cure; ///< the verb that helps: start | resume | heal; empty: the step says what to do
+    std::string cure; ///< the verb that helps: start | restart | resume | heal; empty: the step says what to do
     std::string other = {}; ///< the other end of a link
 };
 

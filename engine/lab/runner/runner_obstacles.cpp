@@ -2,6 +2,7 @@
 
 #include "base/words.h"
 #include "lab/evidence/absence.h"
+#include "lab/evidence/general_causes.h"
 #include "lab/runner/asked_for.h"
 #include "lab/runner/leftovers.h"
 #include "lab/runner/runner.h"
@@ -63,13 +64,18 @@ bool Runner::isWanted(const Event& deed) const
 
 std::vector<Obstacle> Runner::obstacles() const
 {
-    auto out = missedNodes();
     if (m_current < 0)
-        return out;
-    for (auto& one : leftovers(m_evidence, [this](const Event& deed) { return isWanted(deed); })) {
-        if (!one.other.empty() || std::ranges::find(out, one.node, &Obstacle::node) == out.end())
-            out.push_back(std::move(one));
-    }
+        return missedNodes();
+    auto out = unusedChanges(m_evidence);
+    const auto add = [&](std::vector<Obstacle> more) { // a node has the first thing that is said about it
+        for (auto& one : more) {
+            if (!one.other.empty() || std::ranges::find(out, one.node, &Obstacle::node) == out.end())
+                out.push_back(std::move(one));
+        }
+    };
+    add(missedNodes());
+    add(leftovers(m_evidence, [this](const Event& deed) { return isWanted(deed); }));
+    std::ranges::move(unwantedSilences(m_evidence), std::back_inserter(out));
     const auto& progress = m_steps[static_cast<std::size_t>(m_current)];
     const auto& stopped = progress.attempt.anchorNode();
     if (progress.attempt.isTakenBackAfter(progress.seenSince) && !isAway(m_evidence.state(stopped))) {

@@ -1,0 +1,136 @@
+// What the engine finds in any lab, ahead of the lab's own guess: a file that cannot be loaded, a flag that waits for a
+// restart, a silence that nobody asked for.
+
+#include "student.h"
+#include "support/registry.h"
+
+using namespace std::chrono_literals;
+namespace lt = halab::test::lab;
+
+class GeneralCausesTest : public QObject {
+    Q_OBJECT
+
+    static constexpr const char* file = "/etc/alertmanager/config.yml";
+
+    /// One Alertmanager, and a check that fails ten seconds after its first alert.
+    static std::string lab(const std::string& solution)
+    {
+        return R"(halab: 1
+id: causes
+title: Causes
+runtimes: [simulated]
+topology:
+  nodes:
+    am:
+      kind: alertmanager
+      files: {/etc/alertmanager/config.yml: config.yml}
+      args: {config.file: /etc/alertmanager/config.yml, cluster.listen-address: ""}
+    webhook: {kind: receiver}
+ready:
+  - {id: up, title: it runs, node: {name: [am, webhook], state: running}, eventually: {within: 20s}}
+steps:
+  - id: fire
+    title: Fire
+    text: Fire an alert.
+    kind: do
+    anchor: {kind: alert.received}
+    solve: [)" +
+            solution + R"(]
+    checks:
+      - id: told
+        points: 100
+        notification: {receiver: webhook, status: resolved}
+        eventually: {within: 10s}
+        fail: [{say: A guess.}]
+finish: {text: The end.}
+)";
+    }
+
+    static void act(halab::lab::Session& session, const QString& word)
+    {
+        const auto write = [&](const char* path, const char* text) {
+            (void)session.perform(
+                {.fault = "config.set", .node = "am", .other = {}, .file = file, .path = path, .text = text},
+                halab::lab::Actor::Student);
+        };
+        const auto ask = [&](halab::http::Request request) {
+            session.request("am", std::move(request), 5s, [](const auto& /*answer*/) {});
+        };
+        if (word == u"break" || word == u"mend") {
+            write("route.receiver", word == u"break" ? "nobody" : "webhook");
+        } else if (word == u"flag") {
+            QVERIFY(session.perform(
+                {.fault = "args.set", .node = "am", .other = {}, .flags = {{"data.retention", {"100h"}}}},
+                halab::lab::Actor::Student));
+        } else if (word == u"silence") {
+            ask(lt::silenceOf("App.*"));
+        } else if (word == u"fire") {
+            QVERIFY(session.fire({.nodes = {"am"}, .labels = {{"alertname", "AppDown"}}}, [](const auto& /*done*/) {}));
+            session.world().runUntil([] { return false; }, 20s);
+        } else {
+            (void)lt::act(session, word.toStdString(), "am");
+        }
+        session.world().runUntil([] { return false; }, 3s);
+    }
+
+private Q_SLOTS:
+    void eachIsFound_data()
+    {
+        QTest::addColumn<QString>("actions");
+        QTest::addColumn<QString>("solution");
+        QTest::addColumn<QString>("obstacle"); // how it begins
+        QTest::addColumn<QString>("check");
+        const auto row = [](const char* actions, const char* obstacle, const char* check,
+                             const char* solution = "{wait: 1s}") {
+            QTest::addRow("%s, solved by %s", actions, solution) << actions << solution << obstacle << check;
+        };
+        const auto* const unloaded = "am could not load the file";
+        const auto* const flags = "am still runs with its old flags";
+        const auto* const silence = "The silence ";
+        row("fire", "", "A guess.");
+        row("break fire", "", "A guess.");
+        row("break reload fire", unloaded, unloaded);
+        row("break reload mend reload fire", "", "A guess.");
+        row("break reload fire mend reload", "", "The cause is gone.");
+        row("break restart", "am did not start after you changed its file", "");
+        row("flag fire", "", "A guess.");
+        row("flag reload fire", flags, flags);
+        row("flag reload restart fire", "", "A guess.");
+        row("silence", "", "");
+        row("silence fire", silence, silence);
+        row("silence fire", silence, silence, "{silence.create: {at: am, match: {alertname: Backup}, for: 1h}}");
+        row("silence fire", "", "A guess.", "{silence.create: {at: am, match: {alertname: AppDown}, for: 1h}}");
+    }
+
+    void eachIsFound()
+    {
+        QFETCH(QString, actions);
+        QFETCH(QString, solution);
+        QFETCH(QString, obstacle);
+        QFETCH(QString, check);
+        const lt::LabFolder folder(lab(solution.toStdString()));
+        QFile config(folder.folder.filePath(QStringLiteral("config.yml")));
+        QVERIFY(config.open(QIODevice::WriteOnly));
+        config.write("route:\n  receiver: webhook\n  group_by: [alertname]\n  group_wait: 1s\n"
+                     "receivers:\n- name: webhook\n  webhook_configs:\n  - url: http://webhook:8080/\n");
+        config.close();
+        const auto session = halab::lab::Session::open({.labFolder = folder.path(), .runtime = "simulated"});
+        QVERIFY2(session, session ? "" : session.error().toString().c_str());
+        auto& run = **session;
+        QVERIFY(run.world().runUntil([&] { return run.runner().isReady(); }, 1min));
+        for (const auto& word : actions.split(u' '))
+            act(run, word);
+        const auto guide = run.snapshot().guide;
+        const auto begins = [](const std::string& text, const QString& with) {
+            return with.isEmpty() ? text.empty() : text.starts_with(with.toStdString());
+        };
+        QCOMPARE(guide.obstacles.size(), std::size_t(obstacle.isEmpty() ? 0 : 1));
+        for (const auto& one : guide.obstacles)
+            QVERIFY2(begins(one.text, obstacle), one.text.c_str());
+        const auto& text = guide.steps.front().checks.front().text;
+        QVERIFY2(begins(text, check), text.c_str());
+    }
+};
+
+HALAB_TEST(GeneralCausesTest, "general_causes")
+#include "general_causes_test.moc"
