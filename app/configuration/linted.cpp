@@ -6,7 +6,10 @@
 #include "lab/loading/loader.h"
 #include "lab/nodes/linter.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <utility>
 #include <vector>
@@ -19,6 +22,43 @@ using deploy::lint::Severity;
 
 /// How the linter calls a node's file: nodes of a lab may share one, and have different texts in it meanwhile.
 std::string fileName(const QString& node, const QString& path) { return (node + path).toStdString(); }
+
+/// Of the files that differ from the lab's: the first error of each.
+std::vector<lab::LintFinding> unreadableFiles(const WrittenNode& node, const lab::NodeSpec& given)
+{
+    const auto flag = [&](QStringView name) {
+        QStringList values;
+        for (const auto& one : node.flags)
+            if (one.name == name)
+                values << one.value;
+        return values.join(u',');
+    };
+    std::vector<lab::LintFinding> out;
+    for (const auto& [path, text] : node.files.asKeyValueRange()) {
+        const auto before = given.files.find(path.toStdString());
+        if (before != given.files.end() && before->second == text.toStdString())
+            continue;
+        const auto findings = findingsOf({.kind = node.kind,
+            .path = path,
+            .isMain = flag(u"config.file") == path,
+            .text = text,
+            .like = flag(u"like"),
+            .features = flag(u"enable-feature")});
+        const auto error = std::ranges::find_if(findings, &Finding::isError);
+        if (error == findings.end())
+            continue;
+        const auto message =
+            QCoreApplication::translate("Linted", "%1 cannot load this file. Correct the error first.");
+        out.push_back({.rule = lab::LintFinding::unreadable,
+            .weight = lab::LintFinding::Weight::Error,
+            .message = message.arg(node.name).toStdString(),
+            .fix = {},
+            .node = given.name,
+            .file = path.toStdString(),
+            .line = error->line + 1});
+    }
+    return out;
+}
 
 deploy::Reading readNodes(std::vector<lab::NodeSpec> specs, const QList<WrittenNode>& nodes)
 {
@@ -119,15 +159,19 @@ std::vector<lab::LintFinding> lintForGuide(const std::string& labFolder, const Q
 {
     const auto machine = makeMachineHost();
     auto specs = lab::loadNodes(machine->host().disk(), labFolder).value_or(std::vector<lab::NodeSpec>());
+    std::vector<lab::LintFinding> out;
     for (auto& spec : specs) {
         const auto written = std::ranges::find(nodes, QString::fromStdString(spec.name), &WrittenNode::name);
         if (written == nodes.end())
             continue;
+        std::ranges::move(unreadableFiles(*written, spec), std::back_inserter(out));
         spec.arguments = argumentsOf(written->flags);
         for (const auto& [path, text] : written->files.asKeyValueRange())
             spec.files[path.toStdString()] = text.toStdString();
     }
-    return lab::linter() ? lab::linter()->check(specs) : std::vector<lab::LintFinding>();
+    if (lab::linter())
+        std::ranges::move(lab::linter()->check(specs), std::back_inserter(out));
+    return out;
 }
 
 } // namespace halab::app

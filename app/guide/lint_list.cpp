@@ -66,8 +66,9 @@ void LintList::arrange()
     auto now = m_found;
     if (m_draft && m_wish) {
         now.clear();
-        std::ranges::copy_if(
-            *m_draft, std::back_inserter(now), [&](const lab::LintFinding& one) { return m_wish->wants(one); });
+        std::ranges::copy_if(*m_draft, std::back_inserter(now), [&](const lab::LintFinding& one) {
+            return one.rule == lab::LintFinding::unreadable || m_wish->wants(one);
+        });
     }
     const auto more = now.size() - std::min(now.size(), findingsMax);
     const bool isMended = now.empty() && !m_found.empty();

@@ -112,6 +112,9 @@ private Q_SLOTS:
         QCOMPARE(places(), QStringList{QStringLiteral("prometheus-1, flags")});
         list.showDraft(std::vector<lab::LintFinding>());
         QVERIFY(textsIn(list).join(u' ').contains(QStringLiteral("Your changes fix these problems")));
+        list.show(asking({.rules = {"one"}, .except = {}}, {finding("one", "One."), finding("one", "Two.", 0)}));
+        list.showDraft(std::vector{finding(lab::LintFinding::unreadable, "Broken.")});
+        QVERIFY(!textsIn(list).join(u' ').contains(QStringLiteral("Your changes fix these problems")));
         list.showDraft(std::nullopt);
         QCOMPARE(places().size(), 2);
         list.show(asking(wish, {}));
@@ -149,6 +152,13 @@ private Q_SLOTS:
         QTest::keyClick(editor, Qt::Key_Backspace);
         QTest::keyClicks(editor, QStringLiteral("b"));
         QVERIFY2(student.waitFor([&] { return !isAbout("differ in the label machine"); }), "it does not read along");
+        QTest::keyClicks(editor, QStringLiteral(": c"));
+        QVERIFY2(student.waitFor([&] { return isAbout("prometheus-1 cannot load this file"); }), student.story());
+        QVERIFY(!textsIn(*student.find<LintList>({})).join(u' ').contains(QStringLiteral("Your changes fix")));
+        lab.pictures(QStringLiteral("trial-broken"));
+        for (int i = 0; i < 3; ++i)
+            QTest::keyClick(editor, Qt::Key_Backspace);
+        QVERIFY2(student.waitFor([&] { return !isAbout("cannot load this file"); }), student.story());
         lab.pictures(QStringLiteral("trial-typed"));
         lab.window().resize(1024, 640);
         lab.pictures(QStringLiteral("trial-typed-small"));

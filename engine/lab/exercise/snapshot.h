@@ -126,6 +126,9 @@ struct LintFinding {
     std::string file = {}; ///< empty: its flags
     int line = 0; ///< from 1; 0 = the whole of it
 
+    /// In the place of a rule, for a file that somebody is writing: the linter knows nothing of what it cannot read.
+    static constexpr char unreadable[] = "unreadable";
+
     bool operator==(const LintFinding&) const = default;
 };
 
