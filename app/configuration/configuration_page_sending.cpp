@@ -60,7 +60,7 @@ void ConfigurationPage::performWithEdits(const lab::Deed& deed)
     const auto name = QString::fromStdString(deed.node);
     const bool isStart = deed.fault == "start" || deed.fault == "restart", isReload = deed.fault == "reload";
     const auto draft = m_kept.value(name).draft;
-    if (!(isStart && draft.hasUnsentFlags()) && !((isStart || isReload) && draft.hasUnsentFiles()))
+    if (!(isStart || isReload) || !(draft.hasUnsentFlags() || draft.hasUnsentFiles()))
         return m_controller.perform(deed);
     if (const auto wrong = isStart ? wrongFlagsOf(deed.node, m_nodes.value(name)) : QString(); !wrong.isEmpty())
         return Q_EMIT m_controller.refused(wrong);
@@ -70,7 +70,9 @@ void ConfigurationPage::performWithEdits(const lab::Deed& deed)
 void ConfigurationPage::sendAndPerform(const lab::Deed& deed)
 {
     auto& kept = m_kept[QString::fromStdString(deed.node)];
-    auto deeds = kept.draft.send(deed.node, deed.fault != "reload");
+    // Also with a reload, which does not read them: the guide then says that they wait for a restart.
+    const bool withFlags = wrongFlagsOf(deed.node, m_nodes.value(QString::fromStdString(deed.node))).isEmpty();
+    auto deeds = kept.draft.send(deed.node, withFlags);
     deeds.push_back(deed);
     kept.isAsked = true;
     kept.refusal.clear();
