@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace halab::app {
 
@@ -132,6 +133,50 @@ void PredictionView::addSum(const lab::QuestionView& question)
     sum->setAlignment(Qt::AlignRight);
     layout()->addWidget(bar);
     layout()->addWidget(sum);
+}
+
+PredictionAnswers::PredictionAnswers(QWidget* parent)
+    : QFrame(parent)
+{
+    setObjectName(QStringLiteral("predictionAnswers"));
+    setProperty("card", "soft");
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(12, 8, 12, 9);
+    column->setSpacing(2);
+}
+
+QString PredictionAnswers::sentenceOf(const lab::QuestionView& question)
+{
+    const bool isRight = question.answer == question.truth;
+    if (!question.choices.empty()) {
+        const auto said = shownLine(question.shown(question.answer));
+        return isRight ? tr("You said “%1”. That was right.").arg(said)
+                       : tr("You said “%1”. The result was “%2”.").arg(said, shownLine(question.shown(question.truth)));
+    }
+    const auto said = valueText(question, question.answer);
+    return isRight ? tr("You said %1. That was right.").arg(said)
+                   : tr("You said %1. It was %2.").arg(said, valueText(question, question.truth));
+}
+
+void PredictionAnswers::show(const std::vector<lab::QuestionView>& predictions)
+{
+    QStringList texts;
+    for (const auto& question : predictions)
+        texts << shownText(question.ask) << sentenceOf(question);
+    if (std::exchange(m_shown, texts) == texts)
+        return;
+    qDeleteAll(findChildren<WrapLabel*>());
+    for (qsizetype i = 0; i < texts.size(); ++i) {
+        auto* text = wrapped(texts[i], this);
+        text->setTextFormat(Qt::PlainText);
+        if (i % 2 == 0) {
+            text->setProperty("role", "muted");
+            text->setContentsMargins(0, i > 0 ? 6 : 0, 0, 0);
+        } else {
+            text->setFont(Theme::font(1.08, QFont::DemiBold));
+        }
+        layout()->addWidget(text);
+    }
 }
 
 } // namespace halab::app

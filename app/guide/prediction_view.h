@@ -2,6 +2,8 @@
 
 #include "lab/exercise/snapshot.h"
 
+#include <QFrame>
+#include <QStringList>
 #include <QWidget>
 
 namespace halab::app {
@@ -21,6 +23,20 @@ private:
     void addNumbers(const std::vector<lab::QuestionView>& questions, bool byLab);
     void addChoice(const lab::QuestionView& question, bool byLab);
     void addSum(const lab::QuestionView& question);
+};
+
+/// "You said 1. It was 2.", in the step that shows the truth. The checks below it say why.
+class PredictionAnswers : public QFrame {
+    Q_OBJECT
+
+public:
+    explicit PredictionAnswers(QWidget* parent = nullptr);
+    void show(const std::vector<lab::QuestionView>& predictions);
+
+private:
+    static QString sentenceOf(const lab::QuestionView& question);
+
+    QStringList m_shown; ///< each question, and what is said to it
 };
 
 /// Whether the answer was as good as right: exactly for a count or a choice, about for a time.

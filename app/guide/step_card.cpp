@@ -2,6 +2,7 @@
 
 #include "guide/check_row.h"
 #include "guide/lint_list.h"
+#include "guide/prediction_view.h"
 #include "guide/question_box.h"
 #include "guide/rounds_table.h"
 #include "guide/step_help.h"
@@ -54,7 +55,7 @@ StepCard::StepCard(int number, const lab::StepView& step, QWidget* parent)
     makeWork(step);
     m_record = new StepRecord(this);
     for (QWidget* widget :
-        std::initializer_list<QWidget*>{m_title, makeHead(), m_text, m_asked, makeExpected(), m_work, m_record})
+        std::initializer_list<QWidget*>{m_title, makeHead(), m_text, m_asked, makePredicted(), makeExpected(), m_work, m_record})
         column->addWidget(widget);
     indent();
     connect(&Theme::instance(), &Theme::changed, this, &StepCard::indent);
@@ -78,6 +79,14 @@ QWidget* StepCard::makeHead()
     column->addWidget(m_headNumber);
     column->addWidget(m_headTitle);
     return m_head;
+}
+
+QWidget* StepCard::makePredicted()
+{
+    m_predicted = new QWidget(this);
+    m_answers = new PredictionAnswers(m_predicted);
+    (new QVBoxLayout(m_predicted))->addWidget(m_answers);
+    return m_predicted;
 }
 
 QWidget* StepCard::makeExpected()
@@ -166,6 +175,7 @@ void StepCard::indent()
     const int left = m_isCalm ? 0 : StepTitle::textLeft(), right = m_isCalm ? 0 : bodyRight;
     m_text->setContentsMargins(left, 2, right, 3);
     m_asked->layout()->setContentsMargins(left, 2, right, 3);
+    m_predicted->layout()->setContentsMargins(left, 6, right, 3);
     m_work->layout()->setContentsMargins(left, 0, right, m_isCalm ? 0 : 6); // with a card's frame below it
     m_record->setContentsMargins(left, 0, right, 0);
 }
@@ -209,6 +219,8 @@ void StepCard::arrange()
     m_head->setVisible(m_isCalm);
     m_text->setVisible(isCurrent || (m_isCalm && isOpen));
     m_expected->setVisible(m_isCalm && (isCurrent || isOpen) && std::ranges::any_of(m_step.checks, isSeen));
+    m_answers->show(m_step.predictions);
+    m_predicted->setVisible((isCurrent || isOpen) && !m_step.predictions.empty());
     m_asked->setVisible(isCurrent && (m_questions || !m_play->isHidden()));
     m_work->setVisible(isCurrent);
     if (isOpen)

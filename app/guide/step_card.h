@@ -16,6 +16,7 @@ namespace halab::app {
 
 class CheckRow;
 class LintList;
+class PredictionAnswers;
 class QuestionBox;
 class RoundsTable;
 class StepHelp;
@@ -62,6 +63,7 @@ private:
     void makeAsked(const lab::StepView& step);
     void makeWork(const lab::StepView& step);
     QWidget* makeHead();
+    QWidget* makePredicted();
     QWidget* makeExpected();
     void indent();
     void showText(const std::string& text);
@@ -74,6 +76,8 @@ private:
     QWidget* m_head = nullptr; ///< in the calm look, in the place of the title
     QLabel* m_headNumber = nullptr;
     WrapLabel* m_headTitle = nullptr;
+    QWidget* m_predicted = nullptr; ///< holds m_answers
+    PredictionAnswers* m_answers = nullptr;
     QWidget* m_expected = nullptr; ///< "What you should see", in the calm look
     QWidget* m_asked = nullptr; ///< of the current step: what to press and to answer
     QWidget* m_work = nullptr; ///< of the current step: what comes of it

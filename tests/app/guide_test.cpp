@@ -488,6 +488,38 @@ private Q_SLOTS:
         QCOMPARE(next->text(), QStringLiteral("Show the result"));
     }
 
+    void aPredictionIsAnsweredWhereTheTruthAppears()
+    {
+        Panel window({380, 760});
+        window.panel.setCalm(true);
+        auto guide = at(1);
+        window.show(guide);
+        QVERIFY(!window.find<QFrame>("predictionAnswers"));
+        auto count = guide.steps[0].checks[0].questions[0];
+        count.truth = "2";
+        const lab::QuestionView choice{
+            .id = "c", .ask = "Who sends?", .choices = {"both", "one"}, .answer = "one", .truth = "one"};
+        guide.steps[1].predictions = {count, guide.steps[0].checks[1].questions[0], choice};
+        const auto said = [&] {
+            QStringList out;
+            if (const auto* answers = window.find<QFrame>("predictionAnswers"))
+                for (const auto* label : answers->findChildren<WrapLabel*>())
+                    if (label->isVisible())
+                        out << label->text();
+            return out.join(u'|');
+        };
+        const auto all = QStringLiteral("How many?|You said 1. It was 2.|After how many seconds?|You said 3 s. It was "
+                                        "6.7 s.|Who sends?|You said “one”. That was right.");
+        window.show(guide);
+        QCOMPARE(said(), all);
+        guide.steps[1].state = lab::StepState::Passed;
+        guide.steps[2].state = lab::StepState::Current;
+        guide.currentStep = 2;
+        window.show(guide);
+        QCOMPARE(said(), all); // it stays while the finished step is read
+        window.pictures("prediction-answered");
+    }
+
     void theHeadNamesTheStepThatIsShown()
     {
         Panel window;

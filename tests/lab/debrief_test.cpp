@@ -105,10 +105,14 @@ private Q_SLOTS:
         (*session)->answer("notifications", "1");
         (*session)->answer("seconds", "3");
         QVERIFY(question((*session)->snapshot().guide, "seconds").truth.empty());
+        QVERIFY((*session)->snapshot().guide.steps[1].predictions.empty());
         QVERIFY(lt::act(**session, "stop", "prometheus-2").has_value());
         pass(**session, 15s);
         const auto guide = (*session)->snapshot().guide;
         QCOMPARE(question(guide, "notifications").truth, std::string("1"));
+        QCOMPARE(guide.steps[1].predictions.size(), std::size_t(2)); // they are answered where the truth appears
+        QCOMPARE(guide.steps[1].predictions[0].truth, std::string("1"));
+        QCOMPARE(guide.steps[1].predictions[1].answer, std::string("3"));
         std::vector<std::string> names;
         for (const auto& part : question(guide, "seconds").sum)
             names.push_back(part.text);
@@ -277,6 +281,7 @@ private Q_SLOTS:
         const auto guide = (*session)->snapshot().guide;
         QCOMPARE(guide.steps[1].checks.back().text, std::string("webhook is stopped, but this check needs it."));
         QCOMPARE(guide.obstacles.front().node, std::string("webhook"));
+        QVERIFY2(guide.steps[1].predictions.empty(), "an attempt that has failed shows no truth");
     }
 
     /// What has to run in the whole exercise can be started from the guide.

@@ -234,6 +234,7 @@ struct StepView {
     int earned = 0, points = 0;
     std::string again = {}; ///< after a failure: what to do for another try
     PictureParts picture = {};
+    std::vector<QuestionView> predictions = {}; ///< of the student in earlier steps, whose truth this one has shown
 };
 
 /// A line or a flag of a node that a step is about.

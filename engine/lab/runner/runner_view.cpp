@@ -104,6 +104,27 @@ CheckView checkView(const Judge& judge, const Truths& truths, Evidence& evidence
     return out;
 }
 
+/// Each prediction of the student goes to the step that has measured the last part of its truth.
+void answerPredictions(std::vector<StepView>& steps, const Truths& truths)
+{
+    const auto place = [&](const QuestionView& question, std::size_t askedIn) {
+        const auto* checks = truths.measuredBy(question.id);
+        const auto measures = [&](const CheckView& check) { return std::ranges::find(*checks, check.id) != checks->end(); };
+        for (auto i = steps.size() - 1; checks && !question.answer.empty() && i > askedIn; --i) {
+            if (std::ranges::any_of(steps[i].checks, measures))
+                return steps[i].predictions.push_back(question);
+        }
+    };
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        for (const auto& check : steps[i].checks) {
+            for (const auto& question : check.questions) {
+                if (!steps[i].solved)
+                    place(question, i);
+            }
+        }
+    }
+}
+
 } // namespace runner_view_detail
 
 StepView Runner::stepView(std::size_t index) const
@@ -160,6 +181,7 @@ GuideView Runner::view() const
     out.isCluster = m_exercise.isCluster();
     for (std::size_t i = 0; i < m_steps.size(); ++i)
         out.steps.push_back(stepView(i));
+    runner_view_detail::answerPredictions(out.steps, m_truths);
     out.hintCost = m_hintCost;
     out.mode = m_isSolving ? LabMode::Solving : LabMode::Student;
     out.obstacles = obstacles();

@@ -42,6 +42,7 @@ void Truths::look(const Question& question, const FindJudge& judge, Evidence& ev
     if (std::ranges::any_of(judges, isOpen))
         return;
     const bool allPassed = std::ranges::all_of(judges, hasPassed);
+    known.checks = allPassed ? &truth.checks : nullptr;
     known.isFinal = allPassed && std::ranges::all_of(judges, [](const Judge* j) { return j->isSettled(); });
     if (truth.kind == K::Count) {
         int count = 0;
@@ -58,6 +59,12 @@ void Truths::look(const Question& question, const FindJudge& judge, Evidence& ev
         known.text = truths_detail::secondsText(judges.front()->elapsed());
         known.sum = timeSum(*judges.front(), evidence);
     }
+}
+
+const std::vector<std::string>* Truths::measuredBy(const std::string& question) const
+{
+    const auto found = m_known.find(question);
+    return found == m_known.end() || found->second.text.empty() ? nullptr : found->second.checks;
 }
 
 void Truths::fill(QuestionView& view) const

@@ -19,11 +19,14 @@ public:
     void look(const Question& question, const FindJudge& judge, Evidence& evidence);
     /// Adds it to what the guide shows of the question.
     void fill(QuestionView& view) const;
+    /// The checks that have measured it; null until all of them have passed.
+    const std::vector<std::string>* measuredBy(const std::string& question) const;
 
 private:
     struct Known {
         std::string text;
         std::vector<SumPart> sum;
+        const std::vector<std::string>* checks = nullptr; ///< the question's, once they have passed
         bool isFinal = false; ///< nothing that comes can change it
     };
 
