@@ -1,7 +1,9 @@
 #pragma once
 
-// An exercise that the lab solves in the simulated world, without a window: its trace, and a snapshot for each second.
+// An exercise that the lab solves in the simulated world, without a window: its trace, and a snapshot for each second
+// and each step.
 
+#include "deploy/rules/lab_linter.h"
 #include "host/world.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
@@ -17,6 +19,7 @@ namespace halab::test {
 inline void playLab(
     const QString& name, const std::function<void(const lab::Snapshot&, const std::vector<Event>&)>& look)
 {
+    deploy::lintLabs(); // as in the program
     const auto labs = qEnvironmentVariable("HALAB_SOURCE_DIR", QStringLiteral(".")) + QStringLiteral("/labs/");
     std::vector<Event> events;
     const auto opened = lab::Session::open({.labFolder = (labs + name).toStdString(),
@@ -30,15 +33,13 @@ inline void playLab(
     const auto& runner = session.runner();
     constexpr int secondsMax = 1800;
     int solved = -1;
-    const auto goesOn = [&] {
-        if (runner.isReady() && !runner.isFinished() && runner.currentStep() > solved && !session.isSolving()) {
+    const auto isNewStep = [&] { return runner.isReady() && runner.currentStep() > solved && !session.isSolving(); };
+    for (int second = 0; second < secondsMax && !runner.isFinished(); ++second) {
+        if (isNewStep()) {
             solved = runner.currentStep();
             (void)session.solveStep();
         }
-        return false;
-    };
-    for (int second = 0; second < secondsMax && !runner.isFinished(); ++second) {
-        session.world().runUntil(goesOn, std::chrono::seconds{1});
+        session.world().runUntil(isNewStep, std::chrono::seconds{1});
         const auto snapshot = session.snapshot();
         look(snapshot, events);
         events.clear();

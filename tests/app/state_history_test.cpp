@@ -173,8 +173,8 @@ private Q_SLOTS:
             history.add(traced(second + 0.5, "q", isDown ? kind::scrapeFailed : kind::scrapeOk, {{"to", "app"}}));
         }
         const auto strips = history.strips({"p", "q"}, "app", timeAt(last + 1));
-        QCOMPARE(drawn(strips[0]), QStringLiteral("oo|oo|oooooooo"));
-        QCOMPARE(drawn(strips[1]), QStringLiteral("oo|oxxooo|ooooooooo"));
+        QCOMPARE(drawn(strips[0]), QStringLiteral("oo|oo|oooooooooo"));
+        QCOMPARE(drawn(strips[1]), QStringLiteral("oo|oxxooo|ooooooooooo"));
         QCOMPARE(history.count("p", "app", timeAt(last + 1)), last + 1 - 34);
         QCOMPARE(history.count("q", "app", timeAt(last + 1)), last + 1 - 2);
         QCOMPARE(history.count("p", "app", timeAt(away + 10)), away);
@@ -225,10 +225,12 @@ private Q_SLOTS:
             return traced(second, "a", kind::gossipSend, {{"to", "b"}, {"message", message}, {"transport", transport}});
         };
         const auto history = after<GossipHistory>({gossip(0, "nflog", "udp"), link(1, true), gossip(2, "ping", "udp"),
-            gossip(2, "nflog", "tcp"), gossip(4, "nflog", "udp"), link(6, false), gossip(7, "nflog", "udp")});
+            gossip(2, "nflog", "tcp"), gossip(4, "nflog", "udp"), link(6, false), gossip(7, "nflog", "udp"),
+            link(9, true), gossip(10, "silence", "udp")});
         QVERIFY(history.lost(timeAt(3)).empty());
         QVERIFY((history.lost(timeAt(5)) == std::vector<LostGossip>{{.from = "a", .to = "b"}}));
         QVERIFY(history.lost(timeAt(8)).empty());
+        QVERIFY((history.lost(timeAt(11)) == std::vector<LostGossip>{{.from = "a", .to = "b", .isSilence = true}}));
     }
 
     void anExerciseShowsItsPoint_data()
@@ -239,8 +241,8 @@ private Q_SLOTS:
         row("lose-one-prometheus", {"by prometheus-2", "its scrapes of prometheus-2", "from alertmanager-"});
         row("silence-sync", {"written here", "from alertmanager-2", "expired: "});
         row("split-brain", {"duplicate", "log entry lost"});
-        row("silence-in-a-split", {"silence lost"});
-        row("ill-pager", {"failed 2×", "duplicate"});
+        row("silence-in-a-split", {"Silences: none active", "from alertmanager-2"});
+        row("ill-pager", {": failed ", "duplicate"});
         row("watchdog", {"no heartbeat"});
         row("false-all-clear", {"false “resolved”"});
         row("when-will-it-ring", {"reminder"});
@@ -266,7 +268,7 @@ private Q_SLOTS:
         });
         for (const auto& words : shown)
             QVERIFY2(said.contains(words), qPrintable(words));
-        for (const QString mark : {"duplicate", "false “resolved”", "failed 2×", "no heartbeat"})
+        for (const QString mark : {"duplicate", "false “resolved”", ": failed ", "no heartbeat"})
             QVERIFY2(shown.contains(mark) || !said.contains(mark), qPrintable(mark));
         for (const auto& [snapshot, then] : moments) {
             const auto past = history.at(snapshot, then.parts);
