@@ -15,14 +15,17 @@ namespace halab::app {
 
 namespace state_form_detail {
 
+/// From roomy to tight.
 struct Try {
     CardForm::Kind kind;
     qreal letters;
+    qreal gap; ///< between two columns, at least
 };
-constexpr std::array<Try, 6> stateTries{{{CardForm::Kind::Full, 1.08}, {CardForm::Kind::Full, 1},
-    {CardForm::Kind::Full, 0.94}, {CardForm::Kind::Low, 1}, {CardForm::Kind::Low, 0.94}, {CardForm::Kind::Low, 0.88}}};
+constexpr auto full = CardForm::Kind::Full, low = CardForm::Kind::Low;
+constexpr std::array<Try, 7> stateTries{{{full, 1.08, 60}, {full, 1, 46}, {full, 0.94, 34}, {low, 1, 46},
+    {full, 0.88, 24}, {low, 0.94, 34}, {low, 0.88, 24}}};
 constexpr qreal leastStateLetters = 11; ///< of the letters that the others are measured by
-constexpr qreal sides = 28, gapLeast = 24; ///< beside all cards, and between two columns
+constexpr qreal sides = 28; ///< beside all cards
 // In letters.
 constexpr qreal widestCard = 18, widestPhone = 14.5, widestTarget = 12;
 constexpr qreal gossipGap = 2.9, rowGap = 1; ///< between Alertmanagers an entry travels, and a cut has its mark
@@ -151,7 +154,7 @@ std::optional<StateForm> tried(const lab::Snapshot& snapshot, const PictureState
         column.needed = std::max(column.needed, widths.of(node));
         column.widest = std::max({column.widest, column.needed, widest * em});
     }
-    qreal spare = room.width() - sides - gapLeast * qreal(columns.size() - 1), wanted = 1;
+    qreal spare = room.width() - sides - how.gap * qreal(columns.size() - 1), wanted = 1;
     for (const auto& [place, column] : columns) {
         spare -= column.needed;
         wanted += column.widest - column.needed;

@@ -91,10 +91,11 @@ void StatePainter::write(
 void StatePainter::writeName(const QRectF& box, const QString& name, const QFont& font, const QColor& color)
 {
     const QFontMetricsF metrics(font);
+    const auto shown = metrics.horizontalAdvance(name) > box.width() ? name.section(QStringLiteral(" · "), 0, 0) : name;
     m_painter.setFont(font);
     m_painter.setPen(color);
     m_painter.drawText(QRectF(box.topLeft(), QSizeF(box.width(), metrics.height())), Qt::AlignLeft | Qt::AlignVCenter,
-        metrics.elidedText(name, Qt::ElideMiddle, box.width()));
+        metrics.elidedText(shown, Qt::ElideMiddle, box.width()));
 }
 
 void StatePainter::paintParts(const QRectF& box, const lab::NodeView& node)
@@ -203,7 +204,9 @@ void StatePainter::paintPhone(const QRectF& box, const lab::NodeView& node)
     const qreal inset = m.frame / 2 + 1, round = phoneRadius(m_form) - inset;
     const auto& body = theme.isDark() ? colors.muted : colors.text;
     m_painter.setPen(QPen(isOn ? body : colors.hairline, m.frame - 1));
-    m_painter.setBrush(screen);
+    QColor tint = screen;
+    tint.setAlphaF(0.55F);
+    m_painter.setBrush(tint);
     m_painter.drawRoundedRect(box.adjusted(inset, inset, -inset, -inset), round, round);
     if (phone.isRinging)
         paintRinging(box);

@@ -29,7 +29,7 @@ private:
     void paintRinging(const QRectF& box);
     void paintNoHeartbeat(const QRectF& box, Time since);
     void paintCall(const QRectF& box, const PhoneCall& call);
-    /// One line at the top of `box`. Our own words lose their last clause where they have no room, a name its middle.
+    /// One line at the top of `box`. What has no room loses its last clause, and a name then its middle.
     void write(const QRectF& box, const QString& text, const QFont& font, const QColor& color,
         Qt::Alignment align = Qt::AlignLeft);
     void writeName(const QRectF& box, const QString& name, const QFont& font, const QColor& color);

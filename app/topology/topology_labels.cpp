@@ -109,7 +109,7 @@ void TopologyView::placeFault(const lab::LinkView& link, LabelRoom& room, bool h
         m_state.lost, [&](const LostGossip& one) { return isPair(link, {.from = one.from, .to = one.to}); });
     const bool hasLoss = hasWords && lost != m_state.lost.end();
     if (hasLoss)
-        lines = QStringList{told, StateText::lost(*lost)};
+        lines = QStringList{lines.value(0), StateText::lost(*lost)};
     const QFontMetricsF metrics(faultFont(0));
     constexpr qreal markLines = 1.6;
     const qreal side = metrics.height() * markLines;
