@@ -53,10 +53,21 @@ public:
         return QString::fromStdString(shown->guide.steps[std::size_t(shown->guide.currentStep)].id);
     }
 
-    bool reaches(const QString& wanted)
+    bool hasPassed(const QString& wanted) const
     {
-        return waitFor([&] { return step() == wanted; });
+        const auto shown = snapshot();
+        return shown && std::ranges::any_of(shown->guide.steps, [&](const auto& one) {
+            return one.id == wanted.toStdString() && one.state == lab::StepState::Passed;
+        });
     }
+
+    /// A step that time alone finishes can come and go between two looks of a slow window.
+    std::function<bool()> hasComeTo(const QString& wanted) const
+    {
+        return [this, wanted, had = hasPassed(wanted)] { return step() == wanted || (!had && hasPassed(wanted)); };
+    }
+
+    bool reaches(const QString& wanted) { return waitFor(hasComeTo(wanted)); }
 
     /// Simulated time runs fast meanwhile, and on a slow machine for a while after it: only for a condition that stays true.
     bool hurryUntil(const std::function<bool()>& condition)
@@ -72,10 +83,7 @@ public:
         return isThere;
     }
 
-    bool hurriesTo(const QString& wanted)
-    {
-        return hurryUntil([&] { return step() == wanted; });
-    }
+    bool hurriesTo(const QString& wanted) { return hurryUntil(hasComeTo(wanted)); }
 
     /// Has the lab do the current step, and waits for the next one.
     bool getsStepSolved()
@@ -90,7 +98,7 @@ public:
     /// The same with all steps before this one, or before "finished".
     bool getsSolvedUpTo(const QString& wanted)
     {
-        while (step() != wanted)
+        while (step() != wanted && !hasPassed(wanted))
             if (step() == u"finished" || !getsStepSolved())
                 return false;
         return true;
