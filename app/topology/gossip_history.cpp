@@ -32,6 +32,18 @@ Time timeIn(const Event& event, std::string_view field, Time otherwise)
     return parsed ? parsed->instant : otherwise;
 }
 
+/// Its matchers; if they only name an alert, that name.
+std::string silenceTitle(std::string_view matchers)
+{
+    constexpr std::size_t titleMax = 200;
+    constexpr std::string_view byName = "alertname=\"";
+    if (matchers.starts_with('{') && matchers.ends_with('}'))
+        matchers = matchers.substr(1, matchers.size() - 2);
+    if (matchers.starts_with(byName) && matchers.find('"', byName.size()) == matchers.size() - 1)
+        matchers = matchers.substr(byName.size(), matchers.size() - byName.size() - 1);
+    return std::string(matchers.substr(0, titleMax));
+}
+
 StoredRecord shownAt(StoredRecord record, Time moment)
 {
     record.isNew = moment - record.at < newsLasts;
@@ -85,15 +97,11 @@ void GossipHistory::addEntry(const Event& event)
 void GossipHistory::addSilence(const Event& event)
 {
     using namespace gossip_history_detail;
-    constexpr std::size_t matchersMax = 200;
-    auto matchers = event.fieldText("matchers");
-    if (matchers.starts_with('{') && matchers.ends_with('}'))
-        matchers = matchers.substr(1, matchers.size() - 2);
     const bool isExpired = event.kind == kind::silenceExpired || event.fieldText("state") == "expired";
     keep(m_members[event.node].silences,
         {.at = event.at,
             .key = event.fieldText("id"),
-            .record = {.title = matchers.substr(0, matchersMax),
+            .record = {.title = silenceTitle(event.fieldText("matchers")),
                 .isOwn = event.kind != kind::silenceMerged,
                 .peer = event.fieldText("from"),
                 .at = event.at},

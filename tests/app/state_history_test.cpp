@@ -239,7 +239,7 @@ private Q_SLOTS:
         QTest::addColumn<QStringList>("shown");
         const auto row = [](const char* name, const QStringList& shown) { QTest::newRow(name) << name << shown; };
         row("lose-one-prometheus", {"by prometheus-2", "its scrapes of prometheus-2", "from alertmanager-"});
-        row("silence-sync", {"written here", "from alertmanager-2", "expired: "});
+        row("silence-sync", {"written here", "from alertmanager-2", "expired: InstanceDown"});
         row("split-brain", {"duplicate", "log entry lost"});
         row("silence-in-a-split", {"Silences: none active", "from alertmanager-2"});
         row("ill-pager", {": failed ", "duplicate"});
