@@ -38,7 +38,7 @@ std::vector<lab::LintFinding> unreadableFiles(const WrittenNode& node, const lab
         const auto before = given.files.find(path.toStdString());
         if (before != given.files.end() && before->second == text.toStdString())
             continue;
-        const auto findings = findingsOf({.kind = node.kind,
+        const auto findings = app::findingsOf({.kind = node.kind,
             .path = path,
             .isMain = flag(u"config.file") == path,
             .text = text,
