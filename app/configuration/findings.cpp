@@ -75,7 +75,7 @@ void findWord(Finding& finding, const QString& line)
 }
 
 /// An error may be several lines, of which each names its place: "  line 5: …", "FILE: 7:3: …".
-QList<Finding> findingsOf(const Error& error, const QStringList& lines)
+QList<Finding> findingsOfError(const Error& error, const QStringList& lines)
 {
     static const QRegularExpression placed(QStringLiteral("^(?:yaml: )?(?:line )?(\\d+)(?::(\\d+))?: (.*)$"));
     QList<Finding> findings;
@@ -170,7 +170,7 @@ QList<Finding> findingsOf(const FileToJudge& file)
         return {};
     const auto lines = file.text.split(u'\n');
     const auto status = read(file);
-    auto findings = status ? QList<Finding>{} : findingsOf(status.error(), lines);
+    auto findings = status ? QList<Finding>{} : findingsOfError(status.error(), lines);
     for (auto& finding : findings)
         findKey(finding, file, lines);
     if (!file.nodes.isEmpty())
