@@ -281,9 +281,25 @@ private Q_SLOTS:
             },
             "app-1: stopped by you\n"
             "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing\n"
-            "am-1: group waits 2 s | am-2 does not answer | notifies pager | log entry for am-2 is lost at the cut\n"
+            "am-1: group waits 2 s | am-2 does not answer | notifies pager\n"
             "am-1 – am-2: cut by you\n"
-            "am-2: group waits 2 s | am-1 does not answer | notifies pager | log entry for am-1 is lost at the cut\n"
+            "am-2: group waits 2 s | am-1 does not answer | notifies pager\n"
+            "pager: firing from am-1 | duplicate from am-2");
+        row(
+            "a cut that nobody has noticed yet",
+            [](Told& told) {
+                told.act("stop", "app-1");
+                told.runsUntil(halab::kind::groupCreated, "am-1");
+                told.runs(1800ms);
+                told.link(true);
+                told.runs(3600ms);
+            },
+            "app-1: stopped by you\n"
+            "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing\n"
+            "am-1: group waits 2 s | notifies pager | log entry for am-2 is lost at the cut\n"
+            "am-1 – am-2: cut by you\n"
+            "am-2: group waits 2 s | waits for position 0: 3 s | notifies pager: no entry in its log | "
+            "log entry for am-1 is lost at the cut\n"
             "pager: firing from am-1 | duplicate from am-2");
         row(
             "two groups",
