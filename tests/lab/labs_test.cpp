@@ -274,7 +274,7 @@ private Q_SLOTS:
         // alertmanager-1 has started anew, and finds again and again that its peer has told of the apps before.
         QTest::newRow("sent") << "tell-every-one" << 7 << "alertmanager-1" << "sent 1 notification";
         QTest::newRow("not sent") << "tell-every-one" << 7 << "alertmanager-2" << "stays quiet";
-        QTest::newRow("received") << "tell-every-one" << 7 << "webhook" << "received 1";
+        QTest::newRow("received, one for each app") << "tell-every-one" << 7 << "webhook" << "received 3";
         QTest::newRow("sent, and corrected by a peer") << "ghost" << 2 << "alertmanager-3" << "sent 1 notification";
     }
 
