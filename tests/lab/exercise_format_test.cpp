@@ -24,7 +24,7 @@ private Q_SLOTS:
 
     void aLabOrANodeSaysWhichReleaseItIsLike()
     {
-        auto text = lt::smallLab();
+        auto text = lt::with(lt::smallLab(), "halab: 1", "halab: 2");
         text.replace(text.find("topology:"), 9, "like: {alertmanager: \"0.33\", prometheus: \"3.5\"}\ntopology:");
         text.replace(text.find("    spare: {kind: receiver}"), 27,
             "    spare: {kind: receiver}\n    new: {kind: alertmanager}\n    old: {kind: alertmanager, like: \"0.28\"}\n"
