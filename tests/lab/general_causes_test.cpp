@@ -19,6 +19,7 @@ class GeneralCausesTest : public QObject {
 id: causes
 title: Causes
 runtimes: [simulated]
+timings: {only: {}}
 topology:
   nodes:
     am:
@@ -32,7 +33,7 @@ steps:
   - id: fire
     title: Fire
     text: Fire an alert.
-    kind: do
+    kind: observe
     anchor: {kind: alert.received}
     solve: [)" +
             solution + R"(]
