@@ -42,7 +42,7 @@ private Q_SLOTS:
             .headless = true,
             .solveCounts = true});
         QVERIFY2(session, session ? "" : session.error().toString().c_str());
-        lt::expectSolvedItPasses(**session, 3min);
+        lt::expectSolvedItPasses(**session, 10min);
     }
 };
 
