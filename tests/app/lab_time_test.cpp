@@ -23,8 +23,8 @@ private Q_SLOTS:
     void aSilenceSaysHowLongItLasts()
     {
         const auto lab = test::sampleSnapshot();
-        const auto silences = json::parse(R"([{"status":{"state":"active"},"endsAt":")" +
-            formatRfc3339Milli(lab->now + std::chrono::milliseconds{7'195'050}) + "\"}]");
+        const auto silences = json::parse("[{\"status\":{\"state\":\"active\"},\"endsAt\":\"" +
+            formatRfc3339Milli(lab->now + std::chrono::milliseconds{7195050}) + "\"}]");
         QVERIFY(silences.has_value());
         QCOMPARE(silenceCards(*silences, *lab).front().rows.back().right, QStringLiteral("2:01:48.9 (in 2 h)"));
     }

@@ -67,9 +67,10 @@ private Q_SLOTS:
     void theListSaysWhatItCounts()
     {
         QFETCH(const QString, lastGroup);
-        const auto list = json::parse(R"([{"status":"firing","groupKey":"a"},{"status":"resolved","groupKey":"a"},)"
-                                      R"({"status":"firing","groupKey":")" +
-            lastGroup.toStdString() + "\"}]");
+        const auto list =
+            json::parse("[{\"status\":\"firing\",\"groupKey\":\"a\"},{\"status\":\"resolved\",\"groupKey\":\"a\"},"
+                        "{\"status\":\"firing\",\"groupKey\":\"" +
+                lastGroup.toStdString() + "\"}]");
         QVERIFY(list.has_value());
         const auto cards = notificationCards(*list, *test::sampleSnapshot());
         QCOMPARE(cards.front().title, QStringLiteral("3 notifications in this list"));
