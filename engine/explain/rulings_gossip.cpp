@@ -41,7 +41,7 @@ std::optional<Lost> lostEntry(const Repeat& repeat)
     const bool isHeldUp = repeat.cluster.badLink(first.member, second.member, first.at, looked) != nullptr ||
         repeat.cluster.wasDown(first.member, looked);
     if (first.failure || first.at + (isHeldUp && second.looked ? Duration{} : gossipTime(second)) >= looked ||
-        (came && *came <= looked))
+        (came && (second.looked ? *came < looked : *came <= looked)))
         return std::nullopt;
     return Lost{.turns = turns, .wait = std::move(wait), .late = looked - first.at};
 }

@@ -116,7 +116,7 @@ Ruling shortTurn(const Repeat& repeat)
     if (repeat.cluster.wasStarted(second.member, first.at, *second.flushed))
         return no(); // whatever had come before that
     const auto wait = waitOf(turns, arrived);
-    if (came && (second.looked ? *came <= wait.looked : *came + slack < wait.looked))
+    if (came && (second.looked ? *came < wait.looked : *came + slack < wait.looked))
         return no(filled(
             Words::tr("The log entry of %1 had arrived when %2 checked"), {memberWords(first.member), second.member}));
     if (!came && !first.failure && wait.looked > first.at + gossipTime(second))

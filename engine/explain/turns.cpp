@@ -68,7 +68,9 @@ bool knewOfTheEarlier(const Repeat& repeat)
     const auto& again = repeat.again;
     const auto looked = again.looked.value_or(again.at);
     const auto came = entryArrived(repeat.history, repeat.before, again.member);
-    return came && *came <= looked && !repeat.cluster.wasStarted(again.member, *came, looked);
+    // A member that goes on after a pause looks first, and reads what has come in the same moment.
+    return came && (*came < looked || (*came == looked && isOneMember(repeat))) &&
+        !repeat.cluster.wasStarted(again.member, *came, looked);
 }
 
 std::optional<Time> entryArrived(const GroupHistory& history, const Message& message, const std::string& member)

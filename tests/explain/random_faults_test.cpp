@@ -6,7 +6,9 @@
 #include "host/random.h"
 #include "support/registry.h"
 
+#include <functional>
 #include <map>
+#include <set>
 
 using namespace halab;
 using namespace std::chrono_literals;
@@ -20,7 +22,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("seed");
         const int first = std::max(1, qEnvironmentVariableIntValue("HALAB_SEED"));
-        const int seeds = qEnvironmentVariableIsSet("HALAB_SEEDS") ? qEnvironmentVariableIntValue("HALAB_SEEDS") : 20;
+        const int seeds = qEnvironmentVariableIsSet("HALAB_SEEDS") ? qEnvironmentVariableIntValue("HALAB_SEEDS") : 30;
         for (int seed = first; seed < first + seeds; ++seed)
             QTest::addRow("seed %d", seed) << seed;
     }
@@ -42,8 +44,6 @@ private Q_SLOTS:
                 ++m_causes[story.explanations[i].cause];
                 const auto closeUp = account.closeUp(story, i);
                 const auto objection = test::Witness(lab.events, closeUp).objection();
-                if (qEnvironmentVariable("SHOW").toStdString() == story.explanations[i].cause) // DEBUG
-                    printf("%s\n", test::pageOf(account, story, i).c_str()); // DEBUG
                 QVERIFY2(objection.empty(), (objection + "\n" + test::pageOf(account, story, i)).c_str());
             }
     }

@@ -78,6 +78,15 @@ private Q_SLOTS:
             lab.setPager("answer.delay", "1s").pass(2s).act("stop", "app").await(kind::notificationReceived, "pager");
             lab.act("pause", "am-1").pass(5s);
         });
+        row("a look right after a pause", "gossip-lost", "am-1 was suspended in that time", "network", [](Played& lab) {
+            lab.act("stop", "app")
+                .pass(15s)
+                .act("pause", "am-1")
+                .act("start", "app")
+                .pass(22s)
+                .act("resume", "am-1")
+                .pass(10s);
+        });
         row("both disks lost", "forgotten", "Keep --storage.path", "saves its notification log", [](Played& lab) {
             lab.act("stop", "app").pass(15s).act("kill", "am-1").act("kill", "am-2").pass(1s);
             lab.act("wipe", "am-1").act("wipe", "am-2").act("start", "am-1").act("start", "am-2").pass(30s);
