@@ -19,17 +19,20 @@
   for: 20s
   not: [c5, c6]
 - step: mend
-  name: a second “firing” arrives after the shop has been started
+  name: a reload during the last outage's “resolved” leads to a second “firing”, after the shop is back
   do:
     - config.set: {node: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.routes, value: "[]"}
     - reload: alertmanager-1
-    - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.routes, value: "[]"}
-    - reload: alertmanager-2
     - stop: shop
     - wait: 15s
     - start: shop
+    - wait: 17500ms # the two Alertmanagers then flush out of step
+    - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.routes, value: "[]"}
+    - reload: alertmanager-2
     - wait: 2s
-    - alert.post: {at: alertmanager-1, labels: {alertname: Late, instance: "shop:8080"}, lasts: 5s}
-  for: 12s
+    - stop: shop
+    - wait: 15s
+    - start: shop
+  for: 15s
   not: [c5]
   says: “firing” 2× instead of once
