@@ -190,8 +190,10 @@ void MomentTable::fitColumns()
     setColumnWidth(MomentModel::What, std::max(std::min(columnWidth(MomentModel::What), room - how), least));
     setColumnWidth(MomentModel::How,
         std::max(room - columnWidth(MomentModel::What), std::min(columnWidth(MomentModel::How), least)));
+    constexpr int padding = 6;
     for (int row = 0; row < m_model->rowCount(); ++row)
-        setRowHeight(row, std::max(sizeHintForRow(row), verticalHeader()->defaultSectionSize()));
+        setRowHeight(row, std::max(sizeHintForRow(row) + padding, verticalHeader()->defaultSectionSize()));
+    scrollTo(currentIndex());
 }
 
 void MomentTable::resizeEvent(QResizeEvent* event)

@@ -134,6 +134,7 @@ QFrame* StoryPage::makeTopBar()
     row->addWidget(m_back);
     row->addSpacing(4);
     row->addWidget(m_title);
+    row->addSpacing(12);
     row->addWidget(makeChoice(), 2);
     row->addWidget(m_copy);
     row->addWidget(m_theme);

@@ -232,12 +232,14 @@ void StoryPicture::placeMarks(const StorySizes& sizes, Time from, Time until)
         const qreal x = m_axis.xOf(message.at);
         if (message.isOnlyKept || message.at < from || message.at > until || x < sizes.left || x > sizes.right)
             continue;
-        m_ways.push_back({.line = {x, m_lanes[std::size_t(laneOf(message.member))].y, x, receiverY},
+        const bool isAtOnce = !m_ways.empty() && m_ways.back().line.x1() == x;
+        const qreal end = isAtOnce ? m_ways.back().line.x2() + sizes.mark * 1.6 : x; // beside the other one
+        m_ways.push_back({.line = {x, m_lanes[std::size_t(laneOf(message.member))].y, end, receiverY},
             .isEntry = false,
             .isResolved = message.isOver});
-        m_taken.emplace_back(x - sizes.mark / 2, receiverY - sizes.mark / 2, sizes.mark, sizes.mark);
+        m_taken.emplace_back(end - sizes.mark / 2, receiverY - sizes.mark / 2, sizes.mark, sizes.mark);
         const auto word = QString::fromStdString(explain::ordinalWords(std::size_t(number)));
-        label(sizes, {x, receiverY},
+        label(sizes, {end, receiverY},
             {.text = StoryText::tr("%1 notification").arg(word), .meaning = QStringLiteral("notification")}, true);
     }
     for (std::size_t i = 0; i < m_story.moments.size(); ++i) {
@@ -270,6 +272,12 @@ void StoryPicture::label(const StorySizes& sizes, const QPointF& at, StoryLabel 
     const QFontMetricsF metrics(sizes.font);
     const qreal width = metrics.horizontalAdvance(label.text), height = metrics.height();
     const qreal away = sizes.bar / 2 + 4;
+    const QRectF around(at.x() - 1, at.y() - away - 1, 2, 2 * away + 2);
+    const auto isTheSame = [&](const StoryLabel& other) {
+        return other.text == label.text && other.box.intersects(around);
+    };
+    if (std::ranges::any_of(m_labels, isTheSame))
+        return; // two groups did the same at once
     for (const bool below : {isBelow, !isBelow}) {
         const qreal y = below ? at.y() + away : at.y() - away - height;
         // In the middle if it can be; else beside.

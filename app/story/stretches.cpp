@@ -17,6 +17,8 @@ namespace {
 using explain::Moment;
 using explain::What;
 
+constexpr Duration shortest = std::chrono::milliseconds{100}; ///< less is no wait
+
 struct StretchText {
     Q_DECLARE_TR_FUNCTIONS(Story)
 };
@@ -72,7 +74,7 @@ private:
         const auto& now = m_members[moment.member];
         const auto position = m_positions.find(moment.member);
         const bool isFirst = position != m_positions.end() && position->second == 0;
-        if (!isFirst && !now.looked && now.flushed && until - *now.flushed > std::chrono::milliseconds{100})
+        if (!isFirst && !now.looked && now.flushed && until - *now.flushed > shortest)
             addWait(moment, *now.flushed, until);
     }
 
@@ -103,9 +105,10 @@ private:
         switch (moment.kind) {
         case What::Flushed:
             endRetries(moment, moment.at);
-            add(moment, moment.at - took, moment.at, Stretch::Doing::Gathers,
-                StretchText::tr("collects alerts for %1").arg(spanOf(moment.at - took, moment.at)),
-                spanOf(moment.at - took, moment.at));
+            if (took >= shortest)
+                add(moment, moment.at - took, moment.at, Stretch::Doing::Gathers,
+                    StretchText::tr("collects alerts for %1").arg(spanOf(moment.at - took, moment.at)),
+                    spanOf(moment.at - took, moment.at));
             now = {.flushed = moment.at, .looked = {}, .failing = {}, .wait = {}};
             break;
         case What::Waited: // it begins here

@@ -9,6 +9,7 @@
 #include "explain/played.h"
 #include "explain/words.h"
 #include "host/vocabulary.h"
+#include "pages/answer_cards.h"
 #include "story/moment_table.h"
 #include "story/story_lanes.h"
 #include "story/story_page.h"
@@ -335,6 +336,27 @@ private Q_SLOTS:
                     qPrintable(cell.data().toString()));
             }
         }
+    }
+
+    /// The ghost can be told from the first "firing", and two routes of one alert have one button.
+    static void eachNotificationSaysWhatItMeans()
+    {
+        QStringList items;
+        for (const char* sent : {"a firing", "b firing", "a resolved", "b resolved", "a firing"})
+            items << QStringLiteral(
+                "{'receiver':'team','groupKey':'%1','status':'%2','alerts':[{'labels':{'alertname':'Ghost'}}]}")
+                         .arg(QLatin1StringView(sent, 1), QLatin1StringView(sent + 2));
+        const auto list = json::parse("[" + items.join(u',').replace(u'\'', u'"').toStdString() + "]");
+        QVERIFY(list);
+        QStringList said;
+        for (const auto& card : notificationCards(*list, {}).mid(1)) { // below the count
+            said.prepend(card.title);
+            for (const auto& action : card.actions)
+                said.front() += QStringLiteral(": ") + action.label;
+        }
+        QCOMPARE(said,
+            QStringList({"Ghost is firing", "Ghost is still firing", "Ghost is resolved", "Ghost is still resolved",
+                "Ghost is firing again: 5 notifications. Why?"}));
     }
 
     void pictures_data()
