@@ -67,10 +67,12 @@ private Q_SLOTS:
     void theListSaysWhatItCounts()
     {
         QFETCH(const QString, lastGroup);
-        const auto list =
-            json::parse("[{\"status\":\"firing\",\"groupKey\":\"a\"},{\"status\":\"resolved\",\"groupKey\":\"a\"},"
-                        "{\"status\":\"firing\",\"groupKey\":\"" +
-                lastGroup.toStdString() + "\"}]");
+        const auto about = [](const std::string& group, const std::string& status) {
+            return "{\"status\":\"" + status + "\",\"groupKey\":\"" + group +
+                "\",\"alerts\":[{\"labels\":{\"alertname\":\"" + group + "\"}}]}";
+        };
+        const auto list = json::parse("[" + about("a", "firing") + "," + about("a", "resolved") + "," +
+            about(lastGroup.toStdString(), "firing") + "]");
         QVERIFY(list.has_value());
         const auto cards = notificationCards(*list, *test::sampleSnapshot());
         QCOMPARE(cards.front().title, QStringLiteral("3 notifications in this list"));
