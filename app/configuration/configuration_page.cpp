@@ -209,11 +209,15 @@ QList<Finding> ConfigurationPage::allFindings(Kept& kept, const Draft::File& fil
         const auto changed = differenceOf(file.written, file.given).changed;
         findings.removeIf([&](const Finding& one) { return !one.isError && !changed.contains(one.line); });
     }
+    if (std::ranges::any_of(own, &Finding::isError))
+        return findings; // first the file has to be one that loads
     for (const auto& one : m_linted.value({QString::fromStdString(m_node.name), file.path}))
         if (std::ranges::find(own, one.line, &Finding::line) == own.end()) { // it would say the same once more
             findings << one;
-            if (m_isExercise)
+            if (m_isExercise) {
                 findings.back().repair.reset(); // a click would learn nothing
+                findings.back().isError = false; // red is for what keeps the file from loading
+            }
             if (!m_hasAdvice)
                 findings.back().help.clear();
         }

@@ -139,7 +139,8 @@ void FlagRow::setNote(const QString& note)
 {
     m_note->setText(shownLine(note));
     m_note->setVisible(!note.isEmpty());
-    setLook(m_value, "state", flag().refusal.isEmpty() ? QString() : QStringLiteral("wrong"));
+    setLook(
+        m_nameField ? m_nameField : m_value, "state", flag().refusal.isEmpty() ? QString() : QStringLiteral("wrong"));
 }
 
 void FlagRow::arrange(int width)

@@ -196,6 +196,10 @@ void InspectorPanel::setNode(const QString& node)
 {
     if (node == m_node)
         return;
+    if (showsApp()) { // its only page was nobody's choice, so the next node does not begin with it
+        const QSignalBlocker quiet(m_tabs);
+        m_tabs->setTabs({});
+    }
     m_node = node;
     showSubject();
 }
@@ -239,7 +243,10 @@ void InspectorPanel::showHeader()
     const auto* node = view();
     if (!node)
         return; // a guest that has gone
-    m_head->showNode(*node, *subject(), m_past != nullptr);
+    auto shown = *node;
+    if (m_page && m_page->entry->isEditor)
+        shown.addressNote.clear(); // it would take a line from the file
+    m_head->showNode(shown, *subject(), m_past != nullptr);
     const auto& guide = m_snapshot->guide;
     const auto text = guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size())
         ? QString::fromStdString(guide.steps[std::size_t(guide.currentStep)].text)

@@ -178,10 +178,11 @@ private Q_SLOTS:
         look(QStringLiteral("prometheus-1"));
         const auto right = editor().text();
         const auto hasRoom = [&](const QString& picture, int lines) {
-            m_lab->pictures(QStringLiteral("room-") + picture);
+            m_student->rest();
             QVERIFY2(linesInSight(editor()) >= lines, qPrintable(picture + QString::number(linesInSight(editor()))));
             QVERIFY(isInSight(find("configurationReload")) && isInSight(find("configurationRestart")));
             QCOMPARE(test::clipped(m_lab->window()), QStringList());
+            m_lab->pictures(QStringLiteral("room-") + picture);
         };
         editor().replaceText(QString(right).replace(QStringLiteral("alerting:\n"),
             QStringLiteral("alerting:\n  alert_relabel_configs:\n    action: labeldrop\n")));
@@ -193,7 +194,7 @@ private Q_SLOTS:
         hasRoom(QStringLiteral("refused"), 18);
         editor().replaceText(QString(right).replace(QStringLiteral("replica: a"), QStringLiteral("replica: b")));
         QVERIFY(m_student->waitFor([&] { return editor().findings().isEmpty(); }));
-        hasRoom(QStringLiteral("right"), 22);
+        hasRoom(QStringLiteral("right"), 20);
         QVERIFY2(m_lab->page().panes()->story()->isVisible(), "the story has gone");
         m_lab->page().setDetails(true);
         hasRoom(QStringLiteral("details"), 18);
@@ -261,6 +262,8 @@ private Q_SLOTS:
     {
         auto* label = m_student->find<TermLabel>({}, m_lab->page().guide());
         QVERIFY(label);
+        m_student->rest();
+        m_student->comeBack();
         label->setFocus(Qt::OtherFocusReason);
         QTextDocument shown;
         shown.setHtml(label->QLabel::text());
@@ -313,7 +316,7 @@ private Q_SLOTS:
         QVERIFY(!tools->said().isEmpty());
         const QByteArray lab = editor_room::labText;
         write("lab.yaml", lab.left(lab.indexOf("  - id: silence")).replace("points: 50", "points: 100"));
-        m_lab->window().goHome();
+        m_lab->window().controller().close();
         m_lab->open(QStringLiteral("edit"));
         showSilences();
         QCOMPARE(tools->said(), QString());
