@@ -17,6 +17,7 @@
 #include <QPainterPathStroker>
 
 #include <algorithm>
+#include <cmath>
 #include <tuple>
 #include <utility>
 
@@ -416,6 +417,8 @@ void TopologyView::moveSelection(const QPointF& direction)
     if (!m_cards.contains(selected))
         return select(QString::fromStdString(m_snapshot->nodes.front().name));
     const QPointF origin = m_cards.value(selected).center();
+    // Sideways the next column comes first, however high its cards are.
+    const qreal detour = direction.x() != 0 && !needsRing(m_snapshot->nodes) ? 0.25 : 2;
     QString best;
     qreal bestCost = 0;
     for (auto card = m_cards.cbegin(); card != m_cards.cend(); ++card) {
@@ -424,7 +427,7 @@ void TopologyView::moveSelection(const QPointF& direction)
         if (card.key() == selected || along <= 1)
             continue;
         const qreal across = std::abs(delta.x() * direction.y() - delta.y() * direction.x());
-        const qreal cost = along + 2 * across;
+        const qreal cost = std::round(along + detour * across);
         if (best.isEmpty() || cost < bestCost) {
             best = card.key();
             bestCost = cost;
