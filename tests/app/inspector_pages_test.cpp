@@ -112,7 +112,7 @@ private Q_SLOTS:
         QVERIFY(silences);
         const auto rows = silenceCards(*silences, *lab).front().rows;
         QCOMPARE(rows[2].right, QStringLiteral("01:02.5"));
-        QCOMPARE(rows[3].right, QStringLiteral("120:00.0"));
+        QCOMPARE(rows[3].right, QStringLiteral("2:00:00.0 (in 1 h 58 min)"));
         const auto date = QDateTime::fromString(QStringLiteral("2026-01-01T00:01:02Z"), Qt::ISODate).toLocalTime();
         QVERIFY2(rows[2].tip.contains(date.toString(QStringLiteral("HH:mm:ss"))), qPrintable(rows[2].tip));
 
