@@ -189,8 +189,9 @@ void StepStory::refresh()
 void StepStory::refreshHead()
 {
     const auto timeOf = [this](Time at) { return m_snapshot ? labTime(at, m_snapshot->startedAt) : QString(); };
-    const auto note = isHeld() ? tr("stopped at %1 until you answer the question").arg(timeOf(m_heldAt))
-                               : tr("main events only · scroll left for earlier steps");
+    const bool isAsked = isHeld() && m_read < 0; // who reads a finished step does not see the question yet
+    const auto note = isAsked ? tr("stopped at %1 until you answer the question").arg(timeOf(m_heldAt))
+                              : tr("main events only · scroll left for earlier steps");
     if (m_note->text() != note)
         m_note->setText(note);
     const auto time = m_snapshot ? timeOf(m_snapshot->now) : QString();

@@ -124,7 +124,7 @@ private:
     /// Up to the next thing. The label of a mark may lie on the state in which its node is, and on a flush's stem.
     void labelBeside(PlacedBlock& one, const Line& line) const
     {
-        const qreal left = one.box.right() + 2;
+        const qreal left = one.box.right() + 3;
         qreal right = m_scale.right + m_sizes.margin();
         const bool isMark = one.shape == Shape::Mark;
         const lab::StoryBlock* ground = nullptr;

@@ -8,6 +8,7 @@
 #include "sequence/step_story_view.h"
 #include "support/registry.h"
 #include "theme/theme.h"
+#include "widgets/elided_label.h"
 
 #include <QAccessible>
 #include <QLabel>
@@ -321,6 +322,17 @@ private Q_SLOTS:
         static_cast<QWidget&>(story).show();
         QVERIFY(!story.isHeld());
         QVERIFY(shown.texts().contains(QStringLiteral("00:30.0, alertmanager-1, killed by you")));
+    }
+
+    void speaksOfAQuestionOnlyWhenItIsInSight()
+    {
+        ShownStory shown;
+        const auto* note = shown.story.findChild<ElidedLabel*>();
+        shown.story.show(storySnapshot(25s, true));
+        shown.story.read(1);
+        QVERIFY2(!note->text().contains(QStringLiteral("question")), qPrintable(note->text()));
+        shown.story.read(-1);
+        QCOMPARE(note->text(), QStringLiteral("stopped at 00:25.0 until you answer the question"));
     }
 
     /// What came of a step can be read until the student goes on, also when the next one has begun.
