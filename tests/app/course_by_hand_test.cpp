@@ -219,7 +219,7 @@ private:
             QMenu* menu = nullptr;
             const auto isThere = [&] {
                 menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-                return menu && std::any_of(menu->actions().begin(), menu->actions().end(), [&](const QAction* action) {
+                return menu && std::ranges::any_of(menu->actions(), [&](const QAction* action) {
                     return action->text().section(u'\t', 0, 0).remove(u'&') == text;
                 });
             };
