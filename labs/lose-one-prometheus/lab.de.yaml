@@ -25,8 +25,8 @@ texts:
     de: Der Alarm ist firing. Prometheus schickt ihn an jeden Alertmanager, der läuft.
   - en: "{{from}} has notified the webhook. Watch the other Alertmanager."
     de: "{{from}} hat den Webhook benachrichtigt. Beobachte den anderen Alertmanager."
-  - en: "{{not-sender}} has decided to send nothing."
-    de: "{{not-sender}} hat entschieden, nichts zu schicken."
+  - en: "{{not-sender}} sends nothing."
+    de: "{{not-sender}} schickt nichts."
   - en: Predict
     de: Vorhersagen
   - en: |-

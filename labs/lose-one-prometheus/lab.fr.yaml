@@ -25,8 +25,8 @@ texts:
     fr: L'alerte est firing. Prometheus l'envoie à chaque Alertmanager qui tourne.
   - en: "{{from}} has notified the webhook. Watch the other Alertmanager."
     fr: "{{from}} a notifié le webhook. Observez l'autre Alertmanager."
-  - en: "{{not-sender}} has decided to send nothing."
-    fr: "{{not-sender}} a décidé de ne rien envoyer."
+  - en: "{{not-sender}} sends nothing."
+    fr: "{{not-sender}} ne notifie pas."
   - en: Predict
     fr: Prédire
   - en: |-

@@ -99,7 +99,7 @@ narration:
     say: "{{from}} has notified the webhook. Watch the other Alertmanager."
   - on: {kind: decision, reason: deduplicated}
     once: false
-    say: "{{not-sender}} has decided to send nothing."
+    say: "{{not-sender}} sends nothing."
 
 steps:
   - id: predict
