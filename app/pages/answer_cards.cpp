@@ -286,7 +286,8 @@ QList<Card> notificationCards(const json::Value& notifications, const lab::Snaps
     const auto groupOf = [&](const json::Value& notification) {
         const auto receiver = textOf(notification["receiver"]) + u'\n';
         const auto group = receiver + textOf(notification["groupKey"]);
-        const auto alert = receiver + labelsText(notification["alerts"].at(0)["labels"], {});
+        const auto& alerts = notification["alerts"];
+        const auto alert = alerts.size() == 0 ? group : receiver + labelsText(alerts.at(0)["labels"], {});
         if (!sameAs.contains(group))
             sameAs[group] = sameAs.value(alert, group);
         if (!sameAs.contains(alert))
