@@ -207,7 +207,7 @@ private Q_SLOTS:
         QVERIFY2(reaches(QStringLiteral("alertmanager-1 is notifying")), qPrintable(text()));
         QVERIFY2(reaches(QStringLiteral("alertmanager-1 has notified")), qPrintable(text()));
         // The other one's decision comes before the check is decided: a second notification could still arrive.
-        QVERIFY2(reaches(QStringLiteral("alertmanager-2 has decided")), qPrintable(text()));
+        QVERIFY2(reaches(QStringLiteral("alertmanager-2 sends nothing")), qPrintable(text()));
         QVERIFY2(reaches(QStringLiteral("Exactly one notification")), qPrintable(text()));
         QCOMPARE(presenter.moments().shown()->step, 1);
         QVERIFY2(reaches(QStringLiteral("Both Alertmanagers had the alert")), qPrintable(text()));
