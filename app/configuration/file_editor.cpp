@@ -186,7 +186,7 @@ void FileEditor::arrangeNotes()
     viewport()->update();
     m_gutter->update();
     if (isOffering()) // the line that is written may stand lower now
-        offer();
+        FileEditor::offer();
 }
 
 void FileEditor::placeNotes()

@@ -124,9 +124,8 @@ std::vector<PageEntry> makePages()
             .about = PageText::tr("The notifications that have arrived here"),
             .of = {Receiver},
             .events = {kind::notificationReceived},
-            .make =
-                answers("/api/notifications", notificationCards,
-                    PageText::tr("No notifications have arrived since this node started."))},
+            .make = answers("/api/notifications", notificationCards,
+                PageText::tr("No notifications have arrived since this node started."))},
         {.id = QStringLiteral("expression"),
             .title = PageText::tr("Expression"),
             .about = PageText::tr("Query it with PromQL"),

@@ -6,6 +6,7 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <utility>
@@ -40,8 +41,9 @@ public:
     {
         for (const auto& moment : story.moments)
             take(moment);
-        for (auto moment = story.moments.rbegin(); moment != story.moments.rend(); ++moment)
-            endRetries(*moment, moment->at); // that go on
+        std::for_each(story.moments.rbegin(), story.moments.rend(), [this](const Moment& moment) {
+            endRetries(moment, moment.at); // that go on
+        });
     }
 
     std::vector<Stretch> stretches;
