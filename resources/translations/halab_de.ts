@@ -189,6 +189,42 @@
         <source>gossip</source>
         <translation>Gossip</translation>
     </message>
+    <message>
+        <source>%1 notifications in this list</source>
+        <translation>%1 Benachrichtigungen in dieser Liste</translation>
+    </message>
+    <message>
+        <source>%1 firing, %2 resolved. A restart of this node empties the list.</source>
+        <translation>%1 firing, %2 resolved. Ein Neustart dieses Knotens leert die Liste.</translation>
+    </message>
+    <message>
+        <source>(in %1)</source>
+        <translation>(in %1)</translation>
+    </message>
+    <message>
+        <source>%1 is still resolved</source>
+        <translation>%1 ist weiterhin resolved</translation>
+    </message>
+    <message>
+        <source>%1 is resolved</source>
+        <translation>%1 ist resolved</translation>
+    </message>
+    <message>
+        <source>%1 is firing again</source>
+        <translation>%1 feuert wieder</translation>
+    </message>
+    <message>
+        <source>%1 is still firing</source>
+        <translation>%1 feuert weiterhin</translation>
+    </message>
+    <message>
+        <source>%1 is firing</source>
+        <translation>%1 feuert</translation>
+    </message>
+    <message>
+        <source>%1 about this alert. Why?</source>
+        <translation>%1 zu diesem Alarm. Warum?</translation>
+    </message>
 </context>
 <context>
     <name>AnswerTexts</name>
@@ -748,6 +784,21 @@
     <message>
         <source>%1 is the gossip port. Alerts sent to it are lost.</source>
         <translation>%1 ist der Gossip-Port. Alarme, die dorthin gehen, sind verloren.</translation>
+    </message>
+</context>
+<context>
+    <name>FlagRefusal</name>
+    <message>
+        <source>One row holds two flags. Click “+ Flag” to give each flag its own row.</source>
+        <translation>In einer Zeile stehen zwei Flags. Klick auf „+ Flag“ und gib jedem Flag eine eigene Zeile.</translation>
+    </message>
+    <message>
+        <source>--%1 has a value in both fields. Delete one of them.</source>
+        <translation>--%1 hat in beiden Feldern einen Wert. Lösch einen davon.</translation>
+    </message>
+    <message>
+        <source>A flag has a value, but no name. Write it as --name=value.</source>
+        <translation>Ein Flag hat einen Wert, aber keinen Namen. Schreib es als --Name=Wert.</translation>
     </message>
 </context>
 <context>
@@ -1625,10 +1676,6 @@
         <translation>Noch keine Einträge. Nach jeder Benachrichtigung fügt der Absender einen Eintrag hinzu und teilt ihn mit seinen Peers.</translation>
     </message>
     <message>
-        <source>No notifications have arrived yet.</source>
-        <translation>Noch keine Benachrichtigungen angekommen.</translation>
-    </message>
-    <message>
         <source>Query it with PromQL</source>
         <translation>Frag ihn mit PromQL ab</translation>
     </message>
@@ -1659,6 +1706,10 @@
     <message>
         <source>The configuration that it has loaded</source>
         <translation>Die Konfiguration, die er geladen hat</translation>
+    </message>
+    <message>
+        <source>No notifications have arrived since this node started.</source>
+        <translation>Seit dem Start dieses Knotens ist keine Benachrichtigung angekommen.</translation>
     </message>
 </context>
 <context>
@@ -2146,6 +2197,13 @@
     </message>
 </context>
 <context>
+    <name>Linted</name>
+    <message>
+        <source>%1 cannot load this file. Correct the error first.</source>
+        <translation>%1 kann diese Datei nicht laden. Behebe zuerst den Fehler.</translation>
+    </message>
+</context>
+<context>
     <name>MessageAnimator</name>
     <message>
         <source>silence</source>
@@ -2341,6 +2399,97 @@
     <message>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
+    </message>
+</context>
+<context>
+    <name>PlainSentence</name>
+    <message>
+        <source>A list is expected here. Start each item with a dash and a space.</source>
+        <translation>Hier wird eine Liste erwartet. Beginne jeden Eintrag mit Strich und Leerzeichen.</translation>
+    </message>
+    <message>
+        <source>A list is expected here, not one value. Start each item with a dash and a space.</source>
+        <translation>Hier wird eine Liste erwartet, kein einzelner Wert. Beginne jeden Eintrag mit Strich und Leerzeichen.</translation>
+    </message>
+    <message>
+        <source>Keys are expected here, not a list. Remove the dash or the brackets.</source>
+        <translation>Hier werden Schlüssel erwartet, keine Liste. Entferne den Strich oder die Klammern.</translation>
+    </message>
+    <message>
+        <source>Keys are expected here. Write each as “key: value”, with a space after the colon.</source>
+        <translation>Hier werden Schlüssel erwartet. Schreib jeden als „key: value“, mit Leerzeichen nach dem Doppelpunkt.</translation>
+    </message>
+    <message>
+        <source>One value is expected here, not a list.</source>
+        <translation>Hier wird ein einzelner Wert erwartet, keine Liste.</translation>
+    </message>
+    <message>
+        <source>One value is expected here, not keys. If it contains “: ” or “{”, put it in quotes.</source>
+        <translation>Hier wird ein einzelner Wert erwartet, keine Schlüssel. Enthält er „: “ oder „{“, setz ihn in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>A whole number is expected here.</source>
+        <translation>Hier wird eine ganze Zahl erwartet.</translation>
+    </message>
+    <message>
+        <source>A number is expected here.</source>
+        <translation>Hier wird eine Zahl erwartet.</translation>
+    </message>
+    <message>
+        <source>Write true or false here.</source>
+        <translation>Schreib hier true oder false.</translation>
+    </message>
+    <message>
+        <source>Write a duration as a whole number and a unit: 30s, 5m or 1h30m.</source>
+        <translation>Schreib eine Dauer als ganze Zahl mit Einheit: 30s, 5m oder 1h30m.</translation>
+    </message>
+    <message>
+        <source>There is no key %1 here. Check its spelling and its indentation.</source>
+        <translation>Hier gibt es keinen Schlüssel %1. Prüf Schreibweise und Einrückung.</translation>
+    </message>
+    <message>
+        <source>The key %1 is written twice at the same level. Keep only one.</source>
+        <translation>Der Schlüssel %1 steht zweimal auf derselben Ebene. Behalte nur einen.</translation>
+    </message>
+    <message>
+        <source>Indent with spaces, not with tabs.</source>
+        <translation>Rück mit Leerzeichen ein, nicht mit Tabulatoren.</translation>
+    </message>
+    <message>
+        <source>Indent with spaces, not with tabs. Put a value that starts with @ or % in quotes.</source>
+        <translation>Rück mit Leerzeichen ein, nicht mit Tabulatoren. Setz einen Wert, der mit @ oder % beginnt, in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>A closing %1 or a comma is missing, here or nearby.</source>
+        <translation>Hier oder in der Nähe fehlt ein schließendes %1 oder ein Komma.</translation>
+    </message>
+    <message>
+        <source>A quotation mark is opened, but never closed.</source>
+        <translation>Ein Anführungszeichen wird geöffnet, aber nie geschlossen.</translation>
+    </message>
+    <message>
+        <source>A key here or nearby has no colon and space after it.</source>
+        <translation>Hier oder in der Nähe fehlen nach einem Schlüssel Doppelpunkt und Leerzeichen.</translation>
+    </message>
+    <message>
+        <source>A line here or nearby does not fit the lines above it. Check indentation and dashes.</source>
+        <translation>Eine Zeile hier oder in der Nähe passt nicht zu den Zeilen darüber. Prüf Einrückung und Striche.</translation>
+    </message>
+    <message>
+        <source>No key can start here. Check the indentation, and the colon in the line above.</source>
+        <translation>Hier kann kein Schlüssel beginnen. Prüf die Einrückung und den Doppelpunkt in der Zeile darüber.</translation>
+    </message>
+    <message>
+        <source>No list can start here. Put the dash on a new line.</source>
+        <translation>Hier kann keine Liste beginnen. Setz den Strich in eine neue Zeile.</translation>
+    </message>
+    <message>
+        <source>--%1 is in the list twice. Keep only one row.</source>
+        <translation>--%1 steht zweimal in der Liste. Behalte nur eine Zeile.</translation>
+    </message>
+    <message>
+        <source>%1 needs a value.</source>
+        <translation>%1 braucht einen Wert.</translation>
     </message>
 </context>
 <context>
@@ -2843,6 +2992,18 @@
     </message>
 </context>
 <context>
+    <name>SequenceView</name>
+    <message>
+        <source>%1 apart</source>
+        <translation>Abstand %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>waits for position 0: 3 s</comment>
+        <translation>%1: %2</translation>
+    </message>
+</context>
+<context>
     <name>Shapes</name>
     <message>
         <source>The 0 is its position in the cluster. The Alertmanager at position 0 sends at once.</source>
@@ -2908,14 +3069,6 @@
         <translation>Die Alertmanager haben verschiedene Gossip-Einstellungen. Vergleiche ihre Flags.</translation>
     </message>
     <message>
-        <source>Each one sends it to the other within %1.</source>
-        <translation>Jeder sendet Neues innerhalb von %1 an den anderen.</translation>
-    </message>
-    <message>
-        <source>Each one sends it to %1 others every %2.</source>
-        <translation>Jeder sendet Neues alle %2 an %1 andere.</translation>
-    </message>
-    <message>
         <source>There is only one Alertmanager, so it did not have to spread.</source>
         <translation>Es gibt nur einen Alertmanager, also musste sich nichts verbreiten.</translation>
     </message>
@@ -2967,6 +3120,135 @@
         <source>Alertmanagers that have it</source>
         <translation>Zahl der Alertmanager</translation>
     </message>
+    <message>
+        <source>Each one usually sends it to the other within %1.</source>
+        <translation>Jeder sendet Neues meist innerhalb von %1 an den anderen.</translation>
+    </message>
+    <message>
+        <source>Each one sends it to up to %1 others every %2.</source>
+        <translation>Jeder sendet Neues alle %2 an bis zu %1 andere.</translation>
+    </message>
+</context>
+<context>
+    <name>StateText</name>
+    <message>
+        <source>heartbeat</source>
+        <translation>Heartbeat</translation>
+    </message>
+    <message>
+        <source>reminder</source>
+        <translation>Erinnerung</translation>
+    </message>
+    <message>
+        <source>duplicate</source>
+        <translation>Duplikat</translation>
+    </message>
+    <message>
+        <source>false “resolved”</source>
+        <translation>falsches „resolved“</translation>
+    </message>
+    <message>
+        <source>failed %1×</source>
+        <translation>%1× gescheitert</translation>
+    </message>
+    <message>
+        <source>%1, and %2 more</source>
+        <translation>%1, und %2 weitere</translation>
+    </message>
+    <message>
+        <source>its scrapes of %1</source>
+        <translation>seine Scrapes von %1</translation>
+    </message>
+    <message>
+        <source>%1 by %2</source>
+        <comment>a number of scrapes, and a server</comment>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>Notification log</source>
+        <translation>Benachrichtigungsprotokoll</translation>
+    </message>
+    <message>
+        <source>Silences</source>
+        <translation>Silences</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <comment>a log</comment>
+        <translation>leer</translation>
+    </message>
+    <message>
+        <source>no entry since its start</source>
+        <translation>kein Eintrag seit dem Start</translation>
+    </message>
+    <message>
+        <source>%1 active</source>
+        <comment>silences</comment>
+        <translation>%1 aktiv</translation>
+    </message>
+    <message>
+        <source>none active</source>
+        <comment>silences</comment>
+        <translation>keine aktiv</translation>
+    </message>
+    <message>
+        <source>entry</source>
+        <comment>of a log</comment>
+        <translation>Eintrag</translation>
+    </message>
+    <message>
+        <source>starts later: %1</source>
+        <translation>beginnt später: %1</translation>
+    </message>
+    <message>
+        <source>expired: %1</source>
+        <translation>abgelaufen: %1</translation>
+    </message>
+    <message>
+        <source>from a peer</source>
+        <translation>von einem Peer</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>von %1</translation>
+    </message>
+    <message>
+        <source>written here</source>
+        <translation>hier eingetragen</translation>
+    </message>
+    <message>
+        <source>silence lost</source>
+        <translation>Silence verloren</translation>
+    </message>
+    <message>
+        <source>log entry lost</source>
+        <translation>Protokolleintrag verloren</translation>
+    </message>
+    <message>
+        <source>Notification</source>
+        <translation>Benachrichtigung</translation>
+    </message>
+    <message>
+        <source>and %1 earlier</source>
+        <comment>notifications</comment>
+        <translation>und %1 davor</translation>
+    </message>
+    <message>
+        <source>no heartbeat</source>
+        <translation>kein Heartbeat</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>seit %1</translation>
+    </message>
+    <message>
+        <source>%1: the strip shows %2 successful and %3 failed</source>
+        <translation>%1: Der Streifen zeigt %2 erfolgreiche und %3 gescheiterte</translation>
+    </message>
+    <message>
+        <source>%1 on the way to %2</source>
+        <translation>%1 auf dem Weg zu %2</translation>
+    </message>
 </context>
 <context>
     <name>Story</name>
@@ -3003,10 +3285,6 @@
         <translation>sendet nichts</translation>
     </message>
     <message>
-        <source>log entry: already sent</source>
-        <translation>Log-Eintrag: schon gesendet</translation>
-    </message>
-    <message>
         <source>failed</source>
         <translation>gescheitert</translation>
     </message>
@@ -3033,6 +3311,42 @@
     <message>
         <source>notifies %1, which answers after %2</source>
         <translation>benachrichtigt %1, der nach %2 antwortet</translation>
+    </message>
+    <message>
+        <source>%1: resolved</source>
+        <translation>%1: resolved</translation>
+    </message>
+    <message>
+        <source>%1: firing</source>
+        <translation>%1: firing</translation>
+    </message>
+    <message>
+        <source>log entry arrives</source>
+        <translation>Logeintrag kommt an</translation>
+    </message>
+    <message>
+        <source>not confirmed</source>
+        <translation>nicht bestätigt</translation>
+    </message>
+    <message>
+        <source>loads its configuration</source>
+        <translation>lädt seine Konfiguration</translation>
+    </message>
+    <message>
+        <source>killed</source>
+        <translation>abgeschossen</translation>
+    </message>
+    <message>
+        <source>tries again for %1</source>
+        <translation>versucht es erneut, %1 lang</translation>
+    </message>
+    <message>
+        <source>tries again</source>
+        <translation>versucht es erneut</translation>
+    </message>
+    <message>
+        <source>waits for its turn</source>
+        <translation>wartet, bis er an der Reihe ist</translation>
     </message>
 </context>
 <context>
@@ -3800,10 +4114,6 @@
         <source>stays quiet</source>
         <translation>sendet nichts</translation>
     </message>
-    <message>
-        <source>sent “resolved”</source>
-        <translation>„resolved“ gesendet</translation>
-    </message>
     <message numerus="yes">
         <source>%n older alert|%n older alerts</source>
         <translation>
@@ -3824,10 +4134,6 @@
             <numerusform>%n Alarm pending</numerusform>
             <numerusform>%n Alarme pending</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>received “resolved”</source>
-        <translation>„resolved“ empfangen</translation>
     </message>
     <message numerus="yes">
         <source>received %n</source>
@@ -4007,10 +4313,6 @@
         <translation>{member} antwortet nicht</translation>
     </message>
     <message>
-        <source>group waited %1</source>
-        <translation>Gruppe wartete %1</translation>
-    </message>
-    <message>
         <source>%1 towards %2</source>
         <comment>cut, alertmanager-2</comment>
         <translation>%1 in Richtung %2</translation>
@@ -4042,10 +4344,6 @@
         <source>%1: reminder</source>
         <comment>notifies webhook</comment>
         <translation>%1: Erinnerung</translation>
-    </message>
-    <message>
-        <source>%1, %2 times</source>
-        <translation>%1, %2-mal</translation>
     </message>
     <message>
         <source>evaluation</source>
@@ -4291,10 +4589,6 @@
     <message>
         <source>Freezes the node. Its connections stay open.</source>
         <translation>Friert den Knoten ein. Seine Verbindungen bleiben offen.</translation>
-    </message>
-    <message>
-        <source>Ends the node at once, like a power failure.</source>
-        <translation>Beendet den Knoten sofort, wie ein Stromausfall.</translation>
     </message>
     <message>
         <source>Stops the node and starts it again.</source>
@@ -5753,14 +6047,6 @@
         <translation>seine Benachrichtigung war schon unterwegs, als der Eintrag ankam</translation>
     </message>
     <message>
-        <source>Keep the default of %1, 15s, or use a longer time if your receivers are slow. %2 would then have found the entry at %3 and sent nothing.</source>
-        <translation>Lass %1 bei der Voreinstellung 15s, oder nimm eine längere Zeit, wenn deine Empfänger langsam sind. %2 hätte dann um %3 den Eintrag gefunden und nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>Set %1 to more time than the receiver needs to answer. Here the entry arrived %2 after the flush.</source>
-        <translation>Stell %1 länger ein, als der Empfänger für seine Antwort braucht. Hier kam der Eintrag %2 nach dem Flush an.</translation>
-    </message>
-    <message>
         <source>%1 came because all Alertmanagers had restarted without their notification logs.</source>
         <translation>%1 kam, weil alle Alertmanager ohne ihr Benachrichtigungsprotokoll neu gestartet waren.</translation>
     </message>
@@ -5779,10 +6065,6 @@
     <message>
         <source>%1 came because %2 had restarted without its notification log.</source>
         <translation>%1 kam, weil %2 ohne sein Benachrichtigungsprotokoll neu gestartet war.</translation>
-    </message>
-    <message>
-        <source>It no longer knew what it had sent, and no peer told it in time.</source>
-        <translation>Er wusste nicht mehr, was er gesendet hatte, und kein Peer teilte es ihm rechtzeitig mit.</translation>
     </message>
     <message>
         <source>The two saw each other, in a cluster of %1</source>
@@ -5837,14 +6119,6 @@
         <translation>Finde heraus, was %1 so lange angehalten hat. Häufige Ursachen sind eine verschobene oder gesicherte virtuelle Maschine, ein überlasteter Prozessor und eine Platte, die nicht antwortet.</translation>
     </message>
     <message>
-        <source>%1 is out of date. %2 had flushed the group %3 earlier, when the alerts were still firing. While it waited for its turn, %4 sent “resolved”.</source>
-        <translation>%1 ist überholt. %2 hatte den Flush der Gruppe %3 vorher, als die Alarme noch feuerten. Während er wartete, sendete %4 „resolved“.</translation>
-    </message>
-    <message>
-        <source>This happens when an Alertmanager waits for its turn longer than group_interval.</source>
-        <translation>Das passiert, wenn ein Alertmanager länger als group_interval wartet, bis er an der Reihe ist.</translation>
-    </message>
-    <message>
         <source>Make group_interval longer than the last Alertmanager waits. It waits one --cluster.peer-timeout for each Alertmanager before it.</source>
         <translation>Mach group_interval länger, als der letzte Alertmanager wartet. Er wartet ein --cluster.peer-timeout für jeden Alertmanager vor ihm.</translation>
     </message>
@@ -5859,10 +6133,6 @@
     <message>
         <source>whether both notifications say the same</source>
         <translation>ob beide Benachrichtigungen dasselbe melden</translation>
-    </message>
-    <message>
-        <source>Both notifications say the same</source>
-        <translation>Beide Benachrichtigungen melden dasselbe</translation>
     </message>
     <message>
         <source>reports %1 in the group.</source>
@@ -6129,10 +6399,6 @@
         <translation>Was ankam, steht im Log von %1. Ein Empfänger sollte eine Benachrichtigung zuerst annehmen und danach bearbeiten.</translation>
     </message>
     <message>
-        <source>%1 could not be reached at first: %2 (%3).</source>
-        <translation>%1 war zuerst nicht erreichbar: %2 (%3).</translation>
-    </message>
-    <message>
         <source>%1 may have received %2, because Alertmanager tried again: %3.</source>
         <translation>%1 hat vielleicht %2 erhalten, denn Alertmanager hat es mehrmals versucht: %3.</translation>
     </message>
@@ -6189,10 +6455,6 @@
         <translation>%1 hatte es erfahren und „resolved“ gesendet. Alertmanager teilen einander mit, was sie gesendet haben, aber nicht, welche Alarme sie erhalten haben.</translation>
     </message>
     <message>
-        <source>Every Prometheus must send its alerts to all Alertmanagers. List each of them under alerting.alertmanagers, without a load balancer in between.</source>
-        <translation>Jeder Prometheus muss seine Alarme an alle Alertmanager senden. Trage jeden einzeln unter alerting.alertmanagers ein, ohne Load Balancer dazwischen.</translation>
-    </message>
-    <message>
         <source>reports %1 firing again after “resolved”.</source>
         <translation>meldet nach „resolved“ wieder %1.</translation>
     </message>
@@ -6211,10 +6473,6 @@
     <message>
         <source>%1 came because the log entry of %2 had not reached %3 when %3 checked, %4 later.</source>
         <translation>%1 kam, weil der Logeintrag von %2 noch nicht bei %3 war, als %3 %4 später nachsah.</translation>
-    </message>
-    <message>
-        <source>Gossip usually takes less than a second. The logs do not say what held it up.</source>
-        <translation>Gossip braucht meist weniger als eine Sekunde. Die Logs sagen nicht, was es aufgehalten hat.</translation>
     </message>
     <message>
         <source>At that time they had lost contact: the network between them was down, or one of them was suspended.</source>
@@ -6598,6 +6856,421 @@
         <source>does not answer: %1</source>
         <translation>antwortet nicht: %1</translation>
     </message>
+    <message numerus="yes">
+        <source>scraped %n time|scraped %n times</source>
+        <translation>
+            <numerusform>%n Scrape</numerusform>
+            <numerusform>%n Scrapes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not every attempt to notify %1 succeeded: %2 (%3).</source>
+        <translation>Nicht jeder Versuch, %1 zu benachrichtigen, ist gelungen: %2 (%3).</translation>
+    </message>
+    <message>
+        <source>%1 came from %2, %3 after one from %4. HA Lab does not know why.</source>
+        <translation>%1 kam von %2, %3 nach einer von %4. HA Lab weiß nicht, warum.</translation>
+    </message>
+    <message>
+        <source>None of the causes that it knows fits the events below.</source>
+        <translation>Keine der bekannten Ursachen passt zu den Ereignissen unten.</translation>
+    </message>
+    <message>
+        <source>No setting rules this out. A receiver should expect duplicates: they have the same groupKey.</source>
+        <translation>Keine Einstellung schließt das aus. Ein Empfänger sollte mit Duplikaten rechnen: Sie haben denselben groupKey.</translation>
+    </message>
+    <message>
+        <source>was killed</source>
+        <comment>a program</comment>
+        <translation>wurde abgeschossen</translation>
+    </message>
+    <message>
+        <source>lost the data on its disk</source>
+        <translation>verlor die Daten auf seiner Platte</translation>
+    </message>
+    <message>
+        <source>loaded its configuration</source>
+        <translation>lud seine Konfiguration</translation>
+    </message>
+    <message>
+        <source>got %1 from %2, firing</source>
+        <translation>bekam %1 von %2, firing</translation>
+    </message>
+    <message>
+        <source>got %1 from %2, resolved</source>
+        <translation>bekam %1 von %2, resolved</translation>
+    </message>
+    <message>
+        <source>%1 received the notification, but no confirmation came back</source>
+        <translation>%1 bekam die Benachrichtigung, aber es kam keine Bestätigung zurück</translation>
+    </message>
+    <message>
+        <source>%1 came because the one before it had failed for %2, although it arrived: %3</source>
+        <translation>%1 kam, weil die vorige für %2 gescheitert war, obwohl sie ankam: %3</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 was killed before it got the answer to the one before.</source>
+        <translation>%1 kam, weil %2 abgeschossen wurde, bevor er die Antwort auf die vorige bekam.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 was stopped or reloaded before it got the answer to the one before.</source>
+        <translation>%1 kam, weil %2 gestoppt oder neu geladen wurde, bevor er die Antwort auf die vorige bekam.</translation>
+    </message>
+    <message>
+        <source>It no longer knew what had been sent, and no peer told it in time.</source>
+        <translation>Er wusste nicht mehr, was schon gesendet war, und kein Peer hat es ihm rechtzeitig gesagt.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 was no longer running, and its log entry had not reached %3.</source>
+        <translation>%1 kam, weil %2 nicht mehr lief und sein Logeintrag %3 nicht erreicht hatte.</translation>
+    </message>
+    <message>
+        <source>Only a running Alertmanager can pass on what it has sent.</source>
+        <translation>Nur ein laufender Alertmanager kann weitergeben, was er gesendet hat.</translation>
+    </message>
+    <message>
+        <source>%1 came because the link from %2 to %3 was cut.</source>
+        <translation>%1 kam, weil die Verbindung von %2 zu %3 getrennt war.</translation>
+    </message>
+    <message>
+        <source>The later notification has nothing new</source>
+        <translation>Die spätere Benachrichtigung enthält nichts Neues</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 was cut.</source>
+        <translation>Die Verbindung von %1 zu %2 war getrennt.</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 was degraded.</source>
+        <translation>Die Verbindung von %1 zu %2 war gestört.</translation>
+    </message>
+    <message>
+        <source>%1 was suspended in that time.</source>
+        <translation>%1 war in dieser Zeit angehalten.</translation>
+    </message>
+    <message>
+        <source>%1 was stopped or killed in that time.</source>
+        <translation>%1 wurde in dieser Zeit gestoppt oder abgeschossen.</translation>
+    </message>
+    <message>
+        <source>Gossip usually takes less than a second. HA Lab does not know what held it up.</source>
+        <translation>Gossip braucht meist weniger als eine Sekunde. HA Lab weiß nicht, was es aufgehalten hat.</translation>
+    </message>
+    <message>
+        <source>Two notifications came because the receiver %1 has two integrations that both send to %2: %3 and %4.</source>
+        <translation>Zwei Benachrichtigungen kamen, weil der Empfänger %1 zwei Integrationen hat, die beide an %2 senden: %3 und %4.</translation>
+    </message>
+    <message>
+        <source>Each integration of a receiver sends its own notification.</source>
+        <translation>Jede Integration eines Empfängers sendet ihre eigene Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>If both reach the same people, remove one of them from the receiver %1.</source>
+        <translation>Wenn beide dieselben Leute erreichen, entferne eine davon aus dem Empfänger %1.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 loaded a configuration that puts the alert into another group: %3 instead of %4.</source>
+        <translation>%1 kam, weil %2 eine Konfiguration geladen hat, die den Alarm einer anderen Gruppe zuordnet: %3 statt %4.</translation>
+    </message>
+    <message>
+        <source>The notification log knows a group by its route and its labels. It had no entry for this notification under the new ones.</source>
+        <translation>Das Benachrichtigungsprotokoll erkennt eine Gruppe an ihrer Route und ihren Labels. Unter den neuen hatte es keinen Eintrag für diese Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>Change group_by and the matchers of routes when few alerts are firing.</source>
+        <translation>Ändere group_by und die Matcher von Routen, wenn wenige Alarme feuern.</translation>
+    </message>
+    <message>
+        <source>%1 waited %2 for its turn, but %3 flushed the group again after %4.</source>
+        <translation>%1 wartete %2, bis er an der Reihe war, aber %3 hatte schon nach %4 den nächsten Flush der Gruppe.</translation>
+    </message>
+    <message>
+        <source>The two flushed almost at the same moment, and the alert changed just then.</source>
+        <translation>Die beiden hatten ihren Flush fast im selben Moment, und genau dann änderte sich der Alarm.</translation>
+    </message>
+    <message>
+        <source>The two do not flush at the same time: %1 flushed %2 after %3, which waited %4 for its turn.</source>
+        <translation>Die beiden haben ihren Flush nicht gleichzeitig: %1 hatte ihn %2 nach %3, der %4 wartete, bis er an der Reihe war.</translation>
+    </message>
+    <message>
+        <source>Before that, %1 had loaded its configuration, which restarts the timers of its groups.</source>
+        <translation>Davor hatte %1 seine Konfiguration geladen. Das startet die Timer seiner Gruppen neu.</translation>
+    </message>
+    <message>
+        <source>Reload all Alertmanagers at the same moment, so that their timers stay together.</source>
+        <translation>Lade alle Alertmanager im selben Moment neu, damit ihre Timer zusammenbleiben.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is firing, because %3 had not yet received that it was resolved.</source>
+        <translation>%1 sagt, dass %2 feuert, denn %3 hatte noch nicht erfahren, dass der Alarm resolved ist.</translation>
+    </message>
+    <message>
+        <source>Every Prometheus must reach all Alertmanagers. List each of them under alerting.alertmanagers, without a load balancer in between, and check the network.</source>
+        <translation>Jeder Prometheus muss alle Alertmanager erreichen. Trage jeden unter alerting.alertmanagers ein, ohne Load Balancer dazwischen, und prüfe das Netzwerk.</translation>
+    </message>
+    <message>
+        <source>Before its notification arrived, %1 sent “%2”.</source>
+        <translation>Bevor seine Benachrichtigung ankam, sendete %1 „%2“.</translation>
+    </message>
+    <message>
+        <source>While it waited for its turn, %1 sent “%2”.</source>
+        <translation>Während er wartete, sendete %1 „%2“.</translation>
+    </message>
+    <message>
+        <source>While it was still trying to notify, %1 sent “%2”.</source>
+        <translation>Während er noch zu benachrichtigen versuchte, sendete %1 „%2“.</translation>
+    </message>
+    <message>
+        <source>%1 is out of date. %2 had flushed the group %3 earlier, before the alerts fired again.</source>
+        <translation>%1 ist überholt. %2 hatte den Flush der Gruppe %3 vorher, bevor die Alarme wieder feuerten.</translation>
+    </message>
+    <message>
+        <source>%1 is out of date. %2 had flushed the group %3 earlier, when the alerts were still firing.</source>
+        <translation>%1 ist überholt. %2 hatte den Flush der Gruppe %3 vorher, als die Alarme noch feuerten.</translation>
+    </message>
+    <message>
+        <source>A notification says what was true at its flush, however late it arrives.</source>
+        <translation>Eine Benachrichtigung sagt, was bei ihrem Flush galt, egal wie spät sie ankommt.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is firing again, because two Prometheus servers disagree: %3 reported it as resolved, %4 as firing.</source>
+        <translation>%1 sagt, dass %2 wieder feuert, weil zwei Prometheus-Server sich widersprechen: %3 meldete den Alarm als resolved, %4 als firing.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is resolved, because two Prometheus servers disagree: %3 reported it as resolved, %4 as firing.</source>
+        <translation>%1 sagt, dass %2 resolved ist, weil zwei Prometheus-Server sich widersprechen: %3 meldete den Alarm als resolved, %4 als firing.</translation>
+    </message>
+    <message>
+        <source>Both send the alert with the same labels, and an Alertmanager believes the latest report. When %1 flushed the group, that was the report of %2.</source>
+        <translation>Beide senden den Alarm mit denselben Labels, und ein Alertmanager glaubt der neuesten Meldung. Beim Flush von %1 war das die Meldung von %2.</translation>
+    </message>
+    <message>
+        <source>Find out why the two servers see different things. Compare their targets, and run the expression of the alert on both.</source>
+        <translation>Finde heraus, warum die beiden Server Verschiedenes sehen. Vergleiche ihre Targets, und führe den Ausdruck des Alarms auf beiden aus.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is firing again. The “resolved” before it only meant that the alert had run out on %3.</source>
+        <translation>%1 sagt, dass %2 wieder feuert. Das „resolved“ davor bedeutete nur, dass der Alarm auf %3 abgelaufen war.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is resolved, but the alert only ran out: the last report that %3 had got said “firing”.</source>
+        <translation>%1 sagt, dass %2 resolved ist, aber der Alarm ist nur abgelaufen: Die letzte Meldung, die %3 bekommen hatte, sagte „firing“.</translation>
+    </message>
+    <message>
+        <source>An alert counts as resolved when it is not sent again in time. %1 last received it %2 before its flush, from %3.</source>
+        <translation>Ein Alarm gilt als resolved, wenn er nicht rechtzeitig erneut gesendet wird. %1 bekam ihn zuletzt %2 vor dem Flush, von %3.</translation>
+    </message>
+    <message>
+        <source>Find out why %1 stopped sending the alert to %2. Check whether it was down, had restarted, or could not reach %2.</source>
+        <translation>Finde heraus, warum %1 den Alarm nicht mehr an %2 gesendet hat. Prüfe, ob er ausgefallen war, neu gestartet wurde oder %2 nicht erreichen konnte.</translation>
+    </message>
+    <message>
+        <source>an attempt of %1 to notify %2 failed</source>
+        <translation>ein Versuch von %1, %2 zu benachrichtigen, scheiterte</translation>
+    </message>
+    <message>
+        <source>%1 answered %2 only %3 after that flush</source>
+        <translation>%1 antwortete %2 erst %3 nach diesem Flush</translation>
+    </message>
+    <message>
+        <source>the log entry of %1 was still on its way</source>
+        <translation>der Logeintrag von %1 war noch unterwegs</translation>
+    </message>
+    <message>
+        <source>Set %1 to more time than the receiver needs to answer.</source>
+        <translation>Setze %1 auf mehr Zeit, als der Empfänger für seine Antwort braucht.</translation>
+    </message>
+    <message>
+        <source>Keep the default of %1, 15s, or use a longer time if your receivers are slow. %2 would then have checked its log %3 after the entry was written.</source>
+        <translation>Lass %1 bei der Voreinstellung 15s, oder nimm eine längere Zeit, wenn deine Empfänger langsam sind. %2 hätte dann erst %3 nach dem Schreiben des Eintrags in sein Log geschaut.</translation>
+    </message>
+    <message>
+        <source>Raise %1, so that %2 waits clearly longer than %3. The entry was written that long after its flush.</source>
+        <translation>Erhöhe %1, sodass %2 deutlich länger als %3 wartet. So lange nach seinem Flush wurde der Eintrag geschrieben.</translation>
+    </message>
+    <message>
+        <source>A receiver can be down for longer than any --cluster.peer-timeout.</source>
+        <translation>Ein Empfänger kann länger ausfallen als jedes --cluster.peer-timeout.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n group|%n groups</source>
+        <translation>
+            <numerusform>%n Gruppe</numerusform>
+            <numerusform>%n Gruppen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 did not start after you changed its file. Its page “Configuration” shows the error.</source>
+        <translation>%1 ist nicht gestartet, nachdem du seine Datei geändert hast. Seine Seite „Konfiguration“ zeigt den Fehler.</translation>
+    </message>
+    <message>
+        <source>%1 could not load the file that you changed. Its page “Configuration” shows the error.</source>
+        <translation>%1 konnte die Datei nicht laden, die du geändert hast. Seine Seite „Konfiguration“ zeigt den Fehler.</translation>
+    </message>
+    <message>
+        <source>%1 still runs with its old flags. A reload reads only files, so restart it.</source>
+        <translation>%1 läuft noch mit den alten Flags. Neu laden liest nur Dateien, also starte es neu.</translation>
+    </message>
+    <message>
+        <source>The silence %1 keeps %2 from notifying. No step asks for that, so expire it on the page “Silences”.</source>
+        <translation>Die Silence %1 hindert %2 am Benachrichtigen. Kein Schritt verlangt das, also beende sie auf der Seite „Silences“.</translation>
+    </message>
+    <message>
+        <source>sent %1, last “resolved”</source>
+        <translation>%1 gesendet, zuletzt „resolved“</translation>
+    </message>
+    <message>
+        <source>received %1, last “resolved”</source>
+        <translation>%1 empfangen, zuletzt „resolved“</translation>
+    </message>
+    <message>
+        <source>The lab is still paused. Press “Continue”.</source>
+        <translation>Das Lab ist noch angehalten. Klick auf „Weiter“.</translation>
+    </message>
+    <message>
+        <source>Ends the node at once, like a crash. It loses what it has not saved.</source>
+        <translation>Beendet den Knoten sofort, wie ein Absturz. Was er nicht gespeichert hat, geht verloren.</translation>
+    </message>
+    <message>
+        <source>until the lost alert is sent again</source>
+        <translation>bis der verlorene Alarm erneut gesendet wird</translation>
+    </message>
+    <message>
+        <source>until the alert arrives</source>
+        <translation>bis der Alarm ankommt</translation>
+    </message>
+    <message>
+        <source>failed attempts</source>
+        <translation>gescheiterte Versuche</translation>
+    </message>
+    <message>
+        <source>from the flush to the receiver</source>
+        <translation>vom Flush bis zum Empfänger</translation>
+    </message>
+    <message>
+        <source>while muted</source>
+        <translation>stummgeschaltet</translation>
+    </message>
+    <message>
+        <source>earlier flushes</source>
+        <translation>frühere Flushes</translation>
+    </message>
+    <message>
+        <source>until the group is created</source>
+        <translation>bis die Gruppe angelegt wird</translation>
+    </message>
+    <message>
+        <source>group waited</source>
+        <comment>and how long</comment>
+        <translation>Gruppe wartete</translation>
+    </message>
+    <message>
+        <source>%1: it loses the alerts that were waiting</source>
+        <comment>killed by you</comment>
+        <translation>%1: die wartenden Alarme gehen verloren</translation>
+    </message>
+    <message>
+        <source>failed scrape</source>
+        <translation>gescheiterter Scrape</translation>
+    </message>
+    <message>
+        <source>scrape</source>
+        <comment>a noun</comment>
+        <translation>Scrape</translation>
+    </message>
+    <message>
+        <source>sends the alert again: %1 gets it</source>
+        <translation>sendet den Alarm erneut: %1 erhält ihn</translation>
+    </message>
+    <message>
+        <source>sent again</source>
+        <comment>an alert</comment>
+        <translation>erneut gesendet</translation>
+    </message>
+    <message>
+        <source>new alert: %1</source>
+        <translation>neuer Alarm: %1</translation>
+    </message>
+    <message>
+        <source>new alert</source>
+        <translation>neuer Alarm</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <comment>duplicate, alertmanager-2</comment>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>waits</source>
+        <comment>and how long</comment>
+        <translation>wartet</translation>
+    </message>
+    <message>
+        <source>group waits</source>
+        <comment>and how long</comment>
+        <translation>Gruppe wartet</translation>
+    </message>
+    <message>
+        <source>flush</source>
+        <comment>a noun</comment>
+        <translation>Flush</translation>
+    </message>
+    <message>
+        <source>tries again</source>
+        <translation>versucht es erneut</translation>
+    </message>
+    <message>
+        <source>%1, tries again</source>
+        <comment>could not notify webhook</comment>
+        <translation>%1, versucht es wieder</translation>
+    </message>
+    <message>
+        <source>notifies</source>
+        <translation>benachrichtigt</translation>
+    </message>
+    <message>
+        <source>no log entry</source>
+        <translation>kein Protokolleintrag</translation>
+    </message>
+    <message>
+        <source>%1: no entry in its log</source>
+        <comment>notifies webhook</comment>
+        <translation>%1: kein Eintrag im Protokoll</translation>
+    </message>
+    <message>
+        <source>reminder</source>
+        <translation>Erinnerung</translation>
+    </message>
+    <message>
+        <source>duplicate</source>
+        <translation>Duplikat</translation>
+    </message>
+    <message>
+        <source>log entry for %1 is lost at the cut</source>
+        <translation>Protokolleintrag für %1 geht an der Trennung verloren</translation>
+    </message>
+    <message>
+        <source>log entry lost</source>
+        <translation>Protokolleintrag verloren</translation>
+    </message>
+    <message>
+        <source>receives the log entry</source>
+        <translation>erhält den Protokolleintrag</translation>
+    </message>
+    <message>
+        <source>%1 earlier alerts are firing</source>
+        <translation>%1 frühere Alarme feuern</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>waits for position 0: 3 s</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a group, and what happens to it</comment>
+        <translation>%1: %2</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>
@@ -6659,10 +7332,6 @@
     <message>
         <source>%1 does not answer: %2</source>
         <translation>%1 antwortet nicht: %2</translation>
-    </message>
-    <message>
-        <source>Prometheus scrapes %1. No Alertmanager sends notifications to it.</source>
-        <translation>Prometheus scrapt %1. Kein Alertmanager schickt Benachrichtigungen dorthin.</translation>
     </message>
     <message>
         <source>%1 is paused, so it cannot answer. Resume it to see this page.</source>
@@ -7446,10 +8115,6 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>%1 lines differ</source>
         <translation>%1 Zeilen geändert</translation>
-    </message>
-    <message>
-        <source>Prometheus only scrapes %1. These flags are for receivers of notifications, so they change nothing here.</source>
-        <translation>Prometheus scrapt %1 nur. Diese Flags sind für Empfänger von Benachrichtigungen, also ändern sie hier nichts.</translation>
     </message>
     <message>
         <source>%1, changed</source>
@@ -8625,10 +9290,6 @@ ausgefallen für %2</translation>
         <translation>Der Knoten liest seine Flags nur beim Start</translation>
     </message>
     <message>
-        <source>read only at start</source>
-        <translation>nur beim Start gelesen</translation>
-    </message>
-    <message>
         <source>Flags, expanded</source>
         <translation>Flags, aufgeklappt</translation>
     </message>
@@ -8636,13 +9297,13 @@ ausgefallen für %2</translation>
         <source>Flags, collapsed</source>
         <translation>Flags, zugeklappt</translation>
     </message>
+    <message>
+        <source>changes need a restart</source>
+        <translation>wirken nach Neustart</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::FlagRow</name>
-    <message>
-        <source>name, e.g. %1</source>
-        <translation>Name, z. B. %1</translation>
-    </message>
     <message>
         <source>Name of the new flag</source>
         <translation>Name des neuen Flags</translation>
@@ -8658,6 +9319,10 @@ ausgefallen für %2</translation>
     <message>
         <source>Remove %1</source>
         <translation>%1 entfernen</translation>
+    </message>
+    <message>
+        <source>--name=value</source>
+        <translation>--Name=Wert</translation>
     </message>
 </context>
 <context>
@@ -9459,8 +10124,8 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Deine Änderungen beheben diese Fehler. Lade die Knoten neu oder starte sie neu, damit sie gelten.</translation>
     </message>
     <message>
-        <source>Show this place in the configuration, with advice: %1</source>
-        <translation>Diese Stelle in der Konfiguration zeigen, mit Hilfe: %1</translation>
+        <source>Show this place in the configuration: %1</source>
+        <translation>Diese Stelle in der Konfiguration zeigen: %1</translation>
     </message>
 </context>
 <context>
@@ -10108,6 +10773,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Restore the link</source>
         <translation>Verbindung wiederherstellen</translation>
     </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>%1 neu starten</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::NumberField</name>
@@ -10342,6 +11011,49 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::PictureLegend</name>
+    <message>
+        <source>Legend of the picture</source>
+        <translation>Legende des Bildes</translation>
+    </message>
+    <message>
+        <source>Replay the last 5 seconds</source>
+        <translation>Letzte 5 Sekunden wiederholen</translation>
+    </message>
+    <message>
+        <source>The picture shows them again. The lab keeps running.</source>
+        <translation>Das Bild zeigt sie noch einmal. Das Lab läuft weiter.</translation>
+    </message>
+    <message>
+        <source>scrape</source>
+        <translation>Scrape</translation>
+    </message>
+    <message>
+        <source>remote write</source>
+        <translation>Remote Write</translation>
+    </message>
+    <message>
+        <source>alert</source>
+        <translation>Alarm</translation>
+    </message>
+    <message>
+        <source>notification</source>
+        <translation>Benachrichtigung</translation>
+    </message>
+    <message>
+        <source>log entry</source>
+        <translation>Protokolleintrag</translation>
+    </message>
+    <message>
+        <source>silence</source>
+        <translation>Silence</translation>
+    </message>
+    <message>
+        <source>failed scrape</source>
+        <translation>gescheiterter Scrape</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::PlanDialog</name>
     <message>
         <source>Plan the day</source>
@@ -10448,6 +11160,25 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Plan…</source>
         <translation>Plan…</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::PredictionAnswers</name>
+    <message>
+        <source>You said “%1”. That was right.</source>
+        <translation>Du hast „%1“ gesagt. Das war richtig.</translation>
+    </message>
+    <message>
+        <source>You said “%1”. The result was “%2”.</source>
+        <translation>Du hast „%1“ gesagt. Das Ergebnis war „%2“.</translation>
+    </message>
+    <message>
+        <source>You said %1. That was right.</source>
+        <translation>Du hast %1 gesagt. Das war richtig.</translation>
+    </message>
+    <message>
+        <source>You said %1. It was %2.</source>
+        <translation>Du hast %1 gesagt. Das Ergebnis war %2.</translation>
     </message>
 </context>
 <context>
@@ -11381,10 +12112,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>%1 ruhige Knoten</translation>
     </message>
     <message>
-        <source>%1 apart</source>
-        <translation>Abstand %1</translation>
-    </message>
-    <message>
         <source>%1 ms wide</source>
         <translation>%1 ms breit</translation>
     </message>
@@ -11722,22 +12449,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Das Lab hat diesen Schritt ausgeführt</translation>
     </message>
     <message>
-        <source>The last %1 of %2 wrong attempts</source>
-        <translation>Die letzten %1 von %2 Fehlversuchen</translation>
-    </message>
-    <message>
-        <source>Wrong attempt: %1 %2</source>
-        <translation>Fehlversuch: %1 %2</translation>
-    </message>
-    <message>
-        <source>Earlier attempt</source>
-        <translation>Früherer Versuch</translation>
-    </message>
-    <message>
-        <source>Earlier attempt: %1</source>
-        <translation>Früherer Versuch: %1</translation>
-    </message>
-    <message>
         <source>The lab only had to wait.</source>
         <translation>Das Lab musste nur warten.</translation>
     </message>
@@ -11777,8 +12488,8 @@ Zum Ansehen klicken</translation>
         <translation>angehalten bei %1, bis du die Frage beantwortest</translation>
     </message>
     <message>
-        <source>main events only · scroll up for earlier steps</source>
-        <translation>nur das Wichtige · nach oben scrollen für frühere Schritte</translation>
+        <source>main events only · scroll left for earlier steps</source>
+        <translation>nur das Wichtige · nach links scrollen für frühere Schritte</translation>
     </message>
 </context>
 <context>
@@ -11788,16 +12499,16 @@ Zum Ansehen klicken</translation>
         <translation>Verbindung von %1 zu %2</translation>
     </message>
     <message>
-        <source>Nothing has happened in this step yet</source>
-        <translation>In diesem Schritt ist noch nichts passiert</translation>
-    </message>
-    <message>
-        <source>Nothing happened in this step</source>
-        <translation>In diesem Schritt ist nichts passiert</translation>
-    </message>
-    <message>
         <source>The story of this step, with one row for each node</source>
         <translation>Der Verlauf dieses Schritts, mit einer Zeile für jeden Knoten</translation>
+    </message>
+    <message>
+        <source>step %1</source>
+        <translation>Schritt %1</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>und %1 weitere</translation>
     </message>
 </context>
 <context>
@@ -11910,14 +12621,6 @@ Zum Ansehen klicken</translation>
     <message>
         <source>2, %1 apart</source>
         <translation>2, im Abstand von %1</translation>
-    </message>
-    <message>
-        <source>One group, one Alertmanager</source>
-        <translation>Eine Gruppe, ein Alertmanager</translation>
-    </message>
-    <message>
-        <source>One group, %1 Alertmanagers</source>
-        <translation>Eine Gruppe, %1 Alertmanager</translation>
     </message>
     <message>
         <source>%1, UTC</source>
@@ -12070,6 +12773,14 @@ Zum Ansehen klicken</translation>
     <message>
         <source>; the log lines have no names, so the first Alertmanager is the one that notified first</source>
         <translation>; die Logzeilen nennen keine Namen, daher ist der erste Alertmanager der, der zuerst benachrichtigt hat</translation>
+    </message>
+    <message>
+        <source>%1 (unexpected)</source>
+        <translation>%1 (unerwartet)</translation>
+    </message>
+    <message>
+        <source>Double-click a row to see that moment in the lab.</source>
+        <translation>Doppelklicke auf eine Zeile, um diesen Moment im Lab zu sehen.</translation>
     </message>
 </context>
 <context>

@@ -216,6 +216,20 @@
             <numerusform>%n more groups</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>scraped %n time|scraped %n times</source>
+        <translation>
+            <numerusform>scraped %n time</numerusform>
+            <numerusform>scraped %n times</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n group|%n groups</source>
+        <translation>
+            <numerusform>%n group</numerusform>
+            <numerusform>%n groups</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

@@ -189,6 +189,42 @@
         <source>gossip</source>
         <translation>gossip</translation>
     </message>
+    <message>
+        <source>%1 notifications in this list</source>
+        <translation>%1 notifications dans cette liste</translation>
+    </message>
+    <message>
+        <source>%1 firing, %2 resolved. A restart of this node empties the list.</source>
+        <translation>%1 firing, %2 resolved. Un redémarrage de ce nœud vide la liste.</translation>
+    </message>
+    <message>
+        <source>(in %1)</source>
+        <translation>(dans %1)</translation>
+    </message>
+    <message>
+        <source>%1 is still resolved</source>
+        <translation>%1 est toujours resolved</translation>
+    </message>
+    <message>
+        <source>%1 is resolved</source>
+        <translation>%1 est resolved</translation>
+    </message>
+    <message>
+        <source>%1 is firing again</source>
+        <translation>%1 est de nouveau firing</translation>
+    </message>
+    <message>
+        <source>%1 is still firing</source>
+        <translation>%1 est toujours firing</translation>
+    </message>
+    <message>
+        <source>%1 is firing</source>
+        <translation>%1 est firing</translation>
+    </message>
+    <message>
+        <source>%1 about this alert. Why?</source>
+        <translation>%1 sur cette alerte. Pourquoi ?</translation>
+    </message>
 </context>
 <context>
     <name>AnswerTexts</name>
@@ -748,6 +784,21 @@
     <message>
         <source>%1 is the gossip port. Alerts sent to it are lost.</source>
         <translation>%1 est le port de gossip. Les alertes qui y sont envoyées sont perdues.</translation>
+    </message>
+</context>
+<context>
+    <name>FlagRefusal</name>
+    <message>
+        <source>One row holds two flags. Click “+ Flag” to give each flag its own row.</source>
+        <translation>Une ligne contient deux options. Cliquez sur « + Option » pour donner à chacune sa propre ligne.</translation>
+    </message>
+    <message>
+        <source>--%1 has a value in both fields. Delete one of them.</source>
+        <translation>--%1 a une valeur dans les deux champs. Supprimez-en une.</translation>
+    </message>
+    <message>
+        <source>A flag has a value, but no name. Write it as --name=value.</source>
+        <translation>Une option a une valeur, mais pas de nom. Écrivez-la sous la forme --nom=valeur.</translation>
     </message>
 </context>
 <context>
@@ -1625,10 +1676,6 @@
         <translation>Pas encore d&apos;entrées. Après chaque notification, l&apos;expéditeur ajoute une entrée et la partage avec ses pairs.</translation>
     </message>
     <message>
-        <source>No notifications have arrived yet.</source>
-        <translation>Aucune notification n&apos;est encore arrivée.</translation>
-    </message>
-    <message>
         <source>Query it with PromQL</source>
         <translation>Interrogez-le en PromQL</translation>
     </message>
@@ -1659,6 +1706,10 @@
     <message>
         <source>The configuration that it has loaded</source>
         <translation>La configuration qu’il a chargée</translation>
+    </message>
+    <message>
+        <source>No notifications have arrived since this node started.</source>
+        <translation>Aucune notification n&apos;est arrivée depuis le démarrage de ce nœud.</translation>
     </message>
 </context>
 <context>
@@ -2146,6 +2197,13 @@
     </message>
 </context>
 <context>
+    <name>Linted</name>
+    <message>
+        <source>%1 cannot load this file. Correct the error first.</source>
+        <translation>%1 ne peut pas charger ce fichier. Corrigez d&apos;abord l&apos;erreur.</translation>
+    </message>
+</context>
+<context>
     <name>MessageAnimator</name>
     <message>
         <source>silence</source>
@@ -2341,6 +2399,97 @@
     <message>
         <source>%1 of %2</source>
         <translation>%1 sur %2</translation>
+    </message>
+</context>
+<context>
+    <name>PlainSentence</name>
+    <message>
+        <source>A list is expected here. Start each item with a dash and a space.</source>
+        <translation>Une liste est attendue ici. Commencez chaque élément par un tiret et une espace.</translation>
+    </message>
+    <message>
+        <source>A list is expected here, not one value. Start each item with a dash and a space.</source>
+        <translation>Une liste est attendue ici, pas une seule valeur. Commencez chaque élément par un tiret et une espace.</translation>
+    </message>
+    <message>
+        <source>Keys are expected here, not a list. Remove the dash or the brackets.</source>
+        <translation>Des clés sont attendues ici, pas une liste. Retirez le tiret ou les crochets.</translation>
+    </message>
+    <message>
+        <source>Keys are expected here. Write each as “key: value”, with a space after the colon.</source>
+        <translation>Des clés sont attendues ici. Écrivez chacune sous la forme « key: value », avec une espace après le deux-points.</translation>
+    </message>
+    <message>
+        <source>One value is expected here, not a list.</source>
+        <translation>Une seule valeur est attendue ici, pas une liste.</translation>
+    </message>
+    <message>
+        <source>One value is expected here, not keys. If it contains “: ” or “{”, put it in quotes.</source>
+        <translation>Une seule valeur est attendue ici, pas des clés. Si elle contient un deux-points ou une accolade, mettez-la entre guillemets.</translation>
+    </message>
+    <message>
+        <source>A whole number is expected here.</source>
+        <translation>Un nombre entier est attendu ici.</translation>
+    </message>
+    <message>
+        <source>A number is expected here.</source>
+        <translation>Un nombre est attendu ici.</translation>
+    </message>
+    <message>
+        <source>Write true or false here.</source>
+        <translation>Écrivez ici true ou false.</translation>
+    </message>
+    <message>
+        <source>Write a duration as a whole number and a unit: 30s, 5m or 1h30m.</source>
+        <translation>Écrivez une durée avec un nombre entier et une unité : 30s, 5m ou 1h30m.</translation>
+    </message>
+    <message>
+        <source>There is no key %1 here. Check its spelling and its indentation.</source>
+        <translation>Il n&apos;y a pas de clé %1 ici. Vérifiez son orthographe et son indentation.</translation>
+    </message>
+    <message>
+        <source>The key %1 is written twice at the same level. Keep only one.</source>
+        <translation>La clé %1 figure deux fois au même niveau. N&apos;en gardez qu&apos;une.</translation>
+    </message>
+    <message>
+        <source>Indent with spaces, not with tabs.</source>
+        <translation>Indentez avec des espaces, pas avec des tabulations.</translation>
+    </message>
+    <message>
+        <source>Indent with spaces, not with tabs. Put a value that starts with @ or % in quotes.</source>
+        <translation>Indentez avec des espaces, pas avec des tabulations. Mettez entre guillemets une valeur qui commence par @ ou %.</translation>
+    </message>
+    <message>
+        <source>A closing %1 or a comma is missing, here or nearby.</source>
+        <translation>Il manque un %1 fermant ou une virgule, ici ou à proximité.</translation>
+    </message>
+    <message>
+        <source>A quotation mark is opened, but never closed.</source>
+        <translation>Un guillemet est ouvert, mais jamais fermé.</translation>
+    </message>
+    <message>
+        <source>A key here or nearby has no colon and space after it.</source>
+        <translation>Ici ou à proximité, une clé n&apos;est pas suivie d&apos;un deux-points et d&apos;une espace.</translation>
+    </message>
+    <message>
+        <source>A line here or nearby does not fit the lines above it. Check indentation and dashes.</source>
+        <translation>Ici ou à proximité, une ligne ne s&apos;accorde pas avec celles du dessus. Vérifiez l&apos;indentation et les tirets.</translation>
+    </message>
+    <message>
+        <source>No key can start here. Check the indentation, and the colon in the line above.</source>
+        <translation>Aucune clé ne peut commencer ici. Vérifiez l&apos;indentation et le deux-points de la ligne précédente.</translation>
+    </message>
+    <message>
+        <source>No list can start here. Put the dash on a new line.</source>
+        <translation>Aucune liste ne peut commencer ici. Placez le tiret sur une nouvelle ligne.</translation>
+    </message>
+    <message>
+        <source>--%1 is in the list twice. Keep only one row.</source>
+        <translation>--%1 figure deux fois dans la liste. Ne gardez qu&apos;une ligne.</translation>
+    </message>
+    <message>
+        <source>%1 needs a value.</source>
+        <translation>%1 a besoin d&apos;une valeur.</translation>
     </message>
 </context>
 <context>
@@ -2843,6 +2992,18 @@
     </message>
 </context>
 <context>
+    <name>SequenceView</name>
+    <message>
+        <source>%1 apart</source>
+        <translation>à %1 d&apos;intervalle</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>waits for position 0: 3 s</comment>
+        <translation>%1 : %2</translation>
+    </message>
+</context>
+<context>
     <name>Shapes</name>
     <message>
         <source>The 0 is its position in the cluster. The Alertmanager at position 0 sends at once.</source>
@@ -2908,14 +3069,6 @@
         <translation>Les Alertmanagers ont des réglages de gossip différents. Comparez leurs options.</translation>
     </message>
     <message>
-        <source>Each one sends it to the other within %1.</source>
-        <translation>Chacun l&apos;envoie à l&apos;autre en moins de %1.</translation>
-    </message>
-    <message>
-        <source>Each one sends it to %1 others every %2.</source>
-        <translation>Chacun l&apos;envoie à %1 autres toutes les %2.</translation>
-    </message>
-    <message>
         <source>There is only one Alertmanager, so it did not have to spread.</source>
         <translation>Il n&apos;y a qu&apos;un Alertmanager, il n&apos;y avait donc rien à propager.</translation>
     </message>
@@ -2967,6 +3120,135 @@
         <source>Alertmanagers that have it</source>
         <translation>nombre d&apos;Alertmanagers</translation>
     </message>
+    <message>
+        <source>Each one usually sends it to the other within %1.</source>
+        <translation>Chacun l&apos;envoie d&apos;ordinaire à l&apos;autre en moins de %1.</translation>
+    </message>
+    <message>
+        <source>Each one sends it to up to %1 others every %2.</source>
+        <translation>Chacun l&apos;envoie à %1 autres au plus, toutes les %2.</translation>
+    </message>
+</context>
+<context>
+    <name>StateText</name>
+    <message>
+        <source>heartbeat</source>
+        <translation>signal de vie</translation>
+    </message>
+    <message>
+        <source>reminder</source>
+        <translation>rappel</translation>
+    </message>
+    <message>
+        <source>duplicate</source>
+        <translation>doublon</translation>
+    </message>
+    <message>
+        <source>false “resolved”</source>
+        <translation>faux « resolved »</translation>
+    </message>
+    <message>
+        <source>failed %1×</source>
+        <translation>échec %1×</translation>
+    </message>
+    <message>
+        <source>%1, and %2 more</source>
+        <translation>%1, et %2 de plus</translation>
+    </message>
+    <message>
+        <source>its scrapes of %1</source>
+        <translation>ses collectes de %1</translation>
+    </message>
+    <message>
+        <source>%1 by %2</source>
+        <comment>a number of scrapes, and a server</comment>
+        <translation>%1 par %2</translation>
+    </message>
+    <message>
+        <source>Notification log</source>
+        <translation>Journal des notifications</translation>
+    </message>
+    <message>
+        <source>Silences</source>
+        <translation>Silences</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <comment>a log</comment>
+        <translation>vide</translation>
+    </message>
+    <message>
+        <source>no entry since its start</source>
+        <translation>rien depuis le démarrage</translation>
+    </message>
+    <message>
+        <source>%1 active</source>
+        <comment>silences</comment>
+        <translation>actifs : %1</translation>
+    </message>
+    <message>
+        <source>none active</source>
+        <comment>silences</comment>
+        <translation>aucun actif</translation>
+    </message>
+    <message>
+        <source>entry</source>
+        <comment>of a log</comment>
+        <translation>entrée</translation>
+    </message>
+    <message>
+        <source>starts later: %1</source>
+        <translation>à venir : %1</translation>
+    </message>
+    <message>
+        <source>expired: %1</source>
+        <translation>expiré : %1</translation>
+    </message>
+    <message>
+        <source>from a peer</source>
+        <translation>d&apos;un pair</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>de %1</translation>
+    </message>
+    <message>
+        <source>written here</source>
+        <translation>inscrit ici</translation>
+    </message>
+    <message>
+        <source>silence lost</source>
+        <translation>silence perdu</translation>
+    </message>
+    <message>
+        <source>log entry lost</source>
+        <translation>entrée du journal perdue</translation>
+    </message>
+    <message>
+        <source>Notification</source>
+        <translation>Notification</translation>
+    </message>
+    <message>
+        <source>and %1 earlier</source>
+        <comment>notifications</comment>
+        <translation>et %1 avant</translation>
+    </message>
+    <message>
+        <source>no heartbeat</source>
+        <translation>aucun signal de vie</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>depuis %1</translation>
+    </message>
+    <message>
+        <source>%1: the strip shows %2 successful and %3 failed</source>
+        <translation>%1 : la bande en montre %2 réussies et %3 échouées</translation>
+    </message>
+    <message>
+        <source>%1 on the way to %2</source>
+        <translation>%1 en route vers %2</translation>
+    </message>
 </context>
 <context>
     <name>Story</name>
@@ -3003,10 +3285,6 @@
         <translation>n&apos;envoie rien</translation>
     </message>
     <message>
-        <source>log entry: already sent</source>
-        <translation>entrée de journal : déjà envoyée</translation>
-    </message>
-    <message>
         <source>failed</source>
         <translation>échoué</translation>
     </message>
@@ -3033,6 +3311,42 @@
     <message>
         <source>notifies %1, which answers after %2</source>
         <translation>notifie %1, qui répond après %2</translation>
+    </message>
+    <message>
+        <source>%1: resolved</source>
+        <translation>%1 : resolved</translation>
+    </message>
+    <message>
+        <source>%1: firing</source>
+        <translation>%1 : firing</translation>
+    </message>
+    <message>
+        <source>log entry arrives</source>
+        <translation>l&apos;entrée de journal arrive</translation>
+    </message>
+    <message>
+        <source>not confirmed</source>
+        <translation>non confirmée</translation>
+    </message>
+    <message>
+        <source>loads its configuration</source>
+        <translation>charge sa configuration</translation>
+    </message>
+    <message>
+        <source>killed</source>
+        <translation>tué</translation>
+    </message>
+    <message>
+        <source>tries again for %1</source>
+        <translation>réessaie pendant %1</translation>
+    </message>
+    <message>
+        <source>tries again</source>
+        <translation>réessaie</translation>
+    </message>
+    <message>
+        <source>waits for its turn</source>
+        <translation>attend son tour</translation>
     </message>
 </context>
 <context>
@@ -3800,10 +4114,6 @@
         <source>stays quiet</source>
         <translation>n&apos;envoie rien</translation>
     </message>
-    <message>
-        <source>sent “resolved”</source>
-        <translation>« resolved » envoyé</translation>
-    </message>
     <message numerus="yes">
         <source>%n older alert|%n older alerts</source>
         <translation>
@@ -3824,10 +4134,6 @@
             <numerusform>%n alerte pending</numerusform>
             <numerusform>%n alertes pending</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>received “resolved”</source>
-        <translation>« resolved » reçu</translation>
     </message>
     <message numerus="yes">
         <source>received %n</source>
@@ -4007,10 +4313,6 @@
         <translation>{member} ne répond pas</translation>
     </message>
     <message>
-        <source>group waited %1</source>
-        <translation>le groupe a attendu %1</translation>
-    </message>
-    <message>
         <source>%1 towards %2</source>
         <comment>cut, alertmanager-2</comment>
         <translation>%1 vers %2</translation>
@@ -4042,10 +4344,6 @@
         <source>%1: reminder</source>
         <comment>notifies webhook</comment>
         <translation>%1 : rappel</translation>
-    </message>
-    <message>
-        <source>%1, %2 times</source>
-        <translation>%1, %2 fois</translation>
     </message>
     <message>
         <source>evaluation</source>
@@ -4291,10 +4589,6 @@
     <message>
         <source>Freezes the node. Its connections stay open.</source>
         <translation>Fige le nœud. Ses connexions restent ouvertes.</translation>
-    </message>
-    <message>
-        <source>Ends the node at once, like a power failure.</source>
-        <translation>Termine le nœud aussitôt, comme une coupure de courant.</translation>
     </message>
     <message>
         <source>Stops the node and starts it again.</source>
@@ -5753,14 +6047,6 @@
         <translation>sa notification était déjà en route quand l&apos;entrée est arrivée</translation>
     </message>
     <message>
-        <source>Keep the default of %1, 15s, or use a longer time if your receivers are slow. %2 would then have found the entry at %3 and sent nothing.</source>
-        <translation>Gardez la valeur par défaut de %1, 15s, ou une durée plus longue si vos destinataires sont lents. %2 aurait alors trouvé l&apos;entrée à %3 et n&apos;aurait rien envoyé.</translation>
-    </message>
-    <message>
-        <source>Set %1 to more time than the receiver needs to answer. Here the entry arrived %2 after the flush.</source>
-        <translation>Donnez à %1 plus de temps qu&apos;il n&apos;en faut au destinataire pour répondre. Ici, l&apos;entrée est arrivée %2 après le flush.</translation>
-    </message>
-    <message>
         <source>%1 came because all Alertmanagers had restarted without their notification logs.</source>
         <translation>%1 est arrivée parce que tous les Alertmanagers avaient redémarré sans leur journal des notifications.</translation>
     </message>
@@ -5779,10 +6065,6 @@
     <message>
         <source>%1 came because %2 had restarted without its notification log.</source>
         <translation>%1 est arrivée parce que %2 avait redémarré sans son journal des notifications.</translation>
-    </message>
-    <message>
-        <source>It no longer knew what it had sent, and no peer told it in time.</source>
-        <translation>Il ne savait plus ce qu&apos;il avait envoyé, et aucun pair ne le lui a dit à temps.</translation>
     </message>
     <message>
         <source>The two saw each other, in a cluster of %1</source>
@@ -5837,14 +6119,6 @@
         <translation>Cherchez ce qui a arrêté %1 aussi longtemps. Les causes fréquentes sont une machine virtuelle déplacée ou sauvegardée, un processeur surchargé et un disque qui ne répond pas.</translation>
     </message>
     <message>
-        <source>%1 is out of date. %2 had flushed the group %3 earlier, when the alerts were still firing. While it waited for its turn, %4 sent “resolved”.</source>
-        <translation>%1 est dépassée. %2 avait fait le flush du groupe %3 plus tôt, quand les alertes étaient encore firing. Pendant son attente, %4 a envoyé « resolved ».</translation>
-    </message>
-    <message>
-        <source>This happens when an Alertmanager waits for its turn longer than group_interval.</source>
-        <translation>Cela arrive quand un Alertmanager attend son tour plus longtemps que group_interval.</translation>
-    </message>
-    <message>
         <source>Make group_interval longer than the last Alertmanager waits. It waits one --cluster.peer-timeout for each Alertmanager before it.</source>
         <translation>Rendez group_interval plus long que l&apos;attente du dernier Alertmanager. Il attend un --cluster.peer-timeout pour chaque Alertmanager avant lui.</translation>
     </message>
@@ -5859,10 +6133,6 @@
     <message>
         <source>whether both notifications say the same</source>
         <translation>si les deux notifications disent la même chose</translation>
-    </message>
-    <message>
-        <source>Both notifications say the same</source>
-        <translation>Les deux notifications disent la même chose</translation>
     </message>
     <message>
         <source>reports %1 in the group.</source>
@@ -6129,10 +6399,6 @@
         <translation>Le journal de %1 montre ce qui est arrivé. Un destinataire devrait d&apos;abord accepter une notification, puis la traiter.</translation>
     </message>
     <message>
-        <source>%1 could not be reached at first: %2 (%3).</source>
-        <translation>%1 était d&apos;abord injoignable : %2 (%3).</translation>
-    </message>
-    <message>
         <source>%1 may have received %2, because Alertmanager tried again: %3.</source>
         <translation>%1 a peut-être reçu %2, car Alertmanager a réessayé : %3.</translation>
     </message>
@@ -6189,10 +6455,6 @@
         <translation>%1 l&apos;avait appris et a envoyé « resolved ». Les Alertmanagers se disent ce qu&apos;ils ont envoyé, mais pas quelles alertes ils ont reçues.</translation>
     </message>
     <message>
-        <source>Every Prometheus must send its alerts to all Alertmanagers. List each of them under alerting.alertmanagers, without a load balancer in between.</source>
-        <translation>Chaque Prometheus doit envoyer ses alertes à tous les Alertmanagers. Listez-les un par un sous alerting.alertmanagers, sans répartiteur de charge entre eux.</translation>
-    </message>
-    <message>
         <source>reports %1 firing again after “resolved”.</source>
         <translation>signale de nouveau %1 après « resolved ».</translation>
     </message>
@@ -6211,10 +6473,6 @@
     <message>
         <source>%1 came because the log entry of %2 had not reached %3 when %3 checked, %4 later.</source>
         <translation>%1 est arrivée car l&apos;entrée de %2 n&apos;était pas encore chez %3 quand %3 a vérifié, %4 plus tard.</translation>
-    </message>
-    <message>
-        <source>Gossip usually takes less than a second. The logs do not say what held it up.</source>
-        <translation>Le gossip prend d&apos;habitude moins d&apos;une seconde. Les journaux ne disent pas ce qui l&apos;a retardé.</translation>
     </message>
     <message>
         <source>At that time they had lost contact: the network between them was down, or one of them was suspended.</source>
@@ -6598,6 +6856,421 @@
         <source>does not answer: %1</source>
         <translation>ne répond pas : %1</translation>
     </message>
+    <message numerus="yes">
+        <source>scraped %n time|scraped %n times</source>
+        <translation>
+            <numerusform>%n collecte</numerusform>
+            <numerusform>%n collectes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not every attempt to notify %1 succeeded: %2 (%3).</source>
+        <translation>Certains essais de notifier %1 ont échoué : %2 (%3).</translation>
+    </message>
+    <message>
+        <source>%1 came from %2, %3 after one from %4. HA Lab does not know why.</source>
+        <translation>%1 est venue de %2, %3 après une notification de %4. HA Lab ne sait pas pourquoi.</translation>
+    </message>
+    <message>
+        <source>None of the causes that it knows fits the events below.</source>
+        <translation>Aucune des causes connues ne correspond aux événements ci-dessous.</translation>
+    </message>
+    <message>
+        <source>No setting rules this out. A receiver should expect duplicates: they have the same groupKey.</source>
+        <translation>Aucun réglage ne l&apos;exclut. Un destinataire doit s&apos;attendre à des doublons : ils ont le même groupKey.</translation>
+    </message>
+    <message>
+        <source>was killed</source>
+        <comment>a program</comment>
+        <translation>a été tué</translation>
+    </message>
+    <message>
+        <source>lost the data on its disk</source>
+        <translation>a perdu les données de son disque</translation>
+    </message>
+    <message>
+        <source>loaded its configuration</source>
+        <translation>a chargé sa configuration</translation>
+    </message>
+    <message>
+        <source>got %1 from %2, firing</source>
+        <translation>a reçu %1 de %2, firing</translation>
+    </message>
+    <message>
+        <source>got %1 from %2, resolved</source>
+        <translation>a reçu %1 de %2, resolved</translation>
+    </message>
+    <message>
+        <source>%1 received the notification, but no confirmation came back</source>
+        <translation>%1 a reçu la notification, mais aucune confirmation n&apos;est revenue</translation>
+    </message>
+    <message>
+        <source>%1 came because the one before it had failed for %2, although it arrived: %3</source>
+        <translation>%1 est arrivée parce que la précédente avait échoué pour %2, bien qu&apos;elle soit arrivée : %3</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 was killed before it got the answer to the one before.</source>
+        <translation>%1 est arrivée parce que %2 a été tué avant de recevoir la réponse à la précédente.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 was stopped or reloaded before it got the answer to the one before.</source>
+        <translation>%1 est arrivée parce que %2 a été arrêté ou rechargé avant de recevoir la réponse à la précédente.</translation>
+    </message>
+    <message>
+        <source>It no longer knew what had been sent, and no peer told it in time.</source>
+        <translation>Il ne savait plus ce qui avait été envoyé, et aucun pair ne le lui a dit à temps.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 was no longer running, and its log entry had not reached %3.</source>
+        <translation>%1 est arrivée parce que %2 ne tournait plus, et que son entrée de journal n&apos;avait pas atteint %3.</translation>
+    </message>
+    <message>
+        <source>Only a running Alertmanager can pass on what it has sent.</source>
+        <translation>Seul un Alertmanager en marche peut transmettre ce qu&apos;il a envoyé.</translation>
+    </message>
+    <message>
+        <source>%1 came because the link from %2 to %3 was cut.</source>
+        <translation>%1 est arrivée parce que le lien de %2 vers %3 était coupé.</translation>
+    </message>
+    <message>
+        <source>The later notification has nothing new</source>
+        <translation>La notification suivante n&apos;apporte rien de nouveau</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 was cut.</source>
+        <translation>Le lien de %1 vers %2 était coupé.</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 was degraded.</source>
+        <translation>Le lien de %1 vers %2 était dégradé.</translation>
+    </message>
+    <message>
+        <source>%1 was suspended in that time.</source>
+        <translation>%1 était suspendu pendant ce temps.</translation>
+    </message>
+    <message>
+        <source>%1 was stopped or killed in that time.</source>
+        <translation>%1 a été arrêté ou tué pendant ce temps.</translation>
+    </message>
+    <message>
+        <source>Gossip usually takes less than a second. HA Lab does not know what held it up.</source>
+        <translation>Le gossip prend d&apos;habitude moins d&apos;une seconde. HA Lab ne sait pas ce qui l&apos;a retardé.</translation>
+    </message>
+    <message>
+        <source>Two notifications came because the receiver %1 has two integrations that both send to %2: %3 and %4.</source>
+        <translation>Deux notifications sont arrivées parce que le destinataire %1 a deux intégrations qui envoient toutes deux à %2 : %3 et %4.</translation>
+    </message>
+    <message>
+        <source>Each integration of a receiver sends its own notification.</source>
+        <translation>Chaque intégration d&apos;un destinataire envoie sa propre notification.</translation>
+    </message>
+    <message>
+        <source>If both reach the same people, remove one of them from the receiver %1.</source>
+        <translation>Si les deux atteignent les mêmes personnes, retirez-en une du destinataire %1.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 loaded a configuration that puts the alert into another group: %3 instead of %4.</source>
+        <translation>%1 est arrivée parce que %2 a chargé une configuration qui met l&apos;alerte dans un autre groupe : %3 au lieu de %4.</translation>
+    </message>
+    <message>
+        <source>The notification log knows a group by its route and its labels. It had no entry for this notification under the new ones.</source>
+        <translation>Le journal des notifications reconnaît un groupe à sa route et à ses labels. Sous les nouveaux, il n&apos;avait pas d&apos;entrée pour cette notification.</translation>
+    </message>
+    <message>
+        <source>Change group_by and the matchers of routes when few alerts are firing.</source>
+        <translation>Modifiez group_by et les matchers des routes quand peu d&apos;alertes sont firing.</translation>
+    </message>
+    <message>
+        <source>%1 waited %2 for its turn, but %3 flushed the group again after %4.</source>
+        <translation>%1 a attendu son tour %2, mais %3 a refait le flush du groupe après %4.</translation>
+    </message>
+    <message>
+        <source>The two flushed almost at the same moment, and the alert changed just then.</source>
+        <translation>Les deux ont fait leur flush presque au même moment, et l&apos;alerte a changé juste à cet instant.</translation>
+    </message>
+    <message>
+        <source>The two do not flush at the same time: %1 flushed %2 after %3, which waited %4 for its turn.</source>
+        <translation>Les deux ne font pas leur flush en même temps : %1 l&apos;a fait %2 après %3, qui a attendu son tour %4.</translation>
+    </message>
+    <message>
+        <source>Before that, %1 had loaded its configuration, which restarts the timers of its groups.</source>
+        <translation>Avant cela, %1 avait chargé sa configuration, ce qui relance les minuteurs de ses groupes.</translation>
+    </message>
+    <message>
+        <source>Reload all Alertmanagers at the same moment, so that their timers stay together.</source>
+        <translation>Rechargez tous les Alertmanagers au même moment, pour que leurs minuteurs restent ensemble.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is firing, because %3 had not yet received that it was resolved.</source>
+        <translation>%1 dit que %2 est firing, car %3 n&apos;avait pas encore appris que l&apos;alerte était resolved.</translation>
+    </message>
+    <message>
+        <source>Every Prometheus must reach all Alertmanagers. List each of them under alerting.alertmanagers, without a load balancer in between, and check the network.</source>
+        <translation>Chaque Prometheus doit joindre tous les Alertmanagers. Listez chacun sous alerting.alertmanagers, sans répartiteur de charge entre eux, et vérifiez le réseau.</translation>
+    </message>
+    <message>
+        <source>Before its notification arrived, %1 sent “%2”.</source>
+        <translation>Avant l&apos;arrivée de sa notification, %1 a envoyé « %2 ».</translation>
+    </message>
+    <message>
+        <source>While it waited for its turn, %1 sent “%2”.</source>
+        <translation>Pendant son attente, %1 a envoyé « %2 ».</translation>
+    </message>
+    <message>
+        <source>While it was still trying to notify, %1 sent “%2”.</source>
+        <translation>Pendant qu&apos;il essayait encore de notifier, %1 a envoyé « %2 ».</translation>
+    </message>
+    <message>
+        <source>%1 is out of date. %2 had flushed the group %3 earlier, before the alerts fired again.</source>
+        <translation>%1 est dépassée. %2 avait fait le flush du groupe %3 plus tôt, avant que les alertes ne redeviennent firing.</translation>
+    </message>
+    <message>
+        <source>%1 is out of date. %2 had flushed the group %3 earlier, when the alerts were still firing.</source>
+        <translation>%1 est dépassée. %2 avait fait le flush du groupe %3 plus tôt, quand les alertes étaient encore firing.</translation>
+    </message>
+    <message>
+        <source>A notification says what was true at its flush, however late it arrives.</source>
+        <translation>Une notification dit ce qui était vrai à son flush, même si elle arrive tard.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is firing again, because two Prometheus servers disagree: %3 reported it as resolved, %4 as firing.</source>
+        <translation>%1 dit que %2 est de nouveau firing, car deux serveurs Prometheus se contredisent : %3 a signalé l&apos;alerte comme resolved, %4 comme firing.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is resolved, because two Prometheus servers disagree: %3 reported it as resolved, %4 as firing.</source>
+        <translation>%1 dit que %2 est resolved, car deux serveurs Prometheus se contredisent : %3 a signalé l&apos;alerte comme resolved, %4 comme firing.</translation>
+    </message>
+    <message>
+        <source>Both send the alert with the same labels, and an Alertmanager believes the latest report. When %1 flushed the group, that was the report of %2.</source>
+        <translation>Les deux envoient l&apos;alerte avec les mêmes labels, et un Alertmanager croit le dernier signalement. Au flush de %1, c&apos;était celui de %2.</translation>
+    </message>
+    <message>
+        <source>Find out why the two servers see different things. Compare their targets, and run the expression of the alert on both.</source>
+        <translation>Cherchez pourquoi les deux serveurs voient des choses différentes. Comparez leurs cibles, et exécutez l&apos;expression de l&apos;alerte sur les deux.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is firing again. The “resolved” before it only meant that the alert had run out on %3.</source>
+        <translation>%1 dit que %2 est de nouveau firing. Le « resolved » précédent signifiait seulement que l&apos;alerte avait expiré sur %3.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is resolved, but the alert only ran out: the last report that %3 had got said “firing”.</source>
+        <translation>%1 dit que %2 est resolved, mais l&apos;alerte a seulement expiré : le dernier signalement reçu par %3 disait « firing ».</translation>
+    </message>
+    <message>
+        <source>An alert counts as resolved when it is not sent again in time. %1 last received it %2 before its flush, from %3.</source>
+        <translation>Une alerte compte comme resolved si elle n&apos;est pas renvoyée à temps. %1 l&apos;a reçue pour la dernière fois %2 avant son flush, de %3.</translation>
+    </message>
+    <message>
+        <source>Find out why %1 stopped sending the alert to %2. Check whether it was down, had restarted, or could not reach %2.</source>
+        <translation>Cherchez pourquoi %1 a cessé d&apos;envoyer l&apos;alerte à %2. Vérifiez s&apos;il était arrêté, avait redémarré ou ne pouvait pas joindre %2.</translation>
+    </message>
+    <message>
+        <source>an attempt of %1 to notify %2 failed</source>
+        <translation>l&apos;essai de %1 de notifier %2 a échoué</translation>
+    </message>
+    <message>
+        <source>%1 answered %2 only %3 after that flush</source>
+        <translation>%1 n&apos;a répondu à %2 que %3 après ce flush</translation>
+    </message>
+    <message>
+        <source>the log entry of %1 was still on its way</source>
+        <translation>l&apos;entrée de journal de %1 était encore en route</translation>
+    </message>
+    <message>
+        <source>Set %1 to more time than the receiver needs to answer.</source>
+        <translation>Donnez à %1 plus de temps qu&apos;il n&apos;en faut au destinataire pour répondre.</translation>
+    </message>
+    <message>
+        <source>Keep the default of %1, 15s, or use a longer time if your receivers are slow. %2 would then have checked its log %3 after the entry was written.</source>
+        <translation>Gardez la valeur par défaut de %1, 15s, ou une durée plus longue si vos destinataires sont lents. %2 aurait alors consulté son journal %3 après l&apos;écriture de l&apos;entrée.</translation>
+    </message>
+    <message>
+        <source>Raise %1, so that %2 waits clearly longer than %3. The entry was written that long after its flush.</source>
+        <translation>Augmentez %1, pour que %2 attende nettement plus de %3. C&apos;est le temps entre son flush et l&apos;écriture de l&apos;entrée.</translation>
+    </message>
+    <message>
+        <source>A receiver can be down for longer than any --cluster.peer-timeout.</source>
+        <translation>Un destinataire peut être en panne plus longtemps que n&apos;importe quel --cluster.peer-timeout.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n group|%n groups</source>
+        <translation>
+            <numerusform>%n groupe</numerusform>
+            <numerusform>%n groupes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 did not start after you changed its file. Its page “Configuration” shows the error.</source>
+        <translation>%1 n&apos;a pas démarré après la modification de son fichier. Sa page « Configuration » montre l&apos;erreur.</translation>
+    </message>
+    <message>
+        <source>%1 could not load the file that you changed. Its page “Configuration” shows the error.</source>
+        <translation>%1 n&apos;a pas pu charger le fichier que vous avez modifié. Sa page « Configuration » montre l&apos;erreur.</translation>
+    </message>
+    <message>
+        <source>%1 still runs with its old flags. A reload reads only files, so restart it.</source>
+        <translation>%1 fonctionne encore avec ses anciennes options. Un rechargement ne lit que les fichiers : redémarrez-le.</translation>
+    </message>
+    <message>
+        <source>The silence %1 keeps %2 from notifying. No step asks for that, so expire it on the page “Silences”.</source>
+        <translation>Le silence %1 empêche %2 de notifier. Aucune étape ne le demande : terminez-le sur la page « Silences ».</translation>
+    </message>
+    <message>
+        <source>sent %1, last “resolved”</source>
+        <translation>envoi : %1, dernier « resolved »</translation>
+    </message>
+    <message>
+        <source>received %1, last “resolved”</source>
+        <translation>reçu : %1, dernier « resolved »</translation>
+    </message>
+    <message>
+        <source>The lab is still paused. Press “Continue”.</source>
+        <translation>Le lab est toujours en pause. Cliquez sur « Continuer ».</translation>
+    </message>
+    <message>
+        <source>Ends the node at once, like a crash. It loses what it has not saved.</source>
+        <translation>Termine le nœud aussitôt, comme un plantage. Il perd ce qu&apos;il n&apos;a pas enregistré.</translation>
+    </message>
+    <message>
+        <source>until the lost alert is sent again</source>
+        <translation>jusqu&apos;au renvoi de l&apos;alerte perdue</translation>
+    </message>
+    <message>
+        <source>until the alert arrives</source>
+        <translation>jusqu&apos;à l&apos;arrivée de l&apos;alerte</translation>
+    </message>
+    <message>
+        <source>failed attempts</source>
+        <translation>essais échoués</translation>
+    </message>
+    <message>
+        <source>from the flush to the receiver</source>
+        <translation>du flush au destinataire</translation>
+    </message>
+    <message>
+        <source>while muted</source>
+        <translation>en sourdine</translation>
+    </message>
+    <message>
+        <source>earlier flushes</source>
+        <translation>flushs précédents</translation>
+    </message>
+    <message>
+        <source>until the group is created</source>
+        <translation>jusqu&apos;à la création du groupe</translation>
+    </message>
+    <message>
+        <source>group waited</source>
+        <comment>and how long</comment>
+        <translation>le groupe a attendu</translation>
+    </message>
+    <message>
+        <source>%1: it loses the alerts that were waiting</source>
+        <comment>killed by you</comment>
+        <translation>%1 : il perd les alertes qui attendaient</translation>
+    </message>
+    <message>
+        <source>failed scrape</source>
+        <translation>collecte échouée</translation>
+    </message>
+    <message>
+        <source>scrape</source>
+        <comment>a noun</comment>
+        <translation>collecte</translation>
+    </message>
+    <message>
+        <source>sends the alert again: %1 gets it</source>
+        <translation>renvoie l&apos;alerte : %1 la reçoit</translation>
+    </message>
+    <message>
+        <source>sent again</source>
+        <comment>an alert</comment>
+        <translation>renvoyée</translation>
+    </message>
+    <message>
+        <source>new alert: %1</source>
+        <translation>nouvelle alerte : %1</translation>
+    </message>
+    <message>
+        <source>new alert</source>
+        <translation>nouvelle alerte</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <comment>duplicate, alertmanager-2</comment>
+        <translation>%1 de %2</translation>
+    </message>
+    <message>
+        <source>waits</source>
+        <comment>and how long</comment>
+        <translation>attend</translation>
+    </message>
+    <message>
+        <source>group waits</source>
+        <comment>and how long</comment>
+        <translation>le groupe attend</translation>
+    </message>
+    <message>
+        <source>flush</source>
+        <comment>a noun</comment>
+        <translation>flush</translation>
+    </message>
+    <message>
+        <source>tries again</source>
+        <translation>réessaie</translation>
+    </message>
+    <message>
+        <source>%1, tries again</source>
+        <comment>could not notify webhook</comment>
+        <translation>%1, réessaie</translation>
+    </message>
+    <message>
+        <source>notifies</source>
+        <translation>notifie</translation>
+    </message>
+    <message>
+        <source>no log entry</source>
+        <translation>aucune entrée</translation>
+    </message>
+    <message>
+        <source>%1: no entry in its log</source>
+        <comment>notifies webhook</comment>
+        <translation>%1 : aucune entrée dans son journal</translation>
+    </message>
+    <message>
+        <source>reminder</source>
+        <translation>rappel</translation>
+    </message>
+    <message>
+        <source>duplicate</source>
+        <translation>doublon</translation>
+    </message>
+    <message>
+        <source>log entry for %1 is lost at the cut</source>
+        <translation>l&apos;entrée du journal pour %1 se perd à la coupure</translation>
+    </message>
+    <message>
+        <source>log entry lost</source>
+        <translation>entrée du journal perdue</translation>
+    </message>
+    <message>
+        <source>receives the log entry</source>
+        <translation>reçoit l&apos;entrée du journal</translation>
+    </message>
+    <message>
+        <source>%1 earlier alerts are firing</source>
+        <translation>%1 alertes antérieures sont actives</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>waits for position 0: 3 s</comment>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a group, and what happens to it</comment>
+        <translation>%1 : %2</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>
@@ -6659,10 +7332,6 @@
     <message>
         <source>%1 does not answer: %2</source>
         <translation>%1 ne répond pas : %2</translation>
-    </message>
-    <message>
-        <source>Prometheus scrapes %1. No Alertmanager sends notifications to it.</source>
-        <translation>Prometheus collecte les métriques de %1. Aucun Alertmanager ne lui envoie de notifications.</translation>
     </message>
     <message>
         <source>%1 is paused, so it cannot answer. Resume it to see this page.</source>
@@ -7446,10 +8115,6 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>%1 lines differ</source>
         <translation>%1 lignes diffèrent</translation>
-    </message>
-    <message>
-        <source>Prometheus only scrapes %1. These flags are for receivers of notifications, so they change nothing here.</source>
-        <translation>Prometheus ne fait que collecter les métriques de %1. Ces options concernent les destinataires de notifications et ne changent donc rien ici.</translation>
     </message>
     <message>
         <source>%1, changed</source>
@@ -8625,10 +9290,6 @@ arrêté pendant %2</translation>
         <translation>Le nœud ne lit ses options qu&apos;au démarrage</translation>
     </message>
     <message>
-        <source>read only at start</source>
-        <translation>au démarrage</translation>
-    </message>
-    <message>
         <source>Flags, expanded</source>
         <translation>Options, dépliées</translation>
     </message>
@@ -8636,13 +9297,13 @@ arrêté pendant %2</translation>
         <source>Flags, collapsed</source>
         <translation>Options, repliées</translation>
     </message>
+    <message>
+        <source>changes need a restart</source>
+        <translation>après redémarrage</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::FlagRow</name>
-    <message>
-        <source>name, e.g. %1</source>
-        <translation>nom, p. ex. %1</translation>
-    </message>
     <message>
         <source>Name of the new flag</source>
         <translation>Nom de la nouvelle option</translation>
@@ -8658,6 +9319,10 @@ arrêté pendant %2</translation>
     <message>
         <source>Remove %1</source>
         <translation>Retirer %1</translation>
+    </message>
+    <message>
+        <source>--name=value</source>
+        <translation>--nom=valeur</translation>
     </message>
 </context>
 <context>
@@ -9459,8 +10124,8 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Vos modifications corrigent ces erreurs. Rechargez ou redémarrez les nœuds pour les appliquer.</translation>
     </message>
     <message>
-        <source>Show this place in the configuration, with advice: %1</source>
-        <translation>Montrer cet endroit dans la configuration, avec un conseil : %1</translation>
+        <source>Show this place in the configuration: %1</source>
+        <translation>Montrer cet endroit dans la configuration : %1</translation>
     </message>
 </context>
 <context>
@@ -10108,6 +10773,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Restore the link</source>
         <translation>Rétablir la liaison</translation>
     </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>Redémarrer %1</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::NumberField</name>
@@ -10342,6 +11011,49 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::PictureLegend</name>
+    <message>
+        <source>Legend of the picture</source>
+        <translation>Légende de l&apos;image</translation>
+    </message>
+    <message>
+        <source>Replay the last 5 seconds</source>
+        <translation>Rejouer les 5 dernières secondes</translation>
+    </message>
+    <message>
+        <source>The picture shows them again. The lab keeps running.</source>
+        <translation>L&apos;image les montre à nouveau. Le lab continue de tourner.</translation>
+    </message>
+    <message>
+        <source>scrape</source>
+        <translation>collecte</translation>
+    </message>
+    <message>
+        <source>remote write</source>
+        <translation>remote write</translation>
+    </message>
+    <message>
+        <source>alert</source>
+        <translation>alerte</translation>
+    </message>
+    <message>
+        <source>notification</source>
+        <translation>notification</translation>
+    </message>
+    <message>
+        <source>log entry</source>
+        <translation>entrée du journal</translation>
+    </message>
+    <message>
+        <source>silence</source>
+        <translation>silence</translation>
+    </message>
+    <message>
+        <source>failed scrape</source>
+        <translation>collecte échouée</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::PlanDialog</name>
     <message>
         <source>Plan the day</source>
@@ -10448,6 +11160,25 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Plan…</source>
         <translation>Plan…</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::PredictionAnswers</name>
+    <message>
+        <source>You said “%1”. That was right.</source>
+        <translation>Vous avez dit « %1 ». C&apos;était juste.</translation>
+    </message>
+    <message>
+        <source>You said “%1”. The result was “%2”.</source>
+        <translation>Vous avez dit « %1 ». Le résultat était « %2 ».</translation>
+    </message>
+    <message>
+        <source>You said %1. That was right.</source>
+        <translation>Vous avez dit %1. C&apos;était juste.</translation>
+    </message>
+    <message>
+        <source>You said %1. It was %2.</source>
+        <translation>Vous avez dit %1. Le résultat était %2.</translation>
     </message>
 </context>
 <context>
@@ -11381,10 +12112,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>%1 nœuds inactifs</translation>
     </message>
     <message>
-        <source>%1 apart</source>
-        <translation>à %1 d&apos;intervalle</translation>
-    </message>
-    <message>
         <source>%1 ms wide</source>
         <translation>%1 ms de large</translation>
     </message>
@@ -11722,22 +12449,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Le lab a fait cette étape</translation>
     </message>
     <message>
-        <source>The last %1 of %2 wrong attempts</source>
-        <translation>Les %1 derniers essais ratés sur %2</translation>
-    </message>
-    <message>
-        <source>Wrong attempt: %1 %2</source>
-        <translation>Essai raté : %1 %2</translation>
-    </message>
-    <message>
-        <source>Earlier attempt</source>
-        <translation>Essai précédent</translation>
-    </message>
-    <message>
-        <source>Earlier attempt: %1</source>
-        <translation>Essai précédent : %1</translation>
-    </message>
-    <message>
         <source>The lab only had to wait.</source>
         <translation>Le lab n&apos;a eu qu&apos;à attendre.</translation>
     </message>
@@ -11777,8 +12488,8 @@ Cliquez pour revoir</translation>
         <translation>arrêté à %1 jusqu&apos;à votre réponse</translation>
     </message>
     <message>
-        <source>main events only · scroll up for earlier steps</source>
-        <translation>seulement l&apos;essentiel · défilez vers le haut pour les étapes passées</translation>
+        <source>main events only · scroll left for earlier steps</source>
+        <translation>seulement l&apos;essentiel · défilez à gauche pour les étapes passées</translation>
     </message>
 </context>
 <context>
@@ -11788,16 +12499,16 @@ Cliquez pour revoir</translation>
         <translation>liaison de %1 vers %2</translation>
     </message>
     <message>
-        <source>Nothing has happened in this step yet</source>
-        <translation>Rien ne s&apos;est encore passé dans cette étape</translation>
-    </message>
-    <message>
-        <source>Nothing happened in this step</source>
-        <translation>Rien ne s&apos;est passé dans cette étape</translation>
-    </message>
-    <message>
         <source>The story of this step, with one row for each node</source>
         <translation>Le récit de cette étape, avec une ligne par nœud</translation>
+    </message>
+    <message>
+        <source>step %1</source>
+        <translation>étape %1</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>et %1 de plus</translation>
     </message>
 </context>
 <context>
@@ -11910,14 +12621,6 @@ Cliquez pour revoir</translation>
     <message>
         <source>2, %1 apart</source>
         <translation>2, à %1 d&apos;intervalle</translation>
-    </message>
-    <message>
-        <source>One group, one Alertmanager</source>
-        <translation>Un groupe, un Alertmanager</translation>
-    </message>
-    <message>
-        <source>One group, %1 Alertmanagers</source>
-        <translation>Un groupe, %1 Alertmanagers</translation>
     </message>
     <message>
         <source>%1, UTC</source>
@@ -12070,6 +12773,14 @@ Cliquez pour revoir</translation>
     <message>
         <source>; the log lines have no names, so the first Alertmanager is the one that notified first</source>
         <translation>; les lignes du journal ne portent pas de nom : le premier Alertmanager est donc celui qui a notifié en premier</translation>
+    </message>
+    <message>
+        <source>%1 (unexpected)</source>
+        <translation>%1 (inattendue)</translation>
+    </message>
+    <message>
+        <source>Double-click a row to see that moment in the lab.</source>
+        <translation>Double-cliquez sur une ligne pour voir ce moment dans le lab.</translation>
     </message>
 </context>
 <context>
