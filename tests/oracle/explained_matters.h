@@ -47,10 +47,11 @@ inline QByteArray configuration(int pager)
 {
     const auto url = "http://" + local(pager).toUtf8() + "/";
     const auto nobody = "http://" + local(freePort()).toUtf8() + "/";
-    // Two that time out have moments of their own. Otherwise the order of two lines in a log would decide whether it
-    // tells their groups.
+    // Those that fail have moments of their own, after the muted ones. Otherwise the order of two lines in a log would
+    // decide whether it tells their groups.
     const QHash<QByteArray, QByteArray> options{{"twice", ", continue: true"}, {"pair", ", group_by: [job, replica]"},
-        {"long", ", repeat_interval: 9s"}, {"never", ", group_wait: 3s"}, {"gone", ", group_wait: 7s"}};
+        {"long", ", repeat_interval: 9s"}, {"rejected", ", group_wait: 2s"}, {"never", ", group_wait: 3s"},
+        {"gone", ", group_wait: 7s"}};
     QByteArray routes, receivers;
     for (const auto& matter : matters()) {
         const QByteArray job = matter.job;
