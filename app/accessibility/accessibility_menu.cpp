@@ -34,10 +34,10 @@ constexpr std::array<Switch, 3> switches{{
         [](Theme::Accessibility& wanted) -> bool& { return wanted.largeTargets; }},
 }};
 
-constexpr std::array<std::pair<Telling, const char*>, 3> tellings{{
-    {Telling::Steps, QT_TRANSLATE_NOOP("Accessibility", "Announce only the s&teps")},
-    {Telling::MainEvents, QT_TRANSLATE_NOOP("Accessibility", "Announce the main events, t&oo")},
-    {Telling::Everything, QT_TRANSLATE_NOOP("Accessibility", "Announce &every packet")},
+constexpr std::array<std::pair<Verbosity, const char*>, 3> verbosities{{
+    {Verbosity::Steps, QT_TRANSLATE_NOOP("Accessibility", "Announce only the s&teps")},
+    {Verbosity::MainEvents, QT_TRANSLATE_NOOP("Accessibility", "Announce the main events, t&oo")},
+    {Verbosity::Everything, QT_TRANSLATE_NOOP("Accessibility", "Announce &every packet")},
 }};
 
 struct AccessibilityText {
@@ -74,13 +74,13 @@ void addAccessibility(QMenu& view, Announcer& announcer)
     }
     menu->addSection(AccessibilityText::tr("Screen reader"));
     auto* group = new QActionGroup(menu);
-    for (const auto& [telling, text] : tellings) {
+    for (const auto& [verbosity, text] : verbosities) {
         auto* action = group->addAction(AccessibilityText::tr(text));
-        action->setObjectName(QStringLiteral("telling:%1").arg(int(telling)));
+        action->setObjectName(QStringLiteral("telling:%1").arg(int(verbosity)));
         action->setCheckable(true);
-        action->setChecked(announcer.telling() == telling);
+        action->setChecked(announcer.verbosity() == verbosity);
         QObject::connect(action, &QAction::triggered, &announcer,
-            [&announcer, telling = telling] { announcer.setTelling(telling); });
+            [&announcer, verbosity = verbosity] { announcer.setVerbosity(verbosity); });
     }
     menu->addActions(group->actions());
 }

@@ -24,8 +24,8 @@ QAccessibleInterface* makeAlert(const QString&, QObject* object)
 
 Announcer::Announcer(QWidget* parent)
     : QWidget(parent)
-    , m_teller(Telling(std::clamp(QSettings().value(QLatin1String(tellingKey), int(Telling::MainEvents)).toInt(),
-          int(Telling::Steps), int(Telling::Everything))))
+    , m_teller(Verbosity(std::clamp(QSettings().value(QLatin1String(tellingKey), int(Verbosity::MainEvents)).toInt(),
+          int(Verbosity::Steps), int(Verbosity::Everything))))
 {
     static const bool isInstalled = (QAccessible::installFactory(makeAlert), true);
     Q_UNUSED(isInstalled);
@@ -38,10 +38,10 @@ Announcer::Announcer(QWidget* parent)
     connect(&m_breath, &QTimer::timeout, this, &Announcer::speak);
 }
 
-void Announcer::setTelling(Telling telling)
+void Announcer::setVerbosity(Verbosity verbosity)
 {
-    m_teller.setTelling(telling);
-    QSettings().setValue(QLatin1String(tellingKey), int(telling));
+    m_teller.setVerbosity(verbosity);
+    QSettings().setValue(QLatin1String(tellingKey), int(verbosity));
 }
 
 void Announcer::showSnapshot(const lab::SnapshotPtr& snapshot) { queue(m_teller.newsOf(*snapshot)); }

@@ -23,8 +23,8 @@ public:
     void say(const QString& sentence);
     void clear();
 
-    Telling telling() const { return m_teller.telling(); }
-    void setTelling(Telling telling); ///< kept for the next time
+    Verbosity verbosity() const { return m_teller.verbosity(); }
+    void setVerbosity(Verbosity verbosity); ///< kept for the next time
     /// What was said last.
     QString last() const { return accessibleName(); }
 

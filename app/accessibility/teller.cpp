@@ -65,7 +65,7 @@ QStringList Teller::newsOf(const lab::Snapshot& snapshot)
     }
     tellStep(guide, out);
     const bool isSaid = std::exchange(m_narrationNumber, guide.narrationNumber) != guide.narrationNumber;
-    if (m_telling != Telling::Steps && isSaid && !guide.narration.empty())
+    if (m_verbosity != Verbosity::Steps && isSaid && !guide.narration.empty())
         out << shownLine(guide.narration);
     if (guide.finished && !m_isFinished)
         out << TellerText::tr("Finished: %1 of %2 points.").arg(guide.score).arg(guide.scoreMax);
@@ -76,13 +76,13 @@ QStringList Teller::newsOf(const lab::Snapshot& snapshot)
 QStringList Teller::newsOf(const std::vector<Event>& events) const
 {
     QStringList out;
-    if (m_telling == Telling::Steps)
+    if (m_verbosity == Verbosity::Steps)
         return out;
     for (const auto& event : events) {
         if (const auto mark = runMarkOf(event)) {
             if (mark->kind != RunMark::Kind::Step) // the guide tells of it
                 out << mark->text;
-        } else if (m_telling == Telling::Everything && event.kind != kind::scrapeOk &&
+        } else if (m_verbosity == Verbosity::Everything && event.kind != kind::scrapeOk &&
             event.kind != kind::scrapeFailed && MessageAnimator::glyphOf(event)) {
             out << shownLine(eventWithNode(event));
         }

@@ -13,7 +13,7 @@
 
 namespace halab::app {
 
-enum class Telling {
+enum class Verbosity {
     Steps, ///< the guide: steps, checks, what is in the way
     MainEvents, ///< also what the time line marks, and what the exercise says about it
     Everything, ///< also each message that travels, but for scrapes and probes
@@ -21,23 +21,23 @@ enum class Telling {
 
 class Teller {
 public:
-    void setTelling(Telling telling) { m_telling = telling; }
-    Telling telling() const { return m_telling; }
+    void setVerbosity(Verbosity verbosity) { m_verbosity = verbosity; }
+    Verbosity verbosity() const { return m_verbosity; }
 
     /// What is new in these; the first snapshot of a lab says where one is.
     QStringList newsOf(const lab::Snapshot& snapshot);
     QStringList newsOf(const std::vector<Event>& events) const;
-    void clear() { *this = Teller(m_telling); }
+    void clear() { *this = Teller(m_verbosity); }
 
-    explicit Teller(Telling telling = Telling::MainEvents)
-        : m_telling(telling)
+    explicit Teller(Verbosity verbosity = Verbosity::MainEvents)
+        : m_verbosity(verbosity)
     {
     }
 
 private:
     void tellStep(const lab::GuideView& guide, QStringList& out);
 
-    Telling m_telling;
+    Verbosity m_verbosity;
     std::string m_step; ///< the one that was told last
     std::string m_waiting, m_error;
     std::uint64_t m_narrationNumber = 0;

@@ -242,10 +242,10 @@ void PlanDialog::move(int by)
 }
 
 /// `row` is chosen afterwards.
-void PlanDialog::change(const std::function<void(DayPlan&)>& deed, int row)
+void PlanDialog::change(const std::function<void(DayPlan&)>& command, int row)
 {
-    if (deed)
-        m_model->change(deed);
+    if (command)
+        m_model->change(command);
     m_table->setCurrentIndex(m_model->index(std::clamp(row, 0, std::max(0, m_model->rowCount() - 1)), PlanModel::What));
     refresh();
 }

@@ -34,7 +34,7 @@ private:
     QWidget* makePlan();
     QWidget* makeTools();
     void choose(const LabInfo& lab, bool isWanted);
-    void change(const std::function<void(DayPlan&)>& deed, int row);
+    void change(const std::function<void(DayPlan&)>& command, int row);
     void move(int by);
     void refresh();
     int row() const;

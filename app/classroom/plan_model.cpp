@@ -30,10 +30,10 @@ PlanModel::PlanModel(const QList<LabInfo>& labs, const DayPlan& plan, QObject* p
 {
 }
 
-void PlanModel::change(const std::function<void(DayPlan&)>& deed)
+void PlanModel::change(const std::function<void(DayPlan&)>& command)
 {
     beginResetModel();
-    deed(m_plan);
+    command(m_plan);
     endResetModel();
 }
 

@@ -19,7 +19,7 @@ public:
     PlanModel(const QList<LabInfo>& labs, const DayPlan& plan, QObject* parent = nullptr);
 
     const DayPlan& plan() const { return m_plan; }
-    void change(const std::function<void(DayPlan&)>& deed);
+    void change(const std::function<void(DayPlan&)>& command);
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;

@@ -24,18 +24,18 @@ namespace halab::app {
 namespace lab_console_detail {
 
 /// What a line asks to be done to the lab; nothing where it is no fault. A bad link has numbers, which only files can say.
-std::optional<lab::Deed> deedOf(const std::string& verb, const std::string& rest)
+std::optional<lab::LabCommand> commandOf(const std::string& verb, const std::string& rest)
 {
     const auto* fault = lab::faultNamed(verb);
     using Target = lab::Fault::Target;
     if (!fault || (fault->target != Target::Node && fault->target != Target::Pair))
         return std::nullopt;
-    lab::Deed deed{.fault = verb, .node = rest, .other = {}};
+    lab::LabCommand command{.fault = verb, .node = rest, .other = {}};
     if (fault->target == lab::Fault::Target::Pair) {
         std::istringstream ends(rest);
-        ends >> deed.node >> deed.other;
+        ends >> command.node >> command.other;
     }
-    return deed;
+    return command;
 }
 
 const lab::QuestionView* openQuestion(const lab::GuideView& guide)
@@ -163,8 +163,8 @@ std::string LabConsole::obey(lab::Session& session, const std::string& line)
         m_left = true;
         return {};
     }
-    if (const auto deed = detail::deedOf(verb, rest))
-        return detail::said(session.perform(*deed, lab::Actor::Student));
+    if (const auto command = detail::commandOf(verb, rest))
+        return detail::said(session.perform(*command, lab::Actor::Student));
     if (verb == "add")
         return detail::add(session, rest);
     if (verb == "remove")

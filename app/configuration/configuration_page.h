@@ -51,12 +51,12 @@ public:
     void lookAt(const Place& place);
 
     /// What is written for the nodes, and none of them has got yet: it would be gone with the lab.
-    std::vector<lab::Deed> unsent() const;
+    std::vector<lab::LabCommand> unsent() const;
     /// Gives it to them. They read it when they are reloaded or started.
     void send();
     /// What the student does to a node, by whatever button: one that starts, or reads its files again, gets first what
     /// is written for it here.
-    void performWithEdits(const lab::Deed& deed);
+    void performWithEdits(const lab::LabCommand& command);
     /// A node that would not start with the flags that are written for it, and why; empty if there is none.
     QString wrongFlags() const;
 
@@ -114,10 +114,10 @@ private:
     void reload();
     void restart();
     /// A start, a restart or a reload.
-    void sendAndPerform(const lab::Deed& deed);
+    void sendAndPerform(const lab::LabCommand& command);
     /// Brings what is written to the node and has it read, by a restart where flags have changed.
     void apply();
-    void perform(const std::vector<lab::Deed>& deeds);
+    void perform(const std::vector<lab::LabCommand>& commands);
     void dropDrafts();
     QString wrongFlagsOf(const std::string& node, lab::NodeKind kind) const;
     void arrange();

@@ -12,21 +12,21 @@
 
 namespace halab::app {
 
-void ConfigurationPage::perform(const std::vector<lab::Deed>& deeds)
+void ConfigurationPage::perform(const std::vector<lab::LabCommand>& commands)
 {
     ++m_sent;
-    for (const auto& deed : deeds)
-        m_controller.perform(deed);
+    for (const auto& command : commands)
+        m_controller.perform(command);
 }
 
-std::vector<lab::Deed> ConfigurationPage::unsent() const
+std::vector<lab::LabCommand> ConfigurationPage::unsent() const
 {
-    std::vector<lab::Deed> deeds;
+    std::vector<lab::LabCommand> commands;
     if (const auto snapshot = m_controller.snapshot())
         for (const auto& node : snapshot->nodes) // one that was taken out has none any more
-            for (auto& deed : m_kept.value(QString::fromStdString(node.name)).draft.unsent(node.name, true))
-                deeds.push_back(std::move(deed));
-    return deeds;
+            for (auto& command : m_kept.value(QString::fromStdString(node.name)).draft.unsent(node.name, true))
+                commands.push_back(std::move(command));
+    return commands;
 }
 
 void ConfigurationPage::send()
@@ -55,29 +55,29 @@ QString ConfigurationPage::wrongFlagsOf(const std::string& node, lab::NodeKind k
                            : tr("%1 would not start with its flags: %2").arg(shownLine(node), shownText(wrong));
 }
 
-void ConfigurationPage::performWithEdits(const lab::Deed& deed)
+void ConfigurationPage::performWithEdits(const lab::LabCommand& command)
 {
-    const auto name = QString::fromStdString(deed.node);
-    const bool isStart = deed.fault == "start" || deed.fault == "restart", isReload = deed.fault == "reload";
+    const auto name = QString::fromStdString(command.node);
+    const bool isStart = command.fault == "start" || command.fault == "restart", isReload = command.fault == "reload";
     const auto draft = m_kept.value(name).draft;
     if (!(isStart || isReload) || !(draft.hasUnsentFlags() || draft.hasUnsentFiles()))
-        return m_controller.perform(deed);
-    if (const auto wrong = isStart ? wrongFlagsOf(deed.node, m_nodes.value(name)) : QString(); !wrong.isEmpty())
+        return m_controller.perform(command);
+    if (const auto wrong = isStart ? wrongFlagsOf(command.node, m_nodes.value(name)) : QString(); !wrong.isEmpty())
         return Q_EMIT m_controller.refused(wrong);
-    sendAndPerform(deed);
+    sendAndPerform(command);
 }
 
-void ConfigurationPage::sendAndPerform(const lab::Deed& deed)
+void ConfigurationPage::sendAndPerform(const lab::LabCommand& command)
 {
-    auto& kept = m_kept[QString::fromStdString(deed.node)];
+    auto& kept = m_kept[QString::fromStdString(command.node)];
     // Also with a reload, which does not read them: the guide then says that they wait for a restart.
-    const bool withFlags = wrongFlagsOf(deed.node, m_nodes.value(QString::fromStdString(deed.node))).isEmpty();
-    auto deeds = kept.draft.send(deed.node, withFlags);
-    deeds.push_back(deed);
+    const bool withFlags = wrongFlagsOf(command.node, m_nodes.value(QString::fromStdString(command.node))).isEmpty();
+    auto commands = kept.draft.send(command.node, withFlags);
+    commands.push_back(command);
     kept.isAsked = true;
     kept.refusal.clear();
-    perform(deeds);
-    if (deed.node != m_node.name)
+    perform(commands);
+    if (command.node != m_node.name)
         return;
     m_editor->showAllFindings();
     m_flags->show(kept.draft);

@@ -117,12 +117,12 @@ bool Draft::isAsGiven() const
             [](const File& file) { return file.written == file.given && file.mounted == file.given; });
 }
 
-std::vector<lab::Deed> Draft::unsent(const std::string& node, bool withFlags) const
+std::vector<lab::LabCommand> Draft::unsent(const std::string& node, bool withFlags) const
 {
-    std::vector<lab::Deed> deeds;
+    std::vector<lab::LabCommand> commands;
     for (const auto& file : m_files)
         if (file.written != file.mounted)
-            deeds.push_back({.fault = "config.set",
+            commands.push_back({.fault = "config.set",
                 .node = node,
                 .other = {},
                 .file = file.path.toStdString(),
@@ -131,28 +131,28 @@ std::vector<lab::Deed> Draft::unsent(const std::string& node, bool withFlags) co
         auto values = valuesOf(m_flags);
         for (const auto& flag : m_mountedFlags)
             values.try_emplace(flag.name.toStdString()); // none any more
-        deeds.push_back({.fault = "args.set", .node = node, .other = {}, .flags = values});
+        commands.push_back({.fault = "args.set", .node = node, .other = {}, .flags = values});
     }
-    return deeds;
+    return commands;
 }
 
-std::vector<lab::Deed> Draft::send(const std::string& node, bool withFlags)
+std::vector<lab::LabCommand> Draft::send(const std::string& node, bool withFlags)
 {
     State before{.files = {}, .flags = m_mountedFlags};
-    auto deeds = unsent(node, withFlags);
+    auto commands = unsent(node, withFlags);
     for (auto& file : m_files) {
         before.files[file.path] = file.mounted;
         file.mounted = file.written;
     }
     if (withFlags)
         m_mountedFlags = m_flags;
-    if (!deeds.empty() && !m_isUndoing) {
+    if (!commands.empty() && !m_isUndoing) {
         m_before << before;
         if (m_before.size() > statesMax)
             m_before.removeFirst();
     }
     m_isUndoing = false;
-    return deeds;
+    return commands;
 }
 
 void Draft::undo()

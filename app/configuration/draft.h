@@ -1,7 +1,7 @@
 #pragma once
 
 // What is written for one node, beside what the node has and what the lab gave it. Pure: settings and words go in,
-// deeds come out.
+// commands come out.
 
 #include "lab/nodes/faults.h"
 #include "lab/session.h"
@@ -52,9 +52,9 @@ public:
     bool isAsGiven() const;
 
     /// What would bring all that is written to the node, which does not have it yet.
-    std::vector<lab::Deed> unsent(const std::string& node, bool withFlags) const;
+    std::vector<lab::LabCommand> unsent(const std::string& node, bool withFlags) const;
     /// The same, on its way to the node, before it reads it. The state before can be had back.
-    std::vector<lab::Deed> send(const std::string& node, bool withFlags);
+    std::vector<lab::LabCommand> send(const std::string& node, bool withFlags);
     bool canUndo() const { return !m_before.isEmpty(); }
     /// Writes what the node had before the last change that was sent.
     void undo();

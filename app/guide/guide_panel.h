@@ -6,7 +6,7 @@
 //
 // In the calm view it has one step at a time, and the others are a bar that stands over the work.
 
-#include "lab/exercise/deed.h"
+#include "lab/exercise/lab_command.h"
 #include "lab/exercise/snapshot.h"
 
 #include <QFrame>
@@ -72,7 +72,7 @@ Q_SIGNALS:
     void answered(const QString& questionId, const QString& value);
     void placeWanted(const QString& node, const QString& file, int line); ///< of a choice, among what a node is given
     /// A node that is away has to come back, or a cut link.
-    void cureWanted(const halab::lab::Deed& deed);
+    void cureWanted(const halab::lab::LabCommand& command);
     void eventWanted(quint64 event); ///< somebody wants to see when this happened
 
 protected:

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/exercise/deed.h"
+#include "lab/exercise/lab_command.h"
 #include "lab/exercise/snapshot.h"
 
 #include <QFrame>
@@ -28,7 +28,7 @@ public:
 
 Q_SIGNALS:
     void obstacleAppeared(); ///< it says something new
-    void cureWanted(const halab::lab::Deed& deed);
+    void cureWanted(const halab::lab::LabCommand& command);
 
 private:
     QFrame* makeWaiting();

@@ -19,8 +19,8 @@ std::string everythingIn(const lab::StepView& step)
 {
     std::string out = step.kind + (step.solved ? "solved" : "");
     const auto add = [&](const std::string& text) { out += '\n' + text; };
-    for (const auto& deed : step.deeds)
-        add(deed);
+    for (const auto& command : step.commands)
+        add(command);
     for (const auto& check : step.checks) {
         add(check.title + std::string(verdictName(check.verdict)) + check.text + std::to_string(check.earned) +
             std::to_string(check.elapsed.count()) + std::to_string(check.sum.size()));
@@ -74,7 +74,7 @@ void StepRecord::show(const lab::StepView& step)
     }
     addPredictions(step);
     addChecks(step);
-    addDeeds(step);
+    addCommands(step);
 }
 
 void StepRecord::addPredictions(const lab::StepView& step)
@@ -90,13 +90,13 @@ void StepRecord::addPredictions(const lab::StepView& step)
     m_column->addWidget(view);
 }
 
-void StepRecord::addDeeds(const lab::StepView& step)
+void StepRecord::addCommands(const lab::StepView& step)
 {
     if (!step.solved)
         return;
-    QStringList deeds;
-    for (const auto& deed : step.deeds)
-        deeds << shownText(deed);
+    QStringList commands;
+    for (const auto& command : step.commands)
+        commands << shownText(command);
     auto* box = new QFrame(this);
     box->setProperty("card", "soft");
     auto* column = new QVBoxLayout(box);
@@ -105,7 +105,7 @@ void StepRecord::addDeeds(const lab::StepView& step)
     auto* title = plainLabel(tr("The lab did this step"), box);
     title->setProperty("role", "muted");
     column->addWidget(title);
-    column->addWidget(plainLabel(deeds.isEmpty() ? tr("The lab only had to wait.") : deeds.join(u'\n'), box));
+    column->addWidget(plainLabel(commands.isEmpty() ? tr("The lab only had to wait.") : commands.join(u'\n'), box));
     m_column->addWidget(box);
 }
 

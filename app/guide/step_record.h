@@ -23,7 +23,7 @@ Q_SIGNALS:
 
 private:
     void addPredictions(const lab::StepView& step);
-    void addDeeds(const lab::StepView& step);
+    void addCommands(const lab::StepView& step);
     void addChecks(const lab::StepView& step);
 
     QVBoxLayout* m_column = nullptr;

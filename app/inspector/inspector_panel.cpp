@@ -79,7 +79,7 @@ InspectorPanel::InspectorPanel(LabAccess& controller, QWidget* parent)
     connect(m_head, &InspectorHead::wideWanted, this, &InspectorPanel::wideWanted);
     connect(m_head, &InspectorHead::closeWanted, this, &InspectorPanel::closeWanted);
     connect(m_head, &InspectorHead::verbChosen, this, [this](const std::string& fault) {
-        Q_EMIT deedWanted({.fault = fault, .node = m_node.toStdString(), .other = {}});
+        Q_EMIT commandWanted({.fault = fault, .node = m_node.toStdString(), .other = {}});
     });
     connect(m_tabs, &TabStrip::currentChanged, this, &InspectorPanel::showPage);
     m_refresh.setSingleShot(true);

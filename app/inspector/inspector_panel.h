@@ -56,7 +56,7 @@ public:
 
 Q_SIGNALS:
     void menuWanted(const QString& node, const QPoint& globalPosition);
-    void deedWanted(const halab::lab::Deed& deed); ///< a verb on the node
+    void commandWanted(const halab::lab::LabCommand& command); ///< a verb on the node
     void momentWanted(Time at, EventId event);
     void marksWanted(const halab::app::NodeMarks& marks);
     void wideWanted(bool wide); ///< more room, at the cost of the panes beside

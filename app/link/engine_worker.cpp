@@ -165,10 +165,10 @@ void EngineWorker::publishEvents()
     Q_EMIT eventsMade(std::make_shared<const std::vector<Event>>(std::exchange(m_events, {})), m_generation);
 }
 
-void EngineWorker::perform(const lab::Deed& deed)
+void EngineWorker::perform(const lab::LabCommand& command)
 {
     if (session())
-        report(session()->perform(deed, lab::Actor::Student));
+        report(session()->perform(command, lab::Actor::Student));
 }
 
 void EngineWorker::report(const Status& status)

@@ -33,14 +33,14 @@ public:
     void run(double speed, lab::RunUntil until);
     /// Asks something of the Pilot, and lets it do what follows from that.
     void ask(const std::function<void(lab::Pilot&)>& request);
-    void perform(const lab::Deed& deed);
+    void perform(const lab::LabCommand& command);
     /// `number` is the window's, for cancelRequest.
     void request(quint64 number, const std::string& node, http::Request request, Duration timeout,
         std::function<void(const LabController::Answer&)> done);
     void cancelRequest(quint64 number);
 
     /// Null while no lab is open.
-    lab::journal::Keeper* session() const { return m_pilot.run(); }
+    lab::journal::JournaledSession* session() const { return m_pilot.run(); }
     void report(const Status& status);
 
 Q_SIGNALS:

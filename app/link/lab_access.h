@@ -51,7 +51,7 @@ public:
     {
         done({});
     }
-    virtual void perform(const lab::Deed&) { }
+    virtual void perform(const lab::LabCommand&) { }
     /// An exercise may wait until a page is opened.
     virtual void noteOpened(const QString& /*what*/) { }
 

@@ -238,10 +238,10 @@ void LabController::present()
         m_frames.stop();
 }
 
-void LabController::perform(const lab::Deed& deed)
+void LabController::perform(const lab::LabCommand& command)
 {
-    callLater(m_worker, [this, deed] { m_worker->perform(deed); });
-    if (lab::changesConfiguration(deed))
+    callLater(m_worker, [this, command] { m_worker->perform(command); });
+    if (lab::changesConfiguration(command))
         Q_EMIT changed();
 }
 

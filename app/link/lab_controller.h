@@ -58,7 +58,7 @@ public:
     bool isOpen() const { return m_open; }
     lab::SnapshotPtr snapshot() const override { return m_snapshot; }
 
-    void perform(const lab::Deed& deed) override;
+    void perform(const lab::LabCommand& command) override;
     void setSpeed(double factor); ///< that time runs at, at once or when a pause ends
     void setPaused(bool paused); ///< goes on at the speed that it had
     /// Time stands still: asked for, at an event that was waited for, or where the exercise has placed a pause.

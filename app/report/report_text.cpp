@@ -184,7 +184,7 @@ private:
         beginTable("moments");
         for (const auto& moment : step.moments) {
             row(narrow(labTime(moment.at, m_account.lab.startedAt), "time", 9) +
-                cell(shownLine(moment.text), moment.isDeed ? "deed" : ""));
+                cell(shownLine(moment.text), moment.isCommand ? "deed" : ""));
         }
         if (step.omitted > 0)
             row(cell({}) + cell(tr("and %1 more").arg(step.omitted), "muted"));

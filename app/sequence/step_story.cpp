@@ -30,10 +30,10 @@ bool onlyAsks(const lab::GuideView& guide, const std::string& id)
 {
     static constexpr std::array<std::string_view, 3> kinds{"quiz", "explain", "predict"};
     const auto* step = guideStep(guide, id);
-    const auto isDeed = [](const lab::CheckView& check) { return check.questions.empty(); };
+    const auto isCommand = [](const lab::CheckView& check) { return check.questions.empty(); };
     return step &&
         (std::ranges::find(kinds, step->kind) != kinds.end() ||
-            (!step->checks.empty() && std::ranges::none_of(step->checks, isDeed)));
+            (!step->checks.empty() && std::ranges::none_of(step->checks, isCommand)));
 }
 
 /// All that the step waits for is the answer.

@@ -62,14 +62,15 @@ void fillLinkMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string&
         cutBack = cutBack || (isCut && (back || (there && isWhole)));
         bad = bad || ((there || back) && (link.degraded || link.isOneWay));
     }
-    const auto entry = [&](const QString& text, Symbol symbol, const std::vector<lab::Deed>& deeds) {
-        QObject::connect(menu.addAction(icon(symbol), shownName(text)), &QAction::triggered, &menu, [perform, deeds] {
-            for (const auto& deed : deeds)
-                perform(deed);
-        });
+    const auto entry = [&](const QString& text, Symbol symbol, const std::vector<lab::LabCommand>& commands) {
+        QObject::connect(
+            menu.addAction(icon(symbol), shownName(text)), &QAction::triggered, &menu, [perform, commands] {
+                for (const auto& command : commands)
+                    perform(command);
+            });
     };
     const auto oneWay = [&](const std::string& from, const std::string& to, const LinkFaults& faults) {
-        return lab::Deed{.fault = "link", .node = from, .other = to, .link = faults};
+        return lab::LabCommand{.fault = "link", .node = from, .other = to, .link = faults};
     };
     if (!cutThere || !cutBack)
         entry(FaultText::tr("Cut"), faultSymbol("partition"), {{.fault = "partition", .node = one, .other = other}});
@@ -115,8 +116,8 @@ QMenu* makeNodeMenu(const lab::Snapshot& snapshot, const QString& node, QWidget*
         action->setObjectName(shownText(fault->label));
         action->setToolTip(shownText(Words::tr(fault->about.data())));
         QObject::connect(action, &QAction::triggered, menu,
-            [perform, deed = lab::Deed{.fault = std::string(fault->word), .node = name, .other = {}}] {
-                perform(deed);
+            [perform, command = lab::LabCommand{.fault = std::string(fault->word), .node = name, .other = {}}] {
+                perform(command);
             });
     }
     std::set<std::string> others;

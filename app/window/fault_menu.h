@@ -13,7 +13,7 @@ class QWidget;
 
 namespace halab::app {
 
-using Perform = std::function<void(const lab::Deed&)>;
+using Perform = std::function<void(const lab::LabCommand&)>;
 
 /// Null where there is no such node. The menu deletes itself when it closes.
 QMenu* makeNodeMenu(const lab::Snapshot& snapshot, const QString& node, QWidget* parent, const Perform& perform);

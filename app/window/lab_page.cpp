@@ -29,7 +29,7 @@
 #include "window/lab_status.h"
 #include "window/layer_bar.h"
 #include "window/message_bar.h"
-#include "window/node_deeds.h"
+#include "window/node_commands.h"
 #include "window/pane_keys.h"
 
 #include <QSettings>
@@ -141,14 +141,14 @@ void LabPage::connectGuide()
     connect(m_guide, &GuidePanel::placeWanted, this, &LabPage::showLine);
     connect(inspector()->configuration(), &ConfigurationPage::drafted, m_guide, &GuidePanel::showDraft);
     connect(m_guide, &GuidePanel::cureWanted, &m_controller,
-        [this](const lab::Deed& deed) { inspector()->configuration()->performWithEdits(deed); });
+        [this](const lab::LabCommand& command) { inspector()->configuration()->performWithEdits(command); });
 }
 
 void LabPage::connectParts()
 {
-    auto* deeds = new NodeDeeds(m_controller, *m_run, this);
-    connect(deeds, &NodeDeeds::refused, m_message, &MessageBar::say);
-    connect(deeds, &NodeDeeds::menuFilled, m_cluster, &ClusterTools::fillMenu);
+    auto* commands = new NodeCommands(m_controller, *m_run, this);
+    connect(commands, &NodeCommands::refused, m_message, &MessageBar::say);
+    connect(commands, &NodeCommands::menuFilled, m_cluster, &ClusterTools::fillMenu);
     connect(m_branching, &Branching::restarting, this, &LabPage::forgetRun);
     connect(m_branching, &Branching::refused, m_message, &MessageBar::say);
     connect(m_branching, &Branching::compared, this, [this] { showPage(QStringLiteral("runs")); });

@@ -57,11 +57,11 @@ MainMenu::MainMenu(MainWindow& window)
     fit();
 }
 
-template <class Deed> auto MainMenu::inLab(Deed deed)
+template <class Act> auto MainMenu::inLab(Act act)
 {
-    return [this, deed] {
+    return [this, act] {
         if (m_pages.isInLab())
-            deed(*m_pages.lab());
+            act(*m_pages.lab());
     };
 }
 

@@ -26,7 +26,7 @@ private:
     void fillClassMenu(QMenu& menu);
     void fillHelpMenu(QMenu& menu);
     /// What does something only while a lab is shown.
-    template <class Deed> auto inLab(Deed deed);
+    template <class Act> auto inLab(Act act);
     void toggleTable();
     void find();
     void fit();

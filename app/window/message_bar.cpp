@@ -32,7 +32,7 @@ MessageBar::MessageBar(QWidget* parent)
     hide();
     connect(m_undo, &QPushButton::clicked, this, [this] {
         hide();
-        if (const auto undo = std::exchange(m_undoDeed, {}))
+        if (const auto undo = std::exchange(m_undoCommand, {}))
             undo();
         Q_EMIT undone();
     });
@@ -43,7 +43,7 @@ void MessageBar::say(const QString& text)
     constexpr int messageShownMs = 6000;
     m_text->setText(shownText(text));
     m_undo->hide();
-    m_undoDeed = {};
+    m_undoCommand = {};
     showFor(messageShownMs);
     Q_EMIT said(m_text->text());
 }
@@ -52,7 +52,7 @@ void MessageBar::offerUndo(const QString& text, std::function<void()> undo)
 {
     constexpr int undoShownMs = 20'000; // somebody may have to get there with Tab
     say(text);
-    m_undoDeed = std::move(undo);
+    m_undoCommand = std::move(undo);
     m_undo->show();
     showFor(undoShownMs);
 }

@@ -29,7 +29,7 @@ private:
 
     WrapLabel* m_text;
     QPushButton* m_undo;
-    std::function<void()> m_undoDeed;
+    std::function<void()> m_undoCommand;
     int m_messages = 0; ///< that were shown
 };
 

@@ -67,17 +67,17 @@ public:
     int attempts() const { return isEmpty() ? 0 : m_failures.back().first; }
 
     /// Of this many that failed.
-    void count(int failed, Effort& effort) const
+    void count(int failed, Sending& sending) const
     {
         if (isEmpty())
-            effort.unanswered = failed;
+            sending.unanswered = failed;
         for (std::size_t i = 0; i < m_failures.size(); ++i) {
             const int until = i + 1 < m_failures.size() ? m_failures[i + 1].first : failed + 1;
             const int number = std::max(until - m_failures[i].first, 0);
             const auto reach = reachOf(*m_failures[i].second);
-            effort.unanswered += reach == Reach::Perhaps ? number : 0;
-            effort.refused += reach == Reach::Answered ? number : 0;
-            effort.error = errorIn(m_failures[i].second->text);
+            sending.unanswered += reach == Reach::Perhaps ? number : 0;
+            sending.refused += reach == Reach::Answered ? number : 0;
+            sending.error = errorIn(m_failures[i].second->text);
         }
     }
 
@@ -85,27 +85,27 @@ private:
     std::vector<std::pair<int, const Fact*>> m_failures; ///< each with its attempt
 };
 
-Effort ended(const Fact& end, const Failures& failures, int attempts, bool isAccepted)
+Sending ended(const Fact& end, const Failures& failures, int attempts, bool isAccepted)
 {
-    Effort out{.member = end.member, .at = end.at, .attempts = attempts, .isAccepted = isAccepted};
+    Sending out{.member = end.member, .at = end.at, .attempts = attempts, .isAccepted = isAccepted};
     failures.count(isAccepted ? attempts - 1 : attempts, out);
     return out;
 }
 
-int sum(const std::vector<Effort>& efforts, int (*of)(const Effort& effort))
+int sum(const std::vector<Sending>& sendings, int (*of)(const Sending& sending))
 {
     int out = 0;
-    for (const auto& effort : efforts)
-        out += of(effort);
+    for (const auto& sending : sendings)
+        out += of(sending);
     return out;
 }
 
 /// "6 attempts by alertmanager-1, 3 attempts by alertmanager-2"
-std::string whoTried(const std::vector<Effort>& efforts)
+std::string whoTried(const std::vector<Sending>& sendings)
 {
     std::map<std::string, int> attempts;
-    for (const auto& effort : efforts)
-        attempts[effort.member] += effort.attempts;
+    for (const auto& sending : sendings)
+        attempts[sending.member] += sending.attempts;
     std::string out;
     for (const auto& [member, count] : attempts)
         out += (out.empty() ? "" : ", ") +
@@ -115,12 +115,12 @@ std::string whoTried(const std::vector<Effort>& efforts)
 }
 
 /// That of a member that was stopped says the least.
-std::string lastError(const std::vector<Effort>& efforts)
+std::string lastError(const std::vector<Sending>& sendings)
 {
     std::string out;
-    for (const auto& effort : efforts)
-        if (!effort.error.empty() && (out.empty() || effort.interruption.empty()))
-            out = effort.error;
+    for (const auto& sending : sendings)
+        if (!sending.error.empty() && (out.empty() || sending.interruption.empty()))
+            out = sending.error;
     return out;
 }
 
@@ -142,10 +142,10 @@ bool mayHaveArrived(const Fact& failure) { return attempts_detail::reachOf(failu
 
 std::string errorOf(const Fact& failure) { return attempts_detail::errorIn(failure.text); }
 
-std::vector<Effort> effortsOf(const Record& record, const Cluster& cluster, const GroupHistory& history)
+std::vector<Sending> sendingsOf(const Record& record, const Cluster& cluster, const GroupHistory& history)
 {
     using namespace attempts_detail;
-    auto out = effortsCutShort(record, cluster, history);
+    auto out = sendingsCutShort(record, cluster, history);
     std::map<std::string, Failures> open; // by member
     for (const auto* fact : history.facts) {
         auto& failures = open[fact->member];
@@ -167,17 +167,17 @@ std::vector<Effort> effortsOf(const Record& record, const Cluster& cluster, cons
     for (const auto& [member, failures] : open) // that go on, or whose log ends
         if (!failures.isEmpty())
             out.push_back(ended(failures.last(), failures, failures.attempts(), false));
-    std::ranges::stable_sort(out, {}, &Effort::at);
+    std::ranges::stable_sort(out, {}, &Sending::at);
     return out;
 }
 
 namespace attempts_detail {
 
-Explanation explainRetries(const GroupHistory& history, const std::vector<Effort>& efforts)
+Explanation explainRetries(const GroupHistory& history, const std::vector<Sending>& sendings)
 {
     const auto receiver = receiverOf(history);
-    const auto error = lastError(efforts);
-    const int uncertain = sum(efforts, [](const Effort& effort) { return effort.uncertain(); });
+    const auto error = lastError(sendings);
+    const int uncertain = sum(sendings, [](const Sending& sending) { return sending.uncertain(); });
     Explanation out{.cause = "retries"};
     out.ruling.is = Answer::Yes;
     out.ruling.isExpected = uncertain == 0;
@@ -186,12 +186,12 @@ Explanation explainRetries(const GroupHistory& history, const std::vector<Effort
         out.ruling.facts = {*failure};
     if (uncertain == 0) {
         out.ruling.answer = filled(
-            Words::tr("Not every attempt to notify %1 succeeded: %2 (%3)."), {receiver, error, whoTried(efforts)});
+            Words::tr("Not every attempt to notify %1 succeeded: %2 (%3)."), {receiver, error, whoTried(sendings)});
         return out;
     }
     out.ruling.answer = filled(Words::tr("%1 may have received %2, because Alertmanager tried again: %3."),
-        {receiver, countWords(static_cast<std::size_t>(uncertain), "more notification"), whoTried(efforts)});
-    const int refused = sum(efforts, [](const Effort& effort) { return effort.refused; });
+        {receiver, countWords(static_cast<std::size_t>(uncertain), "more notification"), whoTried(sendings)});
+    const int refused = sum(sendings, [](const Sending& sending) { return sending.refused; });
     out.ruling.because = error.empty()
         ? Words::tr("The logs do not say why the other attempts failed. They may have arrived all the same.")
         : filled(refused == uncertain
@@ -202,33 +202,33 @@ Explanation explainRetries(const GroupHistory& history, const std::vector<Effort
     return out;
 }
 
-Explanation explainInterruptions(const GroupHistory& history, const std::vector<Effort>& efforts)
+Explanation explainInterruptions(const GroupHistory& history, const std::vector<Sending>& sendings)
 {
     const auto receiver = receiverOf(history);
-    const int uncertain = sum(efforts, [](const Effort& effort) { return effort.uncertain(); });
+    const int uncertain = sum(sendings, [](const Sending& sending) { return sending.uncertain(); });
     Explanation out{.cause = "interrupted"};
     out.ruling = {.is = Answer::Yes,
         .answer = filled(Words::tr("%1 may have received %2: %3."),
             {receiver, countWords(static_cast<std::size_t>(uncertain), "more notification"),
-                joined(efforts, "; ", [](const Effort& effort) { return effort.interruption; })}),
+                joined(sendings, "; ", [](const Sending& sending) { return sending.interruption; })}),
         .because = Words::tr("An Alertmanager only notes a notification in its log once the receiver has confirmed it. "
                              "Without this entry, the notification is sent again."),
         .advice = adviceFor(receiver)};
-    for (const auto& effort : efforts)
-        out.ruling.conclusions.push_back({.at = effort.at,
-            .member = effort.member,
+    for (const auto& sending : sendings)
+        out.ruling.conclusions.push_back({.at = sending.at,
+            .member = sending.member,
             .what = filled(Words::tr("may have notified %1"), {receiver}),
-            .how = effort.interruption});
+            .how = sending.interruption});
     return out;
 }
 
 } // namespace attempts_detail
 
-std::vector<Explanation> explainEfforts(const GroupHistory& history, const std::vector<Effort>& efforts)
+std::vector<Explanation> explainSendings(const GroupHistory& history, const std::vector<Sending>& sendings)
 {
-    std::vector<Effort> interrupted, failed;
-    std::ranges::partition_copy(efforts, std::back_inserter(interrupted), std::back_inserter(failed),
-        [](const Effort& effort) { return !effort.interruption.empty() && effort.uncertain() > 0; });
+    std::vector<Sending> interrupted, failed;
+    std::ranges::partition_copy(sendings, std::back_inserter(interrupted), std::back_inserter(failed),
+        [](const Sending& sending) { return !sending.interruption.empty() && sending.uncertain() > 0; });
     std::vector<Explanation> out;
     if (!interrupted.empty())
         out.push_back(attempts_detail::explainInterruptions(history, interrupted));
@@ -237,22 +237,22 @@ std::vector<Explanation> explainEfforts(const GroupHistory& history, const std::
     return out;
 }
 
-Ruling rulingOfFailures(const GroupHistory& history, const std::vector<Effort>& efforts)
+Ruling rulingOfFailures(const GroupHistory& history, const std::vector<Sending>& sendings)
 {
     using namespace attempts_detail;
     const auto receiver = receiverOf(history);
-    const int unanswered = sum(efforts, [](const Effort& effort) { return effort.unanswered; });
-    const int refused = sum(efforts, [](const Effort& effort) { return effort.refused; });
-    Ruling out{.is = Answer::Yes, .because = lastError(efforts)};
+    const int unanswered = sum(sendings, [](const Sending& sending) { return sending.unanswered; });
+    const int refused = sum(sendings, [](const Sending& sending) { return sending.refused; });
+    Ruling out{.is = Answer::Yes, .because = lastError(sendings)};
     if (unanswered == 0) {
         out.answer =
             filled(refused > 0 ? Words::tr("%1 did not accept the notification, but answered with an error: %2.")
                                : Words::tr("No notification came because %1 could not be reached: %2."),
-                {receiver, whoTried(efforts)});
+                {receiver, whoTried(sendings)});
         return out;
     }
     out.answer = filled(Words::tr("%1 did not confirm any notification, but these attempts may have arrived: %2."),
-        {receiver, whoTried(efforts)});
+        {receiver, whoTried(sendings)});
     out.because =
         filled(Words::tr("The attempts ended with: %1. This does not say whether they arrived."), {out.because});
     out.advice = adviceFor(receiver);

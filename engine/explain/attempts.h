@@ -11,7 +11,7 @@
 namespace halab::explain {
 
 /// What one member tried for one notification.
-struct Effort {
+struct Sending {
     std::string member = {};
     Time at = zeroTime; ///< of its end
     int attempts = 0;
@@ -31,11 +31,11 @@ bool mayHaveArrived(const Fact& failure);
 std::string errorOf(const Fact& failure);
 
 /// Those with an attempt that failed or was interrupted, in order of time.
-std::vector<Effort> effortsOf(const Record& record, const Cluster& cluster, const GroupHistory& history);
+std::vector<Sending> sendingsOf(const Record& record, const Cluster& cluster, const GroupHistory& history);
 
-/// Why more notifications may have arrived than were accepted, or why it took so long: nothing without efforts.
-std::vector<Explanation> explainEfforts(const GroupHistory& history, const std::vector<Effort>& efforts);
+/// Why more notifications may have arrived than were accepted, or why it took so long: nothing without sendings.
+std::vector<Explanation> explainSendings(const GroupHistory& history, const std::vector<Sending>& sendings);
 /// The same where none was accepted.
-Ruling rulingOfFailures(const GroupHistory& history, const std::vector<Effort>& efforts);
+Ruling rulingOfFailures(const GroupHistory& history, const std::vector<Sending>& sendings);
 
 } // namespace halab::explain

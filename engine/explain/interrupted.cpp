@@ -46,7 +46,7 @@ public:
     {
     }
 
-    std::vector<Effort> run()
+    std::vector<Sending> run()
     {
         std::map<std::string, const Fact*> open; // by member: the last flush that nothing is known to have come of
         for (const auto* fact : m_history.facts) {
@@ -87,7 +87,7 @@ private:
     const Record& m_record;
     const Cluster& m_cluster;
     const GroupHistory& m_history;
-    std::vector<Effort> m_out;
+    std::vector<Sending> m_out;
 };
 
 } // namespace interrupted_detail
@@ -109,7 +109,7 @@ std::string interruptionOf(const Record& record, const Fact& gaveUp)
         {gaveUp.member});
 }
 
-std::vector<Effort> effortsCutShort(const Record& record, const Cluster& cluster, const GroupHistory& history)
+std::vector<Sending> sendingsCutShort(const Record& record, const Cluster& cluster, const GroupHistory& history)
 {
     return interrupted_detail::Search(record, cluster, history).run();
 }

@@ -15,6 +15,6 @@ namespace halab::explain {
 std::string interruptionOf(const Record& record, const Fact& gaveUp);
 
 /// Of members that had to notify first, and whose logs say nothing more about it: they were killed, or have crashed.
-std::vector<Effort> effortsCutShort(const Record& record, const Cluster& cluster, const GroupHistory& history);
+std::vector<Sending> sendingsCutShort(const Record& record, const Cluster& cluster, const GroupHistory& history);
 
 } // namespace halab::explain

@@ -19,7 +19,7 @@ struct Case {
     const Record& record;
     const Cluster& cluster;
     const GroupHistory& history;
-    const std::vector<Effort>& efforts;
+    const std::vector<Sending>& sendings;
 };
 
 Ruling because(std::string answer, std::string why = {})
@@ -46,17 +46,17 @@ const Fact* last(const GroupHistory& history, What what)
 /// A receiver that does not answer may have got it all the same.
 bool isUnanswered(const Case& one)
 {
-    return std::ranges::any_of(one.efforts, [](const Effort& effort) { return effort.unanswered > 0; });
+    return std::ranges::any_of(one.sendings, [](const Sending& sending) { return sending.unanswered > 0; });
 }
 
 Ruling unanswered(const Case& one)
 {
-    return isUnanswered(one) ? rulingOfFailures(one.history, one.efforts) : Ruling{.is = Answer::No};
+    return isUnanswered(one) ? rulingOfFailures(one.history, one.sendings) : Ruling{.is = Answer::No};
 }
 
 Ruling refused(const Case& one)
 {
-    return one.efforts.empty() ? Ruling{.is = Answer::No} : rulingOfFailures(one.history, one.efforts);
+    return one.sendings.empty() ? Ruling{.is = Answer::No} : rulingOfFailures(one.history, one.sendings);
 }
 
 Ruling muted(const Case& one)
@@ -178,11 +178,11 @@ constexpr std::array causes{
 } // namespace silent_detail
 
 Explanation explainSilence(
-    const Record& record, const Cluster& cluster, const GroupHistory& history, const std::vector<Effort>& efforts)
+    const Record& record, const Cluster& cluster, const GroupHistory& history, const std::vector<Sending>& sendings)
 {
     Explanation out;
     for (const auto& cause : silent_detail::causes) {
-        auto ruling = cause.rule({record, cluster, history, efforts});
+        auto ruling = cause.rule({record, cluster, history, sendings});
         if (ruling.is != Answer::Yes)
             continue;
         out.cause = cause.name;

@@ -7,8 +7,8 @@
 
 namespace halab::explain {
 
-/// Why no receiver has accepted a notification about a group that was flushed. `efforts`: attempts that failed.
+/// Why no receiver has accepted a notification about a group that was flushed. `sendings`: attempts that failed.
 Explanation explainSilence(
-    const Record& record, const Cluster& cluster, const GroupHistory& history, const std::vector<Effort>& efforts);
+    const Record& record, const Cluster& cluster, const GroupHistory& history, const std::vector<Sending>& sendings);
 
 } // namespace halab::explain

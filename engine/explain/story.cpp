@@ -63,17 +63,17 @@ std::optional<Explanation> explainMessage(const Findings& findings, const Place&
 void addFailures(
     const Findings& findings, const GroupHistory& history, const std::vector<Place>& arrivals, Story& story)
 {
-    const auto efforts = effortsOf(findings.record, findings.cluster, history);
-    for (const auto& effort : efforts)
-        story.uncertain += effort.uncertain();
+    const auto sendings = sendingsOf(findings.record, findings.cluster, history);
+    for (const auto& sending : sendings)
+        story.uncertain += sending.uncertain();
     story.uncertain += doubtfulAttempts(history);
     if (history.messages.empty()) {
-        story.explanations.push_back(explainSilence(findings.record, findings.cluster, history, efforts));
+        story.explanations.push_back(explainSilence(findings.record, findings.cluster, history, sendings));
         return;
     }
-    for (auto& explanation : explainEfforts(history, efforts)) {
+    for (auto& explanation : explainSendings(history, sendings)) {
         const auto next = std::find_if(history.messages.begin(), history.messages.end() - 1,
-            [&](const Message& message) { return message.at >= efforts.front().at; });
+            [&](const Message& message) { return message.at >= sendings.front().at; });
         const auto place = std::ranges::find(arrivals, &*next, &Place::message);
         explanation.message = static_cast<std::size_t>(place - arrivals.begin());
         explanation.about = {*place};

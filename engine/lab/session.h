@@ -8,9 +8,9 @@
 #include "base/result.h"
 #include "host/http/message.h"
 #include "host/world.h"
-#include "lab/exercise/deed.h"
-#include "lab/saved_run.h"
+#include "lab/exercise/lab_command.h"
 #include "lab/exercise/snapshot.h"
+#include "lab/saved_run.h"
 
 #include <functional>
 #include <limits>
@@ -83,7 +83,7 @@ public:
     virtual void setLabPauses(bool on) = 0;
 
     /// Does something to a node or a link (faults.h). Unknown names and what cannot be done now (start what runs) are errors.
-    virtual Status perform(const Deed& deed, Actor by) = 0;
+    virtual Status perform(const LabCommand& command, Actor by) = 0;
 
     /// One request to a node's public HTTP API, sent from the student's own host; `timeout` is of the lab's time.
     /// Returns its number for cancelRequest; 0 where it was answered at once.

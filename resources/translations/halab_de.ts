@@ -10477,7 +10477,7 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::NodeDeeds</name>
+    <name>halab::app::NodeCommands</name>
     <message>
         <source>&amp;Back to live	Alt+End</source>
         <translation>&amp;Zurück zu live	Alt+End</translation>

@@ -10477,7 +10477,7 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::NodeDeeds</name>
+    <name>halab::app::NodeCommands</name>
     <message>
         <source>&amp;Back to live	Alt+End</source>
         <translation>Retour au &amp;direct	Alt+End</translation>

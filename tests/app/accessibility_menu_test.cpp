@@ -107,17 +107,17 @@ private Q_SLOTS:
 
     void tellsAsMuchAsIsWanted_data()
     {
-        QTest::addColumn<int>("telling");
+        QTest::addColumn<int>("verbosity");
         QTest::addColumn<int>("sentences");
-        QTest::newRow("the steps alone") << int(Telling::Steps) << 0;
-        QTest::newRow("the main events") << int(Telling::MainEvents) << 2;
-        QTest::newRow("every message, but no scrape") << int(Telling::Everything) << 3;
+        QTest::newRow("the steps alone") << int(Verbosity::Steps) << 0;
+        QTest::newRow("the main events") << int(Verbosity::MainEvents) << 2;
+        QTest::newRow("every message, but no scrape") << int(Verbosity::Everything) << 3;
     }
     void tellsAsMuchAsIsWanted()
     {
-        QFETCH(int, telling);
+        QFETCH(int, verbosity);
         QFETCH(int, sentences);
-        const Teller teller{Telling(telling)};
+        const Teller teller{Verbosity(verbosity)};
         const std::vector<Event> events{eventOf(kind::nodeStopped, "prometheus-1"),
             eventOf(kind::silenceCreated, "alertmanager-2"),
             eventOf(kind::gossipSend, "alertmanager-2", {{"message", "silence"}, {"to", "alertmanager-1"}}),

@@ -344,11 +344,11 @@ private Q_SLOTS:
 
         draft.writeFlags({{"cluster.peer", "a:9094"}, {"cluster.peer", "c:9094"}, {"log.level", "debug"}});
         QVERIFY(draft.hasUnsentFlags());
-        const auto deeds = draft.send("am", true);
-        QCOMPARE(deeds.size(), std::size_t{2});
-        QCOMPARE(deeds[0].fault, std::string("config.set"));
-        QCOMPARE(deeds[0].text, std::string("a: 3\n"));
-        QCOMPARE(deeds[1].flags.at("cluster.peer"), (std::vector<std::string>{"a:9094", "c:9094"}));
+        const auto commands = draft.send("am", true);
+        QCOMPARE(commands.size(), std::size_t{2});
+        QCOMPARE(commands[0].fault, std::string("config.set"));
+        QCOMPARE(commands[0].text, std::string("a: 3\n"));
+        QCOMPARE(commands[1].flags.at("cluster.peer"), (std::vector<std::string>{"a:9094", "c:9094"}));
         QVERIFY(!draft.hasUnsentFiles() && !draft.hasUnsentFlags() && draft.canUndo());
 
         draft.undo();

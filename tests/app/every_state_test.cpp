@@ -48,10 +48,10 @@ public:
             bad << state + QStringLiteral(": ") + one;
     }
 
-    /// What `deed` opens is looked at, and closed.
-    void lookAtDialog(const QString& state, const std::function<void()>& deed)
+    /// What `command` opens is looked at, and closed.
+    void lookAtDialog(const QString& state, const std::function<void()>& command)
     {
-        deed();
+        command();
         QDialog* dialog = nullptr;
         QVERIFY2(student.waitFor([&] { return (dialog = student.find<QDialog>({})) != nullptr; }), qPrintable(state));
         look(state, *dialog);

@@ -363,7 +363,7 @@ private Q_SLOTS:
         window.show(waiting);
         std::string cured;
         connect(&window.panel, &GuidePanel::cureWanted, this,
-            [&](const lab::Deed& deed) { cured = deed.fault + ' ' + deed.node + ' ' + deed.other; });
+            [&](const lab::LabCommand& command) { cured = command.fault + ' ' + command.node + ' ' + command.other; });
         auto* button = window.find<QPushButton>("cure:prometheus-2");
         QVERIFY(button);
         window.pictures("obstacle");
@@ -417,7 +417,7 @@ private Q_SLOTS:
         done.steps[2].earned = 17;
         done.steps[3].solved = true;
         done.steps[3].title = "Does it come back?";
-        done.steps[3].deeds = {"Started prometheus-2."};
+        done.steps[3].commands = {"Started prometheus-2."};
         done.currentStep = -1;
         done.hintCost = 5;
         done.finished = true;

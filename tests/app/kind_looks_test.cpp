@@ -98,7 +98,7 @@ private Q_SLOTS:
         });
         QVERIFY(std::ranges::any_of(seen, [](const Event& event) { return runMarkOf(event).has_value(); }));
         // A reload has no sentence: the program does not know who asked for it.
-        QCOMPARE(std::ranges::any_of(seen, [](const Event& event) { return lab::deedOf(event).has_value(); }),
+        QCOMPARE(std::ranges::any_of(seen, [](const Event& event) { return lab::commandOf(event).has_value(); }),
             fault.word != "reload");
     }
 };

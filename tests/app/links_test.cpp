@@ -21,10 +21,10 @@ using namespace halab::app;
 class LinksTest : public QObject {
     Q_OBJECT
 
-    std::vector<lab::Deed> m_deeds;
+    std::vector<lab::LabCommand> m_commands;
     Perform perform()
     {
-        return [this](const lab::Deed& deed) { m_deeds.push_back(deed); };
+        return [this](const lab::LabCommand& command) { m_commands.push_back(command); };
     }
 
     /// The sample with a torn line, a bad one, and a guest.
@@ -59,7 +59,7 @@ class LinksTest : public QObject {
     }
 
 private Q_SLOTS:
-    void init() { m_deeds.clear(); }
+    void init() { m_commands.clear(); }
 
     void theMenuOfALinkOffersWhatIsPossible()
     {
@@ -68,9 +68,9 @@ private Q_SLOTS:
         QVERIFY(textsOf(menu.get()).contains("Cut"));
         QVERIFY(!textsOf(menu.get()).contains("Restore"));
         named(menu.get(), "Cut")->trigger();
-        QCOMPARE(m_deeds.size(), std::size_t(1));
-        QCOMPARE(m_deeds.front().fault, std::string("partition"));
-        QCOMPARE(m_deeds.front().node + m_deeds.front().other, std::string("alertmanager-1alertmanager-2"));
+        QCOMPARE(m_commands.size(), std::size_t(1));
+        QCOMPARE(m_commands.front().fault, std::string("partition"));
+        QCOMPARE(m_commands.front().node + m_commands.front().other, std::string("alertmanager-1alertmanager-2"));
 
         const auto torn = troubled();
         const std::unique_ptr<QMenu> other(makeLinkMenu(*torn, "alertmanager-1", "alertmanager-2", nullptr, perform()));
@@ -102,12 +102,12 @@ private Q_SLOTS:
         const std::unique_ptr<QMenu> menu(
             makeLinkMenu(*snapshot, "prometheus-1", "alertmanager-1", nullptr, perform()));
         named(menu.get(), "Cut only what prometheus-1 sends")->trigger();
-        QCOMPARE(m_deeds.size(), std::size_t(1));
-        QVERIFY(m_deeds.front().link.cut);
-        QCOMPARE(m_deeds.front().node, std::string("prometheus-1"));
+        QCOMPARE(m_commands.size(), std::size_t(1));
+        QVERIFY(m_commands.front().link.cut);
+        QCOMPARE(m_commands.front().node, std::string("prometheus-1"));
         named(menu.get(), "Delay by 500 ms")->trigger(); // both ways
-        QCOMPARE(m_deeds.size(), std::size_t(3));
-        QCOMPARE(m_deeds.back().link.delay, Duration(std::chrono::milliseconds{500}));
+        QCOMPARE(m_commands.size(), std::size_t(3));
+        QCOMPARE(m_commands.back().link.delay, Duration(std::chrono::milliseconds{500}));
     }
 
     void aNodesMenuHasItsLinksToo()
@@ -117,7 +117,7 @@ private Q_SLOTS:
         auto* links = menu->findChild<QMenu*>("alertmanager-2");
         QVERIFY(links != nullptr);
         named(links, "Cut")->trigger();
-        QCOMPARE(m_deeds.back().fault, std::string("partition"));
+        QCOMPARE(m_commands.back().fault, std::string("partition"));
     }
 
     void nothingCanBeDoneToAGuest()

@@ -71,7 +71,7 @@ private Q_SLOTS:
         QVERIFY(!stop->isEnabled());
         QCOMPARE(stop->toolTip(), QStringLiteral("Go back to live first"));
         const auto* message = m_lab->window().findChild<WrapLabel*>(QStringLiteral("message"));
-        Q_EMIT m_lab->page().inspector()->deedWanted({.fault = "stop", .node = "prometheus-1", .other = {}});
+        Q_EMIT m_lab->page().inspector()->commandWanted({.fault = "stop", .node = "prometheus-1", .other = {}});
         QVERIFY(message->isVisible() && message->text().contains(QStringLiteral("prometheus-1")));
         m_lab->page().topology()->setFocus();
         m_student->key(Qt::Key_Delete);

@@ -1,7 +1,7 @@
 #pragma once
 
-// Plays a text of deeds in the real window, by mouse and keys, and tells after each what the student can read then: the
-// guide, and the sentence over the picture. A line that was there before is not told again.
+// Plays a text of commands in the real window, by mouse and keys, and tells after each what the student can read then:
+// the guide, and the sentence over the picture. A line that was there before is not told again.
 //
 //     open split-brain          a new window with this exercise
 //     wait 8                    seconds of the lab, or until it stands still

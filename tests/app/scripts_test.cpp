@@ -1,6 +1,6 @@
-// For an author who wants to know what students read when they make mistakes: HALAB_SCRIPT=FILE has its deeds done in
-// the window, one line after the other, and prints what is new in the guide after each. script_player.h has the deeds.
-// Without HALAB_SCRIPT it plays a short example.
+// For an author who wants to know what students read when they make mistakes: HALAB_SCRIPT=FILE has its commands done
+// in the window, one line after the other, and prints what is new in the guide after each. script_player.h has the
+// commands. Without HALAB_SCRIPT it plays a short example.
 
 #include "app/script_player.h"
 #include "support/registry.h"

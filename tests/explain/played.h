@@ -93,14 +93,14 @@ public:
     Played& operator=(const Played&) = delete;
 
     /// False where it cannot be done now.
-    bool tryTo(const halab::lab::Deed& deed)
+    bool tryTo(const halab::lab::LabCommand& command)
     {
-        return m_session->perform(deed, halab::lab::Actor::Student).has_value();
+        return m_session->perform(command, halab::lab::Actor::Student).has_value();
     }
-    Played& act(const halab::lab::Deed& deed)
+    Played& act(const halab::lab::LabCommand& command)
     {
-        if (!tryTo(deed))
-            qFatal("cannot %s %s", deed.fault.c_str(), deed.node.c_str());
+        if (!tryTo(command))
+            qFatal("cannot %s %s", command.fault.c_str(), command.node.c_str());
         return *this;
     }
     Played& act(const std::string& fault, const std::string& node, const std::string& other = {})

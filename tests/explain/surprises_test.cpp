@@ -142,7 +142,7 @@ private Q_SLOTS:
         QVERIFY2(words.find(unsaid) == std::string::npos, page.c_str());
     }
 
-    /// The exercise hides one of nine causes by its seed, and leaves the deeds of its setup out of the trace.
+    /// The exercise hides one of nine causes by its seed, and leaves the commands of its setup out of the trace.
     static void theHiddenCauses()
     {
         std::set<std::string> named;

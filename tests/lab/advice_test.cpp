@@ -100,9 +100,9 @@ private Q_SLOTS:
         QTest::addColumn<Changes>("changes");
         QTest::addColumn<QString>("said");
         const std::pair<std::string, std::string> hasty{"resend-delay: 5s", "resend-delay: 2s"};
-        const auto also = [](const char* deed) {
+        const auto also = [](const char* command) {
             return std::pair<std::string, std::string>{
-                "[{stop: {node: webhook}}]", std::string("[{stop: {node: webhook}}, ") + deed + "]"};
+                "[{stop: {node: webhook}}]", std::string("[{stop: {node: webhook}}, ") + command + "]"};
         };
         const std::pair<std::string, std::string> shortInterval{"group_interval: 6s", "group_interval: 3s"};
         QTest::newRow("a good house") << Changes{} << "";

@@ -28,18 +28,18 @@ class AgainTest : public QObject {
     }
 
     /// "stop app-1; wait 8; silence alertmanager-1 InstanceDown; write NODE FILE PATH VALUE; answer ID VALUE"
-    static void act(const lt::Run& run, const std::string& deeds)
+    static void act(const lt::Run& run, const std::string& commands)
     {
-        std::istringstream all(deeds);
-        for (std::string deed; std::getline(all, deed, ';');) {
-            std::istringstream words(deed);
+        std::istringstream all(commands);
+        for (std::string command; std::getline(all, command, ';');) {
+            std::istringstream words(command);
             std::string verb, node, rest;
             words >> verb >> node >> std::ws;
             if (verb == "write") {
-                halab::lab::Deed writing{.fault = "config.set", .node = node, .other = {}};
+                halab::lab::LabCommand writing{.fault = "config.set", .node = node, .other = {}};
                 words >> writing.file >> writing.path >> std::ws;
                 std::getline(words, writing.text);
-                QVERIFY2(run->perform(writing, halab::lab::Actor::Student), deed.c_str());
+                QVERIFY2(run->perform(writing, halab::lab::Actor::Student), command.c_str());
                 continue;
             }
             std::getline(words, rest);
@@ -50,7 +50,7 @@ class AgainTest : public QObject {
             else if (verb == "silence")
                 silence(run, node, rest);
             else
-                QVERIFY2(lt::act(*run, verb, node), deed.c_str());
+                QVERIFY2(lt::act(*run, verb, node), command.c_str());
         }
     }
 
@@ -77,9 +77,9 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("lab");
         QTest::addColumn<QString>("step");
-        QTest::addColumn<QString>("deeds");
-        const auto row = [](const char* name, const char* lab, const char* step, const char* deeds) {
-            QTest::newRow(name) << QString(lab) << QString(step) << QString(deeds);
+        QTest::addColumn<QString>("commands");
+        const auto row = [](const char* name, const char* lab, const char* step, const char* commands) {
+            QTest::newRow(name) << QString(lab) << QString(step) << QString(commands);
         };
         row("nothing done", "lose-one-prometheus", "stop", "wait 30");
         row("the wrong node", "lose-one-prometheus", "stop", "stop alertmanager-1; wait 20");
@@ -96,14 +96,14 @@ private Q_SLOTS:
     {
         QFETCH(QString, lab);
         QFETCH(QString, step);
-        QFETCH(QString, deeds);
+        QFETCH(QString, commands);
         lt::Run run(AgainTest::lab(lab.toStdString()));
         reach(run, step.toStdString());
         const auto before = run->world().trace().digest();
         const auto place = run->place();
         const int at = run.step(), score = run->runner().score();
 
-        act(run, deeds.toStdString());
+        act(run, commands.toStdString());
         QCOMPARE(run.step(), at);
         const auto why = run.again();
         QVERIFY2(why.empty(), why.c_str());
@@ -112,8 +112,9 @@ private Q_SLOTS:
         QCOMPARE(run->world().trace().digest(), before);
         QCOMPARE(run->runner().score(), score);
 
-        // Solve does not need it: it works at once after the same deeds, and from the beginning where nothing was done.
-        act(run, deeds.toStdString());
+        // Solve does not need it: it works at once after the same commands, and from the beginning where nothing was
+        // done.
+        act(run, commands.toStdString());
         const auto unsolved = run.solve();
         QVERIFY2(unsolved.empty() && run.step() != at, (unsolved + lt::describe(*run).toStdString()).c_str());
         QCOMPARE(run.view(at).earned, 0);
@@ -123,11 +124,11 @@ private Q_SLOTS:
     void aMistakeOfAnEarlierStepIsNoDeadEnd_data()
     {
         QTest::addColumn<QString>("lab");
-        QTest::addColumn<QString>("deeds"); ///< in the first step, which then passes
+        QTest::addColumn<QString>("commands"); ///< in the first step, which then passes
         QTest::addColumn<bool>("isAsItWas");
         QTest::addColumn<bool>("hasEdits");
-        const auto row = [](const char* name, const char* lab, const char* deeds, bool isAsItWas, bool hasEdits) {
-            QTest::newRow(name) << QString(lab) << QString(deeds) << isAsItWas << hasEdits;
+        const auto row = [](const char* name, const char* lab, const char* commands, bool isAsItWas, bool hasEdits) {
+            QTest::newRow(name) << QString(lab) << QString(commands) << isAsItWas << hasEdits;
         };
         row("no mistake", "split-brain", "wait 1", true, false);
         row("a harmless one", "split-brain", "restart webhook; wait 2", true, false);
@@ -142,13 +143,13 @@ private Q_SLOTS:
     void aMistakeOfAnEarlierStepIsNoDeadEnd()
     {
         QFETCH(QString, lab);
-        QFETCH(QString, deeds);
+        QFETCH(QString, commands);
         QFETCH(bool, isAsItWas);
         QFETCH(bool, hasEdits);
         auto counted = AgainTest::lab(lab.toStdString());
         counted.solveCounts = true;
         lt::Run run(counted);
-        act(run, deeds.toStdString());
+        act(run, commands.toStdString());
         QVERIFY(run.doItRight());
         const int score = run->runner().score();
         const auto place = run->place();

@@ -1,7 +1,7 @@
 #pragma once
 
 // Whoever does the wrong things in a step of any exercise can begin it again, and the lab can solve it from there. A
-// seed chooses the deeds; HALAB_SEEDS=5 plays so many of them, HALAB_SEED begins with another.
+// seed chooses the commands; HALAB_SEEDS=5 plays so many of them, HALAB_SEED begins with another.
 
 #include "lab/runner/runner.h"
 #include "student.h"
@@ -23,7 +23,7 @@ inline void labs(const std::function<bool(const std::string& id)>& isPlayed)
     }
 }
 
-/// “Try this step again” and the right deeds give all points of the step.
+/// “Try this step again” and the right commands give all points of the step.
 inline void tryAgain(Run& run, const std::string& story)
 {
     const int step = run.step();
@@ -34,7 +34,7 @@ inline void tryAgain(Run& run, const std::string& story)
     QVERIFY2(view.earned == view.points, (story + "\n" + describe(*run).toStdString()).c_str());
 }
 
-/// Plays an exercise to its end, with something wrong in each step. Where the right deeds pass the step all the
+/// Plays an exercise to its end, with something wrong in each step. Where the right commands pass the step all the
 /// same, what was wrong stays for the later ones.
 inline void play(Run& run, int seed)
 {

@@ -1,5 +1,5 @@
 // A step whose clock runs from its beginning waits for the student: nothing fails and nothing is explained before the
-// first deed, and what has failed begins anew with the next one. Also what is said looks at how things are.
+// first command, and what has failed begins anew with the next one. Also what is said looks at how things are.
 
 #include "lab/words/event_words.h"
 #include "support.h"
@@ -44,7 +44,7 @@ class AttemptsTest : public QObject {
     }
 
 private Q_SLOTS:
-    void nothingFailsBeforeTheFirstDeed()
+    void nothingFailsBeforeTheFirstCommand()
     {
         open(withoutAnchor());
         for (int i = 0; i < 60; ++i) {
@@ -57,7 +57,7 @@ private Q_SLOTS:
         QCOMPARE(check().verdict, Verdict::Pass);
     }
 
-    void afterAFailureTheNextDeedIsANewAttempt()
+    void afterAFailureTheNextCommandIsANewAttempt()
     {
         open(withoutAnchor());
         QVERIFY(lt::act(*m_session, "stop", "spare"));
@@ -214,7 +214,7 @@ private Q_SLOTS:
         open(withIds());
         m_session->world().trace().subscribe([&](const halab::Event& event) {
             if (event.kind == "answer")
-                told = halab::lab::deedOf(event).value_or("");
+                told = halab::lab::commandOf(event).value_or("");
         });
         QVERIFY(lt::act(*m_session, "stop", "hook"));
         pass(1s);

@@ -222,7 +222,7 @@ private Q_SLOTS:
         QCOMPARE(step.wrongWays[0].said, std::string("That was the spare one."));
     }
 
-    void aDeedIsToldOnce()
+    void aCommandIsToldOnce()
     {
         const auto session = openSmall(lt::with(
             lt::with(lt::smallLab(), "{kind: node.stopped, node_kind: receiver}", "{kind: node.stopped, at: hook}"),
@@ -242,8 +242,8 @@ private Q_SLOTS:
         const auto session = openSmall(lt::smallLab());
         QVERIFY(session && lt::playSolved(*session, 1min));
         const auto guide = session->snapshot().guide;
-        QCOMPARE(guide.steps[0].deeds, std::vector<std::string>{"Stopped hook."});
-        QCOMPARE(guide.steps[1].deeds, std::vector<std::string>{"Answered “it stopped”."});
+        QCOMPARE(guide.steps[0].commands, std::vector<std::string>{"Stopped hook."});
+        QCOMPARE(guide.steps[1].commands, std::vector<std::string>{"Answered “it stopped”."});
         QVERIFY(guide.steps[0].wrongWays.empty());
         QCOMPARE(guide.steps[0].earned, 0);
     }

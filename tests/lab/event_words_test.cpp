@@ -95,37 +95,37 @@ private Q_SLOTS:
         static const QRegularExpression form(
             QStringLiteral("^([^\\[\\]{}]|\\{\\w+\\}|\\[([^\\[\\]{}]|\\{\\w+\\})*\\])*$"));
         for (const auto& [kind, words] : eventWords())
-            for (const auto text : {words.text, words.deed, words.brief})
+            for (const auto text : {words.text, words.command, words.brief})
                 QVERIFY2(form.match(QString::fromUtf8(text.data(), qsizetype(text.size()))).hasMatch(), kind.data());
     }
 
     /// Who adds a fault is told where "You …" is missing.
-    void whatSomebodyDoesIsADeed()
+    void whatSomebodyDoesIsACommand()
     {
-        int deeds = 0;
+        int commands = 0;
         for (const auto& [kind, words] : eventWords()) {
             if (words.text.find("{by}") == std::string_view::npos || kind == std::string_view(kind::nodeStopping))
-                continue; // it is a deed once the node has stopped
+                continue; // it is a command once the node has stopped
             auto event = eventOf(kind.data(), {{"by", std::string("student")}, {"file", std::string("am.yml")}});
             event.node = "am";
-            QVERIFY2(deedOf(event).has_value(), kind.data());
+            QVERIFY2(commandOf(event).has_value(), kind.data());
             event.fields.front().second = std::string("lab");
-            QVERIFY2(!deedOf(event), kind.data());
-            ++deeds;
+            QVERIFY2(!commandOf(event), kind.data());
+            ++commands;
         }
-        QVERIFY(deeds > 8);
+        QVERIFY(commands > 8);
     }
 
-    void deedsAreTold()
+    void commandsAreTold()
     {
         const auto text = [](const char* value) { return std::string(value); };
         auto event = eventOf(kind::configChanged, {{"by", text("solve")}, {"file", text("am.yml")}});
         event.node = "am-1";
-        QCOMPARE(deedOf(event).value_or(""), std::string("changed am.yml of am-1"));
+        QCOMPARE(commandOf(event).value_or(""), std::string("changed am.yml of am-1"));
         event = eventOf(kind::linkChanged,
             {{"by", text("student")}, {"from", text("a")}, {"to", text("b")}, {"state", text("cut")}});
-        QCOMPARE(deedOf(event).value_or(""), std::string("cut the link from a to b"));
-        QVERIFY(!deedOf(eventOf(kind::silenceExpired, {{"by", text("time")}})));
+        QCOMPARE(commandOf(event).value_or(""), std::string("cut the link from a to b"));
+        QVERIFY(!commandOf(eventOf(kind::silenceExpired, {{"by", text("time")}})));
     }
 
     /// Its id is a name of ours.

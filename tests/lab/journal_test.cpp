@@ -35,7 +35,7 @@ halab::lab::SessionOptions optionsFor(const std::string& lab)
 /// Does this and that, as somebody would who plays with a lab and looks at it all the time.
 class Student {
 public:
-    Student(journal::Keeper& run, std::uint64_t seed)
+    Student(journal::JournaledSession& run, std::uint64_t seed)
         : m_run(run)
         , m_random(seed)
     {
@@ -61,7 +61,7 @@ private:
     }
     void act()
     {
-        static constexpr std::array deeds{"stop", "start", "start", "kill", "pause", "resume", "resume", "reload"};
+        static constexpr std::array commands{"stop", "start", "start", "kill", "pause", "resume", "resume", "reload"};
         switch (m_random.below(8)) {
         case 0:
             (void)m_run.solveStep();
@@ -87,12 +87,12 @@ private:
             break;
         }
         default:
-            (void)m_run.perform(
-                {.fault = deeds.at(m_random.below(deeds.size())), .node = anyNode(), .other = {}}, Actor::Student);
+            (void)m_run.perform({.fault = commands.at(m_random.below(commands.size())), .node = anyNode(), .other = {}},
+                Actor::Student);
         }
     }
 
-    journal::Keeper& m_run;
+    journal::JournaledSession& m_run;
     halab::Random m_random;
 };
 
@@ -220,8 +220,8 @@ private Q_SLOTS:
                                << QByteArray("this is not the journal of a lab, or this version cannot read it");
         QTest::newRow("unknown member") << QByteArray(R"({"halab_journal":1,"speed":1})")
                                         << QByteArray("unknown key “speed”");
-        QTest::newRow("unknown deed") << entry(R"("do":"sing")") << QByteArray("entries 1: unknown action “sing”");
-        QTest::newRow("unknown in a deed")
+        QTest::newRow("unknown command") << entry(R"("do":"sing")") << QByteArray("entries 1: unknown action “sing”");
+        QTest::newRow("unknown in a command")
             << entry(R"("do":"solve","node":"a")") << QByteArray("entries 1: unknown key “node”");
         QTest::newRow("a number for a text")
             << entry(R"("do":"opened","what":5)") << QByteArray("entries 1: “what” must be a text");

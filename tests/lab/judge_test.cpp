@@ -164,7 +164,7 @@ private Q_SLOTS:
         QCOMPARE(judge.points(), 5);
     }
 
-    /// An answer from before the student acted tells nothing about the deed.
+    /// An answer from before the student acted tells nothing about the command.
     void whatWasTrueBeforeTheAnchorDoesNotCount()
     {
         MadeUp world;

@@ -305,8 +305,8 @@ private Q_SLOTS:
         solve(*session, int(std::ranges::find_if(steps, isBack) - steps.begin()) + 1);
         std::map<std::string, std::string> done;
         for (const auto& step : session->snapshot().guide.steps)
-            for (const auto& deed : step.deeds)
-                done[step.id] += deed + " ";
+            for (const auto& command : step.commands)
+                done[step.id] += command + " ";
         QVERIFY2(done["both"].find("Reloaded prometheus-2.") != std::string::npos, done["both"].c_str());
         QCOMPARE(done["back"], std::string("Started alertmanager-2. "));
     }

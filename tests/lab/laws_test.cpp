@@ -80,7 +80,7 @@ public:
         if (m_session)
             m_session->world().runUntil([] { return false; }, time);
     }
-    void deed(const char* fault, const char* node, const char* other = "")
+    void command(const char* fault, const char* node, const char* other = "")
     {
         const auto done =
             m_session->perform({.fault = fault, .node = node, .other = other}, halab::lab::Actor::Student);
@@ -214,7 +214,7 @@ private Q_SLOTS:
         House house({});
         house.alert("A");
         house.run(1s);
-        house.deed(qPrintable(fault), "alertmanager-1");
+        house.command(qPrintable(fault), "alertmanager-1");
         house.run(8s);
         QCOMPARE(QString::fromStdString(house.told()), told);
     }
@@ -224,9 +224,9 @@ private Q_SLOTS:
         House house({});
         house.alert("A");
         house.run(1s);
-        house.deed("pause", "alertmanager-1");
+        house.command("pause", "alertmanager-1");
         house.run(5s);
-        house.deed("resume", "alertmanager-1");
+        house.command("resume", "alertmanager-1");
         house.run(2s);
         QCOMPARE(house.told(), std::string("alertmanager-2 5.0, alertmanager-1 6.0"));
     }
@@ -234,12 +234,12 @@ private Q_SLOTS:
     void aDeathIsNoticedLateAndALeaveAtOnce()
     {
         House killed({});
-        killed.deed("kill", "alertmanager-1");
+        killed.command("kill", "alertmanager-1");
         killed.run(10s);
         const auto death = killed.first(kind::memberFailed, "alertmanager-2");
         QVERIFY2(isWithin(death, 2.5, 3.6), qPrintable(QString::number(death)));
         House stopped({});
-        stopped.deed("stop", "alertmanager-1");
+        stopped.command("stop", "alertmanager-1");
         stopped.run(1s);
         const auto leave = stopped.first(kind::memberLeft, "alertmanager-2");
         QVERIFY2(isWithin(leave, 0, 0.1), qPrintable(QString::number(leave)));
@@ -248,12 +248,12 @@ private Q_SLOTS:
     void aCutIsToldTwice()
     {
         House unnoticed({});
-        unnoticed.deed("partition", "alertmanager-1", "alertmanager-2");
+        unnoticed.command("partition", "alertmanager-1", "alertmanager-2");
         unnoticed.alert("A");
         unnoticed.run(8s);
         QCOMPARE(unnoticed.told(), std::string("alertmanager-1 2.0, alertmanager-2 5.0"));
         House noticed({});
-        noticed.deed("partition", "alertmanager-1", "alertmanager-2");
+        noticed.command("partition", "alertmanager-1", "alertmanager-2");
         noticed.run(10s);
         noticed.begin();
         noticed.alert("A");
@@ -262,7 +262,7 @@ private Q_SLOTS:
         QVERIFY2(told == "alertmanager-1 2.0, alertmanager-2 2.0" || told == "alertmanager-2 2.0, alertmanager-1 2.0",
             told.c_str());
         noticed.begin();
-        noticed.deed("heal", "alertmanager-1", "alertmanager-2");
+        noticed.command("heal", "alertmanager-1", "alertmanager-2");
         noticed.run(14s);
         QCOMPARE(noticed.told(), std::string()); // nobody is told because of the healing
         const auto joined = noticed.first(kind::memberJoined, "alertmanager-1");
@@ -291,10 +291,10 @@ private Q_SLOTS:
     {
         QFETCH(QString, lost);
         House house({.servers = 2});
-        house.deed("stop", qPrintable(lost));
+        house.command("stop", qPrintable(lost));
         house.run(5s);
         house.begin();
-        house.deed("stop", "app");
+        house.command("stop", "app");
         house.run(9s);
         const auto told = QString::fromStdString(house.told());
         QVERIFY2(told.count("alertmanager") == 1, qPrintable(told));
@@ -305,10 +305,10 @@ private Q_SLOTS:
     void anAlertThatNobodyRepeatsIsGivenUpAfterFourResendDelays()
     {
         House house({.interval = "1s", .servers = 1});
-        house.deed("stop", "app");
+        house.command("stop", "app");
         house.run(8s);
         house.begin();
-        house.deed("stop", "prometheus-1");
+        house.command("stop", "prometheus-1");
         house.run(12s);
         const auto told = QString::fromStdString(house.told());
         QVERIFY2(told.startsWith("alertmanager-1 over "), qPrintable(told));
@@ -319,10 +319,10 @@ private Q_SLOTS:
     void aServerMakesItsFirstScrapeSixSecondsAfterItsStart()
     {
         House house({.servers = 1});
-        house.deed("stop", "prometheus-1");
+        house.command("stop", "prometheus-1");
         house.run(2s);
         house.begin();
-        house.deed("start", "prometheus-1");
+        house.command("start", "prometheus-1");
         house.run(10s);
         const auto first = house.first(kind::scrapeOk, "prometheus-1");
         QVERIFY2(isWithin(first, 5.0, 6.2), qPrintable(QString::number(first)));

@@ -220,7 +220,7 @@ private Q_SLOTS:
         const auto exercise = lt::load(text);
         QVERIFY2(exercise.has_value(), exercise ? "" : exercise.error().toString().c_str());
         const halab::lab::FlagValues oldDefault{{"data.snapshots-only", {"false"}}};
-        QVERIFY(exercise->steps.front().solve.front().deed.flags == oldDefault);
+        QVERIFY(exercise->steps.front().solve.front().command.flags == oldDefault);
     }
 
     static void noExerciseIsKinder()

@@ -1,6 +1,6 @@
-// Deeds that look like what a step asks for and are not: no check may tick. Each lab has its own in
+// Commands that look like what a step asks for and are not: no check may tick. Each lab has its own in
 // near_misses/LAB.yaml: the step, what is done instead, and the checks that have to stay open. Every check that judges
-// a deed is in one of them. And no check that waits for silence may tick while nobody could have broken it.
+// a command is in one of them. And no check that waits for silence may tick while nobody could have broken it.
 // A case can also say what the guide has to tell the student, and which checks have to tick: for a solution that is
 // written in another way, or a true answer in a cluster that the student has changed.
 //
@@ -24,7 +24,7 @@ namespace near_misses_detail {
 
 struct NearMiss {
     std::string name, step;
-    std::vector<halab::lab::Action> deeds;
+    std::vector<halab::lab::Action> commands;
     halab::Duration watched = 30s;
     std::vector<std::string> open; ///< the checks that must not have passed
     std::vector<std::string> ticked; ///< those that must have, with all their points
@@ -39,8 +39,8 @@ NearMiss nearMissFrom(const halab::yaml::Node& node, halab::lab::Reading& readin
     fields.string("step", out.step);
     fields.required("name");
     fields.string("name", out.name);
-    if (const auto* deeds = fields.required("do"))
-        halab::lab::loading::actions(*deeds, out.deeds, reading);
+    if (const auto* commands = fields.required("do"))
+        halab::lab::loading::actions(*commands, out.commands, reading);
     fields.duration("for", out.watched);
     if (!fields.strings("ticks", out.ticked))
         fields.required("not");
@@ -162,9 +162,9 @@ class NearMissesTest : public QObject {
         QVERIFY(run.world().runUntil([&] { return judge->isRunning(); }, 10min));
         hush(run, way);
         run.world().runUntil([&] { return judge->isSettled(); }, 10min);
-        const auto deed = std::string(way.verb) + (way.kind == halab::lab::NodeKind::Receiver ? " webhook" : " all");
+        const auto command = std::string(way.verb) + (way.kind == halab::lab::NodeKind::Receiver ? " webhook" : " all");
         QVERIFY2(judge->verdict() != Verdict::Pass || hasFailedGuard(run),
-            (step + ", " + deed + ": “" + check + "” has ticked").c_str());
+            (step + ", " + command + ": “" + check + "” has ticked").c_str());
     }
 
 private Q_SLOTS:
@@ -190,7 +190,7 @@ private Q_SLOTS:
             halab::lab::Solver student(
                 run, run.runner(), run.world().host("student")->clock(),
                 [&](const std::string& text) { return lt::meant(run, text); }, halab::lab::Actor::Student);
-            student.begin(miss.deeds);
+            student.begin(miss.commands);
             std::string ticked;
             const auto hasTicked = [&] {
                 student.tick();

@@ -1,4 +1,4 @@
-// In no lab does a step pass whose deed was not done. idle_student_test.cpp has the first step of each.
+// In no lab does a step pass whose command was not done. idle_student_test.cpp has the first step of each.
 
 #include "host/vocabulary.h"
 #include "solved.h"
@@ -14,11 +14,12 @@ class OmittedStepsTest : public QObject {
     Q_OBJECT
 
     /// Whether no time can pass the current step, whatever the nodes do: one of its questions has no answer, or its
-    /// checks still wait for a deed. A lab that does deeds by itself, in a setup or a play, is not trusted with that.
+    /// checks still wait for a command. A lab that does commands by itself, in a setup or a play, is not trusted with
+    /// that.
     static bool needsTheStudent(const halab::lab::Session& session)
     {
         namespace kind = halab::kind;
-        static const std::set<std::string> deeds{
+        static const std::set<std::string> commands{
             kind::nodeStopped, kind::nodeStarted, kind::nodeKilled, kind::configReloaded, kind::linkChanged};
         const auto& runner = session.runner();
         const auto* step = runner.step();
@@ -31,16 +32,16 @@ class OmittedStepsTest : public QObject {
         const auto plays = [](const auto& one) { return !one.play.empty(); };
         const auto& exercise = session.exercise();
         return std::ranges::any_of(step->checks, isUnanswered) ||
-            (step->anchor && deeds.contains(step->anchor->kind) && std::ranges::none_of(step->checks, hasBegun) &&
+            (step->anchor && commands.contains(step->anchor->kind) && std::ranges::none_of(step->checks, hasBegun) &&
                 exercise.setup.empty() && std::ranges::none_of(exercise.steps, plays));
     }
 
 private Q_SLOTS:
-    void noStepPassesWithoutItsDeed_data() { lt::labsAndTimings(); }
+    void noStepPassesWithoutItsCommand_data() { lt::labsAndTimings(); }
 
     /// Solves all steps before each one that has a solution, and then does nothing for ten minutes. One minute
     /// is enough for a step that the nodes cannot pass.
-    void noStepPassesWithoutItsDeed()
+    void noStepPassesWithoutItsCommand()
     {
         QFETCH(QString, lab);
         QFETCH(QString, timing);

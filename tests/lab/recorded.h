@@ -46,8 +46,8 @@ inline QString told(const GuideView& guide)
         }
         for (const auto& way : step.wrongWays)
             out += "  " + way.answer + " " + way.said + "\n";
-        for (const auto& deed : step.deeds)
-            out += "  " + deed + "\n";
+        for (const auto& command : step.commands)
+            out += "  " + command + "\n";
     }
     return QString::fromStdString(out);
 }

@@ -64,7 +64,7 @@ private Q_SLOTS:
             return session.runner().judge("stopped")->verdict() == halab::lab::Verdict::Pass;
         };
         session.world().runUntil([&] { return session.runner().isReady(); }, 1min);
-        halab::lab::Deed flag{.fault = "args.set", .node = "spare", .other = {}};
+        halab::lab::LabCommand flag{.fault = "args.set", .node = "spare", .other = {}};
         flag.flags["answer.delay"] = {"2s"};
         QVERIFY(session.perform({.fault = "stop", .node = "hook", .other = {}}, Actor::Student));
         QVERIFY(session.perform(flag, Actor::Student));

@@ -101,8 +101,8 @@ public:
     void act(const char* fault, const char* node) { QVERIFY(lt::act(*session, fault, node).has_value()); }
     void link(bool isCut)
     {
-        const halab::lab::Deed deed{.fault = isCut ? "partition" : "heal", .node = "am-1", .other = "am-2"};
-        QVERIFY(session->perform(deed, halab::lab::Actor::Student).has_value());
+        const halab::lab::LabCommand command{.fault = isCut ? "partition" : "heal", .node = "am-1", .other = "am-2"};
+        QVERIFY(session->perform(command, halab::lab::Actor::Student).has_value());
     }
     void silence()
     {

@@ -71,8 +71,8 @@ public:
         (void)pass([this] { return step() >= 0; }, std::chrono::minutes{10});
     }
 
-    journal::Keeper& operator*() const { return *m_run; }
-    journal::Keeper* operator->() const { return m_run; }
+    journal::JournaledSession& operator*() const { return *m_run; }
+    journal::JournaledSession* operator->() const { return m_run; }
     int step() const { return m_run->runner().currentStep(); }
     const halab::lab::Step& spec() const { return *m_run->runner().step(); }
     halab::lab::StepView view(int step) const { return m_run->runner().view().steps.at(std::size_t(step)); }
@@ -96,7 +96,7 @@ public:
     /// The button “Try this step again”.
     std::string tryAgain() { return again(halab::lab::passableBeginning(*m_run)); }
 
-    /// The right deeds, from wherever the step is now. Whether it has passed.
+    /// The right commands, from wherever the step is now. Whether it has passed.
     bool doItRight() const
     {
         const int asked = step();
@@ -143,7 +143,7 @@ private:
 
     double m_speed;
     halab::lab::Pilot m_pilot;
-    journal::Keeper* m_run = nullptr; ///< the Pilot's
+    journal::JournaledSession* m_run = nullptr; ///< the Pilot's
     std::string m_declined;
     int m_repeats = 0;
 };
@@ -156,12 +156,12 @@ public:
     {
     }
 
-    /// Up to four deeds, with time between them.
+    /// Up to four commands, with time between them.
     std::string act(const Run& run)
     {
         std::string story;
         const int step = run.step();
-        for (auto deeds = 1 + m_random.below(4); deeds > 0 && run.step() == step; --deeds) {
+        for (auto commands = 1 + m_random.below(4); commands > 0 && run.step() == step; --commands) {
             story += (story.empty() ? "" : "; ") + one(run);
             const auto wait = std::chrono::seconds{m_random.below(3) == 0 ? m_random.below(60) : m_random.below(6)};
             run.pass(wait);
@@ -200,8 +200,8 @@ private:
 
     std::string node(const Run& run)
     {
-        static const std::vector<std::string> deeds{"stop", "kill", "pause", "restart", "start", "reload"};
-        const auto& verb = any(deeds);
+        static const std::vector<std::string> commands{"stop", "kill", "pause", "restart", "start", "reload"};
+        const auto& verb = any(commands);
         const auto& name = any(run->exercise().nodes).name;
         return verb + " " + name + told(lab::act(*run, verb, name));
     }
@@ -221,17 +221,17 @@ private:
             return "nothing";
         auto file = node.files.begin();
         std::advance(file, std::ptrdiff_t(m_random.below(node.files.size())));
-        halab::lab::Deed deed{.fault = "config.set", .node = node.name, .other = {}, .file = file->first};
+        halab::lab::LabCommand command{.fault = "config.set", .node = node.name, .other = {}, .file = file->first};
         if (file->second.find("route:") != std::string::npos && m_random.below(3) > 0) {
-            deed.path = "route.group_wait";
-            deed.text = "45s";
+            command.path = "route.group_wait";
+            command.text = "45s";
         } else {
-            deed.text = m_random.below(2) == 0 ? "" : file->second + "\nnonsense: [\n";
+            command.text = m_random.below(2) == 0 ? "" : file->second + "\nnonsense: [\n";
         }
         const auto name = node.name;
-        const auto written = told(run->perform(deed, halab::lab::Actor::Student));
+        const auto written = told(run->perform(command, halab::lab::Actor::Student));
         (void)lab::act(*run, "reload", name);
-        return "write " + name + " " + deed.file + " " + deed.path + written;
+        return "write " + name + " " + command.file + " " + command.path + written;
     }
 
     std::string silence(const Run& run)

@@ -1,5 +1,5 @@
-// A student who goes a wrong way is told so, in words that fit that way. The labs are found in labs/; the deeds are a
-// table.
+// A student who goes a wrong way is told so, in words that fit that way. The labs are found in labs/; the commands are
+// a table.
 
 #include "lab/exercise/question.h"
 #include "student.h"
@@ -56,33 +56,33 @@ class WrongWaysTest : public QObject {
     }
 
     /// "set NODE FILE PATH VALUE" and "flag NODE NAME=VALUE" write what a node is given; a value may have spaces.
-    static halab::lab::Deed writing(std::istringstream& words)
+    static halab::lab::LabCommand writing(std::istringstream& words)
     {
-        halab::lab::Deed deed{.fault = "config.set", .node = {}, .other = {}};
-        words >> deed.node >> deed.file >> deed.path >> std::ws;
-        std::getline(words, deed.text);
-        return deed;
+        halab::lab::LabCommand command{.fault = "config.set", .node = {}, .other = {}};
+        words >> command.node >> command.file >> command.path >> std::ws;
+        std::getline(words, command.text);
+        return command;
     }
-    static halab::lab::Deed flagging(const std::string& node, const std::string& flag)
+    static halab::lab::LabCommand flagging(const std::string& node, const std::string& flag)
     {
-        halab::lab::Deed deed{.fault = "args.set", .node = node, .other = {}};
-        deed.flags[flag.substr(0, flag.find('='))] = {flag.substr(flag.find('=') + 1)};
-        return deed;
+        halab::lab::LabCommand command{.fault = "args.set", .node = node, .other = {}};
+        command.flags[flag.substr(0, flag.find('='))] = {flag.substr(flag.find('=') + 1)};
+        return command;
     }
 
     /// "stop app-1; wait 10; partition a b; play": what a student does.
-    static std::string act(Session& session, const std::string& deeds)
+    static std::string act(Session& session, const std::string& commands)
     {
-        std::istringstream all(deeds);
-        for (std::string deed; std::getline(all, deed, ';');) {
-            std::istringstream words(deed);
+        std::istringstream all(commands);
+        for (std::string command; std::getline(all, command, ';');) {
+            std::istringstream words(command);
             std::string verb, one, other;
             words >> verb;
             auto done = halab::Status{};
             if (verb == "set") {
                 done = session.perform(writing(words), halab::lab::Actor::Student);
                 if (!done)
-                    return deed + ": " + done.error().toString();
+                    return command + ": " + done.error().toString();
                 continue;
             }
             words >> one >> other;
@@ -95,7 +95,7 @@ class WrongWaysTest : public QObject {
             else
                 done = session.perform({.fault = verb, .node = one, .other = other}, halab::lab::Actor::Student);
             if (!done)
-                return deed + ": " + done.error().toString();
+                return command + ": " + done.error().toString();
         }
         return {};
     }
@@ -117,7 +117,7 @@ private Q_SLOTS:
     }
 
     void eachWrongAnswerIsTold_data() { labs(); }
-    /// In each lab at least three ways are wrong and have a message: answers here, deeds in the feedback of checks.
+    /// In each lab at least three ways are wrong and have a message: answers here, commands in the feedback of checks.
     void eachWrongAnswerIsTold()
     {
         QFETCH(QString, lab);
@@ -152,10 +152,10 @@ private Q_SLOTS:
     void whatNoStepAsksForIsNamed_data()
     {
         QTest::addColumn<QString>("step"); ///< of split-brain
-        QTest::addColumn<QString>("deeds");
+        QTest::addColumn<QString>("commands");
         QTest::addColumn<QString>("told"); ///< each with its cure
-        const auto row = [](const char* step, const char* deeds, const char* told) {
-            QTest::addRow("%s: %s", step, deeds) << QString(step) << QString(deeds) << QString(told);
+        const auto row = [](const char* step, const char* commands, const char* told) {
+            QTest::addRow("%s: %s", step, commands) << QString(step) << QString(commands) << QString(told);
         };
         row("predict", "stop app-2; wait 1", "app-2 is stopped, but this step does not ask for that. (start)");
         row("predict", "pause app-1", "app-1 is paused, but this step does not ask for that. (resume)");
@@ -175,26 +175,26 @@ private Q_SLOTS:
     void whatNoStepAsksForIsNamed()
     {
         QFETCH(QString, step);
-        QFETCH(QString, deeds);
+        QFETCH(QString, commands);
         QFETCH(QString, told);
         const auto session = open(lt::sourceFolder() + "/labs/split-brain");
         QVERIFY(session && lt::goTo(*session, step.toStdString()));
-        QCOMPARE(act(*session, deeds.toStdString()), std::string());
+        QCOMPARE(act(*session, commands.toStdString()), std::string());
         std::string all;
         for (const auto& one : session->runner().view().obstacles)
             all += one.text + " (" + one.cure + ")";
         QCOMPARE(QString::fromStdString(all), told);
     }
 
-    void eachWrongDeedIsTold_data()
+    void eachWrongCommandIsTold_data()
     {
         QTest::addColumn<QString>("lab");
         QTest::addColumn<QString>("step");
-        QTest::addColumn<QString>("deeds");
+        QTest::addColumn<QString>("commands");
         QTest::addColumn<QString>("told");
-        const auto row = [](const char* lab, const char* step, const char* deeds, const char* told) {
-            QTest::newRow(qPrintable(QString("%1/%2: %3").arg(lab, step, deeds)))
-                << QString(lab) << QString(step) << QString(deeds) << QString::fromUtf8(told);
+        const auto row = [](const char* lab, const char* step, const char* commands, const char* told) {
+            QTest::newRow(qPrintable(QString("%1/%2: %3").arg(lab, step, commands)))
+                << QString(lab) << QString(step) << QString(commands) << QString::fromUtf8(told);
         };
         row("lose-one-prometheus", "stop", "stop prometheus-1; stop prometheus-2; wait 20",
             "Both Prometheus servers are stopped");
@@ -291,11 +291,11 @@ private Q_SLOTS:
             "still running with the old ones");
     }
 
-    void eachWrongDeedIsTold()
+    void eachWrongCommandIsTold()
     {
         QFETCH(QString, lab);
         QFETCH(QString, step);
-        QFETCH(QString, deeds);
+        QFETCH(QString, commands);
         QFETCH(QString, told);
         const auto session = open(lt::sourceFolder() + "/labs/" + lab.toStdString());
         QVERIFY(session);
@@ -304,7 +304,7 @@ private Q_SLOTS:
             std::find_if(steps.begin(), steps.end(), [&](const auto& one) { return one.id == step.toStdString(); });
         QVERIFY(at != steps.end());
         QVERIFY2(reaches(*session, int(at - steps.begin())), lt::describe(*session).constData());
-        const auto refused = act(*session, deeds.toStdString());
+        const auto refused = act(*session, commands.toStdString());
         QVERIFY2(refused.empty(), refused.c_str());
         QVERIFY2(session->runner().currentStep() == int(at - steps.begin()), "the wrong way has passed the step");
         QString all;

@@ -106,15 +106,15 @@ Result<std::vector<NodeSpec>> nodesIn(const std::map<std::string, std::string>& 
     return lab::loadNodes(disk, folder);
 }
 
-void write(std::vector<NodeSpec>& nodes, const std::vector<lab::Deed>& written)
+void write(std::vector<NodeSpec>& nodes, const std::vector<lab::LabCommand>& written)
 {
-    for (const lab::Deed& deed : written) {
-        const auto node = std::ranges::find(nodes, deed.node, &NodeSpec::name);
+    for (const lab::LabCommand& command : written) {
+        const auto node = std::ranges::find(nodes, command.node, &NodeSpec::name);
         if (node == nodes.end())
             continue;
-        if (const auto file = node->originalFiles.find(deed.file); file != node->originalFiles.end())
-            file->second = deed.text;
-        node->arguments = lab::withFlags(std::move(node->arguments), deed.flags);
+        if (const auto file = node->originalFiles.find(command.file); file != node->originalFiles.end())
+            file->second = command.text;
+        node->arguments = lab::withFlags(std::move(node->arguments), command.flags);
     }
 }
 
@@ -144,7 +144,7 @@ std::string withoutTiming(std::string now, const std::string& written, const std
 }
 
 Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, const std::string& timing,
-    const std::map<std::string, std::string>& files, const std::vector<lab::Deed>& written)
+    const std::map<std::string, std::string>& files, const std::vector<lab::LabCommand>& written)
 {
     using namespace running_lab_detail;
     const auto before = lab::loadNodes(disk, folder);

@@ -15,7 +15,7 @@ namespace judge_detail {
 
 /// A machine must be late by this to make a node do what it would not have done: the shortest time that nodes give each
 /// other is half a second, and gossip has to travel within a few.
-constexpr Duration excuseForDeeds = std::chrono::seconds{1};
+constexpr Duration excuseForCommands = std::chrono::seconds{1};
 
 /// The next lower speed that the window offers, from half of this one down.
 int lowerSpeed(double speed)
@@ -222,7 +222,7 @@ void Judge::always(const Now& now)
 {
     const auto found = m_check->predicate->judge(now.scope, now.evidence);
     if (found.truth == Truth::False)
-        failUnless(now, judge_detail::excuseForDeeds, now.since);
+        failUnless(now, judge_detail::excuseForCommands, now.since);
     else if (found.truth == Truth::True && now.since >= m_check->temporal.to)
         decide(Verdict::Pass, now.since, true);
 }
@@ -241,7 +241,7 @@ void Judge::never(const Now& now)
     const auto found = m_check->predicate->judge(now.scope, now.evidence);
     m_facts.insert(found.facts.begin(), found.facts.end());
     if (found.truth == Truth::True && found.at - now.anchor.at <= until)
-        failUnless(now, judge_detail::excuseForDeeds, found.at - now.anchor.at);
+        failUnless(now, judge_detail::excuseForCommands, found.at - now.anchor.at);
     else if (now.since > until)
         decideSilence(now, m_check->temporal.to);
 }
@@ -272,7 +272,7 @@ void Judge::count(const Now& now)
     m_apart = last - first;
     m_facts["apart"] = spokenDuration(m_apart);
     if (inside > time.max)
-        return failUnless(now, judge_detail::excuseForDeeds, now.since);
+        return failUnless(now, judge_detail::excuseForCommands, now.since);
     if (early > 0 || (missed && inside < time.min)) {
         failUnless(now, *missed < from ? from - *missed : *missed - to, now.since);
         if (m_verdict == Verdict::Fail && inside + 1 >= time.min && inside + 1 <= time.max)

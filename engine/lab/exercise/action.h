@@ -3,7 +3,7 @@
 // What "Solve this step" and headless runs do, and what the lab does before the first step.
 
 #include "base/time.h"
-#include "lab/exercise/deed.h"
+#include "lab/exercise/lab_command.h"
 
 #include <map>
 #include <string>
@@ -13,7 +13,7 @@ namespace halab::lab {
 
 struct Action {
     enum class Kind {
-        Fault,                            ///< deed: what is done to a node or a link
+        Fault,                            ///< command: what is done to a node or a link
         SilenceCreate,                    ///< node, labels: the matchers, duration, comment
         SilenceExpire,                    ///< node, labels: of the silence's matchers
         SilencesSave,                     ///< node: all that it has, as a file would hold them
@@ -27,7 +27,7 @@ struct Action {
     };
 
     Kind kind = Kind::Wait;
-    Deed deed;        ///< its nodes: names, roles or {{variables}}
+    LabCommand command;        ///< its nodes: names, roles or {{variables}}
     std::string node; ///< likewise
     std::vector<std::string> nodes; ///< likewise
     std::map<std::string, std::string> labels;

@@ -230,7 +230,7 @@ struct StepView {
     std::vector<RoundView> rounds = {}; ///< in their order; each of the checks then belongs to one
     std::vector<HintView> hints;
     std::vector<WrongWay> wrongWays = {};
-    std::vector<std::string> deeds = {}; ///< of the lab, where it solved the step: "Stopped prometheus-2."
+    std::vector<std::string> commands = {}; ///< of the lab, where it solved the step: "Stopped prometheus-2."
     int earned = 0, points = 0;
     std::string again = {}; ///< after a failure: what to do for another try
     PictureParts picture = {};

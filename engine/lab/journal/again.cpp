@@ -28,7 +28,7 @@ bool isHarmless(const Input& input)
 }
 
 /// A check of the current step has failed, and no better answer can change that.
-bool hasFailed(const Keeper& run)
+bool hasFailed(const JournaledSession& run)
 {
     const auto* step = run.runner().step();
     return step && std::ranges::any_of(step->checks, [&](const Check& check) {
@@ -52,7 +52,7 @@ WayBack cut(const Journal& journal, const StepStart& start)
 }
 
 /// Until the lab has played what was finished.
-Status playFinished(Keeper& run, const GoOn& goOn)
+Status playFinished(JournaledSession& run, const GoOn& goOn)
 {
     const auto end = run.world().now() + replayMax;
     const auto isThere = [&] { return run.runner().isReady() && !run.isResuming(); };
@@ -71,7 +71,7 @@ Status playFinished(Keeper& run, const GoOn& goOn)
 
 } // namespace again_detail
 
-Result<WayBack> wayBack(Keeper& run, Beginning beginning)
+Result<WayBack> wayBack(JournaledSession& run, Beginning beginning)
 {
     if (run.runner().currentStep() < 0)
         return fail(ErrorKind::InvalidInput, "no step is under way");
@@ -87,7 +87,7 @@ Result<WayBack> wayBack(Keeper& run, Beginning beginning)
     return out;
 }
 
-Status goBack(Keeper& run, const WayBack& way, const GoOn& goOn)
+Status goBack(JournaledSession& run, const WayBack& way, const GoOn& goOn)
 {
     if (!way.until)
         return run.world().kind() == "simulated" ? again_detail::playFinished(run, goOn) : Status{};
@@ -97,13 +97,13 @@ Status goBack(Keeper& run, const WayBack& way, const GoOn& goOn)
     return {};
 }
 
-bool isTouched(const Keeper& run)
+bool isTouched(const JournaledSession& run)
 {
     const auto& entries = run.journal().entries;
     const auto first = std::min(run.stepStart().entries, entries.size());
-    const auto isDeed = [](const Entry& entry) { return !again_detail::isHarmless(entry.input); };
+    const auto isCommand = [](const Entry& entry) { return !again_detail::isHarmless(entry.input); };
     return again_detail::hasFailed(run) ||
-        std::any_of(entries.begin() + static_cast<std::ptrdiff_t>(first), entries.end(), isDeed);
+        std::any_of(entries.begin() + static_cast<std::ptrdiff_t>(first), entries.end(), isCommand);
 }
 
 } // namespace halab::lab::journal

@@ -24,12 +24,12 @@ struct WayBack {
 };
 
 /// An error where no step is under way.
-Result<WayBack> wayBack(Keeper& run, Beginning beginning = Beginning::AsItWas);
+Result<WayBack> wayBack(JournaledSession& run, Beginning beginning = Beginning::AsItWas);
 
 /// Brings a run there that has just been opened. On real time that takes a while, and this does not wait for it.
-Status goBack(Keeper& run, const WayBack& way, const GoOn& goOn = {});
+Status goBack(JournaledSession& run, const WayBack& way, const GoOn& goOn = {});
 
 /// Whether something was done since the step began that can be in the way of its solution.
-bool isTouched(const Keeper& run);
+bool isTouched(const JournaledSession& run);
 
 } // namespace halab::lab::journal

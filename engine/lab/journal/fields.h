@@ -17,15 +17,15 @@ template <class Io> void fields(Io& io, LinkFaults& link)
 
 template <class Io> void fields(Io& io, Perform& input)
 {
-    io("fault", input.deed.fault);
-    io("node", input.deed.node);
-    io("other", input.deed.other);
-    io("link", input.deed.link);
-    io("skew", input.deed.by);
-    io("file", input.deed.file);
-    io("path", input.deed.path);
-    io("text", input.deed.text);
-    io("flags", input.deed.flags);
+    io("fault", input.command.fault);
+    io("node", input.command.node);
+    io("other", input.command.other);
+    io("link", input.command.link);
+    io("skew", input.command.by);
+    io("file", input.command.file);
+    io("path", input.command.path);
+    io("text", input.command.text);
+    io("flags", input.command.flags);
     io("by", input.by);
 }
 

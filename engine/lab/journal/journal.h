@@ -4,7 +4,7 @@
 // a run. In a simulated world that is the whole run: whoever does the same at the same places has the same trace, bit
 // for bit, however fast time ran and wherever it stood still.
 //
-//     auto session = journal::open(options);               // a lab::Session that writes one (keeper.h)
+//     auto session = journal::open(options);               // a lab::Session that writes one (journaled_session.h)
 //     const auto text = journal::toJson(session->journal());
 //     auto again = journal::repeat(*journal::journalFrom(text), session->place(), options); // repeat.h
 
@@ -41,7 +41,7 @@ struct Place {
 // What can come in, as the functions of lab::Session.
 
 struct Perform {
-    Deed deed;
+    LabCommand command;
     Actor by = Actor::Student;
 };
 struct Ask {
@@ -103,7 +103,8 @@ struct Journal {
     std::vector<Entry> entries{}; ///< in order
 };
 
-inline constexpr std::size_t entriesMax = 100'000; ///< a keeper writes no more, and says so (Keeper::isComplete)
+inline constexpr std::size_t entriesMax =
+    100'000; ///< a keeper writes no more, and says so (JournaledSession::isComplete)
 inline constexpr std::size_t bytesMax = 32 * 1024 * 1024; ///< of a journal as JSON
 
 std::string toJson(const Journal& journal);

@@ -13,7 +13,7 @@ constexpr auto slice = std::chrono::seconds{1}; ///< of the lab's time, between 
 
 class Way {
 public:
-    Way(Keeper& run, const Place& until, const GoOn& goOn)
+    Way(JournaledSession& run, const Place& until, const GoOn& goOn)
         : m_run(run)
         , m_world(run.world())
         , m_goOn(goOn)
@@ -46,7 +46,7 @@ private:
         return m_all > Duration::zero() ? std::clamp(seconds(m_run.place().at - m_from) / seconds(m_all), 0.0, 1.0) : 1;
     }
 
-    Keeper& m_run;
+    JournaledSession& m_run;
     World& m_world;
     const GoOn& m_goOn;
     Duration m_from, m_all;
@@ -61,7 +61,7 @@ public:
     {
     }
 
-    void operator()(const Perform& input) const { (void)m_session.perform(input.deed, input.by); }
+    void operator()(const Perform& input) const { (void)m_session.perform(input.command, input.by); }
     void operator()(const Ask& input) const
     {
         m_session.request(input.node, input.request, input.timeout, [](const auto& /*answer*/) {});
@@ -104,7 +104,7 @@ SessionOptions optionsOf(const Journal& journal, const SessionOptions& options)
     return same;
 }
 
-Status follow(Keeper& run, const Journal& journal, const Place& until, const GoOn& goOn)
+Status follow(JournaledSession& run, const Journal& journal, const Place& until, const GoOn& goOn)
 {
     namespace detail = repeat_detail;
     if (journal.runtime != "simulated")
@@ -125,7 +125,7 @@ Status follow(Keeper& run, const Journal& journal, const Place& until, const GoO
     return way.to(until);
 }
 
-Result<std::unique_ptr<Keeper>> repeat(
+Result<std::unique_ptr<JournaledSession>> repeat(
     const Journal& journal, const Place& until, const SessionOptions& options, const GoOn& goOn)
 {
     auto run = open(optionsOf(journal, options));

@@ -3,7 +3,7 @@
 // Brings a run of a simulated world back: opens the lab anew and does at each place what was done there. Nothing is
 // copied, so that any place of a run can be had, and gone on from.
 
-#include "lab/journal/keeper.h"
+#include "lab/journal/journaled_session.h"
 
 #include <functional>
 
@@ -17,11 +17,11 @@ SessionOptions optionsOf(const Journal& journal, const SessionOptions& options);
 
 /// A run that is where the journal's was at `until`, and goes on writing. Its time runs at
 /// speed 1 then.
-Result<std::unique_ptr<Keeper>> repeat(
+Result<std::unique_ptr<JournaledSession>> repeat(
     const Journal& journal, const Place& until, const SessionOptions& options, const GoOn& goOn = {});
 
 /// The same for a run that has come this far by the same journal. An error where it goes another way than the journal
 /// says: then another version of the program or of the lab has written it.
-Status follow(Keeper& run, const Journal& journal, const Place& until, const GoOn& goOn = {});
+Status follow(JournaledSession& run, const Journal& journal, const Place& until, const GoOn& goOn = {});
 
 } // namespace halab::lab::journal

@@ -188,7 +188,7 @@ bool LabSession::isSecret(const Event& event) const
     const auto by = event.fieldText("by");
     // A silence does not say whose it is.
     return by == actorName(Actor::Setup) || (m_autopilot->setup().isBusy() && by != actorName(Actor::Student) &&
-            (deedOf(event) || event.kind == kind::silenceMerged || event.kind == kind::configReloaded));
+            (commandOf(event) || event.kind == kind::silenceMerged || event.kind == kind::configReloaded));
 }
 
 void LabSession::lookSoon()
@@ -345,38 +345,38 @@ std::optional<std::string> LabSession::role(const std::string& name) const
     return m_runner ? m_runner->role(name) : std::nullopt;
 }
 
-Status LabSession::perform(const Deed& deed, Actor by)
+Status LabSession::perform(const LabCommand& command, Actor by)
 {
-    const auto* fault = faultNamed(deed.fault);
+    const auto* fault = faultNamed(command.fault);
     if (!fault)
-        return fail(ErrorKind::InvalidInput, "unknown action “" + deed.fault + "”");
+        return fail(ErrorKind::InvalidInput, "unknown action “" + command.fault + "”");
     if (by == Actor::Student && isResuming()) // it would spoil a step that was done already
         return fail(ErrorKind::InvalidInput, "The lab is still repeating your finished steps. Try again in a moment.");
-    for (const auto& node : {deed.node, deed.other}) {
+    for (const auto& node : {command.node, command.other}) {
         if (m_away.contains(node))
             return fail(ErrorKind::InvalidInput, node + " was removed from the cluster; restore it first");
     }
     if (by == Actor::Setup && m_runner->isReady() && fault->target == Fault::Target::Node)
         by = Actor::Solve; // a step's button has stopped or started a node, which the picture shows anyway
-    auto done = fault->apply(*m_fleet, *m_wires, deed, by);
+    auto done = fault->apply(*m_fleet, *m_wires, command, by);
     if (done && by == Actor::Setup)
-        keepSecret(deed);
+        keepSecret(command);
     if (done && by == Actor::Student && isVirtual())
         judge(); // time may stand still: see lookWhileItStands
     return done;
 }
 
 /// Files and flags that the lab has changed look as if they had been given so.
-void LabSession::keepSecret(const Deed& deed)
+void LabSession::keepSecret(const LabCommand& command)
 {
-    const auto isIt = [&](const NodeSpec& node) { return node.name == deed.node; };
+    const auto isIt = [&](const NodeSpec& node) { return node.name == command.node; };
     const auto given = std::ranges::find_if(m_given, isIt);
-    const auto* now = m_exercise.node(deed.node);
+    const auto* now = m_exercise.node(command.node);
     if (!now || given == m_given.end())
         return;
-    if (!deed.file.empty())
-        given->files[deed.file] = now->files.at(deed.file);
-    if (!deed.flags.empty())
+    if (!command.file.empty())
+        given->files[command.file] = now->files.at(command.file);
+    if (!command.flags.empty())
         given->arguments = now->arguments;
 }
 

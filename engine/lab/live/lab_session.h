@@ -34,7 +34,7 @@ public:
     Snapshot snapshot() override;
     void run(double speed, RunUntil until) override;
     void setLabPauses(bool on) override { m_stops->setLabPauses(on); }
-    Status perform(const Deed& deed, Actor by) override;
+    Status perform(const LabCommand& command, Actor by) override;
     std::uint64_t request(const std::string& node, http::Request request, Duration timeout, Answer answer) override;
     void cancelRequest(std::uint64_t number) override { m_calls.erase(number); }
     Result<std::uint64_t> fire(const PostedAlert& alert, std::function<void(Status)> done) override;
@@ -94,7 +94,7 @@ private:
     bool isVirtual() const { return m_student->clock().isVirtual(); }
     /// The newest answer of a node's API, and more of them as long as somebody wants to know.
     const Sample* said(const std::string& node, const std::string& path) const;
-    void keepSecret(const Deed& deed);
+    void keepSecret(const LabCommand& command);
     void watchStarting();
     void watchPace();
     void armTick();

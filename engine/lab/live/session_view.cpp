@@ -44,7 +44,7 @@ const Event* openWait(const explain::MemberState& member, Time now)
     return out;
 }
 
-/// "stopped by you, 01:48". A solution's deeds are the lab's, too: a node's card has no room for more.
+/// "stopped by you, 01:48". A solution's commands are the lab's, too: a node's card has no room for more.
 std::string doneText(NodeState state, const std::string& by, Duration when)
 {
     const bool byStudent = by == "student";
@@ -381,7 +381,7 @@ void SessionView::viewWait(const Fleet::Slot& slot, NodeView& out) const
     const auto* member = m_deliveries.member(slot.spec->name);
     const auto* wait = member ? detail::openWait(*member, m_world.now()) : nullptr;
     if (!wait)
-        return viewDeed(slot, out);
+        return viewCommand(slot, out);
     const auto whole = wait->fieldNumber("wait");
     const auto left = whole - seconds(m_world.now() - wait->at);
     out.badge = filled(Words::tr("waits %1 s, %2 left"), {detail::shortSeconds(whole), detail::shortSeconds(left)});
@@ -390,7 +390,7 @@ void SessionView::viewWait(const Fleet::Slot& slot, NodeView& out) const
 }
 
 /// What came of the newest alert here. Before anything came of its end, its begin is what counts.
-void SessionView::viewDeed(const Fleet::Slot& slot, NodeView& out) const
+void SessionView::viewCommand(const Fleet::Slot& slot, NodeView& out) const
 {
     namespace detail = session_view_detail;
     const auto& name = slot.spec->name;

@@ -49,7 +49,7 @@ private:
     std::string lifeText(const Fleet::Slot& slot) const;
     void viewAddress(const Fleet::Slot& slot, NodeView& out) const;
     void viewWait(const Fleet::Slot& slot, NodeView& out) const;
-    void viewDeed(const Fleet::Slot& slot, NodeView& out) const;
+    void viewCommand(const Fleet::Slot& slot, NodeView& out) const;
 
     World& m_world;
     const Evidence& m_evidence;

@@ -121,14 +121,14 @@ bool isServer(const Exercise& exercise, const std::string& name)
     return node && node->kind == NodeKind::Prometheus;
 }
 
-/// The step whose solution does one of these deeds to a Prometheus, or to anybody.
+/// The step whose solution does one of these commands to a Prometheus, or to anybody.
 std::optional<std::size_t> stepWith(
-    const Exercise& exercise, std::initializer_list<std::string_view> deeds, bool toServer)
+    const Exercise& exercise, std::initializer_list<std::string_view> commands, bool toServer)
 {
     for (std::size_t i = 0; i < exercise.steps.size(); ++i) {
         for (const auto& action : exercise.steps[i].solve) {
-            const bool isOne = std::find(deeds.begin(), deeds.end(), action.deed.fault) != deeds.end();
-            if (isOne && (!toServer || isServer(exercise, action.deed.node)))
+            const bool isOne = std::find(commands.begin(), commands.end(), action.command.fault) != commands.end();
+            if (isOne && (!toServer || isServer(exercise, action.command.node)))
                 return i;
         }
     }

@@ -73,7 +73,7 @@ void action(const Action& action, const yaml::Node& where, const Exercise& exerc
     condition(action, where, reading);
     for (const auto& name : action.nodes)
         reference(name, where, exercise, reading);
-    for (const auto* name : {&action.node, &action.deed.node, &action.deed.other}) {
+    for (const auto* name : {&action.node, &action.command.node, &action.command.other}) {
         if (!name->empty())
             reference(*name, where, exercise, reading);
     }

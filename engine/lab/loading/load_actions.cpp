@@ -12,7 +12,7 @@ namespace actions_detail {
 using Kind = Action::Kind;
 
 /// Of “config.set”: one value in a file, or another file in its place.
-void newText(MapReader& fields, Deed& out, Reading& reading)
+void newText(MapReader& fields, LabCommand& out, Reading& reading)
 {
     fields.required("file");
     fields.string("file", out.file);
@@ -50,9 +50,9 @@ void faultAction(const yaml::Node& n, const Fault& fault, Action& out, Reading& 
 {
     using Target = Fault::Target;
     out.kind = Kind::Fault;
-    out.deed.fault = fault.word;
+    out.command.fault = fault.word;
     if (fault.target == Target::Node && n.kind == yaml::Node::Kind::Scalar) {
-        out.deed.node = n.scalar;
+        out.command.node = n.scalar;
         return;
     }
     MapReader fields(n, "“" + std::string(fault.word) + "”", reading);
@@ -60,23 +60,23 @@ void faultAction(const yaml::Node& n, const Fault& fault, Action& out, Reading& 
     const char* const one = isPair ? "a" : isLink ? "from" : "node";
     const char* const other = isPair ? "b" : "to";
     fields.required(one);
-    fields.string(one, out.deed.node);
+    fields.string(one, out.command.node);
     if (isPair || isLink) {
         fields.required(other);
-        fields.string(other, out.deed.other);
+        fields.string(other, out.command.other);
     }
     if (fault.target == Target::Clock) {
         fields.required("by");
-        fields.duration("by", out.deed.by);
+        fields.duration("by", out.command.by);
     }
     if (fault.target == Target::File)
-        newText(fields, out.deed, reading);
+        newText(fields, out.command, reading);
     if (fault.target == Target::Flags) {
         if (const auto* args = fields.required("args"))
-            newFlags(*args, out.deed.flags, reading);
+            newFlags(*args, out.command.flags, reading);
     }
     if (isLink) {
-        auto& link = out.deed.link;
+        auto& link = out.command.link;
         fields.boolean("cut", link.cut);
         fields.duration("delay", link.delay);
         fields.duration("jitter", link.jitter);

@@ -48,14 +48,14 @@ Action waits(Duration time)
 /// A node by its name is stopped for the time of its round.
 Written ofNode(const std::string& node)
 {
-    const auto deed = [&](const char* fault) {
+    const auto command = [&](const char* fault) {
         Action out;
         out.kind = Action::Kind::Fault;
-        out.deed.fault = fault;
-        out.deed.node = node;
+        out.command.fault = fault;
+        out.command.node = node;
         return out;
     };
-    return {.round = {.name = node, .title = node + " stopped"}, .begin = {deed("stop")}, .end = {deed("start")}};
+    return {.round = {.name = node, .title = node + " stopped"}, .begin = {command("stop")}, .end = {command("start")}};
 }
 
 std::vector<Written> each(const yaml::Node& list, Reading& reading)
@@ -145,7 +145,7 @@ void rounds(const yaml::Node& node, const yaml::Node* checkList, Step& out, Read
     if (const auto* anchor = fields.required("anchor"))
         eventPattern(*anchor, out.roundAnchor.emplace(), reading);
     const auto* list = fields.required("each");
-    const auto* deeds = fields.required("do");
+    const auto* commands = fields.required("do");
     Duration rest{};
     fields.duration("rest", rest);
     fields.finish();
@@ -154,8 +154,8 @@ void rounds(const yaml::Node& node, const yaml::Node* checkList, Step& out, Read
         out.rounds.push_back(round);
         out.play.push_back(rounds_detail::begins(round));
         out.play.insert(out.play.end(), begin.begin(), begin.end());
-        if (deeds)
-            actions(rounds_detail::writtenFor(*deeds, round.name), out.play, reading);
+        if (commands)
+            actions(rounds_detail::writtenFor(*commands, round.name), out.play, reading);
         out.play.insert(out.play.end(), end.begin(), end.end());
         out.play.push_back(rounds_detail::waits(rest));
         if (checkList)

@@ -44,7 +44,8 @@ void keepDefault(const std::string& flag, const std::string& value, Exercise& ou
     }
     const auto replaceRemovals = [&](std::vector<Action>& actions) {
         for (auto& action : actions) {
-            if (const auto set = action.deed.flags.find(flag); set != action.deed.flags.end() && set->second.empty())
+            if (const auto set = action.command.flags.find(flag);
+                set != action.command.flags.end() && set->second.empty())
                 set->second = {value};
         }
     };

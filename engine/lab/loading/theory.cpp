@@ -57,7 +57,7 @@ Intervals intervalsOf(const Exercise& exercise)
 
 bool changeTheory(const std::vector<Action>& actions)
 {
-    return std::ranges::any_of(actions, [](const Action& action) { return changesConfiguration(action.deed); });
+    return std::ranges::any_of(actions, [](const Action& action) { return changesConfiguration(action.command); });
 }
 
 std::optional<Duration> flagOf(const NodeSpec& node, std::string_view name)

@@ -24,36 +24,39 @@ bool always(NodeState /*state*/) { return true; }
 
 /// A verb of the fleet that takes a node and nothing else.
 template <Status (Fleet::*verb)(const std::string&, Actor)>
-Status toNode(Fleet& fleet, Wires& /*wires*/, const Deed& deed, Actor by)
+Status toNode(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor by)
 {
-    return (fleet.*verb)(deed.node, by);
+    return (fleet.*verb)(command.node, by);
 }
 
-Status skew(Fleet& fleet, Wires& /*wires*/, const Deed& deed, Actor by) { return fleet.skew(deed.node, deed.by, by); }
-
-Status configure(Fleet& fleet, Wires& /*wires*/, const Deed& deed, Actor by)
+Status skew(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor by)
 {
-    return fleet.configure(deed.node, deed.file, deed.path, deed.text, by);
+    return fleet.skew(command.node, command.by, by);
 }
 
-Status setFlags(Fleet& fleet, Wires& /*wires*/, const Deed& deed, Actor by)
+Status configure(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor by)
 {
-    return fleet.setFlags(deed.node, deed.flags, by);
+    return fleet.configure(command.node, command.file, command.path, command.text, by);
 }
 
-Status partition(Fleet& /*fleet*/, Wires& wires, const Deed& deed, Actor by)
+Status setFlags(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor by)
 {
-    return wires.setBoth(deed.node, deed.other, {.cut = true}, by);
+    return fleet.setFlags(command.node, command.flags, by);
 }
 
-Status heal(Fleet& /*fleet*/, Wires& wires, const Deed& deed, Actor by)
+Status partition(Fleet& /*fleet*/, Wires& wires, const LabCommand& command, Actor by)
 {
-    return wires.setBoth(deed.node, deed.other, {}, by);
+    return wires.setBoth(command.node, command.other, {.cut = true}, by);
 }
 
-Status link(Fleet& /*fleet*/, Wires& wires, const Deed& deed, Actor by)
+Status heal(Fleet& /*fleet*/, Wires& wires, const LabCommand& command, Actor by)
 {
-    return wires.set(deed.node, deed.other, deed.link, by);
+    return wires.setBoth(command.node, command.other, {}, by);
+}
+
+Status link(Fleet& /*fleet*/, Wires& wires, const LabCommand& command, Actor by)
+{
+    return wires.set(command.node, command.other, command.link, by);
 }
 
 constexpr std::array<Fault, 14> table{{
@@ -100,9 +103,9 @@ const Fault* faultNamed(std::string_view word)
     return found == all.end() ? nullptr : &*found;
 }
 
-bool changesConfiguration(const Deed& deed)
+bool changesConfiguration(const LabCommand& command)
 {
-    const auto* fault = faultNamed(deed.fault);
+    const auto* fault = faultNamed(command.fault);
     return fault && (fault->target == Fault::Target::File || fault->target == Fault::Target::Flags);
 }
 

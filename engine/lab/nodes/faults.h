@@ -4,7 +4,7 @@
 // the solver, the console of `halab run` and the window's menus walk: a new fault is an entry here, and what it does.
 
 #include "base/result.h"
-#include "lab/exercise/deed.h"
+#include "lab/exercise/lab_command.h"
 #include "lab/exercise/snapshot.h"
 
 #include <span>
@@ -25,14 +25,14 @@ struct Fault {
         Flags, ///< what a node is started with
     };
 
-    std::string_view word; ///< in lab.yaml, on the console, in a Deed
+    std::string_view word; ///< in lab.yaml, on the console, in a LabCommand
     Target target;
     std::string_view label; ///< on a button: "Stop"; it and `about` are marked for translators (base/words.h)
     std::string_view like; ///< what it is outside of a lab: "SIGTERM"
     std::string_view about; ///< a sentence for a tooltip
     /// Whether it can be done to a node in this state; a link's ends may be in any.
     bool (*possible)(NodeState state);
-    Status (*apply)(Fleet& fleet, Wires& wires, const Deed& deed, Actor by);
+    Status (*apply)(Fleet& fleet, Wires& wires, const LabCommand& command, Actor by);
 };
 
 /// In the order of a menu.
@@ -40,6 +40,6 @@ std::span<const Fault> faults();
 /// Null for a word that is none.
 const Fault* faultNamed(std::string_view word);
 /// Whether it gives a node another file or other flags.
-bool changesConfiguration(const Deed& deed);
+bool changesConfiguration(const LabCommand& command);
 
 } // namespace halab::lab

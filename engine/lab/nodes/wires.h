@@ -3,7 +3,7 @@
 // The links between the nodes of a lab, and what is done to them; each change is an event with who asked.
 
 #include "host/world.h"
-#include "lab/exercise/deed.h"
+#include "lab/exercise/lab_command.h"
 
 #include <set>
 #include <string>

@@ -16,7 +16,7 @@ constexpr double repeatedSpeed = 7;
 constexpr auto solvedSlice = std::chrono::seconds{1};
 constexpr auto solvedMax = std::chrono::hours{1};
 
-Status solveAll(journal::Keeper& run, const journal::GoOn& goOn)
+Status solveAll(journal::JournaledSession& run, const journal::GoOn& goOn)
 {
     const auto& runner = run.runner();
     int solved = -1;
@@ -63,7 +63,7 @@ void Pilot::open(const SessionOptions& options)
     start(options);
 }
 
-void Pilot::adopt(std::unique_ptr<journal::Keeper> run, const SessionOptions& options)
+void Pilot::adopt(std::unique_ptr<journal::JournaledSession> run, const SessionOptions& options)
 {
     close();
     m_options = options;
@@ -74,13 +74,14 @@ void Pilot::repeat(const journal::Journal& journal, const journal::Place& until,
     const SessionOptions& options)
 {
     close();
-    start(journal::optionsOf(journal, options), [&](journal::Keeper& run, const journal::GoOn& goOn) -> Status {
-        HALAB_TRY(journal::follow(run, journal, until, goOn));
-        if (fork < 0)
-            return {};
-        HALAB_TRY(run.tryFork(std::size_t(fork)));
-        return journal::follow(run, journal::Journal(run.journal()), end, goOn);
-    });
+    start(
+        journal::optionsOf(journal, options), [&](journal::JournaledSession& run, const journal::GoOn& goOn) -> Status {
+            HALAB_TRY(journal::follow(run, journal, until, goOn));
+            if (fork < 0)
+                return {};
+            HALAB_TRY(run.tryFork(std::size_t(fork)));
+            return journal::follow(run, journal::Journal(run.journal()), end, goOn);
+        });
 }
 
 void Pilot::openSolved(const SessionOptions& options)
@@ -227,7 +228,8 @@ void Pilot::restart(journal::Beginning beginning)
     endRun(); // both runs would want the same addresses
     if (options.runtime != "simulated")
         return start(options); // what it plays is seen as it happens
-    start(options, [&](journal::Keeper& run, const journal::GoOn& goOn) { return journal::goBack(run, *way, goOn); });
+    start(options,
+        [&](journal::JournaledSession& run, const journal::GoOn& goOn) { return journal::goBack(run, *way, goOn); });
 }
 
 } // namespace halab::lab

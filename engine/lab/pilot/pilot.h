@@ -49,7 +49,7 @@ public:
 
     LabMode mode() const;
     /// Null while there is none, and while the lab is Repeating: nobody may act in it then.
-    journal::Keeper* run() const { return m_unseen == LabMode::Repeating ? nullptr : m_run.get(); }
+    journal::JournaledSession* run() const { return m_unseen == LabMode::Repeating ? nullptr : m_run.get(); }
     /// Of a run that is there or is being repeated.
     Snapshot snapshot() const;
 
@@ -57,7 +57,7 @@ public:
 
     void open(const SessionOptions& options);
     /// Goes on with a run that somebody else has opened with these options.
-    void adopt(std::unique_ptr<journal::Keeper> run, const SessionOptions& options);
+    void adopt(std::unique_ptr<journal::JournaledSession> run, const SessionOptions& options);
     /// The run of a journal as far as `until`. With a `fork` (≥ 0), that is tried there, and the run goes on to `end`.
     void repeat(const journal::Journal& journal, const journal::Place& until, int fork, const journal::Place& end,
         const SessionOptions& options);
@@ -83,7 +83,7 @@ public:
     void attend();
 
 private:
-    using Play = std::function<Status(journal::Keeper&, const journal::GoOn&)>;
+    using Play = std::function<Status(journal::JournaledSession&, const journal::GoOn&)>;
 
     /// A step that is to begin again, and what the student is told once it has.
     struct Restart {
@@ -97,7 +97,7 @@ private:
     void restart(journal::Beginning beginning);
 
     Listener& m_listener;
-    std::unique_ptr<journal::Keeper> m_run;
+    std::unique_ptr<journal::JournaledSession> m_run;
     SessionOptions m_options; ///< of m_run
     std::optional<LabMode> m_unseen; ///< Rehearsing or Repeating, while a call of this class does that
     Solving m_solving;

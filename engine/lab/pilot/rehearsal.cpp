@@ -16,7 +16,7 @@ constexpr auto slice = std::chrono::seconds{1}; ///< of the lab's time, between 
 constexpr double usualSeconds = 30; ///< of a solution, whose progress nobody knows
 
 /// Solving ends by itself: the step passes, or it asks for another beginning.
-bool solves(journal::Keeper& run, const journal::GoOn& goOn)
+bool solves(journal::JournaledSession& run, const journal::GoOn& goOn)
 {
     Solving solving;
     solving.begin();
@@ -35,7 +35,7 @@ bool solves(journal::Keeper& run, const journal::GoOn& goOn)
 
 } // namespace rehearsal_detail
 
-journal::Beginning passableBeginning(journal::Keeper& run, const journal::GoOn& goOn)
+journal::Beginning passableBeginning(journal::JournaledSession& run, const journal::GoOn& goOn)
 {
     const auto way = journal::wayBack(run);
     if (!way || !way->until)
@@ -54,13 +54,13 @@ std::string whyNotAsItWas()
                      "You keep your points.");
 }
 
-bool hasEarlierEdits(const journal::Keeper& run)
+bool hasEarlierEdits(const journal::JournaledSession& run)
 {
     const std::span entries(run.journal().entries);
     return std::ranges::any_of(
         entries.first(std::min(run.stepStart().entries, entries.size())), [](const journal::Entry& entry) {
             const auto* done = std::get_if<journal::Perform>(&entry.input);
-            return done && changesConfiguration(done->deed);
+            return done && changesConfiguration(done->command);
         });
 }
 

@@ -9,12 +9,12 @@
 namespace halab::lab {
 
 /// AsItWas where the run can come back there, and the step's own solution passes from there. `run` stays as it is.
-journal::Beginning passableBeginning(journal::Keeper& run, const journal::GoOn& goOn = {});
+journal::Beginning passableBeginning(journal::JournaledSession& run, const journal::GoOn& goOn = {});
 
 /// What a student of a simulated lab is told whose step did not begin as it was.
 std::string whyNotAsItWas();
 
 /// Whether the student has changed files or flags in the finished steps. Beginning::AsSolved replaces them.
-bool hasEarlierEdits(const journal::Keeper& run);
+bool hasEarlierEdits(const journal::JournaledSession& run);
 
 } // namespace halab::lab

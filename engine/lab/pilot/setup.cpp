@@ -8,7 +8,7 @@ namespace halab::lab {
 
 Status Setup::layOut()
 {
-    const auto rest = std::ranges::find_if_not(m_actions, changesConfiguration, &Action::deed);
+    const auto rest = std::ranges::find_if_not(m_actions, changesConfiguration, &Action::command);
     for (auto action = m_actions.begin(); action != rest; ++action)
         HALAB_TRY(m_solver.perform(*action));
     m_actions.erase(m_actions.begin(), rest);

@@ -16,7 +16,7 @@ namespace solving_detail {
 constexpr std::array tries{journal::Beginning::AsItWas, journal::Beginning::AsSolved};
 
 /// As the guide calls a check of the current step, with this run's names.
-std::string titleOf(const journal::Keeper& run, const std::string& check)
+std::string titleOf(const journal::JournaledSession& run, const std::string& check)
 {
     const auto guide = run.runner().view();
     const auto& checks = guide.steps.at(static_cast<std::size_t>(guide.currentStep)).checks;
@@ -43,7 +43,7 @@ void Solving::begin()
         m_state = State::Asked;
 }
 
-std::optional<journal::Beginning> Solving::look(journal::Keeper& run)
+std::optional<journal::Beginning> Solving::look(journal::JournaledSession& run)
 {
     const auto& runner = run.runner();
     if (m_state == State::Idle || !runner.isReady() || run.isResuming())
@@ -65,7 +65,7 @@ std::optional<journal::Beginning> Solving::look(journal::Keeper& run)
     return why.empty() ? std::nullopt : goBack(why);
 }
 
-void Solving::start(journal::Keeper& run)
+void Solving::start(journal::JournaledSession& run)
 {
     m_state = State::Running;
     m_until = run.world().now() + solving_detail::longest(*run.runner().step());
@@ -83,7 +83,7 @@ std::optional<journal::Beginning> Solving::goBack(const std::string& why)
 }
 
 /// Empty while all goes well.
-std::string Solving::failure(journal::Keeper& run) const
+std::string Solving::failure(journal::JournaledSession& run) const
 {
     if (run.world().now() > m_until)
         return Words::tr("The solution took too long.");

@@ -18,16 +18,16 @@ public:
 
     /// Call after begin(), for each new run, and then now and then, between two events. Says which beginning of the
     /// step is needed, if one is.
-    std::optional<journal::Beginning> look(journal::Keeper& run);
+    std::optional<journal::Beginning> look(journal::JournaledSession& run);
     /// Why it has given up, once; empty if it has not. The step is to begin again then, too.
     std::string takeError();
 
 private:
     enum class State { Idle, Asked, Waiting, Running };
 
-    void start(journal::Keeper& run);
+    void start(journal::JournaledSession& run);
     std::optional<journal::Beginning> goBack(const std::string& why);
-    std::string failure(journal::Keeper& run) const;
+    std::string failure(journal::JournaledSession& run) const;
 
     State m_state = State::Idle;
     int m_step = -1;

@@ -81,8 +81,9 @@ private:
         const auto text = storyLine(block, end);
         const bool isKnown =
             block.isReminder && std::ranges::find(step.moments, text, &ToldMoment::text) != step.moments.end();
-        if ((step.moments.size() < momentsMax && !isKnown) || block.isDeed)
-            step.moments.push_back({.at = block.from, .event = block.event, .text = text, .isDeed = block.isDeed});
+        if ((step.moments.size() < momentsMax && !isKnown) || block.isCommand)
+            step.moments.push_back(
+                {.at = block.from, .event = block.event, .text = text, .isCommand = block.isCommand});
         else
             ++step.omitted;
     }
@@ -108,13 +109,13 @@ private:
     /// Where somebody did something, and where it was decided.
     static void choosePictures(StepAccount& step, const Decision& decision)
     {
-        const ToldMoment* deed = nullptr; // the last before that: others may have been wrong ways
+        const ToldMoment* command = nullptr; // the last before that: others may have been wrong ways
         for (const auto& moment : step.moments) {
-            if (moment.isDeed && (isZero(decision.at) || moment.at <= decision.at))
-                deed = &moment;
+            if (moment.isCommand && (isZero(decision.at) || moment.at <= decision.at))
+                command = &moment;
         }
-        if (deed)
-            step.decisive.push_back(*deed);
+        if (command)
+            step.decisive.push_back(*command);
         const bool isOfTime = step.step.kind != "predict" && step.step.kind != "quiz" && !isZero(decision.at);
         if (isOfTime && (step.decisive.empty() || decision.at - step.decisive.back().at >= apartMin))
             step.decisive.push_back({.at = decision.at, .event = decision.event, .text = capital(decision.title)});

@@ -16,7 +16,7 @@ struct ToldMoment {
     Time at = zeroTime;
     EventId event = 0;
     std::string text;
-    bool isDeed = false; ///< somebody did it on purpose
+    bool isCommand = false; ///< somebody did it on purpose
 };
 
 struct StepAccount {

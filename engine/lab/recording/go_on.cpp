@@ -21,7 +21,7 @@ Result<journal::Journal> journalOf(const Recording& recording)
     return journal::journalFrom(recording.result.journal);
 }
 
-Result<std::unique_ptr<journal::Keeper>> goOnFrom(
+Result<std::unique_ptr<journal::JournaledSession>> goOnFrom(
     const Recording& recording, Time moment, const SessionOptions& options)
 {
     const auto journal = journalOf(recording);

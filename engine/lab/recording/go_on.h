@@ -18,7 +18,7 @@ Result<std::string> layOutLab(Disk& disk, const std::string& folder, const Recor
 Result<journal::Journal> journalOf(const Recording& recording);
 
 /// The run as it was at `moment`. `options` say who listens, and name the lab's folder (layOutLab).
-Result<std::unique_ptr<journal::Keeper>> goOnFrom(
+Result<std::unique_ptr<journal::JournaledSession>> goOnFrom(
     const Recording& recording, Time moment, const SessionOptions& options);
 
 } // namespace halab::lab

@@ -23,7 +23,7 @@ const std::map<std::string_view, std::vector<std::string_view>>& faultsByKind()
     return all;
 }
 
-const Event* deedAt(EventId id, const Evidence& evidence)
+const Event* commandAt(EventId id, const Evidence& evidence)
 {
     for (const auto& [kind, faults] : faultsByKind()) {
         if (const auto* event = evidence.events().first(kind, id, [&](const Event& one) { return one.id == id; }))
@@ -32,14 +32,15 @@ const Event* deedAt(EventId id, const Evidence& evidence)
     return nullptr;
 }
 
-bool isOnLink(const Event& event, const Deed& deed, const Evidence& evidence)
+bool isOnLink(const Event& event, const LabCommand& command, const Evidence& evidence)
 {
     const auto joins = [&](const char* from, const char* to) {
-        return isNamed(event.fieldText(from), deed.node, evidence) &&
-            isNamed(event.fieldText(to), deed.other, evidence);
+        return isNamed(event.fieldText(from), command.node, evidence) &&
+            isNamed(event.fieldText(to), command.other, evidence);
     };
     const bool heals = event.fieldText("state") == "healthy";
-    return (deed.fault == "link" || heals == (deed.fault == "heal")) && (joins("from", "to") || joins("to", "from"));
+    return (command.fault == "link" || heals == (command.fault == "heal")) &&
+        (joins("from", "to") || joins("to", "from"));
 }
 
 bool leadsTo(const Action& action, const Event& event, const Evidence& evidence)
@@ -49,36 +50,36 @@ bool leadsTo(const Action& action, const Event& event, const Evidence& evidence)
     if (action.kind == Action::Kind::SilenceCreate)
         return event.kind == kind::silenceCreated;
     const auto& faults = faultsByKind().at(event.kind);
-    if (action.kind != Action::Kind::Fault || std::ranges::find(faults, action.deed.fault) == faults.end())
+    if (action.kind != Action::Kind::Fault || std::ranges::find(faults, action.command.fault) == faults.end())
         return false;
     if (event.kind == kind::linkChanged)
-        return isOnLink(event, action.deed, evidence);
-    return isNamed(event.node, action.deed.node, evidence) &&
-        (event.kind != kind::configChanged || event.fieldText("file") == action.deed.file);
+        return isOnLink(event, action.command, evidence);
+    return isNamed(event.node, action.command.node, evidence) &&
+        (event.kind != kind::configChanged || event.fieldText("file") == action.command.file);
 }
 
 } // namespace asked_for_detail
 
-bool asksFor(const Step& step, EventId deed, const Evidence& evidence)
+bool asksFor(const Step& step, EventId command, const Evidence& evidence)
 {
-    const auto* event = asked_for_detail::deedAt(deed, evidence);
+    const auto* event = asked_for_detail::commandAt(command, evidence);
     return event && std::ranges::any_of(step.solve, [&](const Action& action) {
         return asked_for_detail::leadsTo(action, *event, evidence);
     });
 }
 
-bool accepts(const Step& step, const Event& deed, const Evidence& evidence)
+bool accepts(const Step& step, const Event& command, const Evidence& evidence)
 {
     const auto isPartOfIt = [&](const Event& event) {
         const auto leadsTo = [&](const Action& action) { return asked_for_detail::leadsTo(action, event, evidence); };
         return std::ranges::any_of(step.solve, leadsTo) || std::ranges::any_of(step.play, leadsTo) ||
             (step.anchor && fits(event, *step.anchor, evidence));
     };
-    if (deed.kind != kind::nodeStopped && deed.kind != kind::nodeKilled)
-        return isPartOfIt(deed);
-    auto twin = deed;
-    twin.kind = deed.kind == kind::nodeStopped ? kind::nodeKilled : kind::nodeStopped;
-    return isPartOfIt(deed) || isPartOfIt(twin);
+    if (command.kind != kind::nodeStopped && command.kind != kind::nodeKilled)
+        return isPartOfIt(command);
+    auto twin = command;
+    twin.kind = command.kind == kind::nodeStopped ? kind::nodeKilled : kind::nodeStopped;
+    return isPartOfIt(command) || isPartOfIt(twin);
 }
 
 } // namespace halab::lab

@@ -6,10 +6,10 @@
 
 namespace halab::lab {
 
-/// `deed`: the event that tells of it. False for one that is too old to be known.
-bool asksFor(const Step& step, EventId deed, const Evidence& evidence);
+/// `command`: the event that tells of it. False for one that is too old to be known.
+bool asksFor(const Step& step, EventId command, const Evidence& evidence);
 
 /// The same with all that the step accepts: what its button plays, what starts its clock, and a kill for a stop.
-bool accepts(const Step& step, const Event& deed, const Evidence& evidence);
+bool accepts(const Step& step, const Event& command, const Evidence& evidence);
 
 } // namespace halab::lab

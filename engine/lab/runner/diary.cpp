@@ -11,12 +11,13 @@ namespace halab::lab {
 
 namespace diary_detail {
 
-/// A deed of the lab, as a sentence. One that begins with the node's name keeps its small letter.
-std::string sentence(std::string deed, const std::string& node)
+/// A command of the lab, as a sentence. One that begins with the node's name keeps its small letter.
+std::string sentence(std::string command, const std::string& node)
 {
-    if (!deed.empty() && deed.front() >= 'a' && deed.front() <= 'z' && (node.empty() || !deed.starts_with(node)))
-        deed.front() = static_cast<char>(deed.front() - 'a' + 'A');
-    return deed + ".";
+    if (!command.empty() && command.front() >= 'a' && command.front() <= 'z' &&
+        (node.empty() || !command.starts_with(node)))
+        command.front() = static_cast<char>(command.front() - 'a' + 'A');
+    return command + ".";
 }
 
 } // namespace diary_detail
@@ -36,38 +37,38 @@ void Diary::note(const Event& event, int solved, bool isSolving)
 {
     m_hasReloaded = m_hasReloaded || event.kind == kind::configReloaded;
     const auto reload = reloadOf(event);
-    const auto deed = reload && solved >= 0 && isSolving ? reload : deedOf(event);
-    if (!deed)
+    const auto command = reload && solved >= 0 && isSolving ? reload : commandOf(event);
+    if (!command)
         return;
     // Silences and answers do not say whose they are.
     const auto by = event.fieldText("by");
     const bool isByLab = solved >= 0 && (by == "solve" || (isSolving && by != "student"));
     if (!isByLab) {
         const bool isAnswer = event.kind == kind::answerGiven;
-        m_lastAnswer = isAnswer ? filled(Words::tr("You %1.", "started prometheus-1"), {*deed}) : std::string();
-        m_lastDeedEvent = event.id;
+        m_lastAnswer = isAnswer ? filled(Words::tr("You %1.", "started prometheus-1"), {*command}) : std::string();
+        m_lastCommandEvent = event.id;
         m_isRepair = !m_complaining.empty();
         return;
     }
-    auto& deeds = m_pages[static_cast<std::size_t>(solved)].deeds;
-    if (deeds.size() < entriesMax)
-        deeds.push_back(diary_detail::sentence(*deed, event.node));
+    auto& commands = m_pages[static_cast<std::size_t>(solved)].commands;
+    if (commands.size() < entriesMax)
+        commands.push_back(diary_detail::sentence(*command, event.node));
 }
 
 void Diary::noteSecret(const Event& event)
 {
-    const auto deed = deedOf(event);
-    if (deed && m_secrets.size() < entriesMax && std::ranges::find(m_secrets, *deed) == m_secrets.end())
-        m_secrets.push_back(*deed);
+    const auto command = commandOf(event);
+    if (command && m_secrets.size() < entriesMax && std::ranges::find(m_secrets, *command) == m_secrets.end())
+        m_secrets.push_back(*command);
 }
 
 std::string Diary::secrets() const
 {
     std::string out;
-    for (const auto& deed : m_secrets)
-        out = out.empty()                ? deed
-            : &deed == &m_secrets.back() ? filled(Words::tr("%1 and %2"), {out, deed})
-                                         : out + ", " + deed;
+    for (const auto& command : m_secrets)
+        out = out.empty()                ? command
+            : &command == &m_secrets.back() ? filled(Words::tr("%1 and %2"), {out, command})
+                                         : out + ", " + command;
     return out.empty() ? out : filled(Words::tr("What you had to find out: the lab had %1."), {out});
 }
 
@@ -79,7 +80,7 @@ void Diary::hear(std::size_t step, const std::string& who, const std::string& sa
     if (std::exchange(page.heard[who], said) == said || said.empty())
         return;
     // Advice tells of a mistake only after the student has acted, and not while the student follows earlier advice.
-    if (remark == Remark::Advice && (m_lastDeedEvent == 0 || m_isRepair))
+    if (remark == Remark::Advice && (m_lastCommandEvent == 0 || m_isRepair))
         return;
     m_complaining.insert(who);
     // Only of an answer is it certain what the mistake was.

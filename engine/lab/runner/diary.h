@@ -31,12 +31,12 @@ public:
     void beginStep()
     {
         m_lastAnswer.clear();
-        m_lastDeedEvent = 0;
+        m_lastCommandEvent = 0;
         m_hasReloaded = m_isRepair = false;
         m_complaining.clear();
     }
     /// The newest thing that the student did in this step; 0 = nothing yet.
-    EventId lastDeed() const { return m_lastDeedEvent; }
+    EventId lastCommand() const { return m_lastCommandEvent; }
     /// A node has read its files again in this step, which is no news where they are the same.
     bool hasReloaded() const { return m_hasReloaded; }
     /// The same of what the lab did for the student to find out.
@@ -47,12 +47,12 @@ public:
     void hear(std::size_t step, const std::string& who, const std::string& said, Remark remark);
 
     const std::vector<WrongWay>& wrongWays(std::size_t step) const { return m_pages[step].wrongWays; }
-    const std::vector<std::string>& deeds(std::size_t step) const { return m_pages[step].deeds; }
+    const std::vector<std::string>& commands(std::size_t step) const { return m_pages[step].commands; }
 
 private:
     struct Page {
         std::vector<WrongWay> wrongWays;
-        std::vector<std::string> deeds;
+        std::vector<std::string> commands;
         std::map<std::string, std::string> heard; ///< what each of them said last
     };
 
@@ -63,7 +63,7 @@ private:
     std::set<std::string> m_starting; ///< nodes, which read their files by themselves
     std::vector<std::string> m_secrets;
     std::string m_lastAnswer; ///< as a sentence, if it is the last thing that the student did
-    EventId m_lastDeedEvent = 0;
+    EventId m_lastCommandEvent = 0;
     std::set<std::string> m_complaining; ///< checks and invariants whose complaint of this step still stands
     bool m_isRepair = false; ///< one stood when the student acted last
     bool m_hasReloaded = false;

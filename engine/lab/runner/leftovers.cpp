@@ -12,9 +12,9 @@ namespace halab::lab {
 
 namespace leftovers_detail {
 
-bool isUnwanted(const Event* deed, const IsWanted& isWanted)
+bool isUnwanted(const Event* command, const IsWanted& isWanted)
 {
-    return deed && deed->fieldText("by") == "student" && !isWanted(*deed);
+    return command && command->fieldText("by") == "student" && !isWanted(*command);
 }
 
 /// What has taken a node away; null where it is there, or did not start.
@@ -56,14 +56,14 @@ std::vector<Obstacle> leftovers(const Evidence& evidence, const IsWanted& isWant
     namespace detail = leftovers_detail;
     std::vector<Obstacle> out;
     for (const auto& node : evidence.exercise().nodes) {
-        const auto* deed = detail::leavingOf(node.name, evidence);
-        if (detail::isUnwanted(deed, isWanted))
+        const auto* command = detail::leavingOf(node.name, evidence);
+        if (detail::isUnwanted(command, isWanted))
             out.push_back({.text = detail::unaskedText(absenceInWords(node.name, evidence)),
                 .node = node.name,
-                .cure = deed->kind == kind::nodePaused ? "resume" : "start"});
+                .cure = command->kind == kind::nodePaused ? "resume" : "start"});
     }
     for (const auto& [ends, cuts] : detail::cutsOf(evidence)) {
-        if (!std::ranges::all_of(cuts, [&](const Event* deed) { return detail::isUnwanted(deed, isWanted); }))
+        if (!std::ranges::all_of(cuts, [&](const Event* command) { return detail::isUnwanted(command, isWanted); }))
             continue;
         const auto state = filled(Words::tr("The link between %1 and %2 is cut"), {ends.first, ends.second});
         out.push_back({.text = detail::unaskedText(state), .node = ends.first, .cure = "heal", .other = ends.second});

@@ -12,7 +12,7 @@
 namespace halab::lab {
 
 /// Whether the exercise wanted what this event tells of.
-using IsWanted = std::function<bool(const Event& deed)>;
+using IsWanted = std::function<bool(const Event& command)>;
 
 /// Each with its cure, nodes first.
 std::vector<Obstacle> leftovers(const Evidence& evidence, const IsWanted& isWanted);

@@ -171,7 +171,7 @@ void Runner::hear(std::size_t step, const Judge& judge)
     const bool hasFailed = judge.verdict() == Verdict::Fail;
     // While its clock runs, and after something that the step asks for, a text tells how far things are.
     const auto isWrongWay = [&] {
-        return !judge.isRunning() && !asksFor(*m_steps[step].step, m_diary.lastDeed(), m_evidence);
+        return !judge.isRunning() && !asksFor(*m_steps[step].step, m_diary.lastCommand(), m_evidence);
     };
     const bool isNews = judge.verdict() != Verdict::Pass && !judge.isDoubtful() && !m_isSolving
         && (hasFailed || (!judge.text().empty() && isWrongWay()));

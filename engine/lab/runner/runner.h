@@ -55,7 +55,7 @@ public:
 
     // For who comes back (pilot/resumer.h).
     void beginReplay(); ///< the current step is done once more
-    /// The step counts as passed, with the points and the deeds of that time.
+    /// The step counts as passed, with the points and the commands of that time.
     void giveBack(std::size_t step, const SavedStep& saved);
     void payForHints(int cost);
     /// One of those above, as `heard` was told of it.
@@ -107,7 +107,7 @@ private:
     void hear(std::size_t step, const Judge& judge);
     std::vector<Obstacle> obstacles() const;
     std::vector<Obstacle> missedNodes() const;
-    bool isWanted(const Event& deed) const;
+    bool isWanted(const Event& command) const;
     std::optional<std::string> holder() const;
     std::string whoStarts() const; ///< of a cluster; empty = all have
     void updateReady();

@@ -174,9 +174,9 @@ bool Runner::provesNothing(const Progress& progress, const Judge& judge)
 bool Runner::isUntouched(const Progress& progress) const
 {
     const auto& kind = progress.step->kind;
-    const bool asksForDeeds = kind == "do" || kind == "repair" || kind == "diagnose";
-    return asksForDeeds && progress.state == StepState::Current && !m_isSolving && m_solved != m_current &&
-        m_diary.lastDeed() == 0;
+    const bool asksForCommands = kind == "do" || kind == "repair" || kind == "diagnose";
+    return asksForCommands && progress.state == StepState::Current && !m_isSolving && m_solved != m_current &&
+        m_diary.lastCommand() == 0;
 }
 
 /// Where no event begins the step anew, the checks look again by themselves: what the machine's slowness has spoilt at
@@ -186,7 +186,8 @@ bool Runner::wantsRetry(const Progress& progress) const
     const auto& attempt = progress.attempt;
     if (progress.state != StepState::Current || !runner_attempts_detail::retriesByItself(*progress.step))
         return false;
-    return attempt.phase() == StepAttempt::Phase::Doubtful || (!m_isSolving && attempt.isRetried(m_diary.lastDeed()));
+    return attempt.phase() == StepAttempt::Phase::Doubtful ||
+        (!m_isSolving && attempt.isRetried(m_diary.lastCommand()));
 }
 
 } // namespace halab::lab

@@ -49,14 +49,14 @@ std::vector<Obstacle> Runner::missedNodes() const
 }
 
 /// By a step from the one in which it was done up to the next one: a student may act a step ahead.
-bool Runner::isWanted(const Event& deed) const
+bool Runner::isWanted(const Event& command) const
 {
     const auto current = static_cast<std::size_t>(m_current);
     auto first = current;
-    while (first > 0 && m_steps[first].seenSince > deed.id)
+    while (first > 0 && m_steps[first].seenSince > command.id)
         --first;
     for (auto i = first; i <= current + 1 && i < m_steps.size(); ++i) {
-        if (accepts(*m_steps[i].step, deed, m_evidence))
+        if (accepts(*m_steps[i].step, command, m_evidence))
             return true;
     }
     return false;
@@ -74,7 +74,7 @@ std::vector<Obstacle> Runner::obstacles() const
         }
     };
     add(missedNodes());
-    add(leftovers(m_evidence, [this](const Event& deed) { return isWanted(deed); }));
+    add(leftovers(m_evidence, [this](const Event& command) { return isWanted(command); }));
     std::ranges::move(unwantedSilences(m_evidence), std::back_inserter(out));
     const auto& progress = m_steps[static_cast<std::size_t>(m_current)];
     const auto& stopped = progress.attempt.anchorNode();

@@ -143,7 +143,7 @@ StepView Runner::stepView(std::size_t index) const
     out.solved = progress.solved;
     out.earned = earned(progress);
     out.wrongWays = m_diary.wrongWays(index);
-    out.deeds = m_diary.deeds(index);
+    out.commands = m_diary.commands(index);
     for (const auto& judge : progress.attempt.judges()) {
         out.checks.push_back(runner_view_detail::checkView(judge, m_truths, m_evidence));
         out.points += judge.check().points;

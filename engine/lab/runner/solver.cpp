@@ -18,7 +18,8 @@ namespace solver_detail {
 constexpr auto betweenActions = std::chrono::milliseconds{50};
 constexpr auto answerWithin = std::chrono::seconds{10};
 
-/// Twice as long as anything takes that a deed can lead to, from a failed scrape to the last Alertmanager's notification.
+/// Twice as long as anything takes that a command can lead to, from a failed scrape to the last Alertmanager's
+/// notification.
 Duration longestWay(const Exercise& exercise)
 {
     constexpr Duration margin = std::chrono::seconds{10};
@@ -134,19 +135,19 @@ Status Solver::perform(const Action& action)
 {
     if (!applies(action))
         return {};
-    auto deed = action.deed;
-    for (auto* name : {&deed.node, &deed.other}) {
+    auto command = action.command;
+    for (auto* name : {&command.node, &command.other}) {
         auto resolved = nodeOf(*name);
         HALAB_TRY(resolved);
         *name = std::move(*resolved);
     }
-    for (auto& [flag, values] : deed.flags) {
+    for (auto& [flag, values] : command.flags) {
         for (auto& value : values)
             value = m_resolve(value).value_or(value);
     }
-    if (!deed.path.empty() && deed.text.starts_with("{{"))
-        deed.text = m_resolve(deed.text).value_or(deed.text);
-    return m_session.perform(deed, m_by);
+    if (!command.path.empty() && command.text.starts_with("{{"))
+        command.text = m_resolve(command.text).value_or(command.text);
+    return m_session.perform(command, m_by);
 }
 
 void Solver::run(const Action& action)

@@ -26,7 +26,7 @@ public:
     void begin(const std::vector<Action>& actions);
     /// Is told of each question before it answers it: time may stand still then.
     void setBeforeAnswer(std::function<void(const std::string& question)> tell) { m_beforeAnswer = std::move(tell); }
-    /// Does one deed at once, if its time has come ("when").
+    /// Does one command at once, if its time has come ("when").
     Status perform(const Action& action);
     /// Goes on where it waits for a check.
     void tick();

@@ -47,19 +47,19 @@ std::vector<SettingView> settingsOf(const Step& step, const Evidence& evidence)
 {
     std::vector<SettingView> settings;
     for (const auto& action : step.solve) {
-        const auto& deed = action.deed;
-        const auto* node = evidence.exercise().node(resolveName(deed.node, evidence).value_or(std::string()));
+        const auto& command = action.command;
+        const auto* node = evidence.exercise().node(resolveName(command.node, evidence).value_or(std::string()));
         if (!node || !action.when.empty())
             continue;
-        if (!deed.flags.empty())
-            settings.push_back({.node = node->name, .flag = deed.flags.begin()->first});
-        const auto file = node->files.find(deed.file);
+        if (!command.flags.empty())
+            settings.push_back({.node = node->name, .flag = command.flags.begin()->first});
+        const auto file = node->files.find(command.file);
         if (file == node->files.end())
             continue;
-        const int line = deed.path.empty()
-            ? firstChangedLine(file->second, deed.text)
-            : lineOf({.node = node->name, .file = deed.file, .path = deed.path}, evidence.exercise());
-        settings.push_back({.node = node->name, .file = deed.file, .line = line});
+        const int line = command.path.empty()
+            ? firstChangedLine(file->second, command.text)
+            : lineOf({.node = node->name, .file = command.file, .path = command.path}, evidence.exercise());
+        settings.push_back({.node = node->name, .file = command.file, .line = line});
     }
     return settings;
 }

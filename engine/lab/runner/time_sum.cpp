@@ -43,7 +43,7 @@ const Event* foundBy(const Judge& judge, Evidence& evidence)
 }
 
 /// When the target of an event went away, or came back; null: nobody did it.
-const Event* deedBefore(const Event& seen, bool resolved, Evidence& evidence)
+const Event* commandBefore(const Event& seen, bool resolved, Evidence& evidence)
 {
     const auto node = hostOf(seen.fieldText("instance"));
     const auto isIt = [&](const Event& event) { return event.id < seen.id && event.node == node; };
@@ -112,8 +112,8 @@ void alertMarks(const Judge& judge, const Notification& wanted, const Event& flu
         return;
     out.push_back({seen, Words::marked("scrape"), "scrape"});
     // In some steps the clock runs before the student has done it.
-    if (const auto* deed = deedBefore(*seen, resolved, evidence); deed && deed->id > since)
-        out.push_back({deed, resolved ? Words::marked("until the start") : Words::marked("until the stop"), ""});
+    if (const auto* command = commandBefore(*seen, resolved, evidence); command && command->id > since)
+        out.push_back({command, resolved ? Words::marked("until the start") : Words::marked("until the stop"), ""});
 }
 
 /// What the sender of a notification had done about its group when it arrived; nothing without a flush.

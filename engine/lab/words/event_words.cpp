@@ -135,8 +135,8 @@ Filled fill(const Event& event, std::string_view text)
     return filled;
 }
 
-/// Each state that a link is brought into is a deed of its own.
-const char* deedOnLink(const Event& event)
+/// Each state that a link is brought into is a command of its own.
+const char* commandOnLink(const Event& event)
 {
     const auto state = event.fieldText("state");
     return state == "cut"    ? Words::marked("cut the link from {from} to {to}")
@@ -366,7 +366,7 @@ std::string sentenceOf(const Event& event)
     return isTold && !isNoWait ? eventInWords(event) : std::string();
 }
 
-std::optional<std::string> deedOf(const Event& event)
+std::optional<std::string> commandOf(const Event& event)
 {
     static constexpr std::array<std::string_view, 4> people{"student", "solve", "setup", "api"};
     const bool isOnPurpose = event.kind == kind::answerGiven || event.kind == kind::silenceCreated ||
@@ -374,10 +374,11 @@ std::optional<std::string> deedOf(const Event& event)
     const auto found = eventWords().find(event.kind);
     if (!isOnPurpose || found == eventWords().end())
         return std::nullopt;
-    const auto deed = event.kind == kind::linkChanged ? event_words_detail::deedOnLink(event) : found->second.deed;
-    if (deed.empty())
+    const auto command =
+        event.kind == kind::linkChanged ? event_words_detail::commandOnLink(event) : found->second.command;
+    if (command.empty())
         return std::nullopt;
-    return event_words_detail::fill(event, Words::tr(deed.data())).text;
+    return event_words_detail::fill(event, Words::tr(command.data())).text;
 }
 
 std::string outcomeInShort(std::string_view outcome)

@@ -24,7 +24,7 @@ struct EventWords {
     std::string_view text;
     bool isTold = false; ///< to who follows a lab: the others look good in a table only
     Subject subject = Subject::Node;
-    std::string_view deed = {}; ///< "stopped {node}", after "You"; empty = nobody does it on purpose
+    std::string_view command = {}; ///< "stopped {node}", after "You"; empty = nobody does it on purpose
     std::string_view brief = {}; ///< in a row of its node, where there is little room: "stopped by you"
 };
 
@@ -38,7 +38,7 @@ std::string eventInBrief(const Event& event);
 /// Decisions always have a sentence, with their reason.
 std::string sentenceOf(const Event& event);
 /// "stopped prometheus-2", "made a silence on alertmanager-1"; nothing for what nobody did on purpose.
-std::optional<std::string> deedOf(const Event& event);
+std::optional<std::string> commandOf(const Event& event);
 /// Of a decision: "sent", "not sent", "failed".
 std::string outcomeInShort(std::string_view outcome);
 /// What is said of an event, as a sentence with its node in it.

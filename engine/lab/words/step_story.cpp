@@ -112,7 +112,7 @@ StoryBlock StoryReader::blockOf(const Event& event, StoryBlock::Kind kind)
         .node = event.node,
         .text = eventInBrief(event),
         .sentence = storySentence(event),
-        .isDeed = deedOf(event).has_value()};
+        .isCommand = commandOf(event).has_value()};
 }
 
 StoryBlock& StoryReader::tick(std::deque<StoryBlock>& ticks, const Event& event, StoryBlock::Kind kind)
@@ -284,7 +284,7 @@ void StoryReader::showLink(const Event& event, const std::string& link)
     const auto& faults = m_faults[link];
     const auto one = link.substr(0, link.find('\n')), other = link.substr(one.size() + 1);
     auto* block = openOf(StoryBlock::Kind::Link, one, link);
-    constexpr std::chrono::milliseconds moment{100}; // one deed cuts both directions
+    constexpr std::chrono::milliseconds moment{100}; // one command cuts both directions
     const bool isSameMoment = block && event.at - block->from <= moment;
     end(block, event.at);
     if (isSameMoment)

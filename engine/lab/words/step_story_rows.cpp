@@ -114,7 +114,7 @@ Time lastStart(const std::vector<StoryBlock>& blocks, Time since, Time until)
     for (const auto& block : blocks) {
         if (block.isReminder || block.from < since)
             continue;
-        const bool isStart = block.isDeed || block.kind == Kind::GroupWait; // an alert that is posted by hand
+        const bool isStart = block.isCommand || block.kind == Kind::GroupWait; // an alert that is posted by hand
         if (isStart && (isZero(busyUntil) || block.from - busyUntil > rest))
             start = block.from;
         busyUntil = std::max(busyUntil, lastMomentOf(block, until));

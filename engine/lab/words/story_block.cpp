@@ -117,18 +117,18 @@ std::vector<std::string> storyLabels(const StoryBlock& block, Time now)
 
 std::string storyLine(const StoryBlock& block, Time now)
 {
-    return block.isDeed
+    return block.isCommand
         ? block.sentence
         : filled(Words::tr("%1: %2", "a node, and what it tells"), {block.node, storyWords(block, now)});
 }
 
 std::string storySentence(const Event& event)
 {
-    const auto deed = deedOf(event);
-    if (!deed)
+    const auto command = commandOf(event);
+    if (!command)
         return withNode(event, eventInWords(event));
     const bool isByLab = event.fieldText("by") == "solve" || event.fieldText("created_by") == "lab";
-    return filled(isByLab ? Words::tr("The lab %1") : Words::tr("You %1"), {*deed});
+    return filled(isByLab ? Words::tr("The lab %1") : Words::tr("You %1"), {*command});
 }
 
 bool isAbsence(StoryBlock::Kind kind)

@@ -62,7 +62,7 @@ struct StoryBlock {
     bool isFailed = false; ///< a notification that nobody took, a scrape without an answer
     bool isResolved = false; ///< a notification that says so
     bool isReminder = false; ///< it comes of repeat_interval
-    bool isDeed = false; ///< somebody did it on purpose
+    bool isCommand = false; ///< somebody did it on purpose
     bool isShown = true;
 
     bool isOpen() const { return isZero(to); }

@@ -1,7 +1,7 @@
 #pragma once
 
-// A lab::Session that writes down what comes from outside. The lab's own deeds (its solutions, its setup) pass beside
-// it: they follow from the rest.
+// A lab::Session that writes down what comes from outside. The lab's own commands (its solutions, its setup) pass
+// beside it: they follow from the rest.
 //
 // Call it between two events: not from the answer to a request, which comes within one.
 
@@ -18,11 +18,11 @@ struct StepStart {
     std::size_t entries = 0; ///< of the journal, that came before
 };
 
-class Keeper final : public Session {
+class JournaledSession final : public Session {
 public:
     /// `session` has just been opened with these options.
-    Keeper(std::unique_ptr<Session> session, const SessionOptions& options);
-    ~Keeper() override;
+    JournaledSession(std::unique_ptr<Session> session, const SessionOptions& options);
+    ~JournaledSession() override;
 
     const Journal& journal() const { return m_journal; }
     /// False where more has come in than a journal holds: the run cannot be repeated beyond its last entry.
@@ -36,7 +36,7 @@ public:
     Snapshot snapshot() override { return m_session->snapshot(); }
     void run(double speed, RunUntil until) override { m_session->run(speed, until); }
     void setLabPauses(bool on) override { m_session->setLabPauses(on); }
-    Status perform(const Deed& deed, Actor by) override;
+    Status perform(const LabCommand& command, Actor by) override;
     std::uint64_t request(const std::string& node, http::Request request, Duration timeout, Answer answer) override;
     void cancelRequest(std::uint64_t number) override;
     Result<std::uint64_t> fire(const PostedAlert& alert, std::function<void(Status)> done) override;
@@ -71,17 +71,17 @@ private:
     /// Lives as long as what it stands for is being done.
     class Doing {
     public:
-        explicit Doing(Keeper& keeper)
-            : m_keeper(keeper)
+        explicit Doing(JournaledSession& run)
+            : m_run(run)
         {
-            ++m_keeper.m_doing;
+            ++m_run.m_doing;
         }
-        ~Doing() { --m_keeper.m_doing; }
+        ~Doing() { --m_run.m_doing; }
         Doing(const Doing&) = delete;
         Doing& operator=(const Doing&) = delete;
 
     private:
-        Keeper& m_keeper;
+        JournaledSession& m_run;
     };
 
     [[nodiscard]] Doing write(Input input);
@@ -97,6 +97,6 @@ private:
 };
 
 /// Session::open, with somebody who writes.
-Result<std::unique_ptr<Keeper>> open(const SessionOptions& options);
+Result<std::unique_ptr<JournaledSession>> open(const SessionOptions& options);
 
 } // namespace halab::lab::journal

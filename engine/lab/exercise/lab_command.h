@@ -23,7 +23,7 @@ enum class Actor {
 using FlagValues = std::map<std::string, std::vector<std::string>>;
 
 /// One thing that is done, as somebody asks for it.
-struct Deed {
+struct LabCommand {
     std::string fault; ///< its word
     std::string node; ///< to which node; of a link: from which
     std::string other; ///< of a link: to which

@@ -1,4 +1,4 @@
-#include "window/node_deeds.h"
+#include "window/node_commands.h"
 
 #include "configuration/configuration_page.h"
 #include "inspector/inspector_panel.h"
@@ -14,7 +14,7 @@
 
 namespace halab::app {
 
-NodeDeeds::NodeDeeds(LabController& controller, RunPanes& panes, QWidget* page)
+NodeCommands::NodeCommands(LabController& controller, RunPanes& panes, QWidget* page)
     : QObject(page)
     , m_controller(controller)
     , m_panes(panes)
@@ -22,28 +22,29 @@ NodeDeeds::NodeDeeds(LabController& controller, RunPanes& panes, QWidget* page)
 {
     const auto stop = [this](
                           const QString& node) { perform({.fault = "stop", .node = node.toStdString(), .other = {}}); };
-    connect(panes.inspector(), &InspectorPanel::deedWanted, this, &NodeDeeds::perform);
-    connect(panes.inspector(), &InspectorPanel::menuWanted, this, &NodeDeeds::showMenu);
-    connect(panes.topology(), &TopologyView::menuWanted, this, &NodeDeeds::showMenu);
-    connect(panes.topology(), &TopologyView::linkMenuWanted, this, &NodeDeeds::showLinkMenu);
+    connect(panes.inspector(), &InspectorPanel::commandWanted, this, &NodeCommands::perform);
+    connect(panes.inspector(), &InspectorPanel::menuWanted, this, &NodeCommands::showMenu);
+    connect(panes.topology(), &TopologyView::menuWanted, this, &NodeCommands::showMenu);
+    connect(panes.topology(), &TopologyView::linkMenuWanted, this, &NodeCommands::showLinkMenu);
     connect(panes.topology(), &TopologyView::stopWanted, this, stop);
-    connect(panes.table(), &NodeTable::menuWanted, this, &NodeDeeds::showMenu);
+    connect(panes.table(), &NodeTable::menuWanted, this, &NodeCommands::showMenu);
     connect(panes.table(), &NodeTable::stopWanted, this, stop);
 }
 
-void NodeDeeds::perform(const lab::Deed& deed)
+void NodeCommands::perform(const lab::LabCommand& command)
 {
     if (m_panes.rewind()->isLive())
-        return m_panes.inspector()->configuration()->performWithEdits(deed);
-    Q_EMIT refused(tr("You cannot change %1 in the past. Go back to live first.").arg(shownLine(deed.node)));
+        return m_panes.inspector()->configuration()->performWithEdits(command);
+    Q_EMIT refused(tr("You cannot change %1 in the past. Go back to live first.").arg(shownLine(command.node)));
 }
 
-void NodeDeeds::showMenu(const QString& node, const QPoint& globalPosition)
+void NodeCommands::showMenu(const QString& node, const QPoint& globalPosition)
 {
     m_panes.select(node);
     const auto snapshot = m_controller.snapshot();
-    auto* menu =
-        snapshot ? makeNodeMenu(*snapshot, node, m_page, [this](const lab::Deed& deed) { perform(deed); }) : nullptr;
+    auto* menu = snapshot
+        ? makeNodeMenu(*snapshot, node, m_page, [this](const lab::LabCommand& command) { perform(command); })
+        : nullptr;
     if (!menu)
         return;
     Q_EMIT menuFilled(menu, node);
@@ -52,17 +53,18 @@ void NodeDeeds::showMenu(const QString& node, const QPoint& globalPosition)
     menu->popup(globalPosition);
 }
 
-void NodeDeeds::showLinkMenu(const QString& one, const QString& other, const QPoint& globalPosition)
+void NodeCommands::showLinkMenu(const QString& one, const QString& other, const QPoint& globalPosition)
 {
     const auto snapshot = m_controller.snapshot();
     if (!snapshot)
         return;
-    auto* menu = makeLinkMenu(*snapshot, one, other, m_page, [this](const lab::Deed& deed) { perform(deed); });
+    auto* menu =
+        makeLinkMenu(*snapshot, one, other, m_page, [this](const lab::LabCommand& command) { perform(command); });
     greyInPast(*menu);
     menu->popup(globalPosition);
 }
 
-void NodeDeeds::greyInPast(QMenu& menu)
+void NodeCommands::greyInPast(QMenu& menu)
 {
     if (m_panes.rewind()->isLive())
         return;

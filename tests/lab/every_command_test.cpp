@@ -13,17 +13,17 @@
 using namespace std::chrono_literals;
 namespace lt = halab::test::lab;
 
-namespace every_deed_detail {
+namespace every_command_detail {
 
-using halab::lab::Deed;
+using halab::lab::LabCommand;
 using halab::lab::Session;
 using halab::lab::Step;
 
 struct Click {
     const Step* step = nullptr;
-    Deed deed;
+    LabCommand command;
 
-    std::string name() const { return step->id + ": " + deed.fault + " " + deed.node + " " + deed.other; }
+    std::string name() const { return step->id + ": " + command.fault + " " + command.node + " " + command.other; }
 };
 
 std::unique_ptr<Session> openAt(const QString& lab, const std::string& step)
@@ -34,9 +34,9 @@ std::unique_ptr<Session> openAt(const QString& lab, const std::string& step)
 }
 
 /// What the menus of the picture offer now.
-std::vector<Deed> deedsIn(const halab::lab::Snapshot& snapshot)
+std::vector<LabCommand> commandsIn(const halab::lab::Snapshot& snapshot)
 {
-    std::vector<Deed> out;
+    std::vector<LabCommand> out;
     for (const auto& node : snapshot.nodes) {
         for (const auto& fault : halab::lab::faults()) {
             if (fault.target == halab::lab::Fault::Target::Node && fault.possible(node.state))
@@ -52,22 +52,22 @@ std::vector<Deed> deedsIn(const halab::lab::Snapshot& snapshot)
 }
 
 /// It is in the step's solution. A kill may stand for a stop, and a node for its twin where the anchor names neither.
-bool isRight(const Session& session, const Step& step, const Deed& deed)
+bool isRight(const Session& session, const Step& step, const LabCommand& command)
 {
-    const auto verbOf = [](const Deed& one) { return one.fault == "kill" ? "stop" : one.fault; };
+    const auto verbOf = [](const LabCommand& one) { return one.fault == "kill" ? "stop" : one.fault; };
     const auto kindOf = [&](const std::string& node) { return session.exercise().node(node)->kind; };
     const bool isAnyOfKind = step.anchor && step.anchor->at.empty() && step.anchor->fields.contains("node_kind");
     return std::ranges::any_of(step.solve, [&](const halab::lab::Action& action) {
-        const auto node = lt::meant(session, action.deed.node);
+        const auto node = lt::meant(session, action.command.node);
         if (action.kind != halab::lab::Action::Kind::Fault || !session.exercise().node(node))
             return false;
-        if (!deed.other.empty())
-            return action.deed.fault == deed.fault &&
-                std::minmax(node, action.deed.other) == std::minmax(deed.node, deed.other);
-        const bool isRestart = deed.fault == "restart" && action.deed.fault == "start";
-        return (verbOf(action.deed) == verbOf(deed) ||
+        if (!command.other.empty())
+            return action.command.fault == command.fault &&
+                std::minmax(node, action.command.other) == std::minmax(command.node, command.other);
+        const bool isRestart = command.fault == "restart" && action.command.fault == "start";
+        return (verbOf(action.command) == verbOf(command) ||
                    (isRestart && step.anchor && step.anchor->kind == "node.started")) &&
-            (node == deed.node || (isAnyOfKind && kindOf(node) == kindOf(deed.node)));
+            (node == command.node || (isAnyOfKind && kindOf(node) == kindOf(command.node)));
     });
 }
 
@@ -75,7 +75,7 @@ bool isRight(const Session& session, const Step& step, const Deed& deed)
 bool isAsGood(const QString& lab, const Click& click)
 {
     return lab.endsWith(u"when-will-it-ring") && click.step->id == "second" &&
-        (click.deed.node == "app-2" || click.deed.other == "app-2");
+        (click.command.node == "app-2" || click.command.other == "app-2");
 }
 
 /// The checks of a step that give points within the next 40 s.
@@ -107,12 +107,12 @@ std::string reproachOf(const Session& session)
     return found == guide.obstacles.end() ? std::string() : found->text;
 }
 
-} // namespace every_deed_detail
+} // namespace every_command_detail
 
-class EveryDeedTest : public QObject {
+class EveryCommandTest : public QObject {
     Q_OBJECT
 
-    using Click = every_deed_detail::Click;
+    using Click = every_command_detail::Click;
 
     static void labs()
     {
@@ -125,15 +125,15 @@ class EveryDeedTest : public QObject {
     /// Of all steps in which something is to be done. `run` goes through them, and owns the steps.
     static std::vector<Click> wrongClicks(const QString& lab, lt::Run& run)
     {
-        namespace detail = every_deed_detail;
+        namespace detail = every_command_detail;
         std::vector<Click> out;
         for (const auto& step : run->exercise().steps) {
             const auto isAsked = [](const auto& check) { return !check.predicate->questions().empty(); };
             if (std::ranges::all_of(step.checks, isAsked) || !lt::goTo(*run, step.id))
                 continue;
-            for (auto& deed : detail::deedsIn(run->snapshot())) {
-                const Click click{.step = &step, .deed = std::move(deed)};
-                if (!detail::isRight(*run, step, click.deed) && !detail::isAsGood(lab, click))
+            for (auto& command : detail::commandsIn(run->snapshot())) {
+                const Click click{.step = &step, .command = std::move(command)};
+                if (!detail::isRight(*run, step, click.command) && !detail::isAsGood(lab, click))
                     out.push_back(click);
             }
         }
@@ -149,7 +149,7 @@ private Q_SLOTS:
     void wrongOnesTickNothing_data() { labs(); }
     void wrongOnesTickNothing()
     {
-        namespace detail = every_deed_detail;
+        namespace detail = every_command_detail;
         QFETCH(QString, lab);
         lt::Run run(options(lab));
         auto clicks = wrongClicks(lab, run);
@@ -162,7 +162,7 @@ private Q_SLOTS:
             clicks.erase(chosen);
             const auto session = detail::openAt(lab, click.step->id);
             QVERIFY(session);
-            (void)session->perform(click.deed, halab::lab::Actor::Student);
+            (void)session->perform(click.command, halab::lab::Actor::Student);
             const auto ticks = detail::ticksOf(*session, *click.step);
             if (ticks.empty())
                 continue;
@@ -188,12 +188,12 @@ private Q_SLOTS:
                 begun = run.step();
                 run.spec().rounds.empty() ? student.begin(run.spec().solve) : (void)run->play();
             }
-            run.pass(40ms); // less than lies between two deeds
-            const auto reproach = every_deed_detail::reproachOf(*run);
+            run.pass(40ms); // less than lies between two commands
+            const auto reproach = every_command_detail::reproachOf(*run);
             QVERIFY2(reproach.empty(), reproach.c_str());
         }
     }
 };
 
-HALAB_TEST(EveryDeedTest, "every_deed")
-#include "every_deed_test.moc"
+HALAB_TEST(EveryCommandTest, "every_command")
+#include "every_command_test.moc"

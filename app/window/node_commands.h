@@ -11,13 +11,13 @@ class RunPanes;
 
 /// What the student does to nodes and links, by a menu, a button or a key: all of it comes through here, and in the
 /// past nothing can be done.
-class NodeDeeds : public QObject {
+class NodeCommands : public QObject {
     Q_OBJECT
 
 public:
-    NodeDeeds(LabController& controller, RunPanes& panes, QWidget* page);
+    NodeCommands(LabController& controller, RunPanes& panes, QWidget* page);
 
-    void perform(const lab::Deed& deed);
+    void perform(const lab::LabCommand& command);
     void showMenu(const QString& node, const QPoint& globalPosition);
 
 Q_SIGNALS:
