@@ -3,10 +3,11 @@
 // A deployment: the servers that somebody runs, wherever that was written down. Sources read compose files, scripts,
 // units, manifests and labs into it, exports are written from it, and the linter's rules ask nothing else.
 //
-// What a source cannot know it does not guess: a text that is not `known`, an `Answer::Unknown`. A rule that would have
-// to know it keeps quiet.
+// A guess never looks like a fact. A text has its Origin, a question may have `Answer::Unknown`, and whatever a reader
+// passes over, cuts off, assumes or cannot parse is a Gap (gaps.h).
 
 #include "deploy/alertmanager_setup.h"
+#include "deploy/gaps.h"
 #include "deploy/place.h"
 #include "deploy/prometheus_setup.h"
 
@@ -101,6 +102,8 @@ struct Server {
     std::optional<PrometheusSetup> prometheus;
     std::optional<AlertmanagerSetup> alertmanager;
 
+    std::vector<Gap> gaps = {}; ///< in what was read of it; ask gapsOf()
+
     /// The last one counts, as for the programs; null = not given.
     const Text* flag(std::string_view flagName) const;
     std::vector<const Text*> flagsNamed(std::string_view flagName) const;
@@ -159,6 +162,8 @@ struct Deployment {
     std::vector<Ignored> ignored;
     std::vector<std::string> sitesWithOtherNames; ///< whose names may also come from elsewhere
     std::vector<Domain> domains;
+    std::vector<Gap> gaps = {}; ///< that belong to no server: a script that may start one, an address without answer
+    bool isRunning = false; ///< read from the servers themselves, not from files
 
     std::vector<const Server*> ofKind(Kind kind) const;
     const Server* server(std::string_view name) const;

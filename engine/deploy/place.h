@@ -18,10 +18,21 @@ struct Place {
     auto operator<=>(const Place&) const = default;
 };
 
+/// Where a fact comes from; the surest first.
+enum class Origin {
+    Read, ///< at a line of a file, or from an address
+    Default, ///< nobody wrote it, and that release or chart has this value
+    Assumed, ///< a reader took the likely value
+    Unknown,
+};
+
 struct Text {
     std::string value;
     Place place;
     bool known = true; ///< false: a template, a variable without a value
+    Origin from = Origin::Read; ///< of a value that is known
+
+    Origin origin() const { return known ? from : Origin::Unknown; }
 };
 
 enum class Answer { Unknown, No, Yes };
