@@ -83,7 +83,8 @@ int testRules(const Arguments& arguments)
     prometheus::Options options(prometheus::usualRelease());
     Flags flags("halab test rules", testRulesAbout);
     flags.choice(
-        "like", options.like, prometheus::releaseNames(), "The release of Prometheus that evaluates the rules.");
+        "like", options.like, prometheus::releaseNames(), "The release of Prometheus that evaluates the rules. A later one runs as the newest.",
+        prometheus::namesLaterRelease);
     flags.strings("enable-feature", options.features,
         "Comma separated feature names to enable: promql-experimental-functions, promql-duration-expr.");
     bindChoices(flags, choices, junitFile);

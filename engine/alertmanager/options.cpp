@@ -189,6 +189,10 @@ Result<Features> featuresOf(const std::vector<std::string>& flags, const Traits&
         const auto* feature = std::ranges::find(options_detail::allFeatures, std::string_view(name),
             [](const auto& one) { return std::string_view(one.name); });
         const bool exists = feature != options_detail::allFeatures.end() && (feature->until == 0 || !traits.knows(feature->until));
+        if (!exists && traits.isLater) {
+            features.notices.push_back(name + " has no effect here: " + std::string(traits.name) + " does not have it");
+            continue;
+        }
         if (!exists || !traits.knows(feature->since))
             return fail(ErrorKind::InvalidInput,
                 "unknown option '" + name + "' for --enable-feature" + (exists ? ": " + knownSinceText(feature->since) : ""));
@@ -258,8 +262,11 @@ void bindFlags(Flags& flags, Options& options)
 {
     flags.choice("like", options.like, releaseNames(),
         "The release of Alertmanager that this node imitates, in API, configuration file, timing and clustering. " +
-            std::string(newestRelease().name) + " is the closest to the servers that people run today. " +
-            std::string(usualRelease().name) + " suits programs that expect an old release.");
+            std::string(newestRelease().name) + " is the closest to the servers that people run today, but was made " +
+            "from the source and not compared with the real program. " +
+            std::string(usualRelease().name) + " suits programs that expect an old release. A later release, such as " +
+            "0.35, runs as the newest one and ignores keys that it does not know.",
+        namesLaterRelease);
     flags.string("config.file", options.configFile, "Alertmanager configuration file name.");
     flags.string("storage.path", options.storagePath, "Base path for data storage.");
     flags.goDuration("data.retention", options.retention, "How long to keep data for.");

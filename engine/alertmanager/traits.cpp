@@ -1,5 +1,7 @@
 #include "alertmanager/traits.h"
 
+#include "base/release_flag.h"
+
 #include <algorithm>
 #include <array>
 
@@ -11,8 +13,11 @@ constexpr Traits v0_25{
     .name = "0.25",
     .version = "0.25.0",
     .minor = 25,
+    .isCompared = true,
+    .isLater = false,
     .readsUtf8 = false,
     .emptyGroupByResets = false,
+    .hasRouteLabels = false,
     .emptyGroupsEnd = false,
     .onlyFounderHurries = false,
     .repeatsByTick = false,
@@ -60,6 +65,8 @@ constexpr Traits v0_25{
     .countsReasons = false,
     .countsRequests = false,
     .countsLoggedAlerts = false,
+    .namesRefusals = false,
+    .endsAsApp = false,
     .logsAsSlog = false,
 };
 
@@ -131,8 +138,27 @@ constexpr Traits since33()
     return traits;
 }
 
+constexpr Traits since34()
+{
+    auto traits = since33();
+    traits.name = "0.34";
+    traits.version = "0.34.0";
+    traits.minor = 34;
+    traits.isCompared = false;
+    traits.hasRouteLabels = true;
+    traits.namesRefusals = true;
+    traits.endsAsApp = true;
+    return traits;
+}
+
 /// The last one is the newest: a later release follows it, and begins as the one before.
-constexpr std::array allReleases{v0_25, since28(), since33()};
+constexpr std::array allReleases{v0_25, since28(), since33(), since34()};
+
+constexpr Traits laterRelease = [] {
+    auto traits = allReleases.back();
+    traits.isLater = true;
+    return traits;
+}();
 
 } // namespace
 
@@ -150,8 +176,29 @@ const Traits* releaseNamed(std::string_view name)
 
 const Traits& releaseFor(std::string_view like)
 {
-    const Traits* named = releaseNamed(like);
-    return named != nullptr ? *named : usualRelease();
+    if (const Traits* named = releaseNamed(like))
+        return *named;
+    return namesLaterRelease(like) ? laterRelease : usualRelease();
+}
+
+const Traits& newestComparedRelease()
+{
+    return *std::find_if(allReleases.rbegin(), allReleases.rend(), [](const Traits& one) { return one.isCompared; });
+}
+
+bool isLaterRelease(int number) { return number > newestRelease().minor; }
+
+bool namesLaterRelease(std::string_view like) { return isLaterRelease(releaseNumber(like)); }
+
+std::string likeOf(int number)
+{
+    return isLaterRelease(number) ? releaseText(std::min(number, 9999)) : std::string(closestRelease(number).name);
+}
+
+const Traits& closestRelease(int number)
+{
+    const auto* next = std::ranges::find_if(allReleases, [number](const Traits& one) { return one.knows(number); });
+    return next == allReleases.end() ? laterRelease : *next;
 }
 
 std::vector<std::string> releaseNames()
@@ -165,7 +212,8 @@ std::vector<std::string> releaseNames()
 
 std::string knownSinceText(int since)
 {
-    return "it is known since 0." + std::to_string(since) + ", start with --like=" + std::string(newestRelease().name);
+    return "it is known since " + releaseText(since) +
+        ", start with --like=" + likeOf(std::max(since, newestComparedRelease().minor));
 }
 
 } // namespace halab::alertmanager

@@ -1,8 +1,8 @@
 #pragma once
 
 // The releases of Alertmanager that a node can answer as, and what differs between them. The parts of a node ask for a
-// behaviour by its name, and by a version only for what came with it: a key, a flag, a metric. Each behaviour was
-// seen in the real programs.
+// behaviour by its name, and by a version only for what came with it: a key, a flag, a metric. Each behaviour up to
+// 0.33 was seen in the real programs. Later ones were read in the source.
 
 #include <span>
 #include <string>
@@ -16,10 +16,15 @@ struct Traits {
     std::string_view name; ///< "0.33", of --like
     std::string_view version; ///< "0.33.1", as the API says it
     int minor; ///< of the version, for knows()
+    bool isCompared; ///< with the real program
+    /// It stands for all releases after the newest: it has the newest one's name and behaviours, and passes over keys
+    /// and features that it does not know (Config::unknownKeys).
+    bool isLater;
 
     // Matchers and routes
     bool readsUtf8; ///< 0.27: matchers and names of labels may be any UTF-8, with the classic way where both disagree
     bool emptyGroupByResets; ///< 0.31: `group_by: []` of a child route empties the list that it would inherit
+    bool hasRouteLabels; ///< 0.34: routes have labels, which are templates and go with each notification
 
     // Groups and notifications
     bool emptyGroupsEnd; ///< 0.32: a group ends when its last alert is told as resolved, not at a clean-up later
@@ -77,6 +82,8 @@ struct Traits {
     bool countsReasons; ///< 0.28: /metrics has maintenance, muted alerts, and failures by reason
     bool countsRequests; ///< 0.33: /metrics has API v2 by answers, limits, and alerts in groups, and no marked ones
     bool countsLoggedAlerts; ///< 0.33: lines of a flush say how many alerts there are of each name, not which
+    bool namesRefusals; ///< 0.34: a failure by 401 or 403 has the reason authError, by 429 rateLimited
+    bool endsAsApp; ///< 0.34: other lines of a stop and of a failed start; it leaves the cluster last
     bool logsAsSlog; ///< 0.28: time=… level=INFO source=… msg=…, not ts=… caller=… level=info
 
     /// Whether a key or a flag that came with version 0.`since` is known.
@@ -91,9 +98,21 @@ const Traits& newestRelease();
 const Traits& usualRelease();
 /// Null for another word than "0.33" and its like.
 const Traits* releaseNamed(std::string_view name);
-/// Of --like: the usual one where nothing is said, or nothing that is known.
+/// Of --like, also of a later release: the usual one where nothing is said, or nothing that is known.
 const Traits& releaseFor(std::string_view like);
 std::vector<std::string> releaseNames();
+
+/// The newest that was compared with the real program. The course and the workshop run it.
+const Traits& newestComparedRelease();
+/// Whether a release (a number as in base/release_flag.h) is newer than all that a node can answer as.
+bool isLaterRelease(int number);
+/// Whether `like` names such a release: "0.35".
+bool namesLaterRelease(std::string_view like);
+/// As which a server of this release is read and run: the next one, which knows all of its keys. For a later release
+/// it is the newest one with `isLater` set, never an older one.
+const Traits& closestRelease(int number);
+/// What --like has to say for that: the name of closestRelease(), or "0.35" for a later release.
+std::string likeOf(int number);
 
 /// What is said about a key or a flag that came later: "it is known since 0.31, start with --like=0.33".
 std::string knownSinceText(int since);

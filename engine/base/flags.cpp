@@ -177,14 +177,15 @@ void Flags::bytes(std::string name, long long& out, std::string help)
     add(std::move(name), std::move(help), set, [&out] { return formatByteUnits(out); });
 }
 
-void Flags::choice(std::string name, std::string& out, std::vector<std::string> choices, std::string help)
+void Flags::choice(std::string name, std::string& out, std::vector<std::string> choices, std::string help,
+    bool (*isAlsoTaken)(std::string_view))
 {
     // The two flags of the originals' logging library have a text of their own.
     auto what = name.starts_with("log.") ? "log " + name.substr(4) : std::string{};
-    const auto set = [&out, choices, what](std::string_view given) -> Status {
+    const auto set = [&out, choices, what, isAlsoTaken](std::string_view given) -> Status {
         // Later versions of the originals take a level in capitals, too.
         const auto text = what != "log level" ? std::string(given) : lowerAscii(std::string(given));
-        if (std::find(choices.begin(), choices.end(), text) == choices.end()) {
+        if (std::ranges::find(choices, text) == choices.end() && !(isAlsoTaken != nullptr && isAlsoTaken(text))) {
             return fail(ErrorKind::InvalidInput,
                 what.empty() ? "enum value must be one of " + joined(choices, ",") + ", got '" + text + "'"
                              : "unrecognized " + what + " " + goQuote(given));

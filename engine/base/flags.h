@@ -34,7 +34,9 @@ public:
     void prometheusDuration(std::string name, Duration& out, std::string help); ///< "15d"
     void goDuration(std::string name, Duration& out, std::string help);         ///< "1m0s"
     void bytes(std::string name, long long& out, std::string help);             ///< "512MB"
-    void choice(std::string name, std::string& out, std::vector<std::string> choices, std::string help);
+    /// `isAlsoTaken`: further values, which `help` describes.
+    void choice(std::string name, std::string& out, std::vector<std::string> choices, std::string help,
+        bool (*isAlsoTaken)(std::string_view) = nullptr);
     /// A flag that is taken with a notice (--mesh.peer): `use` gets the value.
     void custom(std::string name, std::function<Status(std::string_view)> use, std::string help);
     /// Positional arguments; without this call any is an error.

@@ -6,6 +6,7 @@
 // Go's yaml package.
 
 #include "base/result.h"
+#include "base/unknown_key.h"
 
 #include <functional>
 #include <map>
@@ -62,10 +63,18 @@ Result<Node> load(std::string_view text, std::string_view file, Dialect dialect 
 /// Complaints of one pass over a document, in the order in which they were found.
 class Complaints {
 public:
-    explicit Complaints(std::string file) : m_file(std::move(file)) {}
+    /// `takesUnknownKeys`: they are noted in unknownKeys(), and are no complaints.
+    explicit Complaints(std::string file, bool takesUnknownKeys = false)
+        : m_file(std::move(file))
+        , m_takesUnknownKeys(takesUnknownKeys)
+    {
+    }
 
     void add(const Node& where, std::string message) { add(where.line, where.column, std::move(message)); }
     void add(int line, int column, std::string message);
+    /// A key that Go's `type` does not have.
+    void addUnknown(const Node& key, const std::string& type);
+    const std::vector<UnknownKey>& unknownKeys() const { return m_unknownKeys; }
     bool empty() const { return m_errors.empty(); }
     const std::vector<Error>& all() const { return m_errors; }
     const std::string& file() const { return m_file; }
@@ -75,7 +84,9 @@ public:
 
 private:
     std::string m_file;
+    bool m_takesUnknownKeys;
     std::vector<Error> m_errors;
+    std::vector<UnknownKey> m_unknownKeys;
 };
 
 /// Reads the members of a map in the order of the file, as Go's yaml.v2 decodes a struct: what was not asked for is

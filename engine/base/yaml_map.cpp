@@ -4,6 +4,7 @@
 #include "base/yaml.h"
 
 #include <algorithm>
+#include <algorithm>
 #include <set>
 
 namespace halab::yaml {
@@ -18,6 +19,16 @@ const Node* Node::find(std::string_view key) const
 void Complaints::add(int line, int column, std::string message)
 {
     m_errors.push_back({ErrorKind::InvalidInput, std::move(message), m_file, line, column});
+}
+
+void Complaints::addUnknown(const Node& key, const std::string& type)
+{
+    constexpr std::size_t notedMax = 100;
+    UnknownKey unknown{.name = std::string(key.text()), .file = m_file, .line = key.line, .column = key.column};
+    if (!m_takesUnknownKeys)
+        add(key, "field " + unknown.name + " not found in type " + type);
+    else if (m_unknownKeys.size() < notedMax && std::ranges::find(m_unknownKeys, unknown) == m_unknownKeys.end())
+        m_unknownKeys.push_back(std::move(unknown));
 }
 
 Error Complaints::asError() const
@@ -85,7 +96,7 @@ void Map::finish()
         const auto name = std::string(key.text());
         const auto known = m_members.find(name);
         if (known == m_members.end())
-            m_complaints.add(key, "field " + name + " not found in type " + m_type);
+            m_complaints.addUnknown(key, m_type);
         else if (!seen.emplace(key.part, known->first).second)
             m_complaints.add(key, "field " + name + " already set in type " + m_type);
         else

@@ -35,7 +35,7 @@ promql::Semantics semanticsOf(const Options& options)
     const bool isAhead = options.hasFeature("promql-3") && !traits.knows(300);
     auto semantics = isAhead ? promql::Semantics::v3 : *traits.semantics;
     semantics.hasExperimentalFunctions = options.hasFeature("promql-experimental-functions");
-    semantics.calculatesDurations = options.hasFeature("promql-duration-expr");
+    semantics.calculatesDurations = semantics.calculatesDurations || options.hasFeature("promql-duration-expr");
     return semantics;
 }
 

@@ -1,5 +1,7 @@
 #include "prometheus/traits.h"
 
+#include "base/release_flag.h"
+
 #include <algorithm>
 #include <array>
 
@@ -12,6 +14,8 @@ constexpr Traits v2_42{
     .version = "2.42.0+ds",
     .number = 242,
     .semantics = &promql::Semantics::v2_42,
+    .isCompared = true,
+    .isLater = false,
     .readsQuotedNames = false,
     .readsUtf8 = false,
     .writesFloatBounds = false,
@@ -27,11 +31,15 @@ constexpr Traits v2_42{
     .keepsKnownAlertmanagers = false,
     .countsFailedAlerts = false,
     .forgetsGoneAlertmanagers = false,
+    .queuesByAlertmanager = false,
+    .discoversAtOnce = false,
     .sortsSeries = true,
     .expandsExternalLabels = false,
     .hashesByLength = false,
     .namesWrongUnits = false,
     .passesOverOldKeys = true,
+    .restoresTemplatedLabels = false,
+    .holdsAgain = false,
     .readsRulesFirst = false,
     .forbidsBlindRemoteWrite = false,
     .blamesRangeQueries = false,
@@ -90,8 +98,31 @@ constexpr Traits since305()
     return traits;
 }
 
+constexpr Traits since313()
+{
+    auto traits = since305();
+    traits.name = "3.13";
+    traits.version = "3.13.2";
+    traits.number = 313;
+    traits.semantics = &promql::Semantics::v3_13;
+    traits.isCompared = false;
+    traits.queuesByAlertmanager = true;
+    traits.discoversAtOnce = true;
+    traits.restoresTemplatedLabels = true;
+    traits.holdsAgain = true;
+    return traits;
+}
+
 /// The last one is the newest: a later release follows it, and begins as the one before.
-constexpr std::array allReleases{v2_42, since253(), since305()};
+constexpr std::array allReleases{v2_42, since253(), since305(), since313()};
+
+constexpr Traits laterRelease = [] {
+    auto traits = allReleases.back();
+    traits.number = 315; // the last one of which anything is known
+    traits.semantics = &promql::Semantics::v3_14;
+    traits.isLater = true;
+    return traits;
+}();
 
 } // namespace
 
@@ -109,8 +140,32 @@ const Traits* releaseNamed(std::string_view name)
 
 const Traits& releaseFor(std::string_view like)
 {
-    const Traits* named = releaseNamed(like);
-    return named != nullptr ? *named : usualRelease();
+    if (const Traits* named = releaseNamed(like))
+        return *named;
+    return namesLaterRelease(like) ? laterRelease : usualRelease();
+}
+
+const Traits& newestComparedRelease()
+{
+    return *std::find_if(allReleases.rbegin(), allReleases.rend(), [](const Traits& one) { return one.isCompared; });
+}
+
+bool isLaterRelease(int number) { return number > newestRelease().number; }
+
+bool namesLaterRelease(std::string_view like) { return isLaterRelease(releaseNumber(like)); }
+
+std::string likeOf(int number)
+{
+    return isLaterRelease(number) ? releaseText(std::min(number, 9999)) : std::string(closestRelease(number).name);
+}
+
+const Traits& closestRelease(int number)
+{
+    if (isLaterRelease(number))
+        return laterRelease;
+    const auto* next = std::ranges::find_if(allReleases, [number](const Traits& one) { return one.knows(number); });
+    // 2.55 still scrapes and evaluates as 2.x does.
+    return next != allReleases.begin() && next->number / 100 > number / 100 ? *std::prev(next) : *next;
 }
 
 std::vector<std::string> releaseNames()
@@ -124,8 +179,8 @@ std::vector<std::string> releaseNames()
 
 std::string knownSinceText(int since)
 {
-    return "it is known since " + std::to_string(since / 100) + "." + std::to_string(since % 100) +
-        ", start with --like=" + std::string(newestRelease().name);
+    return "it is known since " + releaseText(since) +
+        ", start with --like=" + likeOf(std::max(since, newestComparedRelease().number));
 }
 
 } // namespace halab::prometheus

@@ -1,8 +1,8 @@
 #pragma once
 
 // The releases of Prometheus that a node can answer as, and what differs between them. The parts of a node ask for a
-// behaviour by its name, and by a version only for what came with it: a key, a flag, a metric. Each behaviour was
-// seen in the real programs.
+// behaviour by its name, and by a version only for what came with it: a key, a flag, a metric. Each behaviour up to 3.5
+// was seen in the real programs. Later ones were read in the source.
 
 #include "promql/semantics.h"
 
@@ -21,6 +21,10 @@ struct Traits {
     int number; ///< 305 for 3.5, for knows()
 
     const promql::Semantics* semantics; ///< of its PromQL
+    bool isCompared; ///< with the real program
+    /// It stands for all releases after the newest: it has the newest one's name and behaviours, knows the additions
+    /// that were announced, and passes over keys that it does not know (Config::unknownKeys).
+    bool isLater;
 
     // Scrapes
     bool readsQuotedNames; ///< 2.53: {"up", "job"="a"}; its own pages say how they show names; errors show the place
@@ -41,6 +45,8 @@ struct Traits {
     bool keepsKnownAlertmanagers; ///< 3.0: a reload forgets only those of changed blocks
     bool countsFailedAlerts; ///< 3.1: notifications_errors_total counts alerts, not requests
     bool forgetsGoneAlertmanagers; ///< 3.0: their series leave /metrics
+    bool queuesByAlertmanager; ///< 3.10: each has its own queue and sender, so one that hangs delays no other
+    bool discoversAtOnce; ///< 3.12: what discovery finds is handed on after 0.1 s, not at a tick of 5 s
 
     // Rules, labels and phases
     bool sortsSeries; ///< until 2.53: a query sees series in the order of their labels, later in that of their creation
@@ -48,6 +54,8 @@ struct Traits {
     bool hashesByLength; ///< 3.0 (Debian's builds): phases come from labels with their lengths before them
     bool namesWrongUnits; ///< 2.53: unknown unit "x" in duration "5x"
     bool passesOverOldKeys; ///< 2.42 alone: pass-over-unsupported leaves out what the first nodes did not have, too
+    bool restoresTemplatedLabels; ///< 3.11: `for` outlives a restart also where a label of the rule is a template
+    bool holdsAgain; ///< 3.11: a firing alert that is younger than a new, longer `for` becomes pending
     bool readsRulesFirst; ///< 3.5: a wrong rule file ends the start before anything listens, with exit code 2
 
     // Program and API
@@ -74,9 +82,21 @@ const Traits& newestRelease();
 const Traits& usualRelease();
 /// Null for another word than "3.5" and its like.
 const Traits* releaseNamed(std::string_view name);
-/// Of --like: the usual one where nothing is said, or nothing that is known.
+/// Of --like, also of a later release: the usual one where nothing is said, or nothing that is known.
 const Traits& releaseFor(std::string_view like);
 std::vector<std::string> releaseNames();
+
+/// The newest that was compared with the real program. The course and the workshop run it.
+const Traits& newestComparedRelease();
+/// Whether a release (a number as in base/release_flag.h) is newer than all that a node can answer as.
+bool isLaterRelease(int number);
+/// Whether `like` names such a release: "3.17".
+bool namesLaterRelease(std::string_view like);
+/// As which a server of this release is read and run: the next one, which knows all of its keys. For a later release
+/// it is the newest one with `isLater` set, never an older one.
+const Traits& closestRelease(int number);
+/// What --like has to say for that: the name of closestRelease(), or "3.17" for a later release.
+std::string likeOf(int number);
 
 /// What is said about a key or a flag that came later: "it is known since 2.53, start with --like=3.5".
 std::string knownSinceText(int since);

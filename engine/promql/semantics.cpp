@@ -44,7 +44,7 @@ struct Semantics::Table {
         return s;
     }
 
-    static constexpr Semantics newest()
+    static constexpr Semantics since305()
     {
         auto s = evaluatedAnew();
         s.number = 305;
@@ -61,22 +61,40 @@ struct Semantics::Table {
         return s;
     }
 
-    static constexpr Semantics ahead()
+    /// With what changed after 3.5 in the evaluation.
+    static constexpr Semantics ahead(Semantics s)
     {
-        auto s = evaluatedAnew();
         s.settlesParameters = true;
         s.unwrapsStrings = true;
         s.countsLostMatches = true;
         s.annotatesAnew = true;
         return s;
     }
+
+    static constexpr Semantics since313()
+    {
+        auto s = ahead(since305());
+        s.number = 313;
+        s.asksLimitsLate = false;
+        return s;
+    }
+
+    static constexpr Semantics since314()
+    {
+        auto s = since313();
+        s.number = 314;
+        s.calculatesDurations = true;
+        return s;
+    }
 };
 
 constexpr Semantics Semantics::v2_42 = Table::oldest();
 constexpr Semantics Semantics::v2_53 = Table::middle();
-constexpr Semantics Semantics::v3_5 = Table::newest();
-constexpr Semantics Semantics::v3 = Table::ahead();
+constexpr Semantics Semantics::v3_5 = Table::since305();
+constexpr Semantics Semantics::v3_13 = Table::since313();
+constexpr Semantics Semantics::v3_14 = Table::since314();
+constexpr Semantics Semantics::v3 = Table::ahead(Table::evaluatedAnew());
 
-const Semantics& Semantics::newest() { return v3_5; }
+const Semantics& Semantics::newest() { return v3_13; }
 
 } // namespace halab::promql

@@ -1,7 +1,7 @@
 #pragma once
 
 // What differs between the versions of PromQL. Parser, functions and evaluation ask for a behaviour by its name; nobody
-// compares versions. Each behaviour was seen in the real programs: 2.42, 2.53 and 3.5.
+// compares versions. Each behaviour was seen in the real programs 2.42, 2.53 and 3.5, or read in the source of 3.13.
 
 namespace halab::promql {
 
@@ -53,13 +53,13 @@ struct Semantics {
     bool tellsInfosApart = false; ///< 2.54: infos are no warnings
     bool namesMendedHistograms = false; ///< 2.54: the info on buckets that had to be mended says whose
 
-    // Later than all releases that a node can answer as
+    // After 3.5
     bool settlesParameters = false; ///< start(), end() and what never changes are found in an aggregation's parameter
     bool unwrapsStrings = false; ///< ("a") is "a"
     bool countsLostMatches = false; ///< a second match is an error even where a comparison leaves it out
     bool annotatesAnew = false; ///< warns of sort in a range query, and knows where a subquery stands
 
-    static const Semantics v2_42, v2_53, v3_5;
+    static const Semantics v2_42, v2_53, v3_5, v3_13, v3_14;
     static const Semantics& newest();
     /// --enable-feature=promql-3: the grammar and the functions of 2.42, evaluated as the newest versions do.
     static const Semantics v3;

@@ -72,8 +72,8 @@ private Q_SLOTS:
         row("unknown key at the top", "seed: 7", "sede: 7", "lab/lab.yaml:5:1", "unknown key “sede” in the exercise; known keys: ");
         row("unknown key in a check", "        points: 60", "        point: 60", "lab/lab.yaml:27:9", "unknown key “point” in a check");
         row("unknown key in a predicate", "{name: hook, state: stopped}", "{name: hook, stat: stopped}", "lab/lab.yaml:28:15", "unknown key “stat” in a “node” predicate");
-        row("no such release", "topology:", "like: {alertmanager: \"0.29\"}\ntopology:", "", "“like” of an Alertmanager must be 0.25, 0.28 or 0.33, not “0.29”");
-        row("no such release of a Prometheus", "topology:", "like: {prometheus: \"2.40\"}\ntopology:", "", "“like” of a Prometheus must be 2.42, 2.53 or 3.5, not “2.40”");
+        row("no such release", "topology:", "like: {alertmanager: \"0.29\"}\ntopology:", "", "“like” of an Alertmanager must be 0.25, 0.28, 0.33 or 0.34, not “0.29”");
+        row("no such release of a Prometheus", "topology:", "like: {prometheus: \"2.40\"}\ntopology:", "", "“like” of a Prometheus must be 2.42, 2.53, 3.5 or 3.13, not “2.40”");
         row("a release of nothing", "    spare: {kind: receiver}", "    spare: {kind: receiver, like: \"0.33\"}", "", "only Prometheus and Alertmanager nodes can have “like”");
         row("missing key", "    title: Stop it\n", "", "lab/lab.yaml:19:5", "a step needs the key “title”");
         row("wrong type", "points: 60", "points: many", "lab/lab.yaml:27:17", "“points” of a check must be a number, not “many”");

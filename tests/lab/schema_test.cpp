@@ -188,7 +188,7 @@ private Q_SLOTS:
         QVERIFY(schema.has_value());
         const auto offered = [&](const char* definition) {
             std::vector<std::string> names;
-            const auto& all = (*schema)["$defs"][definition]["enum"];
+            const auto& all = (*schema)["$defs"][definition]["oneOf"].at(0)["enum"];
             for (std::size_t i = 0; i < all.size(); ++i)
                 names.push_back(all.at(i).text());
             return names;

@@ -8,6 +8,7 @@
 #include "alertmanager/timeinterval/time_interval.h"
 #include "base/result.h"
 #include "base/time.h"
+#include "base/unknown_key.h"
 #include "model/matcher.h"
 
 #include <map>
@@ -29,6 +30,7 @@ struct RouteConfig {
     bool continues = false;
     std::vector<RouteConfig> routes;
     std::optional<Duration> groupWait, groupInterval, repeatInterval;
+    std::map<std::string, std::string> labels; ///< templates; since 0.34
     int line = 0;
     std::map<std::string, int> lines; ///< of its keys
 
@@ -79,6 +81,7 @@ struct Config {
     Settings further; ///< `tracing` and `event_recorder`: read, checked and printed, no more
     MatcherNotices notices; ///< of matchers that the two ways of reading do not agree about
     std::vector<std::string> warnings; ///< what is no error but should be known, a sentence each
+    std::vector<UnknownKey> unknownKeys; ///< passed over by a later release; `warnings` names them, too
 
     Duration resolveTimeout() const { return global.duration("resolve_timeout"); }
     const ReceiverConfig* receiver(std::string_view name) const;

@@ -177,6 +177,10 @@ Result<Config> loadConfig(std::string_view text, std::string_view file, MatcherM
     if (errors.any())
         return tl::unexpected(errors.asError());
     config.warnings = std::move(errors.warnings());
+    config.unknownKeys = errors.shape().unknownKeys();
+    for (const UnknownKey& key : config.unknownKeys)
+        config.warnings.push_back(key.toString() + " has no effect here, because " + std::string(traits.name) +
+            " does not have this key");
     config.notices = std::move(errors.notices());
     return config;
 }

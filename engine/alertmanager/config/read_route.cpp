@@ -104,6 +104,9 @@ void checkRoute(const yaml::Node& node, const RouteConfig& route, ConfigErrors& 
         return errors.refuse(node, "group_interval cannot be zero");
     if (route.repeatInterval && *route.repeatInterval == Duration{})
         return errors.refuse(node, "repeat_interval cannot be zero");
+    for (const auto& [name, value] : route.labels)
+        if (!isLabelName(name, MatcherMode::Utf8))
+            return errors.refuse(node, goQuote(name) + " is not a valid label name");
 }
 
 std::vector<model::Matcher> merged(const std::map<std::string, std::string>& match,
@@ -149,6 +152,7 @@ bool readRoute(const yaml::Node& node, RouteConfig& route, ConfigErrors& errors)
     readSpan(block, "group_wait", route.groupWait, errors);
     readSpan(block, "group_interval", route.groupInterval, errors);
     readSpan(block, "repeat_interval", route.repeatInterval, errors);
+    block.pairs("labels", 34, route.labels);
     const bool isRead = block.read();
     if (const auto* grouping = node.find("group_by"); grouping && errors.traits().emptyGroupByResets)
         route.groupsAllTogether = grouping->kind == yaml::Node::Kind::Sequence && grouping->items.empty();

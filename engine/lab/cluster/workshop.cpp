@@ -94,7 +94,7 @@ NodeSpec workshopNode(NodeKind kind, const std::vector<NodeSpec>& others)
     if (kind == NodeKind::Prometheus) {
         node.publish = {{9090, 9090}};
         node.arguments = {
-            "--config.file=/etc/prometheus/prometheus.yml", newestLike(kind), "--storage.tsdb.path=/prometheus"};
+            "--config.file=/etc/prometheus/prometheus.yml", workshopLike(kind), "--storage.tsdb.path=/prometheus"};
         auto all = others;
         if (std::ranges::find(all, node.name, &NodeSpec::name) == all.end())
             all.insert(all.begin(), node);
@@ -103,7 +103,7 @@ NodeSpec workshopNode(NodeKind kind, const std::vector<NodeSpec>& others)
     } else if (kind == NodeKind::Alertmanager) {
         node.publish = {{9093, 9093}};
         node.arguments = {
-            "--config.file=/etc/alertmanager/alertmanager.yml", newestLike(kind), "--storage.path=/alertmanager"};
+            "--config.file=/etc/alertmanager/alertmanager.yml", workshopLike(kind), "--storage.path=/alertmanager"};
         detail::give(node, detail::alertmanagerYml, detail::alertmanagerFor(others));
     } else if (kind == NodeKind::Receiver) {
         node.publish = {{8080, 8080}};

@@ -85,7 +85,8 @@ void like(const yaml::Node& node, NodeKind kind, Arguments& out, Reading& readin
         return reading.complain(
             node, "only Prometheus and Alertmanager nodes can have “like”");
     const auto names = isAlertmanager ? alertmanager::releaseNames() : prometheus::releaseNames();
-    if (std::ranges::find(names, node.scalar) != names.end()) {
+    const auto isLater = isAlertmanager ? alertmanager::namesLaterRelease : prometheus::namesLaterRelease;
+    if (std::ranges::find(names, node.scalar) != names.end() || isLater(node.scalar)) {
         out["like"] = {node.scalar};
         return;
     }

@@ -30,10 +30,10 @@ const alertmanager::Traits& alertmanagerReleaseOf(const NodeSpec& node)
     return alertmanager::releaseFor(release_detail::likeOf(node));
 }
 
-std::string newestLike(NodeKind kind)
+std::string workshopLike(NodeKind kind)
 {
     const auto name =
-        kind == NodeKind::Alertmanager ? alertmanager::newestRelease().name : prometheus::newestRelease().name;
+        kind == NodeKind::Alertmanager ? alertmanager::newestComparedRelease().name : prometheus::newestComparedRelease().name;
     return std::string(release_detail::flag).append(name);
 }
 

@@ -14,7 +14,7 @@ namespace halab::lab {
 const prometheus::Traits& prometheusReleaseOf(const NodeSpec& node);
 const alertmanager::Traits& alertmanagerReleaseOf(const NodeSpec& node);
 
-/// "--like=3.5", of a Prometheus or an Alertmanager: clusters of one's own run the newest that a node can answer as.
-std::string newestLike(NodeKind kind);
+/// "--like=3.5", of a Prometheus or an Alertmanager: clusters of one's own run the newest that was compared.
+std::string workshopLike(NodeKind kind);
 
 } // namespace halab::lab

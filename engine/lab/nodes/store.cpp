@@ -41,7 +41,7 @@ void bindFlags(Flags& flags, StoreOptions& options)
 /// Within it is a Prometheus that has nothing to scrape.
 std::unique_ptr<Node> makeStore(Host& host, const StoreOptions& options)
 {
-    prometheus::Options out(prometheus::newestRelease());
+    prometheus::Options out(prometheus::newestComparedRelease());
     out.role = "store";
     out.webListenAddresses = {options.listenAddress};
     out.enableRemoteWriteReceiver = true;

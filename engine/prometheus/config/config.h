@@ -5,6 +5,7 @@
 
 #include "base/result.h"
 #include "base/time.h"
+#include "base/unknown_key.h"
 #include "host/outbound/client_config.h"
 #include "model/labels.h"
 #include "prometheus/config/discovery_config.h"
@@ -115,6 +116,7 @@ struct Config {
     std::vector<RemoteWriteConfig> remoteWrites;
     std::vector<RemoteReadConfig> remoteReads;
     OtlpConfig otlp;
+    std::vector<UnknownKey> unknownKeys; ///< passed over by a later release; also among the places without effect
 
     bool operator==(const Config&) const = default;
 };

@@ -5,6 +5,8 @@
 #include "prometheus/config/key_reader.h"
 #include "prometheus/config/passing_over.h"
 
+#include <algorithm>
+#include <iterator>
 #include <set>
 
 namespace halab::prometheus {
@@ -45,6 +47,7 @@ Result<Config> readWith(Reading& reading, std::string_view text, std::string_vie
     if (reading.isClean())
         completeJobs(*root, reading, config.global, config.scrapeConfigs);
     HALAB_TRY(reading.outcome());
+    config.unknownKeys = reading.complaints().unknownKeys();
     return config;
 }
 
@@ -73,7 +76,7 @@ Result<std::vector<ScrapeConfig>> readScrapeConfigs(std::string_view text, std::
     if (reading.isClean())
         completeJobs(*root, reading, global, jobs);
     if (withoutEffect)
-        withoutEffect->insert(withoutEffect->end(), reading.withoutEffect().begin(), reading.withoutEffect().end());
+        std::ranges::move(reading.withoutEffect(), std::back_inserter(*withoutEffect));
     HALAB_TRY(reading.outcome());
     return jobs;
 }

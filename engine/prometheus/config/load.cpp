@@ -101,7 +101,8 @@ Result<Config> loadConfigFile(const Disk& disk, const std::string& file, const T
 }
 
 Result<std::vector<RuleGroupConfig>> loadRuleFiles(
-    const Disk& disk, const Config& config, const Traits& traits, const promql::Semantics& semantics)
+    const Disk& disk, const Config& config, const Traits& traits, const promql::Semantics& semantics,
+    std::vector<UnknownKey>* unknownKeys)
 {
     std::vector<RuleGroupConfig> out;
     for (const std::string& pattern : config.ruleFiles) {
@@ -109,7 +110,7 @@ Result<std::vector<RuleGroupConfig>> loadRuleFiles(
             return behind("error retrieving rule files for " + pattern + ": ", checked.error());
         for (const std::string& file : glob(disk, pattern)) {
             const auto text = disk.read(file);
-            auto groups = text ? readRuleFile(*text, file, traits, semantics) : tl::unexpected(text.error());
+            auto groups = text ? readRuleFile(*text, file, traits, semantics, false, unknownKeys) : tl::unexpected(text.error());
             if (!groups)
                 return behind("error loading rules, previous rule set restored: ", std::move(groups).error());
             out.insert(out.end(), groups->begin(), groups->end());

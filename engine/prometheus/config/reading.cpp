@@ -90,6 +90,14 @@ void Reading::tellWithoutEffect(const yaml::Node& where, std::string_view key)
         m_withoutEffect.push_back(m_complaints.file() + ":" + std::to_string(where.line) + ": " + std::string(key));
 }
 
+std::vector<std::string> Reading::withoutEffect() const
+{
+    auto places = m_withoutEffect;
+    for (const UnknownKey& key : m_complaints.unknownKeys())
+        places.push_back(key.toString());
+    return places;
+}
+
 RelabelConfig Reading::relabelConfig(const yaml::Node& node)
 {
     RelabelConfig config;

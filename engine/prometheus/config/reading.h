@@ -22,7 +22,7 @@ public:
     /// `passesOver`: what the release does not know, and others do, is left out and told.
     explicit Reading(std::string_view file, const Traits& traits, bool passesOver = false)
         : m_traits(traits)
-        , m_complaints(std::string(file))
+        , m_complaints(std::string(file), traits.isLater)
         , m_passesOver(passesOver)
     {
     }
@@ -51,7 +51,8 @@ public:
     bool passesOver() const { return m_passesOver; }
     /// What was read and nothing comes of, by its place: "prometheus.yml:12: kubernetes_sd_configs".
     void tellWithoutEffect(const yaml::Node& where, std::string_view key);
-    const std::vector<std::string>& withoutEffect() const { return m_withoutEffect; }
+    /// Those, and the unknown keys that were passed over.
+    std::vector<std::string> withoutEffect() const;
 
     /// Calls `use` with each element, which puts it into `out`: a list replaces what was there.
     template <class T, class Use>

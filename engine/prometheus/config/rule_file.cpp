@@ -80,6 +80,8 @@ public:
         return groups;
     }
 
+    const std::vector<UnknownKey>& unknownKeys() { return m_reading.complaints().unknownKeys(); }
+
     /// What was wrong, with the file's name before it.
     std::optional<Error> error()
     {
@@ -185,7 +187,7 @@ void addLabels(RuleConfig& rule, const Texts& ofGroup)
 } // namespace
 
 Result<std::vector<RuleGroupConfig>> readRuleFile(std::string_view text, std::string_view file, const Traits& traits,
-    const promql::Semantics& semantics, bool ignoresUnknownFields)
+    const promql::Semantics& semantics, bool ignoresUnknownFields, std::vector<UnknownKey>* unknownKeys)
 {
     auto root = yaml::load(text, file, yaml::Dialect::GoV3);
     if (!root) {
@@ -204,6 +206,8 @@ Result<std::vector<RuleGroupConfig>> readRuleFile(std::string_view text, std::st
             errors.push_back(std::move(*repeated));
         return tl::unexpected(inOneError(errors));
     }
+    if (unknownKeys != nullptr)
+        unknownKeys->insert(unknownKeys->end(), values.unknownKeys().begin(), values.unknownKeys().end());
 
     RuleChecks checks{std::string(file), traits, semantics, errors};
     std::set<std::string> names;

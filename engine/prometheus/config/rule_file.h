@@ -4,6 +4,7 @@
 
 #include "base/result.h"
 #include "base/time.h"
+#include "base/unknown_key.h"
 #include "model/labels.h"
 #include "prometheus/traits.h"
 #include "promql/semantics.h"
@@ -45,7 +46,9 @@ struct RuleGroupConfig {
 
 /// Reads one file. All errors of a file come as lines of one message, each beginning with `FILE: `.
 /// `ignoresUnknownFields`: keys that no rule file has, which other programs read, are no errors.
+/// `unknownKeys` gets those that a later release has passed over (Traits::isLater).
 Result<std::vector<RuleGroupConfig>> readRuleFile(std::string_view text, std::string_view file, const Traits& traits,
-    const promql::Semantics& semantics, bool ignoresUnknownFields = false);
+    const promql::Semantics& semantics, bool ignoresUnknownFields = false,
+    std::vector<UnknownKey>* unknownKeys = nullptr);
 
 } // namespace halab::prometheus

@@ -124,8 +124,11 @@ void bindFlags(Flags& flags, Options& options)
     flags.choice("like", options.like, releaseNames(),
         "The release of Prometheus that this node imitates, in PromQL, scraping, timing, configuration files and "
         "API. " +
-            std::string(newestRelease().name) + " is the closest to the servers that people run today. " +
-            std::string(usualRelease().name) + " suits programs that expect an old release.");
+            std::string(newestRelease().name) + " is the closest to the servers that people run today, but was made " +
+            "from the source and not compared with the real program. " +
+            std::string(usualRelease().name) + " suits programs that expect an old release. A later release, such as " +
+            "3.17, runs as the newest one and ignores keys that it does not know.",
+        namesLaterRelease);
     flags.string("config.file", options.configFile, "Prometheus configuration file path.");
     flags.prometheusDuration("config.auto-reload-interval", options.autoReloadInterval,
         "Specifies the interval for checking and automatically reloading the Prometheus configuration file upon "
