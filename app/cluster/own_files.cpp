@@ -4,6 +4,8 @@
 #include "deploy/paths.h"
 #include "deploy/rules/linter.h"
 #include "deploy/sources/lab.h"
+#include "deploy/sources/other_tools.h"
+#include "deploy/sources/variants.h"
 #include "host/world.h"
 #include "widgets/shown_text.h"
 
@@ -89,7 +91,7 @@ Result<OwnFiles> OwnFiles::read(const QStringList& paths)
         if (name.ends_with(".yml") || name.ends_with(".yaml"))
             if (auto loaded = yaml::load(text, name, yaml::Dialect::GoV2); !loaded)
                 return tl::unexpected(std::move(loaded).error());
-    return fail(ErrorKind::InvalidInput, "no file here describes a Prometheus or an Alertmanager");
+    return fail(ErrorKind::InvalidInput, deploy::whyNothingIsThere(out.m_reading));
 }
 
 Result<OwnFiles> OwnFiles::ofLab(std::map<std::string, std::string> files)
@@ -105,7 +107,9 @@ Result<deploy::ClusterFiles> OwnFiles::cluster() const
 {
     if (m_isLab)
         return deploy::ClusterFiles{.files = m_texts, .notes = {}};
-    return deploy::clusterOf(deployment(), m_title.toStdString());
+    const auto one = deploy::oneDeploymentOf(m_reading);
+    HALAB_TRY(one);
+    return deploy::clusterOf(*one, m_title.toStdString());
 }
 
 Status OwnFiles::lookAtLab()

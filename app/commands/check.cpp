@@ -136,7 +136,7 @@ int check(const std::vector<std::string>& names, const CheckOutput& output)
     if (isNobodyThere && !reading.errors.empty())
         return 2;
     if (isNobodyThere)
-        return complainOfCheck(deploy::whyNothingIsThere(reading.files));
+        return complainOfCheck(deploy::whyNothingIsThere(reading));
 
     return tellFindings(reading, findings, {.accepted = *accepted, .meant = meant}, output);
 }

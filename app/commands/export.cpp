@@ -4,8 +4,7 @@
 #include "commands/commands.h"
 #include "commands/lab_play.h"
 #include "deploy/sources/lab.h"
-#include "deploy/sources/other_tools.h"
-#include "deploy/sources/source.h"
+#include "deploy/sources/variants.h"
 #include "host/world.h"
 #include "program/data_folder.h"
 #include "program/export_folder.h"
@@ -51,14 +50,13 @@ Result<deploy::Deployment> read(const std::string& name)
         return tl::unexpected(lab.error());
     auto files = deploy::collectFiles(disk, {name});
     HALAB_TRY(files);
-    auto reading = deploy::readDeployment(std::move(*files));
-    if (reading.deployment.servers.empty() && !reading.errors.empty())
-        return tl::unexpected(reading.errors.front());
-    if (reading.deployment.servers.empty())
-        return fail(ErrorKind::NotFound, deploy::whyNothingIsThere(reading.files));
+    deploy::addNamedFiles(disk, std::nullopt, *files);
+    const auto reading = deploy::readDeployment(std::move(*files));
+    auto deployment = deploy::oneDeploymentOf(reading);
+    HALAB_TRY(deployment);
     for (const Error& error : reading.errors)
         terminal::error("halab export", error.toString() + "; the export does not include this file");
-    return std::move(reading.deployment);
+    return deployment;
 }
 
 Status check(const deploy::Answers& answers)

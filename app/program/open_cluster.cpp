@@ -2,7 +2,7 @@
 
 #include "base/hash.h"
 #include "deploy/paths.h"
-#include "deploy/sources/source.h"
+#include "deploy/sources/variants.h"
 #include "host/world.h"
 #include "lab/cluster/lab_text.h"
 #include "program/data_folder.h"
@@ -86,16 +86,6 @@ Result<std::string> layOut(Disk& disk, const std::string& wanted, const deploy::
     }
 }
 
-/// In which all of them lie.
-std::string folderOfAll(const std::vector<std::string>& paths)
-{
-    auto folder = folderOf(paths.front());
-    const auto isBelow = [&](const std::string& path) { return !deploy::below(folder, path).empty(); };
-    while (!std::ranges::all_of(paths, isBelow) && folder != folderOf(folder))
-        folder = folderOf(folder);
-    return folder;
-}
-
 } // namespace open_cluster_detail
 
 std::string clustersFolder()
@@ -132,14 +122,11 @@ Result<std::string> openAsCluster(const std::vector<std::string>& paths, std::ve
     const Disk& disk = machine->host().disk();
     auto files = deploy::collectFiles(disk, paths);
     HALAB_TRY(files);
-    deploy::addNamedFiles(disk, detail::folderOfAll(paths), *files);
-    const auto reading = deploy::readDeployment(std::move(*files));
+    deploy::addNamedFiles(disk, std::nullopt, *files);
+    const auto deployment = deploy::oneDeploymentOf(deploy::readDeployment(std::move(*files)));
+    HALAB_TRY(deployment);
     const auto title = detail::titleOf(paths);
-    auto cluster = deploy::clusterOf(reading.deployment, title);
-    if (!cluster && cluster.error().kind == ErrorKind::NotFound)
-        return reading.errors.empty()
-            ? fail(ErrorKind::NotFound, title + ": no Prometheus and no Alertmanager is described there")
-            : tl::unexpected(reading.errors.front());
+    auto cluster = deploy::clusterOf(*deployment, title);
     HALAB_TRY(cluster);
     auto folder = layOutCluster(*cluster, title, detail::keyOf(paths));
     HALAB_TRY(folder);

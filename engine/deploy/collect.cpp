@@ -94,7 +94,7 @@ private:
             const auto path = pathFrom(name, entry);
             if (!isFolder)
                 HALAB_TRY(file(path));
-            else if (!entry.starts_with('.') && entry != "node_modules" && open.size() < depthMax)
+            else if (!entry.starts_with('.') && entry != "node_modules")
                 HALAB_TRY(folderBelow(path, open));
         }
         return {};
@@ -102,6 +102,12 @@ private:
 
     Status folderBelow(const std::string& path, std::vector<std::string> open)
     {
+        if (open.size() >= depthMax) {
+            m_files.gaps.push_back({.why = Gap::Why::CutOff,
+                .place = {.file = path},
+                .text = "This folder was not read. HA Lab looks " + std::to_string(depthMax) + " folders deep."});
+            return {};
+        }
         const auto real = m_disk.follow(path);
         const auto itself = real ? real->path : path;
         if (!isWithin(m_root, itself) || std::ranges::find(open, itself) != open.end()) {

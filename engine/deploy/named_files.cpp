@@ -1,7 +1,10 @@
 #include "deploy/paths.h"
 #include "deploy/sources/source.h"
+#include "deploy/yaml_values.h"
 
 #include <algorithm>
+#include <array>
+#include <iterator>
 #include <optional>
 #include <set>
 #include <string>
@@ -14,7 +17,9 @@ namespace named_files {
 
 /// Of what is found because a file names it.
 constexpr std::size_t besideMax = 200;
-constexpr int roundsMax = 3; ///< a compose file names a configuration, which names its rules
+constexpr int roundsMax = 16; ///< a compose file names a configuration, which names its rules; an overlay its base
+
+constexpr std::array<std::string_view, 3> kustomizations{"kustomization.yaml", "kustomization.yml", "Kustomization"};
 
 /// Words of a value that may be a path: "./conf:/etc/prometheus:ro" has the first, "rules/*.yml" is one.
 void addWords(const std::string& scalar, std::vector<std::string>& out)
@@ -75,35 +80,76 @@ std::vector<std::string> namedBy(
     return found;
 }
 
+/// The folders that a kustomization builds on, and that are not at hand yet. Like kustomize, this leaves the
+/// kustomization's own folder only for another one that has a kustomization.
+std::vector<std::string> basesOf(
+    const Disk& disk, const std::optional<std::string>& folder, const std::string& file, const Files& files)
+{
+    std::vector<std::string> out;
+    if (std::ranges::find(kustomizations, fileNameOf(file)) == kustomizations.end())
+        return out;
+    const auto document = makeDocument(files.texts.at(file), {.file = file, .line = 1, .column = 1});
+    for (const auto* key : {"resources", "bases", "components"})
+        for (const auto& item : itemsOf(memberOf(document.root.get(), key))) {
+            const auto path = pathFrom(folderOf(file), item.scalar);
+            const auto isNew = [&](std::string_view last) {
+                const auto name = pathFrom(path, last);
+                return !files.texts.contains(name) && disk.follow(name);
+            };
+            const bool isOurs = !item.scalar.starts_with('/') && (!folder || !below(*folder, path).empty());
+            if (isOurs && !files.unread.contains(path) && std::ranges::any_of(kustomizations, isNew))
+                out.push_back(path);
+        }
+    return out;
+}
+
+/// What the files that are not in `asked` yet name, by who names it.
+std::map<std::string, std::string> nextOf(
+    const Disk& disk, const std::optional<std::string>& folder, const Files& files, std::set<std::string>& asked)
+{
+    std::map<std::string, std::string> out;
+    for (const auto& [name, text] : files.texts) {
+        if (!asked.insert(name).second)
+            continue;
+        auto named = basesOf(disk, folder, name, files);
+        if (files.alone.contains(name)) // beside what lies in a named folder all has been read
+            std::ranges::move(namedBy(disk, folder, name, text), std::back_inserter(named));
+        for (const std::string& other : named)
+            if (!files.texts.contains(other))
+                out.emplace(other, name);
+    }
+    return out;
+}
+
 } // namespace named_files
 
 std::size_t addNamedFiles(const Disk& disk, const std::optional<std::string>& folder, Files& files)
 {
     using namespace named_files;
-    std::set<std::string> known;
-    std::size_t beside = 0;
-    for (int round = 0; round < roundsMax; ++round) {
-        std::vector<std::string> more;
-        for (const auto& [name, text] : files.texts) {
-            if (!files.alone.contains(name) || !known.insert(name).second)
-                continue; // beside what lies in a named folder all has been read
-            for (auto& other : namedBy(disk, folder, name, text))
-                if (!files.texts.contains(other) && beside + more.size() < besideMax)
-                    more.push_back(std::move(other));
-        }
-        std::ranges::sort(more);
-        const auto [first, last] = std::ranges::unique(more);
-        more.erase(first, last);
+    std::set<std::string> asked;
+    std::size_t beside = 0, followed = 0;
+    for (int round = 0;; ++round) {
+        const auto more = nextOf(disk, folder, files, asked);
         if (more.empty())
             break;
-        for (const auto& path : more) {
+        for (const auto& [path, by] : more) {
+            if (round >= roundsMax || ++followed > besideMax) {
+                files.gaps.push_back({.why = Gap::Why::CutOff,
+                    .place = {.file = by},
+                    .text = "Not all files that it names were read. HA Lab follows " + std::to_string(besideMax) +
+                        " names, " + std::to_string(roundsMax) + " steps deep. Name the whole folder."});
+                return beside;
+            }
             auto found = collectFiles(disk, {path});
-            if (!found)
-                continue; // a folder of data, say, that is too large to look at
+            if (!found) { // a folder of data, say, that is too large to look at
+                files.unread.insert(path);
+                continue;
+            }
             beside += found->texts.size();
             files.texts.merge(found->texts);
             files.unread.merge(found->unread);
             files.alone.merge(found->alone);
+            files.gaps.insert(files.gaps.end(), found->gaps.begin(), found->gaps.end());
         }
     }
     return beside;

@@ -19,18 +19,29 @@ private Q_SLOTS:
         };
         row("alertmanager.nomad", "", "alertmanager.nomad is a Nomad job, which HA Lab does not read.");
         row("jobs/alertmanager.hcl", "job \"alertmanager\" {}", "is a Nomad job");
-        row("main.tf", "", "is a Terraform configuration");
+        row("main.tf", "chart = \"prometheus\"", "main.tf is a Terraform configuration");
         row("site.yml", "- hosts: monitoring\n  roles: [prometheus]\n", "is part of an Ansible playbook");
-        row("group_vars/all.yml", "a: b\n", "is part of an Ansible playbook");
-        row("main.libsonnet", "{}", "Render it first");
-        row("notes.txt", "hosts: none\n", "no file here describes a Prometheus or an Alertmanager");
+        row("group_vars/all.yml", "prometheus_version: 3\n", "is part of an Ansible playbook");
+        row("host.nix", "{ services.prometheus.enable = true; }", "host.nix is a NixOS configuration");
+        row("site.pp", "include prometheus::server", "site.pp is a Puppet configuration");
+        row("main.libsonnet", "{ prometheus: {} }", "Check the manifests that it renders, or the running servers");
+        row("Vagrantfile", "a\nsh 'alertmanager --cluster.peer=b:9094'\n", "Vagrantfile:2: This looks like the start");
+        const char* nothing = "no file here describes a Prometheus or an Alertmanager";
+        row("notes.txt", "hosts: none\n", nothing);
+        row("network.tf", "", nothing);
+        row("pipeline.yaml",
+            "apiVersion: tekton.dev/v1\nkind: Pipeline\nspec: {hosts: [prometheus], tasks: [{name: build}]}\n",
+            nothing);
     }
     static void said()
     {
         QFETCH(std::string, name);
         QFETCH(std::string, text);
         QFETCH(std::string, said);
-        const auto why = halab::deploy::whyNothingIsThere({{name, text}});
+        // Files that come first by their names, and are about something else.
+        const std::map<std::string, std::string> files{
+            {"a.tf", "bucket = 1"}, {"a/roles/ceph.yml", "a: b\n"}, {name, text}};
+        const auto why = halab::deploy::whyNothingIsThere(halab::deploy::readDeployment(files));
         QVERIFY2(why.find(said) != std::string::npos, why.c_str());
     }
 };

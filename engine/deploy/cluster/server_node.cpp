@@ -261,7 +261,11 @@ std::string nodeName(std::string_view wanted, std::set<std::string>& taken)
             c == '.';
     };
     std::string stem;
-    for (const char c : wanted.substr(0, lengthMax))
+    static constexpr std::size_t endKept = 20; // pods differ in their last letters
+    std::string shorter(wanted);
+    if (shorter.size() > lengthMax)
+        shorter.replace(lengthMax - endKept - 1, shorter.size() - lengthMax + 1, " ");
+    for (const char c : shorter)
         if (isPlain(c) || (!stem.empty() && stem.back() != '-'))
             stem += isPlain(c) ? c : '-';
     stem.erase(0, stem.find_first_not_of("-_."));

@@ -1,34 +1,49 @@
 #include "deploy/sources/other_tools.h"
 
+#include "base/ascii.h"
+#include "deploy/sources/kubernetes/manifest.h"
+
 #include <algorithm>
 #include <array>
-#include <string_view>
+#include <iterator>
+#include <utility>
 
 namespace halab::deploy {
 
 namespace other_tools {
 
-bool hasOne(std::string_view text, const auto& words)
+bool hasOne(std::string_view text, std::initializer_list<std::string_view> words)
 {
     return std::ranges::any_of(words, [&](std::string_view word) { return text.find(word) != std::string_view::npos; });
 }
 
+bool isYaml(std::string_view name) { return name.ends_with(".yml") || name.ends_with(".yaml"); }
+
 bool isNomads(std::string_view name, std::string_view text)
 {
-    return name.ends_with(".nomad") || (name.ends_with(".hcl") && text.find("job \"") != std::string_view::npos);
+    return name.ends_with(".nomad") || (name.ends_with(".hcl") && hasOne(text, {"job \""}));
 }
 
 bool isTerraforms(std::string_view name, std::string_view)
 {
-    return name.ends_with(".tf") || name.ends_with(".tofu") || name.ends_with(".tf.json");
+    return name.ends_with(".tf") || name.ends_with(".tofu") || name.ends_with(".tf.json") || name.ends_with(".tftpl");
 }
 
 bool isAnsibles(std::string_view name, std::string_view text)
 {
-    static constexpr std::array<std::string_view, 4> places{"roles/", "group_vars/", "host_vars/", "playbooks/"};
-    static constexpr std::array<std::string_view, 3> work{"roles:", "tasks:", "import_playbook:"};
-    const bool isYaml = name.ends_with(".yml") || name.ends_with(".yaml");
-    return isYaml && (hasOne(name, places) || (text.find("hosts:") != std::string_view::npos && hasOne(text, work)));
+    const bool isInPlace = hasOne(name, {"roles/", "group_vars/", "host_vars/", "playbooks/"});
+    const bool isPlay = hasOne(text, {"ansible.builtin."}) ||
+        (hasOne(text, {"hosts:"}) && hasOne(text, {"roles:", "tasks:", "import_playbook:"}));
+    // A pipeline of Tekton has tasks, too.
+    return ((isYaml(name) && isPlay) || ((isYaml(name) || name.ends_with(".j2")) && isInPlace)) &&
+        !kubernetes::looksLikeManifest(text);
+}
+
+bool isNixs(std::string_view name, std::string_view) { return name.ends_with(".nix"); }
+
+bool isPuppets(std::string_view name, std::string_view text)
+{
+    return name.ends_with(".pp") || name.ends_with(".epp") || (isYaml(name) && hasOne(text, {"\nprometheus::"}));
 }
 
 bool isJsonnets(std::string_view name, std::string_view)
@@ -38,30 +53,128 @@ bool isJsonnets(std::string_view name, std::string_view)
 
 struct Tool {
     bool (*isFileOf)(std::string_view name, std::string_view text);
-    std::string_view what, instead;
+    std::string_view what, rendered;
 };
 
-constexpr std::string_view servers =
-    "Check the running servers instead: halab check http://PROMETHEUS:9090 http://ALERTMANAGER:9093";
+constexpr std::string_view onMachines =
+    "the files that it writes on the machines (/etc/prometheus, /etc/systemd/system)";
 
 constexpr std::array tools{
-    Tool{isNomads, "a Nomad job", servers},
-    Tool{isTerraforms, "a Terraform configuration", servers},
-    Tool{isAnsibles, "part of an Ansible playbook",
-        "Check the files that it writes on the machines (/etc/prometheus, /etc/systemd/system), or the running "
-        "servers: halab check http://PROMETHEUS:9090 http://ALERTMANAGER:9093"},
-    Tool{isJsonnets, "written in Jsonnet", "Render it first, and check the manifests."},
+    Tool{isNomads, "a Nomad job", "the configuration files that its templates write"},
+    Tool{isTerraforms, "a Terraform configuration", "the files or Helm values that it renders"},
+    Tool{isAnsibles, "part of an Ansible playbook", onMachines},
+    Tool{isNixs, "a NixOS configuration", "the units that it builds, with the files that they name"},
+    Tool{isPuppets, "a Puppet configuration", onMachines},
+    Tool{isJsonnets, "written in Jsonnet", "the manifests that it renders"},
 };
+
+constexpr std::string_view servers = "the running servers: halab check http://PROMETHEUS:9090 http://ALERTMANAGER:9093";
+
+/// The line of the first flag with which only the two programs are started; 0 = there is none.
+int lineOfStart(std::string_view text)
+{
+    int number = 0;
+    while (!text.empty()) {
+        const auto line = trimmed(text.substr(0, text.find('\n')));
+        text.remove_prefix(std::min(text.find('\n'), text.size() - 1) + 1);
+        ++number;
+        const bool isItsFile = hasOne(line, {"--config.file"}) &&
+            hasOne(line, {"prometheus.y", "alertmanager.y", "prometheus --", "alertmanager --"});
+        if (!line.starts_with('#') && (isItsFile || hasOne(line, {"--cluster.peer", "--storage.tsdb.path"})))
+            return number;
+    }
+    return 0;
+}
+
+/// How much a file says about the servers: that it starts one counts most, then its name, then each mention.
+std::array<std::size_t, 3> weightOf(const std::string& name, const std::string& text)
+{
+    const std::string lower = lowerAscii(text);
+    std::size_t mentions = 0;
+    for (const std::string_view word : {"prometheus", "alertmanager"})
+        for (auto at = lower.find(word); at != std::string::npos; at = lower.find(word, at + 1))
+            ++mentions;
+    const bool isNamed = speaksOfServers(fileNameOf(name));
+    return {lineOfStart(text) > 0 ? 1U : 0U, isNamed ? 1U : 0U, mentions};
+}
+
+std::vector<Gap> gapsOfTools(const Reading& reading)
+{
+    std::vector<Gap> out;
+    for (const Tool& tool : tools) {
+        std::array<std::size_t, 3> most{};
+        std::string best;
+        for (const auto& [name, text] : reading.files) {
+            if (reading.used.contains(name) || !tool.isFileOf(name, text))
+                continue;
+            if (const auto weight = weightOf(name, text); weight > most) {
+                most = weight;
+                best = name;
+            }
+        }
+        if (!best.empty())
+            out.push_back({.why = Gap::Why::PassedOver,
+                .place = {.file = best},
+                .text = "This is " + std::string(tool.what) + ", which HA Lab does not read. Check " +
+                    std::string(tool.rendered) + ", or " + std::string(servers)});
+    }
+    return out;
+}
+
+/// Those from which a server or a flag of one was taken, or about which a reader has spoken.
+std::set<std::string> filesTold(const Reading& reading)
+{
+    std::set<std::string> out = reading.used;
+    for (const Server& server : reading.deployment.servers) {
+        if (server.kind == Kind::Other)
+            continue;
+        out.insert(server.place.file);
+        for (const Flag& flag : server.flags)
+            out.insert(flag.value.place.file);
+    }
+    for (const Gap& gap : reading.deployment.gaps)
+        out.insert(gap.place.file);
+    for (const Error& error : reading.errors)
+        out.insert(error.file);
+    return out;
+}
 
 } // namespace other_tools
 
-std::string whyNothingIsThere(const std::map<std::string, std::string>& files)
+bool speaksOfServers(std::string_view text)
 {
-    for (const auto& tool : other_tools::tools)
-        for (const auto& [name, text] : files)
-            if (tool.isFileOf(name, text))
-                return name + " is " + std::string(tool.what) + ", which HA Lab does not read. " +
-                    std::string(tool.instead);
+    return other_tools::hasOne(lowerAscii(std::string(text)), {"prometheus", "alertmanager"});
+}
+
+void noteOtherTools(Reading& reading)
+{
+    using namespace other_tools;
+    const auto told = filesTold(reading);
+    auto& gaps = reading.deployment.gaps;
+    std::ranges::move(gapsOfTools(reading), std::back_inserter(gaps));
+    for (const auto& file : reading.files) {
+        const auto isIts = [&](const Tool& tool) { return tool.isFileOf(file.first, file.second); };
+        if (told.contains(file.first) || !hasOne(file.second, {"--config.file", "--cluster.", "--storage.tsdb."}) ||
+            kubernetes::holdsOnlyDefinitions(file.second) || std::ranges::any_of(tools, isIts))
+            continue;
+        if (const int line = lineOfStart(file.second); line > 0)
+            gaps.push_back({.why = Gap::Why::PassedOver,
+                .place = {.file = file.first, .line = line},
+                .text = "This looks like the start of a server, in a form that HA Lab does not read. Check " +
+                    std::string(servers)});
+    }
+}
+
+std::string whyNothingIsThere(const Reading& reading)
+{
+    const auto tools = other_tools::gapsOfTools(reading);
+    if (!tools.empty())
+        return tools.front().place.file + tools.front().text.substr(std::string_view("This").size());
+    const auto& gaps = reading.deployment.gaps;
+    const auto about = std::ranges::find_if(
+        gaps, [](const Gap& gap) { return gap.why != Gap::Why::Unreadable || speaksOfServers(gap.place.file); });
+    if (about != gaps.end())
+        return "no Prometheus and no Alertmanager could be read. " + asLine({.gap = *about, .servers = {}});
     return "no file here describes a Prometheus or an Alertmanager";
 }
 

@@ -1,5 +1,6 @@
 #include "deploy/paths.h"
 #include "deploy/sources/folders.h"
+#include "deploy/sources/other_tools.h"
 #include "deploy/sources/source.h"
 
 #include <algorithm>
@@ -87,11 +88,13 @@ Reading readDeployment(Files files)
     reading.files = std::move(files.texts);
     reading.unread = std::move(files.unread);
     reading.alone = std::move(files.alone);
+    reading.deployment.gaps = std::move(files.gaps);
     for (const Source& source : sources())
         source.read(reading);
     tellApart(reading.deployment);
     readSetups(reading.deployment);
     reportUnreadable(reading);
+    noteOtherTools(reading);
     return reading;
 }
 

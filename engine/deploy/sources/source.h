@@ -22,6 +22,13 @@ struct Files {
     std::map<std::string, std::string> texts;
     std::set<std::string> unread; ///< they are there, but too large, binary, or behind a link that leads away
     std::set<std::string> alone; ///< named by themselves: nobody knows what stands beside them
+    std::vector<Gap> gaps = {}; ///< bounds at which looking for more files ended
+};
+
+/// A site that may be another way to start the servers of one beside it.
+struct Variant {
+    std::string family; ///< equal for those that may stand for each other: a folder of compose files, Kubernetes
+    std::string file; ///< what a user knows it by
 };
 
 /// What was found, and what is still to be read.
@@ -33,6 +40,7 @@ struct Reading {
     Deployment deployment;
     std::vector<Error> errors; ///< files that look like a source's, and cannot be read
     std::map<std::string, std::vector<Document>> documents; ///< read once for all sources: ask documentsOf()
+    std::map<std::string, Variant> variants; ///< by site
 };
 
 struct Source {
@@ -48,7 +56,8 @@ std::span<const Source> sources();
 Result<Files> collectFiles(const Disk& disk, const std::vector<std::string>& paths);
 
 /// Adds what files that were named by themselves speak of and that lies in `folder`: rules, templates, what a compose
-/// file mounts. Without a folder, whatever they name from where they lie ("../conf"). Returns how many.
+/// file mounts. Without a folder, whatever they name from where they lie ("../conf"). The bases of a
+/// kustomization are added for a folder, too. Returns how many.
 std::size_t addNamedFiles(const Disk& disk, const std::optional<std::string>& folder, Files& files);
 
 /// Asks every source, and reads the setups of the servers from their files.
