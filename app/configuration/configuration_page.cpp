@@ -20,7 +20,6 @@
 #include <QLabel>
 #include <QPointer>
 #include <QPushButton>
-#include <QToolButton>
 
 #include <algorithm>
 #include <utility>
@@ -110,7 +109,6 @@ void ConfigurationPage::show(const Inspected& what)
         const bool hasFiles = !settings;
         m_files->setVisible(hasFiles);
         m_given->setText(hasFiles ? tr("Reset all") : tr("Reset flags"));
-        m_editor->setVisible(hasFiles);
         m_about->setVisible(!hasFiles);
         m_about->setText(
             hasFiles ? QString() : QCoreApplication::translate("KindLabel", settings).arg(shownLine(name)));
@@ -231,7 +229,8 @@ void ConfigurationPage::take(const lab::NodeSettings& settings)
     kept.draft.take(settings);
     QList<TabStrip::Tab> tabs;
     for (const auto& file : kept.draft.files())
-        tabs << TabStrip::Tab{file.path, shownName(nameOfFile(file.path))};
+        tabs << TabStrip::Tab{file.path, shownName(nameOfFile(file.path)), shownLine(file.path)};
+    tabs << TabStrip::Tab{flagsTab, FlagList::tr("Flags")};
     const auto wanted = fileToShow(kept);
     {
         const QSignalBlocker quiet(m_files);
@@ -249,11 +248,13 @@ void ConfigurationPage::take(const lab::NodeSettings& settings)
 QString ConfigurationPage::fileToShow(const Kept& kept) const
 {
     const auto& files = kept.draft.files();
+    if (files.empty() || m_lookedAt == flagsTab) // the same flag is often changed on both of a pair
+        return flagsTab;
     const auto isAlike = [&](const Draft::File& file) { return nameOfFile(file.path) == m_lookedAt; };
     const auto isFirst = [&](const Draft::File& file) { return isMain(kept.draft, file.path); };
     if (const auto alike = std::ranges::find_if(files, isAlike); m_files->current().isEmpty() && alike != files.end())
         return alike->path;
-    if (!kept.file.isEmpty() || files.empty())
+    if (!kept.file.isEmpty())
         return kept.file;
     const auto main = std::ranges::find_if(files, isFirst);
     return main == files.end() ? files.front().path : main->path;
@@ -273,7 +274,8 @@ void ConfigurationPage::goToWanted()
     const auto place = *std::exchange(m_wanted, std::nullopt);
     if (const auto snapshot = m_controller.snapshot())
         m_kept[name].step = snapshot->guide.currentStep; // the step's own place would lead away from here
-    m_flags->fold()->setChecked(place.file.isEmpty());
+    if (place.file.isEmpty())
+        return m_files->setCurrent(flagsTab);
     if (!m_kept[name].draft.file(place.file))
         return;
     m_files->setCurrent(place.file);
@@ -292,18 +294,25 @@ void ConfigurationPage::goToStep()
     const bool isWriting = kept.draft.hasUnsentFiles() || kept.draft.hasUnsentFlags() || m_editor->hasFocus();
     if (setting == settings.end() || isWriting)
         return;
+    m_files->setCurrent(setting->file.empty() ? QString(flagsTab) : QString::fromStdString(setting->file));
     if (setting->file.empty())
         return m_flags->goTo(QString::fromStdString(setting->flag));
-    m_files->setCurrent(QString::fromStdString(setting->file));
     settleLayouts(); // the editor may have been opened a moment ago
     if (setting->line > 0)
         m_editor->pointAt(setting->line - 1);
 }
 
-/// The current file as it is written, with what is known about it.
 void ConfigurationPage::showFile()
 {
     auto& kept = m_kept[QString::fromStdString(m_node.name)];
+    const bool isOfFlags = m_files->current() == flagsTab || m_files->isHidden();
+    m_editor->setVisible(!isOfFlags);
+    m_flags->setVisible(isOfFlags);
+    if (isOfFlags) { // the editor keeps its file, with the cursor and what can be undone
+        if (!m_files->isHidden())
+            m_lookedAt = flagsTab;
+        return;
+    }
     const bool isOther =
         m_editor->property("file").toString() != QString::fromStdString(m_node.name) + m_files->current();
     const auto* file = kept.draft.file(m_files->current());
@@ -324,25 +333,31 @@ void ConfigurationPage::showFile()
     } else if (m_editor->text() != file->written) {
         m_editor->replaceText(file->written);
     }
-    const auto difference = differenceOf(file->written, file->given);
     if (!m_judgeSoon.isActive()) {
-        m_editor->showDifference(difference);
+        m_editor->showDifference(differenceOf(file->written, file->given));
         if (const auto findings = allFindings(kept, *file); findings != m_editor->findings())
             m_editor->showFindings(findings);
     }
-    m_difference->setText(!file->isWhole ? tr("read-only: has invisible characters")
-            : difference.isEmpty()       ? tr("same as in the lab")
-            : difference.count() == 1    ? tr("1 line differs")
-                                         : tr("%1 lines differ").arg(difference.count()));
-    for (const auto& one : kept.draft.files()) {
-        const auto name = shownName(nameOfFile(one.path));
-        const bool isChanged = one.written != one.given;
-        m_files->setTitle(one.path, isChanged ? name + QStringLiteral(" •") : name);
-        if (auto* tab = m_files->button(one.path)) {
+}
+
+/// From the lab's version: in words for what is shown, and as a mark on each tab.
+void ConfigurationPage::showDifference(const Draft& draft)
+{
+    const auto* file = draft.file(m_files->current());
+    const int flags = m_flags->changed(), lines = file ? differenceOf(file->written, file->given).count() : 0;
+    m_difference->setText(!file && flags > 0 ? FlagList::tr("%n changed", nullptr, flags)
+            : file && !file->isWhole         ? tr("read-only: has invisible characters")
+            : lines == 0                     ? tr("same as in the lab")
+            : lines == 1                     ? tr("1 line differs")
+                                             : tr("%1 lines differ").arg(lines));
+    const auto mark = [this](const QString& id, const QString& name, bool isChanged) {
+        m_files->setTitle(id, isChanged ? name + QStringLiteral(" •") : name);
+        if (auto* tab = m_files->button(id))
             tab->setAccessibleName(isChanged ? tr("%1, changed").arg(name) : name);
-            tab->setToolTip(shownLine(one.path));
-        }
-    }
+    };
+    for (const auto& one : draft.files())
+        mark(one.path, shownName(nameOfFile(one.path)), one.written != one.given);
+    mark(flagsTab, FlagList::tr("Flags"), flags > 0);
 }
 
 FileToJudge ConfigurationPage::toJudge(const Kept& kept, const Draft::File& file) const
@@ -373,7 +388,7 @@ QString ConfigurationPage::firstFault(Kept& kept) const
         for (const auto& finding : judge(kept, file)) {
             if (!finding.isError)
                 continue;
-            return file.path == kept.file ? tr("line %1").arg(finding.line + 1)
+            return file.path == m_files->current() ? tr("line %1").arg(finding.line + 1)
                                           : tr("line %1 of %2").arg(finding.line + 1).arg(nameOfFile(file.path));
         }
     return {};
@@ -438,8 +453,8 @@ void ConfigurationPage::showState()
     enable(m_reload, isUp());
     enable(m_undo, kept.draft.canUndo());
     enable(m_given, !kept.draft.isAsGiven());
-    if (kept.draft.files().isEmpty())
-        m_difference->setText(kept.draft.isAsGiven() ? tr("same as in the lab") : tr("differs from the lab"));
+    showDifference(kept.draft);
+    m_difference->setVisible(!said.isError); // an error needs the width
     arrange(); // the buttons may have other texts
 }
 

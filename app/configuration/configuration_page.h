@@ -62,7 +62,8 @@ public:
 
     FileEditor* editor() const { return m_editor; }
     FlagList* flags() const { return m_flags; }
-    TabStrip* files() const { return m_files; }
+    TabStrip* files() const { return m_files; } ///< by their paths, and last flagsTab
+    static constexpr QLatin1String flagsTab{"--"}; ///< no file of a lab has this path
     QString state() const; ///< what the foot says
 
 Q_SIGNALS:
@@ -102,7 +103,9 @@ private:
     void goToWanted();
     /// The first time in a step that a node is shown: to the line or the flag that the step is about.
     void goToStep();
+    /// The editor with the current file, or the flags in its place.
     void showFile();
+    void showDifference(const Draft& draft);
     void showState();
     void enable(QPushButton* button, bool on);
     FileToJudge toJudge(const Kept& kept, const Draft::File& file) const;
@@ -124,7 +127,7 @@ private:
 
     LabAccess& m_controller;
     QMap<QString, Kept> m_kept; ///< by node
-    QString m_lookedAt; ///< the name of the file that was shown last, whose ever it was
+    QString m_lookedAt; ///< the name of the file that was shown last, whose ever it was, or flagsTab
     QMap<QString, LineFolds> m_folds; ///< by node and file, of those that are not shown now
     lab::NodeView m_node;
     QMap<QString, lab::NodeKind> m_nodes; ///< of the lab

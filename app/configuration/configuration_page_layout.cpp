@@ -7,7 +7,6 @@
 #include "expression/series_names.h"
 #include "link/lab_access.h"
 #include "theme/theme.h"
-#include "widgets/elided_label.h"
 #include "widgets/small_pieces.h"
 #include "widgets/tab_strip.h"
 #include "widgets/wrap_label.h"
@@ -54,9 +53,9 @@ ConfigurationPage::ConfigurationPage(LabAccess& controller, QWidget* parent)
     m_about->setMargin(16);
     m_about->hide();
     column->addWidget(m_about);
-    column->addWidget(makeHairline(this));
     m_flags = new FlagList(this);
-    column->addWidget(m_flags);
+    m_flags->hide();
+    column->addWidget(m_flags, 1);
     column->addWidget(makeHairline(this));
     makeFoot(column);
 
@@ -92,7 +91,10 @@ ConfigurationPage::ConfigurationPage(LabAccess& controller, QWidget* parent)
         if (const auto* file = m_kept[QString::fromStdString(m_node.name)].draft.file(m_files->current()))
             m_editor->replaceText(putBack(m_editor->text(), file->given, line));
     });
-    connect(m_files, &TabStrip::currentChanged, this, &ConfigurationPage::showFile);
+    connect(m_files, &TabStrip::currentChanged, this, [this] {
+        showFile();
+        showState();
+    });
     connect(m_flags, &FlagList::edited, this, [this] {
         auto& draft = m_kept[QString::fromStdString(m_node.name)].draft;
         draft.writeFlags(m_flags->flags());
@@ -117,18 +119,12 @@ ConfigurationPage::ConfigurationPage(LabAccess& controller, QWidget* parent)
 void ConfigurationPage::makeHead(QVBoxLayout* column)
 {
     auto* head = new QHBoxLayout;
-    head->setContentsMargins(besidePage, 3, besidePage, 3);
-    head->setSpacing(8);
     m_files = new TabStrip(this, TabStrip::Look::Segments);
     m_files->setObjectName(QStringLiteral("configurationFiles"));
     m_files->setAccessibleName(tr("Files"));
+    head->setContentsMargins(besidePage, 3, 0, 3);
     head->addWidget(m_files);
-    m_difference = new ElidedLabel(this);
-    m_difference->setObjectName(QStringLiteral("configurationDifference"));
-    m_difference->setProperty("role", "muted");
-    m_difference->setToolTip(tr("Compared with the lab's file"));
-    m_difference->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    head->addWidget(m_difference, 1);
+    head->addStretch(1);
     column->addLayout(head);
     column->addWidget(makeHairline(this));
 }
@@ -142,7 +138,15 @@ void ConfigurationPage::makeFoot(QVBoxLayout* column)
     m_state = new WrapLabel(this);
     m_state->setObjectName(QStringLiteral("configurationState"));
     m_state->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    foot->addWidget(m_state);
+    m_difference = new QLabel(this);
+    m_difference->setObjectName(QStringLiteral("configurationDifference"));
+    m_difference->setProperty("role", "muted");
+    m_difference->setToolTip(tr("Compared with the lab's file"));
+    auto* said = new QHBoxLayout;
+    said->setSpacing(12);
+    said->addWidget(m_state, 1);
+    said->addWidget(m_difference, 0, Qt::AlignBottom);
+    foot->addLayout(said);
     m_undo =
         makeButton(tr("Undo"), "configurationUndo", tr("Takes back the last change that was sent to the node"), this);
     m_given =

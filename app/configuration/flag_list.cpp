@@ -7,21 +7,16 @@
 #include "widgets/settled_layout.h"
 
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QResizeEvent>
 #include <QScrollArea>
-#include <QToolButton>
 
 #include <algorithm>
 
 namespace halab::app {
 
 namespace {
-
-/// Beside a file, the list takes so many rows; more are scrolled to.
-constexpr int rowsBesideFile = 3;
 
 /// The list scrolls, and so does the page around it.
 void bringIntoSight(QWidget* widget)
@@ -38,24 +33,16 @@ FlagList::FlagList(QWidget* parent)
     : QWidget(parent)
 {
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 2, 16, 2);
-    column->setSpacing(4);
+    column->setContentsMargins(16, 6, 16, 2);
+    column->setSpacing(6);
     auto* head = new QHBoxLayout;
     head->setSpacing(8);
-    m_fold = new QToolButton(this);
-    m_fold->setObjectName(QStringLiteral("configurationFlags"));
-    m_fold->setProperty("kind", "plain");
-    m_fold->setFocusPolicy(Qt::StrongFocus);
-    m_fold->setCheckable(true);
-    m_fold->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_fold->setFont(Theme::font(1, QFont::DemiBold));
-    m_fold->setText(tr("Flags"));
-    m_fold->setToolTip(tr("The node reads its flags only when it starts"));
-    head->addWidget(m_fold);
-    m_changed = new ElidedLabel(this);
-    m_changed->setProperty("role", "muted");
-    m_changed->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    head->addWidget(m_changed, 1);
+    auto* when = new ElidedLabel(this);
+    when->setText(tr("changes need a restart"));
+    when->setToolTip(tr("The node reads its flags only when it starts"));
+    when->setProperty("role", "muted");
+    when->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    head->addWidget(when, 1);
     m_add = new QPushButton(tr("Flag"), this);
     m_add->setObjectName(QStringLiteral("addFlag"));
     m_add->setAccessibleName(tr("Add a flag"));
@@ -73,9 +60,7 @@ FlagList::FlagList(QWidget* parent)
     m_area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_area->setWidget(m_inside);
     column->addWidget(m_area, 1);
-    connect(m_fold, &QToolButton::toggled, this, &FlagList::arrange);
     connect(m_add, &QPushButton::clicked, this, [this] {
-        m_fold->setChecked(true);
         auto* row = addRow({});
         arrange();
         row->nameField()->setFocus(Qt::OtherFocusReason);
@@ -95,9 +80,7 @@ void FlagList::begin(lab::NodeKind kind, bool isAll)
     for (const auto& flag : lab::kindOf(kind).flags())
         m_known.insert(QString::fromStdString(flag.name),
             {QString::fromStdString(flag.value), QString::fromStdString(flag.about)});
-    const bool staysOpen = !m_isAll && m_fold->isChecked(); // the same flag is often changed on both of a pair
     m_isAll = isAll;
-    m_fold->setChecked(isAll || staysOpen);
     rebuild({});
 }
 
@@ -155,7 +138,6 @@ QList<FlagText> FlagList::flags() const
 
 void FlagList::goTo(const QString& name)
 {
-    m_fold->setChecked(true);
     const auto row = std::ranges::find_if(m_rows, [&](const FlagRow* one) { return one->flag().name == name; });
     if (row != m_rows.end())
         bringIntoSight(*row);
@@ -168,44 +150,28 @@ void FlagList::show(const Draft& draft)
     QMap<QString, QStringList> given;
     for (const auto& flag : draft.givenFlags())
         given[flag.name] << flag.value;
-    int changed = 0;
+    m_changed = 0;
     for (auto* row : m_rows) {
         const auto [name, value, refusal] = row->flag();
         const auto was = given[name].isEmpty() ? QString() : given[name].takeFirst();
         const bool differs = value != was;
-        changed += differs ? 1 : 0;
+        m_changed += differs ? 1 : 0;
         const bool hasNote = differs && refusal.isEmpty();
         row->setNote(!hasNote ? QString() : was.isEmpty() ? tr("new") : tr("was %1").arg(was));
     }
     for (const auto& left : given)
-        changed += int(left.size());
-    m_changed->setText(changed > 0 ? tr("%n changed", nullptr, changed) : tr("changes need a restart"));
+        m_changed += int(left.size());
 }
 
 void FlagList::arrange()
 {
-    const bool isOpen = m_fold->isChecked();
-    m_fold->setIcon(symbolIcon(isOpen ? Symbol::Down : Symbol::Up, Theme::instance().colors().text));
-    m_fold->setAccessibleName(isOpen ? tr("Flags, expanded") : tr("Flags, collapsed"));
-    m_area->setVisible(isOpen);
-    int height = 0, widest = 0;
+    int highest = 0;
     for (auto* row : m_rows) {
         row->arrange(width() - 36);
         row->layout()->activate();
-        widest = std::max(widest, row->sizeHint().height() + m_column->spacing());
-        height += row->sizeHint().height() + m_column->spacing();
+        highest = std::max(highest, row->sizeHint().height() + m_column->spacing());
     }
-    m_area->setMinimumHeight(std::min(height, widest)); // the buttons below come first
-    m_rowsHeight = std::min(height, m_rows.isEmpty() ? 0 : height * rowsBesideFile / int(m_rows.size()));
-    m_area->setMaximumHeight(m_isAll ? QWIDGETSIZE_MAX : std::max(m_rowsHeight, m_area->minimumHeight()));
-    updateGeometry();
-}
-
-/// A scroll area remembers the size of its first content, and that had no rows.
-QSize FlagList::sizeHint() const
-{
-    const int more = m_fold->isChecked() ? std::max(0, m_rowsHeight - m_area->minimumHeight()) : 0;
-    return minimumSizeHint() + QSize(0, more);
+    m_area->setMinimumHeight(highest); // the buttons below come first
 }
 
 void FlagList::resizeEvent(QResizeEvent* event)

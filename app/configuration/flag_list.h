@@ -7,10 +7,8 @@
 
 #include <QWidget>
 
-class QLabel;
 class QPushButton;
 class QScrollArea;
-class QToolButton;
 class QVBoxLayout;
 
 namespace halab::app {
@@ -21,15 +19,14 @@ class FlagList : public QWidget {
 public:
     explicit FlagList(QWidget* parent = nullptr);
 
-    /// Another node. One without files shows its flags at once, also those that it was not given.
+    /// Another node. One without files also shows the flags that it was not given.
     void begin(lab::NodeKind kind, bool isAll);
     void show(const Draft& draft);
     QList<FlagText> flags() const;
-    /// Opens the list, with this flag in sight if it is there.
+    /// Brings this flag into sight if it is there.
     void goTo(const QString& name);
-    QToolButton* fold() const { return m_fold; }
+    int changed() const { return m_changed; } ///< how many differ from the lab's
     const QList<FlagRow*>& rows() const { return m_rows; }
-    QSize sizeHint() const override;
 
 Q_SIGNALS:
     void edited();
@@ -45,10 +42,8 @@ private:
 
     QMap<QString, FlagRow::Known> m_known; ///< all flags of the program
     bool m_isAll = false;
-    int m_rowsHeight = 0; ///< of those that should be in sight
+    int m_changed = 0;
     QList<FlagRow*> m_rows;
-    QToolButton* m_fold = nullptr;
-    QLabel* m_changed = nullptr;
     QPushButton* m_add = nullptr;
     QScrollArea* m_area = nullptr;
     QWidget* m_inside = nullptr;

@@ -14,7 +14,7 @@ public:
     using QPlainTextDocumentLayout::QPlainTextDocumentLayout;
 
     /// Between all lines.
-    static constexpr int gap = 4;
+    static constexpr int gap = 2;
 
     /// Of a line's own text, which goes on below where the editor is narrow.
     int textHeight(const QTextBlock& block) const

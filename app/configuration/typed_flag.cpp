@@ -1,5 +1,7 @@
 #include "configuration/typed_flag.h"
 
+#include "base/flags.h"
+
 #include <QCoreApplication>
 #include <QRegularExpression>
 
@@ -52,6 +54,14 @@ Line lineOf(const QString& field)
     return line;
 }
 
+/// The program would print a page and exit.
+bool wantsPage(const QString& name)
+{
+    Flags none("", "");
+    (void)none.parse({(name.size() == 1 ? "-" : "--") + name.toStdString()});
+    return none.helpWanted() || none.versionWanted();
+}
+
 } // namespace typed_flag
 
 std::optional<FlagText> typedFlag(const QString& nameField, const QString& valueField)
@@ -77,6 +87,8 @@ std::optional<FlagText> typedFlag(const QString& nameField, const QString& value
         return refused(FlagRefusal::tr("A flag has a value, but no name. Write it as --name=value."));
     if (flag.name.isEmpty())
         return std::nullopt;
+    if (typed_flag::wantsPage(flag.name))
+        return refused(FlagRefusal::tr("With --%1 the program only prints a text and exits. Remove this row.").arg(flag.name));
     if (value)
         return FlagText{.name = flag.name, .value = *value};
     const QLatin1String no("no-");

@@ -213,8 +213,11 @@ void ComparePage::show(const Inspected& what)
         comparisons << compare(aspect.title, one, other, aspect.stateOf);
         differences += comparisons.last().differences;
     }
+    const auto same = node->kind == lab::NodeKind::Prometheus
+        ? tr("No differences in targets, rules and alerts. Stored samples are not compared.")
+        : tr("No differences.");
     m_summary->setText(!silent.isEmpty() ? tr("No answer from %1.").arg(shownLine(silent.join(tr(" and "))))
-            : differences == 0           ? tr("No differences.")
+            : differences == 0           ? same
             : differences == 1           ? tr("1 difference.")
                                          : tr("%1 differences.").arg(differences));
     showTables(comparisons);

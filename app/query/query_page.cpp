@@ -112,6 +112,12 @@ void QueryPage::setNode(const QString& node)
     if (node == m_node)
         return;
     keepFields();
+    if (const auto before = m_states.value(m_node); !m_states.contains(node) && !before.text.isEmpty()) {
+        auto& first = m_states[node]; // one compares servers by asking them the same
+        first.text = before.text;
+        first.view = before.view;
+        first.range = before.range;
+    }
     m_node = node;
     m_history.leave();
     showState();
@@ -135,6 +141,7 @@ void QueryPage::learnLanguage()
 void QueryPage::clear()
 {
     keepFields();
+    m_states.removeIf([](const auto& one) { return one.value().text.isEmpty(); });
     for (auto& kept : m_states) {
         kept.answers = {};
         kept.request = 0; // the controller drops answers of a lab that was left

@@ -1,7 +1,8 @@
 #pragma once
 
 // A Prometheus' expression browser: the editor, and the answer as a table (of one moment) or a chart (of a range). Each
-// node keeps its own expression, answers and running question; the page shows those of one node.
+// node keeps its own expression, answers and running question; the page shows those of one node. A node
+// that is looked at for the first time begins with the expression of the one before.
 
 #include "query/query_answer.h"
 #include "query/query_range.h"

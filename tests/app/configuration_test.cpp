@@ -292,7 +292,7 @@ private Q_SLOTS:
     void aFlagThatRepeats()
     {
         look("alertmanager-2");
-        m_student->click(m_student->find(QStringLiteral("configurationFlags")));
+        m_student->click(page().files()->button(ConfigurationPage::flagsTab));
         m_student->click(m_student->find(QStringLiteral("addFlag")));
         m_student->type(QStringLiteral("--cluster.peer"));
         m_student->key(Qt::Key_Escape); // what is offered
@@ -311,8 +311,9 @@ private Q_SLOTS:
         click("configurationGiven");
         QVERIFY(m_student->waitFor([&] { return peers() == 1; }));
         look("alertmanager-1");
-        QVERIFY2(page().flags()->fold()->isChecked(), "the flags have closed on the way to the other node");
-        click("configurationFlags");
+        QVERIFY2(page().flags()->isVisible(), "the flags have closed on the way to the other node");
+        m_student->click(page().files()->button(QStringLiteral("/etc/alertmanager/config.yml")));
+        QVERIFY(page().editor()->isVisible() && !page().flags()->isVisible());
     }
 
     /// A button that cannot be pressed any more must not hand the focus to one that leaves the lab.

@@ -184,8 +184,9 @@ private Q_SLOTS:
             QCOMPARE(test::clipped(m_lab->window()), QStringList());
             m_lab->pictures(QStringLiteral("room-") + picture);
         };
-        editor().replaceText(QString(right).replace(QStringLiteral("alerting:\n"),
-            QStringLiteral("alerting:\n  alert_relabel_configs:\n    action: labeldrop\n")));
+        const auto wrong = QString(right).replace(
+            QStringLiteral("alerting:\n"), QStringLiteral("alerting:\n  alert_relabel_configs:\n    action: labeldrop\n"));
+        editor().replaceText(wrong);
         QVERIFY(says("A reload would fail"));
         QVERIFY(m_student->waitFor([&] { return noted().contains(QStringLiteral("[]*relabel.Config\nA list is")); }));
         hasRoom(QStringLiteral("error"), 18);
@@ -199,6 +200,12 @@ private Q_SLOTS:
         m_lab->page().setDetails(true);
         hasRoom(QStringLiteral("details"), 18);
         QVERIFY(m_lab->page().history()->isVisible());
+        editor().replaceText(wrong);
+        QVERIFY(says("A reload would fail"));
+        hasRoom(QStringLiteral("details-error"), 18);
+        m_student->click(find("configurationReload"));
+        QVERIFY(says("Reload failed"));
+        hasRoom(QStringLiteral("details-refused"), 18);
         m_lab->page().setDetails(false);
         m_student->click(find("configurationGiven"));
         QVERIFY(says("In use"));
@@ -220,15 +227,50 @@ private Q_SLOTS:
     {
         look(QStringLiteral("alertmanager-1"));
         m_lab->pictures(QStringLiteral("room-flags"));
-        QVERIFY(isInSight(find("flag:storage.path")));
-        QVERIFY(editor().height() >= 12 * editor().cursorRect().height());
-        QVERIFY(isInSight(find("configurationRestart")));
+        QVERIFY2(!editor().isVisible(), "flags and a file share the height");
+        for (const auto* row : page().flags()->rows())
+            QVERIFY2(isInSight(row->valueField()), qPrintable(row->flag().name));
+        QVERIFY(isInSight(find("configurationRestart")) && isInSight(find("configurationReload")));
+        for (int i = 0; i < 6; ++i) { // more than there is room for
+            m_student->click(find("addFlag"));
+            QVERIFY(isInSight(page().flags()->rows().last()->nameField()));
+        }
         auto* first = page().flags()->rows().first();
         QVERIFY(!isInSight(first->valueField()));
         first->valueField()->setFocus(Qt::OtherFocusReason);
         m_student->type(QStringLiteral("1"));
         QVERIFY2(isInSight(first->valueField()), "what is typed is out of sight");
         m_student->click(find("configurationGiven"));
+    }
+
+    /// The node has them then, and runs with the old ones until it is restarted. Wrong ones stay on the page.
+    void aReloadSavesTheFlags()
+    {
+        look(QStringLiteral("alertmanager-1"));
+        const auto reloadWith = [&](const char* level) {
+            auto* field = qobject_cast<QLineEdit*>(find("flag:log.level"));
+            field->setFocus(Qt::OtherFocusReason);
+            field->selectAll();
+            m_student->type(QString::fromLatin1(level));
+            m_student->click(find("configurationReload"));
+        };
+        reloadWith("loud");
+        QVERIFY(says("would not start with these flags"));
+        QVERIFY(hasFlag("--log.level=info"));
+        reloadWith("debug");
+        QVERIFY(hasFlag("--log.level=debug"));
+        QVERIFY(page().unsent().empty());
+        const auto isNamed = [&] {
+            return std::ranges::any_of(m_student->snapshot()->guide.obstacles,
+                [](const auto& one) { return one.node == "alertmanager-1" && one.cure == "restart"; });
+        };
+        QVERIFY2(m_student->waitFor(isNamed), m_student->story());
+        QVERIFY(says("Restart alertmanager-1 to apply the changed flags"));
+        m_student->click(find("configurationRestart"));
+        QVERIFY(says("In use since"));
+        QVERIFY(m_student->waitFor([&] { return !isNamed(); }));
+        m_student->click(find("configurationGiven"));
+        QVERIFY(hasFlag("--log.level=info") && says("In use since"));
     }
 
     /// Into a new row and into the field of a value. What cannot be used keeps the node from a restart.

@@ -390,6 +390,21 @@ private Q_SLOTS:
         QCOMPARE(t.table().rowCount(), 1);
     }
 
+    /// Two servers are compared by asking them the same.
+    void theNextNodeBeginsWithTheSameExpression()
+    {
+        auto& t = m_lab.begin();
+        t.look(QStringLiteral("prometheus-1"));
+        t.page().clear(); // as for another lab
+        t.toView(QStringLiteral("chart"));
+        t.setField("expressionRange", "1h");
+        t.evaluate(QStringLiteral("up"));
+        t.look(QStringLiteral("prometheus-2"));
+        QCOMPARE(t.editor().text(), QStringLiteral("up"));
+        const auto* range = t.student.find<QLineEdit>(QStringLiteral("expressionRange"));
+        QVERIFY(range && range->text() == u"1h");
+    }
+
     /// Nothing is cut in the smallest window.
     void smallWindow()
     {

@@ -15,12 +15,14 @@
 //     replace OLD => NEW        by keys, in the file that is open; \n breaks the line
 //     flag --name value         of the node whose configuration is open
 //     file saveSilences /tmp/mine.json       a button that asks for a file, and the file
+//     chart up 1h               on the page Expression that is open: the expression, and how far back
 //     picture NAME
 
 #include "app/lab_window.h"
 #include "configuration/configuration_page.h"
 #include "configuration/file_editor.h"
 #include "configuration/flag_list.h"
+#include "query/query_page.h"
 #include "topology/sentence_banner.h"
 
 #include <QAbstractButton>
@@ -96,6 +98,8 @@ private:
             setFlag(words[0], words[1]);
         else if (verb == u"file" && words.size() == 2)
             chooseFile(words[0], words[1]);
+        else if (verb == u"chart" && words.size() >= 2)
+            drawChart(rest.section(u' ', 0, -2), words.last());
         else if (verb == u"picture")
             m_lab->picture(rest);
         else if (words.size() == 2)
@@ -302,8 +306,8 @@ private:
         if (!configuration().isVisible())
             return complain(QStringLiteral("the page Configuration is not open"));
         m_student->comeBack();
-        if (configuration().flags()->rows().isEmpty() || !configuration().flags()->rows().first()->isVisible())
-            click(QStringLiteral("configurationFlags"));
+        if (!configuration().flags()->isVisible())
+            press(configuration().files()->button(app::ConfigurationPage::flagsTab));
         for (auto* row : configuration().flags()->rows()) {
             if (QStringLiteral("--") + row->flag().name != name)
                 continue;
@@ -316,6 +320,17 @@ private:
         m_student->key(Qt::Key_Escape); // what is offered
         configuration().flags()->rows().last()->valueField()->setFocus(Qt::TabFocusReason);
         m_student->type(value);
+    }
+
+    void drawChart(const QString& expression, const QString& range)
+    {
+        auto* page = m_lab->page().inspector()->expression();
+        if (!page->isVisible())
+            return complain(QStringLiteral("the page Expression is not open"));
+        click(QStringLiteral("tab:chart"));
+        page->findChild<QLineEdit*>(QStringLiteral("expressionRange"))->setText(range);
+        page->ask(expression);
+        m_student->waitFor([&] { return !page->isRunning(); });
     }
 
     /// What stands in the guide and over the picture, from top to bottom.

@@ -180,7 +180,7 @@ private Q_SLOTS:
         student.clickNode(QStringLiteral("alertmanager-2"));
         lab.page().inspector()->tabs()->setCurrent(QStringLiteral("config"));
         QVERIFY(student.waitFor([&] { return !editor(lab)->text().isEmpty(); }));
-        student.click(student.find(QStringLiteral("configurationFlags")));
+        student.click(lab.page().inspector()->configuration()->files()->button(ConfigurationPage::flagsTab));
         student.click(student.find(QStringLiteral("addFlag")));
         const auto* row = lab.page().inspector()->configuration()->flags()->rows().last();
         row->nameField()->setText(QStringLiteral("cluster.label"));

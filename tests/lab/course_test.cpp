@@ -184,6 +184,15 @@ private Q_SLOTS:
         QVERIFY(lab.configuration.find("cluster.peer") != std::string::npos);
         QVERIFY(lab.configuration.find("receivers:") != std::string::npos);
     }
+
+    /// The small picture of the start page goes by it.
+    void anAppIsNoReceiver()
+    {
+        const auto machine = halab::makeMachineHost();
+        const auto lab = halab::lab::summarizeExercise(machine->host().disk(), lt::sourceFolder() + "/labs/ill-pager");
+        QCOMPARE(lab.nodes.at(halab::lab::NodeKind::Receiver), 1);
+        QCOMPARE(lab.nodes.at(halab::lab::NodeKind::Target), 3);
+    }
 };
 
 HALAB_TEST(CourseTest, "course")

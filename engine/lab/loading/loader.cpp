@@ -251,6 +251,21 @@ std::string configurationOf(const Exercise& exercise)
     return out;
 }
 
+/// A receiver that a Prometheus names and no Alertmanager does stands for an app.
+NodeKind kindToCount(const NodeSpec& node, const Exercise& exercise)
+{
+    const auto isNamedBy = [&](NodeKind kind) {
+        return std::ranges::any_of(exercise.nodes, [&](const NodeSpec& other) {
+            return other.kind == kind && std::ranges::any_of(other.files, [&](const auto& file) {
+                return file.second.find(node.name + ":") != std::string::npos;
+            });
+        });
+    };
+    const bool isApp =
+        node.kind == NodeKind::Receiver && isNamedBy(NodeKind::Prometheus) && !isNamedBy(NodeKind::Alertmanager);
+    return isApp ? NodeKind::Target : node.kind;
+}
+
 } // namespace loader_detail
 
 Result<Exercise> loadExercise(const Disk& disk, const std::string& folder, const std::string& timing)
@@ -344,7 +359,7 @@ ExerciseSummary summarizeExercise(const Disk& disk, const std::string& folder)
         summary.objectives.push_back(exercise->shown(objective));
     summary.timings = exercise->timings;
     for (const auto& node : exercise->nodes)
-        ++summary.nodes[node.kind];
+        ++summary.nodes[loader_detail::kindToCount(node, *exercise)];
     summary.says = loader_detail::textsOf(*exercise);
     summary.configuration = loader_detail::configurationOf(*exercise);
     return summary;
