@@ -171,3 +171,7 @@ texts:
     fr: Aucun Alertmanager ne peut plus envoyer de fantôme.
   - en: When the alert was played, at least one Alertmanager had settings that can cause a ghost. Compare all three, then play the alert again.
     fr: Quand l'alerte a été jouée, les réglages d'au moins un Alertmanager pouvaient causer un fantôme. Comparez les trois, puis jouez l'alerte de nouveau.
+  - en: The phone names the sender of each notification. In the story, look where that sender's wait begins.
+    fr: Le téléphone nomme l'expéditeur de chaque notification. Dans le récit, regardez où commence l'attente de cet expéditeur.
+  - en: With three Alertmanagers, the last one waits two peer timeouts. What did you compare that time with?
+    fr: Avec trois Alertmanagers, le dernier attend deux peer timeouts. À quoi avez-vous comparé ce temps ?

@@ -153,6 +153,8 @@ steps:
             peer: Its peers had reported “resolved”. It sent the opposite.
           was: {what was true when its wait began: before, what was true when it sent: now, what the first member told it: peer}
         pass: Right. It started to wait while the alert was firing. Then it found “resolved” in the notification log, and sent a correction.
+    hints:
+      - {after: 30s, say: "The phone names the sender of each notification. In the story, look where that sender's wait begins."}
 
   - id: repair
     title: Fix the settings
@@ -263,6 +265,8 @@ steps:
             "n × group_wait < group_interval": wait
             "peer-timeout < group_wait": short
         pass: Right. The last Alertmanager has to be done before the group is flushed again.
+    hints:
+      - {after: 30s, say: "With three Alertmanagers, the last one waits two peer timeouts. What did you compare that time with?"}
 
 finish:
   text: |-

@@ -205,3 +205,7 @@ texts:
       Ein längerer Peer-Timeout vermeidet Duplikate, wenn ein Empfänger langsam ist oder kürzer als diese Zeit ausfällt. Aber er verzögert die Benachrichtigung nach einem Absturz, und ein Empfänger kann immer länger ausfallen. Ein Empfänger sollte also mit Duplikaten rechnen: Sie haben denselben `groupKey`.
   - en: webhook was running and received the notification. Press “Try this step again” and stop webhook first.
     de: Der Webhook lief und hat die Benachrichtigung bekommen. Klick auf „Schritt wiederholen“ und stopp zuerst den Webhook.
+  - en: What had alertmanager-1 achieved when alertmanager-2 looked into the log?
+    de: Was hatte alertmanager-1 erreicht, als alertmanager-2 ins Protokoll sah?
+  - en: The peer timeout is how long position 1 waits for position 0. When does that wait matter?
+    de: Das Peer-Timeout ist die Zeit, die Position 1 auf Position 0 wartet. Wann fällt dieses Warten auf?

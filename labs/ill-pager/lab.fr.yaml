@@ -205,3 +205,7 @@ texts:
       Un « peer timeout » plus long évite les doublons quand un destinataire est lent, ou en panne moins longtemps que ce délai. Mais il retarde la notification après un plantage, et une panne peut toujours durer plus longtemps. Un destinataire doit donc s'attendre à des doublons : ils ont le même `groupKey`.
   - en: webhook was running and received the notification. Press “Try this step again” and stop webhook first.
     fr: Le webhook tournait et a reçu la notification. Cliquez sur « Recommencer cette étape » et arrêtez d'abord le webhook.
+  - en: What had alertmanager-1 achieved when alertmanager-2 looked into the log?
+    fr: Qu'avait obtenu alertmanager-1 quand alertmanager-2 a consulté le journal ?
+  - en: The peer timeout is how long position 1 waits for position 0. When does that wait matter?
+    fr: Le peer timeout est le temps pendant lequel la position 1 attend la position 0. Quand cette attente compte-t-elle ?

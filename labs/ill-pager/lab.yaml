@@ -182,6 +182,8 @@ steps:
             request: It sends each new entry to its peer at once. When does it write one?
           was: {nobody had said yes to a message yet: unconfirmed, gossip did not bring it over: gossip, alertmanager-1 tells only when it is asked: request}
         pass: Yes. Alertmanager writes an entry only when the receiver has accepted the notification.
+    hints:
+      - {after: 30s, say: "What had alertmanager-1 achieved when alertmanager-2 looked into the log?"}
 
   - id: slow
     title: A receiver that is slow
@@ -327,6 +329,8 @@ steps:
             silence: Gossip does not depend on the peer timeout. Which position waits for it, and when do you notice it?
           was: {a crash of the first in line delays a message by a minute: crash, every message comes a minute later: always, a silence takes a minute to reach the other one: silence}
         pass: Yes. That is why the default is only 15 seconds.
+    hints:
+      - {after: 30s, say: "The peer timeout is how long position 1 waits for position 0. When does that wait matter?"}
 
 finish:
   text: |-

@@ -1,8 +1,6 @@
 language: de
 made_by: model
 texts:
-  - en: One label too many
-    de: Ein Label zu viel
   - en: Keep a replica label on stored samples, but not on alerts
     de: Ein Replica-Label bei gespeicherten Samples behalten, aber nicht bei Alarmen
   - en: Know when two alerts are the same for Alertmanager
@@ -17,18 +15,8 @@ texts:
     de: alertmanager-1 hat einen Alarm von prometheus-1 bekommen.
   - en: alertmanager-1 has received an alert from prometheus-2.
     de: alertmanager-1 hat einen Alarm von prometheus-2 bekommen.
-  - en: Prometheus has read its configuration. Its next alert follows the new rules.
-    de: Prometheus hat seine Konfiguration gelesen. Sein nächster Alarm folgt den neuen Regeln.
   - en: Predict
     de: Vorhersagen
-  - en: |-
-      Two Prometheus servers watch the same app with the same rule. Each adds a label to everything that it sends: prometheus-1 adds `replica: a`, prometheus-2 adds `replica: b`. A long-term store needs this to tell their samples apart. That store is not part of this lab.
-
-      Both send their alerts to both Alertmanagers, which put alerts with the same name into one group. Soon the app fails. What will arrive?
-    de: |-
-      Zwei Prometheus-Server überwachen dieselbe App mit derselben Regel. Jeder fügt allem, was er schickt, ein Label hinzu: prometheus-1 `replica: a`, prometheus-2 `replica: b`. Ein Langzeitspeicher braucht das, um ihre Samples zu unterscheiden. Dieser Speicher gehört nicht zu diesem Lab.
-
-      Beide schicken ihre Alarme an beide Alertmanager, und die legen Alarme mit demselben Namen in eine Gruppe. Gleich fällt die App aus. Was kommt an?
   - en: Alerts
     de: Alarme
   - en: How many alerts will an Alertmanager have?
@@ -47,36 +35,8 @@ texts:
     de: Wie viele Benachrichtigungen bekommt der Webhook?
   - en: Stop the app
     de: Die App stoppen
-  - en: Click **app**, then **Stop**. Then click **webhook**, and read what arrives. How many alerts are in it?
-    de: Klick auf **app** und dann auf **Stoppen**. Klick dann auf **webhook** und lies, was ankommt. Wie viele Alarme stehen darin?
   - en: What the webhook receives
     de: Was der Webhook bekommt
-  - en: One notification arrived, {{elapsed}} after the stop. Alertmanager sends one notification for a whole group.
-    de: Eine Benachrichtigung kam an, {{elapsed}} nach dem Stopp. Alertmanager schickt eine Benachrichtigung für eine ganze Gruppe.
-  - en: The webhook received {{count}} notifications. There should be exactly one.
-    de: Der Webhook bekam {{count}} Benachrichtigungen. Es sollte genau eine sein.
-  - en: The alerts that it is notified about
-    de: Die Alarme, die ihm gemeldet werden
-  - en: One app has failed, and there are two alerts about it. Alertmanager keeps the alert of each server, because the two are not equal.
-    de: Eine App ist ausgefallen, und es gibt zwei Alarme dazu. Alertmanager behält den Alarm jedes Servers, weil die beiden nicht gleich sind.
-  - en: A server already removes the label from its alerts. That comes later. Press “Try this step again”.
-    de: Ein Server entfernt das Label schon aus seinen Alarmen. Das kommt erst später. Klick auf „Schritt wiederholen“.
-  - en: No notification with two alerts has arrived. Press “Try this step again”.
-    de: Keine Benachrichtigung mit zwei Alarmen ist angekommen. Klick auf „Schritt wiederholen“.
-  - en: Compare the labels
-    de: Die Labels vergleichen
-  - en: |-
-      Click **alertmanager-1** and open *Alerts*. Both alerts come from the same rule and are about the same app.
-
-      Compare their labels. Why does Alertmanager keep both?
-    de: |-
-      Klick auf **alertmanager-1** und öffne *Alarme*. Beide Alarme kommen von derselben Regel und betreffen dieselbe App.
-
-      Vergleiche ihre Labels. Warum behält Alertmanager beide?
-  - en: The label that differs
-    de: Das Label, das sich unterscheidet
-  - en: Which label differs?
-    de: Welches Label unterscheidet sich?
   - en: replica
     de: replica
   - en: instance
@@ -89,36 +49,6 @@ texts:
     de: Die Regel setzt es, und beide Server haben dieselbe Regel. Vergleiche die Labels eins nach dem anderen.
   - en: Yes. For Alertmanager two alerts are the same only if all their labels are equal.
     de: Ja. Für Alertmanager sind zwei Alarme nur dann derselbe, wenn alle ihre Labels gleich sind.
-  - en: Remove the label from alerts
-    de: Das Label aus Alarmen entfernen
-  - en: |-
-      The store needs the label, but Alertmanager does not. So remove it only from alerts.
-
-      Start **app**. Then open *Configuration* of **prometheus-1**. Add three lines below `alerting`, with these spaces and this dash:
-
-      ```yaml
-      alerting:
-        alert_relabel_configs:
-        - action: labeldrop
-          regex: replica
-      ```
-
-      Click *Reload*, and do the same on **prometheus-2**. Do not change `external_labels`.
-    de: |-
-      Der Speicher braucht das Label, Alertmanager aber nicht. Entferne es also nur aus den Alarmen.
-
-      Starte **app**. Öffne dann *Konfiguration* von **prometheus-1**. Füge unter `alerting` drei Zeilen ein, mit diesen Leerzeichen und diesem Strich:
-
-      ```yaml
-      alerting:
-        alert_relabel_configs:
-        - action: labeldrop
-          regex: replica
-      ```
-
-      Klick auf *Neu laden* und mach dasselbe auf **prometheus-2**. Ändere `external_labels` nicht.
-  - en: Both servers drop the label from alerts
-    de: Beide Server entfernen das Label aus Alarmen
   - en: Both servers use the new rule.
     de: Beide Server benutzen die neue Regel.
   - en: prometheus-1 could not read the file and still uses the old one. Its page “Log” names the line.
@@ -127,22 +57,12 @@ texts:
     de: prometheus-2 konnte die Datei nicht lesen und benutzt noch die alte. Auf seiner Seite „Log“ steht die Zeile.
   - en: A rule below “scrape_configs” is too early, because Prometheus adds this label only when it sends. Put it below “alerting”.
     de: Eine Regel unter „scrape_configs“ kommt zu früh, denn Prometheus fügt dieses Label erst beim Senden hinzu. Schreib sie unter „alerting“.
-  - en: prometheus-1 uses a new rule. Do the same on prometheus-2, or there will still be two alerts.
-    de: prometheus-1 benutzt eine neue Regel. Mach dasselbe auf prometheus-2, sonst sind es weiter zwei Alarme.
-  - en: prometheus-2 uses a new rule. Do the same on prometheus-1, or there will still be two alerts.
-    de: prometheus-2 benutzt eine neue Regel. Mach dasselbe auf prometheus-1, sonst sind es weiter zwei Alarme.
   - en: Both files have a rule, but the servers have not read it. Press “Reload” on both.
     de: Beide Dateien haben eine Regel, aber die Server haben sie nicht gelesen. Klick bei beiden auf „Neu laden“.
-  - en: Both servers use a rule, but it does not drop the label “replica”.
-    de: Beide Server benutzen eine Regel, aber sie entfernt das Label „replica“ nicht.
   - en: Both files need “alert_relabel_configs” below “alerting”.
     de: Beide Dateien brauchen „alert_relabel_configs“ unter „alerting“.
   - en: Samples keep the label
     de: Samples behalten das Label
-  - en: The store still knows where each sample comes from.
-    de: Der Speicher weiß weiterhin, woher jedes Sample kommt.
-  - en: Without “external_labels” the common store cannot tell the two servers apart. Put the label back, and drop it from alerts only.
-    de: Ohne „external_labels“ kann der gemeinsame Speicher die beiden Server nicht unterscheiden. Schreib das Label wieder hinein und entferne es nur aus Alarmen.
   - en: The app is back, and its alerts are resolved
     de: Die App läuft wieder, und ihre Alarme sind resolved
   - en: No Alertmanager has an alert about the app any more.
@@ -151,10 +71,6 @@ texts:
     de: Die App ist noch gestoppt. Starte sie, denn der nächste Schritt stoppt sie wieder.
   - en: 'One line is enough: `alert_relabel_configs: [{action: labeldrop, regex: replica}]`. Write it below `alerting`, indented like `alertmanagers`.'
     de: 'Eine Zeile genügt: `alert_relabel_configs: [{action: labeldrop, regex: replica}]`. Schreib sie unter `alerting`, so weit eingerückt wie `alertmanagers`.'
-  - en: Stop the app again
-    de: Die App noch einmal stoppen
-  - en: Click **app**, then **Stop**. How many alerts do the Alertmanagers have this time?
-    de: Klick auf **app** und dann auf **Stoppen**. Wie viele Alarme haben die Alertmanager diesmal?
   - en: The alerts in the Alertmanagers
     de: Die Alarme in den Alertmanagern
   - en: Both servers reported the failure, and it stayed one alert.
@@ -167,21 +83,127 @@ texts:
     de: Der Alarm von prometheus-2 trägt noch das Label. Prüfe die Regel unter „alerting“, klick auf „Neu laden“ und stopp die App noch einmal.
   - en: An Alertmanager had two alerts about the app. Press “Try this step again”.
     de: Ein Alertmanager hatte zwei Alarme über die App. Klick auf „Schritt wiederholen“.
-  - en: One app has failed, and there is one alert about it.
-    de: Eine App ist ausgefallen, und es gibt einen Alarm darüber.
-  - en: No notification with a single alert has arrived. Press “Try this step again”.
-    de: Keine Benachrichtigung mit einem einzigen Alarm ist angekommen. Klick auf „Schritt wiederholen“.
+  - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
+    de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
+  - en: Two servers report one failure
+    de: Zwei Server melden einen Ausfall
+  - en: The server has read its configuration again.
+    de: Der Server hat seine Konfiguration neu gelesen.
   - en: |-
-      Here both alerts shared one notification, because of `group_by: [alertname]`. That hides the duplicate, but only as long as nobody groups by the label.
+      Two Prometheus servers watch the same app with the same rule. Both send their alerts to both Alertmanagers. Here each alert gets a notification of its own.
+
+      Yesterday a colleague prepared both servers for a long-term store, and changed their files. You may read them first, under *Configuration*.
+
+      Soon the app fails. What will happen?
+    de: |-
+      Zwei Prometheus-Server überwachen dieselbe App mit derselben Regel. Beide schicken ihre Alarme an beide Alertmanager. Hier bekommt jeder Alarm eine eigene Benachrichtigung.
+
+      Gestern hat ein Kollege beide Server für einen Langzeitspeicher vorbereitet und ihre Dateien geändert. Du darfst sie zuerst lesen, unter *Konfiguration*.
+
+      Gleich fällt die App aus. Was wird passieren?
+  - en: Click **app**, then **Stop**. Watch the phone of the person on call.
+    de: Klick auf **app** und dann auf **Stoppen**. Beobachte das Telefon der Bereitschaft.
+  - en: One app has failed, and each Alertmanager has two alerts about it.
+    de: Eine App ist ausgefallen, und jeder Alertmanager hat zwei Alarme dazu.
+  - en: You have already changed the alerts of a server. That comes later. Press “Try this step again”.
+    de: Du hast die Alarme eines Servers schon geändert. Das kommt später. Klick auf „Schritt wiederholen“.
+  - en: The Alertmanagers do not have an alert from each server. Press “Try this step again”, and stop only the app.
+    de: Die Alertmanager haben nicht von jedem Server einen Alarm. Klick auf „Schritt wiederholen“ und stopp nur die App.
+  - en: The phone rang twice for one failure. Alertmanager took the alerts of the two servers for two different alerts.
+    de: Das Telefon hat für einen Ausfall zweimal geklingelt. Alertmanager hielt die Alarme der beiden Server für zwei verschiedene Alarme.
+  - en: "Notifications about the app: {{count}}. Press “Try this step again”, and stop only the app."
+    de: "Benachrichtigungen über die App: {{count}}. Klick auf „Schritt wiederholen“ und stopp nur die App."
+  - en: Find the cause
+    de: Die Ursache finden
+  - en: |-
+      Both servers have the same rule and watch the same app. Still, Alertmanager does not take their alerts for the same. Find out why.
+
+      An Alertmanager lists its alerts under *Alerts*. A Prometheus shows its files under *Configuration*.
+    de: |-
+      Beide Server haben dieselbe Regel und überwachen dieselbe App. Trotzdem hält Alertmanager ihre Alarme nicht für denselben. Finde heraus, warum.
+
+      Ein Alertmanager listet seine Alarme unter *Alarme* auf. Ein Prometheus zeigt seine Dateien unter *Konfiguration*.
+  - en: The difference
+    de: Der Unterschied
+  - en: In which label do the two alerts differ?
+    de: In welchem Label unterscheiden sich die beiden Alarme?
+  - en: Where it comes from
+    de: Woher es kommt
+  - en: Where is that label set?
+    de: Wo wird dieses Label gesetzt?
+  - en: In prometheus.yml, below global
+    de: In prometheus.yml, unter global
+  - en: In prometheus.yml, below scrape_configs
+    de: In prometheus.yml, unter scrape_configs
+  - en: In rules.yml
+    de: In rules.yml
+  - en: That part is the same on both servers. Look for a line in which their files differ.
+    de: Dieser Teil ist auf beiden Servern gleich. Such eine Zeile, in der sich ihre Dateien unterscheiden.
+  - en: That file is the same on both servers. Look for a line in which their files differ.
+    de: Diese Datei ist auf beiden Servern gleich. Such eine Zeile, in der sich ihre Dateien unterscheiden.
+  - en: Yes. Prometheus adds its external labels to everything that it sends, so also to alerts.
+    de: Ja. Prometheus hängt seine externen Labels an alles, was er sendet, also auch an Alarme.
+  - en: Click **alertmanager-1** and compare the two cards under *Alerts*. Then read the first lines of `prometheus.yml` on both servers.
+    de: Klick auf **alertmanager-1** und vergleiche die beiden Karten unter *Alarme*. Lies dann die ersten Zeilen von `prometheus.yml` auf beiden Servern.
+  - en: Make the alerts equal
+    de: Die Alarme gleich machen
+  - en: |-
+      Start **app** first, so that its alerts end.
+
+      Your goal: both servers send equal alerts. The long-term store still needs that label on samples, to tell the servers apart.
+
+      Prometheus can change alerts on their way out. Add a rule below `alerting`, with the right name in place of `LABEL`:
+
+      ```yaml
+      alerting:
+        alert_relabel_configs:
+        - action: labeldrop
+          regex: LABEL
+      ```
+
+      Decide which servers need it. *Reload* makes a server read its file.
+    de: |-
+      Starte zuerst **app**, damit ihre Alarme enden.
+
+      Dein Ziel: Beide Server schicken gleiche Alarme. Der Langzeitspeicher braucht das Label weiter an den Messwerten, um die Server zu unterscheiden.
+
+      Prometheus kann Alarme beim Senden ändern. Füge unter `alerting` eine Regel ein, mit dem richtigen Namen anstelle von `LABEL`:
+
+      ```yaml
+      alerting:
+        alert_relabel_configs:
+        - action: labeldrop
+          regex: LABEL
+      ```
+
+      Entscheide, welche Server sie brauchen. Mit *Neu laden* liest ein Server seine Datei.
+  - en: The servers will send equal alerts
+    de: Die Server werden gleiche Alarme schicken
+  - en: Only prometheus-1 uses a new rule. The alerts of prometheus-2 still have the label, so the two still differ.
+    de: Nur prometheus-1 nutzt eine neue Regel. Die Alarme von prometheus-2 haben das Label noch, also sind beide noch verschieden.
+  - en: Only prometheus-2 uses a new rule. The alerts of prometheus-1 still have the label, so the two still differ.
+    de: Nur prometheus-2 nutzt eine neue Regel. Die Alarme von prometheus-1 haben das Label noch, also sind beide noch verschieden.
+  - en: Both servers use a rule, but at least one of the rules does not drop the label “replica”.
+    de: Beide Server nutzen eine Regel, aber mindestens eine davon entfernt das Label „replica“ nicht.
+  - en: The external labels are still there, so a store can tell the two servers apart.
+    de: Die externen Labels sind noch da, also kann ein Speicher die beiden Server unterscheiden.
+  - en: Without “external_labels” a long-term store cannot tell the two servers apart. Put the label back, and drop it from alerts only.
+    de: Ohne „external_labels“ kann ein Langzeitspeicher die beiden Server nicht unterscheiden. Setz das Label wieder ein und entferne es nur von Alarmen.
+  - en: Test your repair
+    de: Die Reparatur testen
+  - en: Let the app fail again. How often does the phone ring this time?
+    de: Lass die App noch einmal ausfallen. Wie oft klingelt das Telefon diesmal?
+  - en: One app has failed, and the phone rang once.
+    de: Eine App ist ausgefallen, und das Telefon hat einmal geklingelt.
+  - en: |-
+      Alertmanager merges the alerts of a pair only if all their labels are equal. So keep a replica label on samples, and drop it from alerts.
 
       On Kubernetes, the Prometheus operator drops its label `prometheus_replica` from alerts automatically. In your own files you have to do it yourself.
     de: |-
-      Hier teilten sich beide Alarme eine Benachrichtigung, wegen `group_by: [alertname]`. Das verbirgt das Duplikat, aber nur, solange niemand nach dem Label gruppiert.
+      Alertmanager führt die Alarme eines Paars nur zusammen, wenn alle ihre Labels gleich sind. Lass ein Replikat-Label also an den Messwerten und entferne es von Alarmen.
 
-      In Kubernetes entfernt der Prometheus-Operator sein Label `prometheus_replica` von selbst aus den Alarmen. In deinen eigenen Dateien musst du das selbst tun.
-  - en: The Alertmanagers group by all labels
-    de: Die Alertmanager gruppieren nach allen Labels
-  - en: How many notifications does the webhook receive this time?
-    de: Wie viele Benachrichtigungen bekommt der Webhook diesmal?
-  - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
-    de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
+      Auf Kubernetes entfernt der Prometheus-Operator sein Label `prometheus_replica` automatisch von Alarmen. In deinen eigenen Dateien musst du das selbst tun.
+  - en: The label stays, and the Alertmanagers group by alert name
+    de: Das Label bleibt, und die Alertmanager gruppieren nach Alarmnamen
+  - en: How often does the phone ring, and how many alerts does it list?
+    de: Wie oft klingelt das Telefon, und wie viele Alarme nennt es?

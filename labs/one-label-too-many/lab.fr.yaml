@@ -1,8 +1,6 @@
 language: fr
 made_by: model
 texts:
-  - en: One label too many
-    fr: Un label de trop
   - en: Keep a replica label on stored samples, but not on alerts
     fr: Garder un label de réplique sur les échantillons stockés, mais pas sur les alertes
   - en: Know when two alerts are the same for Alertmanager
@@ -17,18 +15,8 @@ texts:
     fr: alertmanager-1 a reçu une alerte de prometheus-1.
   - en: alertmanager-1 has received an alert from prometheus-2.
     fr: alertmanager-1 a reçu une alerte de prometheus-2.
-  - en: Prometheus has read its configuration. Its next alert follows the new rules.
-    fr: Prometheus a lu sa configuration. Sa prochaine alerte suit les nouvelles règles.
   - en: Predict
     fr: Prédire
-  - en: |-
-      Two Prometheus servers watch the same app with the same rule. Each adds a label to everything that it sends: prometheus-1 adds `replica: a`, prometheus-2 adds `replica: b`. A long-term store needs this to tell their samples apart. That store is not part of this lab.
-
-      Both send their alerts to both Alertmanagers, which put alerts with the same name into one group. Soon the app fails. What will arrive?
-    fr: |-
-      Deux serveurs Prometheus surveillent la même application avec la même règle. Chacun ajoute un label à tout ce qu'il envoie : prometheus-1 ajoute `replica: a`, prometheus-2 ajoute `replica: b`. Un stockage à long terme en a besoin pour distinguer leurs échantillons. Ce stockage ne fait pas partie de ce lab.
-
-      Les deux envoient leurs alertes aux deux Alertmanagers, qui mettent les alertes de même nom dans un même groupe. L'application va bientôt tomber en panne. Que va-t-il arriver ?
   - en: Alerts
     fr: Alertes
   - en: How many alerts will an Alertmanager have?
@@ -47,36 +35,8 @@ texts:
     fr: Combien de notifications le webhook recevra-t-il ?
   - en: Stop the app
     fr: Arrêter l'application
-  - en: Click **app**, then **Stop**. Then click **webhook**, and read what arrives. How many alerts are in it?
-    fr: Cliquez sur **app**, puis sur **Arrêter**. Cliquez ensuite sur **webhook** et lisez ce qui arrive. Combien d'alertes y a-t-il dedans ?
   - en: What the webhook receives
     fr: Ce que reçoit le webhook
-  - en: One notification arrived, {{elapsed}} after the stop. Alertmanager sends one notification for a whole group.
-    fr: Une notification est arrivée, {{elapsed}} après l'arrêt. Alertmanager envoie une notification pour tout un groupe.
-  - en: The webhook received {{count}} notifications. There should be exactly one.
-    fr: Le webhook a reçu {{count}} notifications. Il en faudrait exactement une.
-  - en: The alerts that it is notified about
-    fr: Les alertes qui lui sont notifiées
-  - en: One app has failed, and there are two alerts about it. Alertmanager keeps the alert of each server, because the two are not equal.
-    fr: Une application est en panne, et il y a deux alertes à son sujet. Alertmanager garde l'alerte de chaque serveur, car les deux ne sont pas égales.
-  - en: A server already removes the label from its alerts. That comes later. Press “Try this step again”.
-    fr: Un serveur retire déjà le label de ses alertes. Cela vient plus tard. Cliquez sur « Recommencer cette étape ».
-  - en: No notification with two alerts has arrived. Press “Try this step again”.
-    fr: Aucune notification avec deux alertes n'est arrivée. Cliquez sur « Recommencer cette étape ».
-  - en: Compare the labels
-    fr: Comparer les labels
-  - en: |-
-      Click **alertmanager-1** and open *Alerts*. Both alerts come from the same rule and are about the same app.
-
-      Compare their labels. Why does Alertmanager keep both?
-    fr: |-
-      Cliquez sur **alertmanager-1** et ouvrez *Alertes*. Les deux alertes viennent de la même règle et concernent la même application.
-
-      Comparez leurs labels. Pourquoi Alertmanager garde-t-il les deux ?
-  - en: The label that differs
-    fr: Le label qui diffère
-  - en: Which label differs?
-    fr: Quel label diffère ?
   - en: replica
     fr: replica
   - en: instance
@@ -89,36 +49,6 @@ texts:
     fr: C'est la règle qui le met, et les deux serveurs ont la même règle. Comparez les labels un par un.
   - en: Yes. For Alertmanager two alerts are the same only if all their labels are equal.
     fr: Oui. Pour Alertmanager, deux alertes sont la même seulement si tous leurs labels sont égaux.
-  - en: Remove the label from alerts
-    fr: Retirer le label des alertes
-  - en: |-
-      The store needs the label, but Alertmanager does not. So remove it only from alerts.
-
-      Start **app**. Then open *Configuration* of **prometheus-1**. Add three lines below `alerting`, with these spaces and this dash:
-
-      ```yaml
-      alerting:
-        alert_relabel_configs:
-        - action: labeldrop
-          regex: replica
-      ```
-
-      Click *Reload*, and do the same on **prometheus-2**. Do not change `external_labels`.
-    fr: |-
-      Le stockage a besoin du label, mais pas Alertmanager. Retirez-le donc seulement des alertes.
-
-      Démarrez **app**. Ouvrez ensuite *Configuration* de **prometheus-1**. Ajoutez trois lignes sous `alerting`, avec ces espaces et ce tiret :
-
-      ```yaml
-      alerting:
-        alert_relabel_configs:
-        - action: labeldrop
-          regex: replica
-      ```
-
-      Cliquez sur *Recharger*, et faites de même sur **prometheus-2**. Ne modifiez pas `external_labels`.
-  - en: Both servers drop the label from alerts
-    fr: Les deux serveurs retirent le label des alertes
   - en: Both servers use the new rule.
     fr: Les deux serveurs utilisent la nouvelle règle.
   - en: prometheus-1 could not read the file and still uses the old one. Its page “Log” names the line.
@@ -127,22 +57,12 @@ texts:
     fr: prometheus-2 n'a pas pu lire le fichier et utilise encore l'ancien. Sa page « Journal » indique la ligne.
   - en: A rule below “scrape_configs” is too early, because Prometheus adds this label only when it sends. Put it below “alerting”.
     fr: Une règle sous « scrape_configs » agit trop tôt, car Prometheus n'ajoute ce label qu'au moment d'envoyer. Mettez-la sous « alerting ».
-  - en: prometheus-1 uses a new rule. Do the same on prometheus-2, or there will still be two alerts.
-    fr: prometheus-1 utilise une nouvelle règle. Faites de même sur prometheus-2, sinon il y aura encore deux alertes.
-  - en: prometheus-2 uses a new rule. Do the same on prometheus-1, or there will still be two alerts.
-    fr: prometheus-2 utilise une nouvelle règle. Faites de même sur prometheus-1, sinon il y aura encore deux alertes.
   - en: Both files have a rule, but the servers have not read it. Press “Reload” on both.
     fr: Les deux fichiers ont une règle, mais les serveurs ne l'ont pas lue. Cliquez sur « Recharger » pour les deux.
-  - en: Both servers use a rule, but it does not drop the label “replica”.
-    fr: Les deux serveurs utilisent une règle, mais elle ne supprime pas le label « replica ».
   - en: Both files need “alert_relabel_configs” below “alerting”.
     fr: Les deux fichiers ont besoin de « alert_relabel_configs » sous « alerting ».
   - en: Samples keep the label
     fr: Les échantillons gardent le label
-  - en: The store still knows where each sample comes from.
-    fr: Le stockage sait toujours d'où vient chaque échantillon.
-  - en: Without “external_labels” the common store cannot tell the two servers apart. Put the label back, and drop it from alerts only.
-    fr: Sans « external_labels », le stockage commun ne peut pas distinguer les deux serveurs. Remettez le label, et ne le retirez que des alertes.
   - en: The app is back, and its alerts are resolved
     fr: L'application est revenue, et ses alertes sont resolved
   - en: No Alertmanager has an alert about the app any more.
@@ -151,10 +71,6 @@ texts:
     fr: L'application est encore arrêtée. Démarrez-la, car l'étape suivante l'arrête à nouveau.
   - en: 'One line is enough: `alert_relabel_configs: [{action: labeldrop, regex: replica}]`. Write it below `alerting`, indented like `alertmanagers`.'
     fr: 'Une ligne suffit : `alert_relabel_configs: [{action: labeldrop, regex: replica}]`. Écrivez-la sous `alerting`, avec le même retrait que `alertmanagers`.'
-  - en: Stop the app again
-    fr: Arrêter encore l'application
-  - en: Click **app**, then **Stop**. How many alerts do the Alertmanagers have this time?
-    fr: Cliquez sur **app**, puis sur **Arrêter**. Combien d'alertes les Alertmanagers ont-ils cette fois ?
   - en: The alerts in the Alertmanagers
     fr: Les alertes dans les Alertmanagers
   - en: Both servers reported the failure, and it stayed one alert.
@@ -167,21 +83,127 @@ texts:
     fr: L'alerte de prometheus-2 porte encore le label. Vérifiez la règle sous « alerting », cliquez sur « Recharger » et arrêtez encore une fois l'application.
   - en: An Alertmanager had two alerts about the app. Press “Try this step again”.
     fr: Un Alertmanager avait deux alertes sur l'application. Cliquez sur « Recommencer cette étape ».
-  - en: One app has failed, and there is one alert about it.
-    fr: Une application est en panne, et il y a une alerte à son sujet.
-  - en: No notification with a single alert has arrived. Press “Try this step again”.
-    fr: Aucune notification avec une seule alerte n'est arrivée. Cliquez sur « Recommencer cette étape ».
+  - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
+    fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
+  - en: Two servers report one failure
+    fr: Deux serveurs signalent une panne
+  - en: The server has read its configuration again.
+    fr: Le serveur a relu sa configuration.
   - en: |-
-      Here both alerts shared one notification, because of `group_by: [alertname]`. That hides the duplicate, but only as long as nobody groups by the label.
+      Two Prometheus servers watch the same app with the same rule. Both send their alerts to both Alertmanagers. Here each alert gets a notification of its own.
+
+      Yesterday a colleague prepared both servers for a long-term store, and changed their files. You may read them first, under *Configuration*.
+
+      Soon the app fails. What will happen?
+    fr: |-
+      Deux serveurs Prometheus surveillent la même application avec la même règle. Les deux envoient leurs alertes aux deux Alertmanagers. Ici, chaque alerte a sa propre notification.
+
+      Hier, un collègue a préparé les deux serveurs pour un stockage à long terme et a modifié leurs fichiers. Vous pouvez d'abord les lire, sous *Configuration*.
+
+      L'application va bientôt tomber en panne. Que va-t-il se passer ?
+  - en: Click **app**, then **Stop**. Watch the phone of the person on call.
+    fr: Cliquez sur **app**, puis sur **Arrêter**. Observez le téléphone de la personne d'astreinte.
+  - en: One app has failed, and each Alertmanager has two alerts about it.
+    fr: Une application est en panne, et chaque Alertmanager a deux alertes à son sujet.
+  - en: You have already changed the alerts of a server. That comes later. Press “Try this step again”.
+    fr: Vous avez déjà modifié les alertes d'un serveur. Cela vient plus tard. Cliquez sur « Recommencer cette étape ».
+  - en: The Alertmanagers do not have an alert from each server. Press “Try this step again”, and stop only the app.
+    fr: Les Alertmanagers n'ont pas une alerte de chaque serveur. Cliquez sur « Recommencer cette étape » et n'arrêtez que l'application.
+  - en: The phone rang twice for one failure. Alertmanager took the alerts of the two servers for two different alerts.
+    fr: Le téléphone a sonné deux fois pour une seule panne. Alertmanager a pris les alertes des deux serveurs pour deux alertes différentes.
+  - en: "Notifications about the app: {{count}}. Press “Try this step again”, and stop only the app."
+    fr: "Notifications sur l'application : {{count}}. Cliquez sur « Recommencer cette étape » et n'arrêtez que l'application."
+  - en: Find the cause
+    fr: Trouver la cause
+  - en: |-
+      Both servers have the same rule and watch the same app. Still, Alertmanager does not take their alerts for the same. Find out why.
+
+      An Alertmanager lists its alerts under *Alerts*. A Prometheus shows its files under *Configuration*.
+    fr: |-
+      Les deux serveurs ont la même règle et surveillent la même application. Pourtant, Alertmanager ne prend pas leurs alertes pour la même. Trouvez pourquoi.
+
+      Un Alertmanager liste ses alertes sous *Alertes*. Un Prometheus montre ses fichiers sous *Configuration*.
+  - en: The difference
+    fr: La différence
+  - en: In which label do the two alerts differ?
+    fr: Par quel label les deux alertes diffèrent-elles ?
+  - en: Where it comes from
+    fr: D'où il vient
+  - en: Where is that label set?
+    fr: Où ce label est-il défini ?
+  - en: In prometheus.yml, below global
+    fr: Dans prometheus.yml, sous global
+  - en: In prometheus.yml, below scrape_configs
+    fr: Dans prometheus.yml, sous scrape_configs
+  - en: In rules.yml
+    fr: Dans rules.yml
+  - en: That part is the same on both servers. Look for a line in which their files differ.
+    fr: Cette partie est la même sur les deux serveurs. Cherchez une ligne où leurs fichiers diffèrent.
+  - en: That file is the same on both servers. Look for a line in which their files differ.
+    fr: Ce fichier est le même sur les deux serveurs. Cherchez une ligne où leurs fichiers diffèrent.
+  - en: Yes. Prometheus adds its external labels to everything that it sends, so also to alerts.
+    fr: Oui. Prometheus ajoute ses labels externes à tout ce qu'il envoie, donc aussi aux alertes.
+  - en: Click **alertmanager-1** and compare the two cards under *Alerts*. Then read the first lines of `prometheus.yml` on both servers.
+    fr: Cliquez sur **alertmanager-1** et comparez les deux cartes sous *Alertes*. Lisez ensuite les premières lignes de `prometheus.yml` sur les deux serveurs.
+  - en: Make the alerts equal
+    fr: Rendre les alertes égales
+  - en: |-
+      Start **app** first, so that its alerts end.
+
+      Your goal: both servers send equal alerts. The long-term store still needs that label on samples, to tell the servers apart.
+
+      Prometheus can change alerts on their way out. Add a rule below `alerting`, with the right name in place of `LABEL`:
+
+      ```yaml
+      alerting:
+        alert_relabel_configs:
+        - action: labeldrop
+          regex: LABEL
+      ```
+
+      Decide which servers need it. *Reload* makes a server read its file.
+    fr: |-
+      Démarrez d'abord **app**, pour que ses alertes se terminent.
+
+      Votre but : les deux serveurs envoient des alertes égales. Le stockage à long terme a toujours besoin de ce label sur les échantillons, pour distinguer les serveurs.
+
+      Prometheus peut modifier les alertes à l'envoi. Ajoutez une règle sous `alerting`, avec le bon nom à la place de `LABEL` :
+
+      ```yaml
+      alerting:
+        alert_relabel_configs:
+        - action: labeldrop
+          regex: LABEL
+      ```
+
+      Décidez quels serveurs en ont besoin. *Recharger* fait lire son fichier à un serveur.
+  - en: The servers will send equal alerts
+    fr: Les serveurs enverront des alertes égales
+  - en: Only prometheus-1 uses a new rule. The alerts of prometheus-2 still have the label, so the two still differ.
+    fr: Seul prometheus-1 utilise une nouvelle règle. Les alertes de prometheus-2 ont encore le label, les deux diffèrent donc encore.
+  - en: Only prometheus-2 uses a new rule. The alerts of prometheus-1 still have the label, so the two still differ.
+    fr: Seul prometheus-2 utilise une nouvelle règle. Les alertes de prometheus-1 ont encore le label, les deux diffèrent donc encore.
+  - en: Both servers use a rule, but at least one of the rules does not drop the label “replica”.
+    fr: Les deux serveurs utilisent une règle, mais au moins l'une d'elles ne retire pas le label « replica ».
+  - en: The external labels are still there, so a store can tell the two servers apart.
+    fr: Les labels externes sont toujours là, un stockage peut donc distinguer les deux serveurs.
+  - en: Without “external_labels” a long-term store cannot tell the two servers apart. Put the label back, and drop it from alerts only.
+    fr: Sans « external_labels », un stockage à long terme ne peut pas distinguer les deux serveurs. Remettez le label et ne le retirez que des alertes.
+  - en: Test your repair
+    fr: Tester votre réparation
+  - en: Let the app fail again. How often does the phone ring this time?
+    fr: Faites retomber l'application en panne. Combien de fois le téléphone sonne-t-il cette fois ?
+  - en: One app has failed, and the phone rang once.
+    fr: Une application est en panne, et le téléphone a sonné une fois.
+  - en: |-
+      Alertmanager merges the alerts of a pair only if all their labels are equal. So keep a replica label on samples, and drop it from alerts.
 
       On Kubernetes, the Prometheus operator drops its label `prometheus_replica` from alerts automatically. In your own files you have to do it yourself.
     fr: |-
-      Ici, les deux alertes ont partagé une notification, grâce à `group_by: [alertname]`. Cela cache le doublon, mais seulement tant que personne ne groupe par ce label.
+      Alertmanager ne fusionne les alertes d'une paire que si tous leurs labels sont égaux. Gardez donc un label de réplique sur les échantillons, et retirez-le des alertes.
 
-      Sur Kubernetes, l'opérateur Prometheus retire automatiquement son label `prometheus_replica` des alertes. Dans vos propres fichiers, c'est à vous de le faire.
-  - en: The Alertmanagers group by all labels
-    fr: Les Alertmanagers groupent par tous les labels
-  - en: How many notifications does the webhook receive this time?
-    fr: Combien de notifications le webhook reçoit-il cette fois ?
-  - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
-    fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
+      Sur Kubernetes, l'opérateur Prometheus retire automatiquement son label `prometheus_replica` des alertes. Dans vos propres fichiers, vous devez le faire vous-même.
+  - en: The label stays, and the Alertmanagers group by alert name
+    fr: Le label reste, et les Alertmanagers groupent par nom d'alerte
+  - en: How often does the phone ring, and how many alerts does it list?
+    fr: Combien de fois le téléphone sonne-t-il, et combien d'alertes liste-t-il ?

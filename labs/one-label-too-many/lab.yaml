@@ -1,18 +1,19 @@
 halab: 2
 id: one-label-too-many
-title: One label too many
+title: Two servers report one failure
 locale: en
 level: intermediate
 minutes: 8
 objectives:
-  - Keep a replica label on stored samples, but not on alerts
   - Know when two alerts are the same for Alertmanager
+  - Keep a replica label on stored samples, but not on alerts
 runtimes: [loopback, simulated]
 seed: 42
 picture: [phone]
 like: {alertmanager: "0.33", prometheus: "3.5"}
 
-# The two servers notice a failure up to one evaluation apart. group_wait is longer, so both alerts share a notification.
+# The two servers notice a failure up to one evaluation apart. group_wait is longer, so that in “What if” both
+# alerts share a notification.
 timings:
   workshop:
     values: {group_wait: 30 s}
@@ -33,7 +34,7 @@ expect: replica-label-in-alerts
 topology:
   defaults:
     alertmanager:
-      files: {/etc/alertmanager/config.yml: ../../conf/course/alertmanager.yml}
+      files: {/etc/alertmanager/config.yml: alertmanager.yml}
       args: {config.file: /etc/alertmanager/config.yml, storage.path: /alertmanager}
     prometheus:
       args: {config.file: /etc/prometheus/prometheus.yml, storage.tsdb.path: /prometheus}
@@ -80,19 +81,21 @@ narration:
   - on: {kind: alert.received, at: alertmanager-1, match: {replica: b}}
     say: alertmanager-1 has received an alert from prometheus-2.
   - on: {kind: config.reloaded, match: {ok: "true"}}
-    say: Prometheus has read its configuration. Its next alert follows the new rules.
+    say: The server has read its configuration again.
 
 steps:
   - id: predict
     title: Predict
     text: |-
-      Two Prometheus servers watch the same app with the same rule. Each adds a label to everything that it sends: prometheus-1 adds `replica: a`, prometheus-2 adds `replica: b`. A long-term store needs this to tell their samples apart. That store is not part of this lab.
+      Two Prometheus servers watch the same app with the same rule. Both send their alerts to both Alertmanagers. Here each alert gets a notification of its own.
 
-      Both send their alerts to both Alertmanagers, which put alerts with the same name into one group. Soon the app fails. What will arrive?
+      Yesterday a colleague prepared both servers for a long-term store, and changed their files. You may read them first, under *Configuration*.
+
+      Soon the app fails. What will happen?
     kind: predict
     solve:
       - answer: {id: alerts, value: two}
-      - answer: {id: messages, value: "1"}
+      - answer: {id: messages, value: "2"}
     checks:
       - id: q1
         title: Alerts
@@ -109,7 +112,7 @@ steps:
 
   - id: break
     title: Stop the app
-    text: Click **app**, then **Stop**. Then click **webhook**, and read what arrives. How many alerts are in it?
+    text: Click **app**, then **Stop**. Watch the phone of the person on call.
     kind: do
     production: systemctl stop app
     anchor: {kind: node.stopped, at: app}
@@ -118,66 +121,88 @@ steps:
       - run_until: {check: c1}
       - run_until: {check: c2}
     checks:
+      - id: c2
+        title: The alerts in the Alertmanagers
+        points: 10
+        am.alert: {at: [alertmanager-1, alertmanager-2], match: {instance: "app:8080"}, count: {op: "==", value: 2}}
+        eventually: {within: {workshop: 60s, classroom: 4s}}
+        tolerance: 3s
+        pass: One app has failed, and each Alertmanager has two alerts about it.
+        fail:
+          - when: &tooEarly {config: {at: any, file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs}}
+            say: You have already changed the alerts of a server. That comes later. Press “Try this step again”.
+          - say: The Alertmanagers do not have an alert from each server. Press “Try this step again”, and stop only the app.
       - id: c1
         title: What the webhook receives
         points: 15
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
-        count: {min: 1, max: 1, window: {workshop: [60s, 90s], classroom: [5s, 7s]}}
+        count: {min: 2, max: 2, window: {workshop: [60s, 90s], classroom: [5s, 7s]}}
         tolerance: 3s
-        pass: One notification arrived, {{elapsed}} after the stop. Alertmanager sends one notification for a whole group.
+        pass: The phone rang twice for one failure. Alertmanager took the alerts of the two servers for two different alerts.
         fail:
-          - say: "The webhook received {{count}} notifications. There should be exactly one."
-      - id: c2
-        title: The alerts that it is notified about
-        points: 10
-        event: {kind: notification.received, at: webhook, match: {status: firing, instance: "app:8080", firing: "2"}}
-        eventually: {within: {workshop: 90s, classroom: 7s}}
-        tolerance: 3s
-        pass: One app has failed, and there are two alerts about it. Alertmanager keeps the alert of each server, because the two are not equal.
-        fail:
-          - when: {config: {at: any, file: /etc/prometheus/prometheus.yml, path: alerting, has: replica}}
-            say: A server already removes the label from its alerts. That comes later. Press “Try this step again”.
-          - say: No notification with two alerts has arrived. Press “Try this step again”.
+          - when: *tooEarly
+            say: You have already changed the alerts of a server. That comes later. Press “Try this step again”.
+          - say: "Notifications about the app: {{count}}. Press “Try this step again”, and stop only the app."
 
   - id: compare
-    title: Compare the labels
+    title: Find the cause
     text: |-
-      Click **alertmanager-1** and open *Alerts*. Both alerts come from the same rule and are about the same app.
+      Both servers have the same rule and watch the same app. Still, Alertmanager does not take their alerts for the same. Find out why.
 
-      Compare their labels. Why does Alertmanager keep both?
+      An Alertmanager lists its alerts under *Alerts*. A Prometheus shows its files under *Configuration*.
     kind: observe
     production: amtool --alertmanager.url=http://127.0.0.1:9093 alert query --output=extended
     solve:
       - answer: {id: label, value: replica}
+      - answer: {id: origin, value: external}
     checks:
       - id: c3
-        title: The label that differs
+        title: The difference
         points: 10
         answer:
           id: label
-          ask: Which label differs?
+          ask: In which label do the two alerts differ?
           choices: [replica, instance, severity]
           is: replica
           wrong:
             instance: Both alerts name the same app. Compare their labels one by one.
             severity: The rule sets it, and both servers have the same rule. Compare the labels one by one.
         pass: Yes. For Alertmanager two alerts are the same only if all their labels are equal.
+      - id: origin
+        title: Where it comes from
+        points: 0
+        answer:
+          id: origin
+          ask: Where is that label set?
+          choices:
+            external: In prometheus.yml, below global
+            scrape: In prometheus.yml, below scrape_configs
+            rule: In rules.yml
+          is: external
+          wrong:
+            scrape: That part is the same on both servers. Look for a line in which their files differ.
+            rule: That file is the same on both servers. Look for a line in which their files differ.
+        pass: Yes. Prometheus adds its external labels to everything that it sends, so also to alerts.
+    hints:
+      - {after: 45s, say: "Click **alertmanager-1** and compare the two cards under *Alerts*. Then read the first lines of `prometheus.yml` on both servers."}
 
   - id: repair
-    title: Remove the label from alerts
+    title: Make the alerts equal
     text: |-
-      The store needs the label, but Alertmanager does not. So remove it only from alerts.
+      Start **app** first, so that its alerts end.
 
-      Start **app**. Then open *Configuration* of **prometheus-1**. Add three lines below `alerting`, with these spaces and this dash:
+      Your goal: both servers send equal alerts. The long-term store still needs that label on samples, to tell the servers apart.
+
+      Prometheus can change alerts on their way out. Add a rule below `alerting`, with the right name in place of `LABEL`:
 
       ```yaml
       alerting:
         alert_relabel_configs:
         - action: labeldrop
-          regex: replica
+          regex: LABEL
       ```
 
-      Click *Reload*, and do the same on **prometheus-2**. Do not change `external_labels`.
+      Decide which servers need it. *Reload* makes a server read its file.
     kind: repair
     production: promtool check config /etc/prometheus/prometheus.yml && systemctl reload prometheus
     anchor: {kind: config.reloaded, match: {ok: "true"}}
@@ -192,7 +217,7 @@ steps:
       - run_until: {check: gone}
     checks:
       - id: c4
-        title: Both servers drop the label from alerts
+        title: The servers will send equal alerts
         points: 10
         all:
           - lint: {rules: [replica-label-in-alerts], in_use: true}
@@ -210,19 +235,19 @@ steps:
               all:
                 - config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, in_use: true}
                 - not: {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, in_use: true}}
-            say: prometheus-1 uses a new rule. Do the same on prometheus-2, or there will still be two alerts.
+            say: Only prometheus-1 uses a new rule. The alerts of prometheus-2 still have the label, so the two still differ.
           - when:
               all:
                 - config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, in_use: true}
                 - not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, in_use: true}}
-            say: prometheus-2 uses a new rule. Do the same on prometheus-1, or there will still be two alerts.
+            say: Only prometheus-2 uses a new rule. The alerts of prometheus-1 still have the label, so the two still differ.
           - when:
               all:
                 - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs}
                 - not: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, in_use: true}}
             say: Both files have a rule, but the servers have not read it. Press “Reload” on both.
           - when: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, in_use: true}}
-            say: Both servers use a rule, but it does not drop the label “replica”.
+            say: Both servers use a rule, but at least one of the rules does not drop the label “replica”.
           - say: Both files need “alert_relabel_configs” below “alerting”.
       - id: c5
         title: Samples keep the label
@@ -231,13 +256,13 @@ steps:
           - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, in_use: true}
           - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, has: replica, in_use: true}
         eventually: {within: 30m}
-        pass: The store still knows where each sample comes from.
+        pass: The external labels are still there, so a store can tell the two servers apart.
         fail:
           - when:
               all:
                 - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml} # a file that cannot be read has no labels either
                 - not: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, has: replica}}
-            say: Without “external_labels” the common store cannot tell the two servers apart. Put the label back, and drop it from alerts only.
+            say: Without “external_labels” a long-term store cannot tell the two servers apart. Put the label back, and drop it from alerts only.
       - id: gone
         title: The app is back, and its alerts are resolved
         points: 0
@@ -253,9 +278,9 @@ steps:
       - {after: 45s, say: "One line is enough: `alert_relabel_configs: [{action: labeldrop, regex: replica}]`. Write it below `alerting`, indented like `alertmanagers`."}
 
   - id: again
-    title: Stop the app again
+    title: Test your repair
     text: |-
-      Click **app**, then **Stop**. How many alerts do the Alertmanagers have this time?
+      Let the app fail again. How often does the phone ring this time?
     kind: do
     anchor: {kind: node.stopped, at: app}
     solve:
@@ -286,26 +311,26 @@ steps:
       - id: c7
         title: What the webhook receives
         points: 15
-        event: {kind: notification.received, at: webhook, match: {status: firing, instance: "app:8080", firing: "1"}}
-        eventually: {within: {workshop: 90s, classroom: 7s}}
+        notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
+        count: {min: 1, max: 1, window: {workshop: [60s, 90s], classroom: [5s, 7s]}}
         tolerance: 3s
-        pass: One app has failed, and there is one alert about it.
+        pass: One app has failed, and the phone rang once.
         fail:
-          - say: No notification with a single alert has arrived. Press “Try this step again”.
+          - say: "Notifications about the app: {{count}}. Press “Try this step again”, and stop only the app."
 
 finish:
   text: |-
-    Here both alerts shared one notification, because of `group_by: [alertname]`. That hides the duplicate, but only as long as nobody groups by the label.
+    Alertmanager merges the alerts of a pair only if all their labels are equal. So keep a replica label on samples, and drop it from alerts.
 
     On Kubernetes, the Prometheus operator drops its label `prometheus_replica` from alerts automatically. In your own files you have to do it yourself.
   forks:
-    - title: The Alertmanagers group by all labels
+    - title: The label stays, and the Alertmanagers group by alert name
       from: break
       do:
-        - config.set: {node: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, value: "['...']"}
+        - config.set: {node: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, value: "[alertname]"}
         - reload: {node: alertmanager-1}
-        - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, value: "['...']"}
+        - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, value: "[alertname]"}
         - reload: {node: alertmanager-2}
         - stop: {node: app}
-      say: How many notifications does the webhook receive this time?
+      say: How often does the phone ring, and how many alerts does it list?
 grading: {pass: 70}

@@ -13,26 +13,14 @@ texts:
     de: beide Alertmanager sehen einander und sind bereit
   - en: prometheus-1 can scrape the app
     de: prometheus-1 kann die App scrapen
-  - en: alertmanager-2 has a new silence. The link to its peer is cut.
-    de: alertmanager-2 hat eine neue Silence. Die Verbindung zu seinem Peer ist getrennt.
   - en: alertmanager-1 has received the silence from its peer.
     de: alertmanager-1 hat die Silence von seinem Peer bekommen.
-  - en: Split the cluster
-    de: Den Cluster trennen
-  - en: Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. Wait until each Alertmanager sees only itself.
-    de: Klicke mit rechts auf die Verbindung zwischen **alertmanager-1** und **alertmanager-2** und wähle *Trennen*. Warte, bis jeder Alertmanager nur noch sich selbst sieht.
-  - en: Each sees only itself
-    de: Jeder sieht nur sich selbst
   - en: Both Alertmanagers have noticed the split after {{elapsed}}.
     de: Beide Alertmanager haben die Trennung nach {{elapsed}} bemerkt.
   - en: The Alertmanagers still see each other. Cut the link between them in both directions.
     de: Die Alertmanager sehen einander noch. Trenne die Verbindung zwischen ihnen in beiden Richtungen.
-  - en: You can also right-click **alertmanager-1**. Its menu lists its links. Its page *Cluster* lists the members that it sees.
-    de: Du kannst auch mit rechts auf **alertmanager-1** klicken. Sein Menü nennt seine Verbindungen. Seine Seite *Cluster* zeigt die Mitglieder, die er sieht.
   - en: Predict
     de: Vorhersage
-  - en: Next, you silence `AppDown` on **alertmanager-2** only. Then the app goes down. Both Alertmanagers receive the alert from **prometheus-1**.
-    de: Als Nächstes schaltest du `AppDown` nur auf **alertmanager-2** stumm. Dann fällt die App aus. Beide Alertmanager bekommen den Alarm von **prometheus-1**.
   - en: Which one notifies?
     de: Welcher benachrichtigt?
   - en: Which Alertmanager will notify the webhook?
@@ -47,10 +35,6 @@ texts:
     de: Beide
   - en: Saved. Now try it.
     de: Gespeichert. Jetzt probiere es aus.
-  - en: Silence one side
-    de: Eine Seite stummschalten
-  - en: Open the page *Silences* of **alertmanager-2** and create a silence for `alertname="AppDown"`. Then stop **app**.
-    de: Öffne die Seite *Silences* von **alertmanager-2** und erstelle eine Silence für `alertname="AppDown"`. Stoppe dann **app**.
   - en: What alertmanager-1 does
     de: Was alertmanager-1 tut
   - en: alertmanager-1 notified the webhook {{elapsed}} after the app stopped. It does not know about the silence.
@@ -59,12 +43,8 @@ texts:
     de: alertmanager-1 hat eine Silence für AppDown. Klicke auf „Schritt wiederholen“ und lege die Silence nur auf alertmanager-2 an.
   - en: alertmanager-1 sent no notification about the app.
     de: alertmanager-1 hat keine Benachrichtigung über die App gesendet.
-  - en: alertmanager-2 has no active silence for AppDown. Press “Try this step again”, and create the silence before you stop app.
-    de: alertmanager-2 hat keine aktive Silence für AppDown. Klicke auf „Schritt wiederholen“ und lege die Silence an, bevor du app stoppst.
   - en: Only alertmanager-2 should have the silence.
     de: Nur alertmanager-2 soll die Silence haben.
-  - en: alertmanager-2 notified, or did not have the silence all the time. Press “Try this step again”, and create the silence first.
-    de: alertmanager-2 hat benachrichtigt oder hatte die Silence nicht die ganze Zeit. Klick auf „Schritt wiederholen“ und leg zuerst die Silence an.
   - en: Select **alertmanager-2**, open *Silences*, and click *New silence…*. The matcher is `alertname="AppDown"`.
     de: Wähle **alertmanager-2** aus, öffne *Silences* und klicke auf *Neue Silence…*. Der Matcher ist `alertname="AppDown"`.
   - en: Restore the link
@@ -133,8 +113,6 @@ texts:
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
   - en: alertmanager-2 is not running, so its silence makes no difference. Press “Try this step again”.
     de: alertmanager-2 läuft nicht, also ändert seine Silence nichts. Klick auf „Schritt wiederholen“.
-  - en: alertmanager-2 has a silence, but it does not match the alert about app. Create one for alertname="AppDown" before you stop app.
-    de: alertmanager-2 hat eine Silence, aber sie passt nicht zum Alarm über app. Leg eine für alertname="AppDown" an, bevor du app stoppst.
   - en: alertmanager-2 has the alert, too
     de: alertmanager-2 hat den Alarm auch
   - en: prometheus-1 sends its alerts to both Alertmanagers.
@@ -157,3 +135,45 @@ texts:
     de: Die App läuft wieder, aber der nächste Schritt braucht sie gestoppt. Klicke auf „Schritt wiederholen“ und stelle nur die Verbindung wieder her.
   - en: The app is not running, so its alert is not resolved. Start it, and leave it running.
     de: Die App läuft nicht, also wird ihr Alarm nicht „resolved“. Starte sie und lass sie laufen.
+  - en: You can also right-click **alertmanager-1**. Its menu lists its links.
+    de: Du kannst auch mit rechts auf **alertmanager-1** klicken. Das Menü enthält seine Verbindungen.
+  - en: Stop the app
+    de: Die App stoppen
+  - en: Create a silence during a split
+    de: Eine Silence während einer Trennung
+  - en: |-
+      The network between the Alertmanagers fails, just as you begin to work on the app.
+
+      1. Right-click the link between **alertmanager-1** and **alertmanager-2**, and choose *Cut*. The lab pauses.
+      2. Click **alertmanager-2**, open *Silences*, and create a silence for `alertname="AppDown"`.
+      3. Press *Continue*, and watch the link.
+    de: |-
+      Das Netz zwischen den Alertmanagern fällt aus, gerade als du an der App zu arbeiten beginnst.
+
+      1. Klick mit rechts auf die Verbindung zwischen **alertmanager-1** und **alertmanager-2** und wähle *Trennen*. Das Lab hält an.
+      2. Klick auf **alertmanager-2**, öffne *Silences* und leg eine Silence für `alertname="AppDown"` an.
+      3. Klick auf *Weiter* und beobachte die Verbindung.
+  - en: The link is cut, and neither Alertmanager has noticed yet. Create the silence on alertmanager-2 now, then press “Continue”.
+    de: Die Verbindung ist getrennt, und noch hat es kein Alertmanager bemerkt. Leg jetzt die Silence auf alertmanager-2 an und klick dann auf „Weiter“.
+  - en: Where the silence arrives
+    de: Wo die Silence ankommt
+  - en: Only alertmanager-2 has the silence. Gossip cannot cross the cut.
+    de: Nur alertmanager-2 hat die Silence. Gossip kommt nicht über die Trennung.
+  - en: Both Alertmanagers have a silence for AppDown. Press “Try this step again”, and cut the link before you create it.
+    de: Beide Alertmanager haben eine Silence für AppDown. Klick auf „Schritt wiederholen“ und trenne die Verbindung, bevor du sie anlegst.
+  - en: alertmanager-2 has a silence, but it does not match the alert about app. Create one for alertname="AppDown".
+    de: alertmanager-2 hat eine Silence, aber sie passt nicht zum Alarm über app. Leg eine für alertname="AppDown" an.
+  - en: The Alertmanagers notice the split
+    de: Die Alertmanager bemerken die Trennung
+  - en: The link is still cut, and only **alertmanager-2** has the silence. Next, the app goes down. Both Alertmanagers receive the alert from **prometheus-1**.
+    de: Die Verbindung ist noch getrennt, und nur **alertmanager-2** hat die Silence. Als Nächstes fällt die App aus. Beide Alertmanager bekommen den Alarm von **prometheus-1**.
+  - en: Click **app**, then **Stop**. Watch both Alertmanagers and the phone.
+    de: Klick auf **app** und dann auf **Stoppen**. Beobachte beide Alertmanager und das Telefon.
+  - en: alertmanager-1 has a silence for AppDown, too. Press “Try this step again”, and only stop the app.
+    de: Auch alertmanager-1 hat eine Silence für AppDown. Klick auf „Schritt wiederholen“ und stopp nur die App.
+  - en: alertmanager-2 has no active silence for AppDown. Press “Try this step again”, and leave the silence as it is.
+    de: alertmanager-2 hat keine aktive Silence für AppDown. Klick auf „Schritt wiederholen“ und lass die Silence, wie sie ist.
+  - en: alertmanager-2 notified, or did not have the silence all the time. Press “Try this step again”, and only stop the app.
+    de: alertmanager-2 hat benachrichtigt oder hatte die Silence nicht die ganze Zeit. Klick auf „Schritt wiederholen“ und stopp nur die App.
+  - en: "Compare two times: when Prometheus stops sending “resolved”, and when the silence ends."
+    de: "Vergleiche zwei Zeiten: wann Prometheus aufhört, „resolved“ zu schicken, und wann die Silence endet."

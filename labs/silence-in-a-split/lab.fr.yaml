@@ -13,26 +13,14 @@ texts:
     fr: les deux Alertmanagers se voient et sont prêts
   - en: prometheus-1 can scrape the app
     fr: prometheus-1 peut collecter l'app
-  - en: alertmanager-2 has a new silence. The link to its peer is cut.
-    fr: alertmanager-2 a un nouveau silence. Le lien vers son pair est coupé.
   - en: alertmanager-1 has received the silence from its peer.
     fr: alertmanager-1 a reçu le silence de son pair.
-  - en: Split the cluster
-    fr: Couper le cluster en deux
-  - en: Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. Wait until each Alertmanager sees only itself.
-    fr: Faites un clic droit sur la liaison entre **alertmanager-1** et **alertmanager-2** et choisissez *Couper*. Attendez que chaque Alertmanager ne voie plus que lui-même.
-  - en: Each sees only itself
-    fr: Chacun ne voit que lui-même
   - en: Both Alertmanagers have noticed the split after {{elapsed}}.
     fr: Les deux Alertmanagers ont remarqué la coupure après {{elapsed}}.
   - en: The Alertmanagers still see each other. Cut the link between them in both directions.
     fr: Les Alertmanagers se voient encore. Coupez la liaison entre eux dans les deux sens.
-  - en: You can also right-click **alertmanager-1**. Its menu lists its links. Its page *Cluster* lists the members that it sees.
-    fr: Vous pouvez aussi faire un clic droit sur **alertmanager-1**. Son menu liste ses liaisons. Sa page *Cluster* liste les membres qu'il voit.
   - en: Predict
     fr: Prédire
-  - en: Next, you silence `AppDown` on **alertmanager-2** only. Then the app goes down. Both Alertmanagers receive the alert from **prometheus-1**.
-    fr: Ensuite, vous mettez `AppDown` sous silence sur **alertmanager-2** seulement. Puis l'app tombe. Les deux Alertmanagers reçoivent l'alerte de **prometheus-1**.
   - en: Which one notifies?
     fr: Lequel notifie ?
   - en: Which Alertmanager will notify the webhook?
@@ -47,10 +35,6 @@ texts:
     fr: Les deux
   - en: Saved. Now try it.
     fr: Enregistré. Essayez maintenant.
-  - en: Silence one side
-    fr: Mettre un côté sous silence
-  - en: Open the page *Silences* of **alertmanager-2** and create a silence for `alertname="AppDown"`. Then stop **app**.
-    fr: Ouvrez la page *Silences* de **alertmanager-2** et créez un silence pour `alertname="AppDown"`. Arrêtez ensuite **app**.
   - en: What alertmanager-1 does
     fr: Ce que fait alertmanager-1
   - en: alertmanager-1 notified the webhook {{elapsed}} after the app stopped. It does not know about the silence.
@@ -59,12 +43,8 @@ texts:
     fr: alertmanager-1 a un silence pour AppDown. Cliquez sur « Recommencer cette étape » et créez le silence sur alertmanager-2 seulement.
   - en: alertmanager-1 sent no notification about the app.
     fr: alertmanager-1 n'a envoyé aucune notification sur l'app.
-  - en: alertmanager-2 has no active silence for AppDown. Press “Try this step again”, and create the silence before you stop app.
-    fr: alertmanager-2 n'a pas de silence actif pour AppDown. Cliquez sur « Recommencer cette étape » et créez le silence avant d'arrêter app.
   - en: Only alertmanager-2 should have the silence.
     fr: Seul alertmanager-2 doit avoir le silence.
-  - en: alertmanager-2 notified, or did not have the silence all the time. Press “Try this step again”, and create the silence first.
-    fr: alertmanager-2 a notifié, ou n'avait pas le silence tout le temps. Cliquez sur « Recommencer cette étape » et créez d'abord le silence.
   - en: Select **alertmanager-2**, open *Silences*, and click *New silence…*. The matcher is `alertname="AppDown"`.
     fr: Sélectionnez **alertmanager-2**, ouvrez *Silences* et cliquez sur *Nouveau silence…*. Le critère est `alertname="AppDown"`.
   - en: Restore the link
@@ -133,8 +113,6 @@ texts:
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape ».
   - en: alertmanager-2 is not running, so its silence makes no difference. Press “Try this step again”.
     fr: alertmanager-2 ne tourne pas, donc son silence ne change rien. Cliquez sur « Recommencer cette étape ».
-  - en: alertmanager-2 has a silence, but it does not match the alert about app. Create one for alertname="AppDown" before you stop app.
-    fr: alertmanager-2 a un silence, mais il ne correspond pas à l'alerte sur app. Créez-en un pour alertname="AppDown" avant d'arrêter app.
   - en: alertmanager-2 has the alert, too
     fr: alertmanager-2 a aussi l'alerte
   - en: prometheus-1 sends its alerts to both Alertmanagers.
@@ -157,3 +135,45 @@ texts:
     fr: L'app fonctionne de nouveau, mais l'étape suivante exige qu'elle soit arrêtée. Cliquez sur « Recommencer cette étape » et rétablissez seulement la liaison.
   - en: The app is not running, so its alert is not resolved. Start it, and leave it running.
     fr: L'app ne tourne pas, son alerte n'est donc pas résolue. Démarrez-la et laissez-la tourner.
+  - en: You can also right-click **alertmanager-1**. Its menu lists its links.
+    fr: Vous pouvez aussi faire un clic droit sur **alertmanager-1**. Son menu contient ses liaisons.
+  - en: Stop the app
+    fr: Arrêter l'application
+  - en: Create a silence during a split
+    fr: Créer un silence pendant une coupure
+  - en: |-
+      The network between the Alertmanagers fails, just as you begin to work on the app.
+
+      1. Right-click the link between **alertmanager-1** and **alertmanager-2**, and choose *Cut*. The lab pauses.
+      2. Click **alertmanager-2**, open *Silences*, and create a silence for `alertname="AppDown"`.
+      3. Press *Continue*, and watch the link.
+    fr: |-
+      Le réseau entre les Alertmanagers tombe, juste quand vous commencez à travailler sur l'application.
+
+      1. Faites un clic droit sur le lien entre **alertmanager-1** et **alertmanager-2**, et choisissez *Couper*. Le lab se met en pause.
+      2. Cliquez sur **alertmanager-2**, ouvrez *Silences* et créez un silence pour `alertname="AppDown"`.
+      3. Cliquez sur *Continuer*, et observez le lien.
+  - en: The link is cut, and neither Alertmanager has noticed yet. Create the silence on alertmanager-2 now, then press “Continue”.
+    fr: Le lien est coupé, et aucun Alertmanager ne l'a encore remarqué. Créez maintenant le silence sur alertmanager-2, puis cliquez sur « Continuer ».
+  - en: Where the silence arrives
+    fr: Où le silence arrive
+  - en: Only alertmanager-2 has the silence. Gossip cannot cross the cut.
+    fr: Seul alertmanager-2 a le silence. Le gossip ne peut pas franchir la coupure.
+  - en: Both Alertmanagers have a silence for AppDown. Press “Try this step again”, and cut the link before you create it.
+    fr: Les deux Alertmanagers ont un silence pour AppDown. Cliquez sur « Recommencer cette étape » et coupez le lien avant de le créer.
+  - en: alertmanager-2 has a silence, but it does not match the alert about app. Create one for alertname="AppDown".
+    fr: alertmanager-2 a un silence, mais il ne correspond pas à l'alerte sur app. Créez-en un pour alertname="AppDown".
+  - en: The Alertmanagers notice the split
+    fr: Les Alertmanagers remarquent la coupure
+  - en: The link is still cut, and only **alertmanager-2** has the silence. Next, the app goes down. Both Alertmanagers receive the alert from **prometheus-1**.
+    fr: Le lien est toujours coupé, et seul **alertmanager-2** a le silence. Ensuite, l'application tombe en panne. Les deux Alertmanagers reçoivent l'alerte de **prometheus-1**.
+  - en: Click **app**, then **Stop**. Watch both Alertmanagers and the phone.
+    fr: Cliquez sur **app**, puis sur **Arrêter**. Observez les deux Alertmanagers et le téléphone.
+  - en: alertmanager-1 has a silence for AppDown, too. Press “Try this step again”, and only stop the app.
+    fr: alertmanager-1 a lui aussi un silence pour AppDown. Cliquez sur « Recommencer cette étape » et n'arrêtez que l'application.
+  - en: alertmanager-2 has no active silence for AppDown. Press “Try this step again”, and leave the silence as it is.
+    fr: alertmanager-2 n'a pas de silence actif pour AppDown. Cliquez sur « Recommencer cette étape » et laissez le silence tel quel.
+  - en: alertmanager-2 notified, or did not have the silence all the time. Press “Try this step again”, and only stop the app.
+    fr: alertmanager-2 a notifié, ou n'a pas eu le silence tout le temps. Cliquez sur « Recommencer cette étape » et n'arrêtez que l'application.
+  - en: "Compare two times: when Prometheus stops sending “resolved”, and when the silence ends."
+    fr: "Comparez deux moments : quand Prometheus cesse d'envoyer « resolved », et quand le silence se termine."

@@ -61,26 +61,51 @@ ready:
     eventually: {within: 40s}
 
 narration:
-  - on: {kind: silence.created, at: alertmanager-2}
-    when: {am.cluster: {at: alertmanager-2, members: 1}}
-    say: alertmanager-2 has a new silence. The link to its peer is cut.
   - on: {kind: silence.merged, at: alertmanager-1}
     say: alertmanager-1 has received the silence from its peer.
 
 steps:
   - id: cut
-    title: Split the cluster
-    text: >-
-      Right-click the link between **alertmanager-1** and **alertmanager-2** and choose *Cut*. Wait until each Alertmanager sees only itself.
+    title: Create a silence during a split
+    text: |-
+      The network between the Alertmanagers fails, just as you begin to work on the app.
+
+      1. Right-click the link between **alertmanager-1** and **alertmanager-2**, and choose *Cut*. The lab pauses.
+      2. Click **alertmanager-2**, open *Silences*, and create a silence for `alertname="AppDown"`.
+      3. Press *Continue*, and watch the link.
     kind: do
-    production: amtool --alertmanager.url=http://127.0.0.1:9093 cluster show -o extended
+    production: >-
+      amtool --alertmanager.url=http://127.0.0.1:9094 silence add alertname=AppDown --duration=2h --comment="planned work"
     anchor: {kind: link.changed, match: {state: cut, from: alertmanager-1, to: alertmanager-2}}
     solve:
       - partition: {a: alertmanager-1, b: alertmanager-2}
+      - silence.create: {at: alertmanager-2, match: {alertname: AppDown}, for: 2h, comment: planned work}
       - run_until: {check: c1}
+      - run_until: {check: made}
+    pauses: # for 30 s after it has given up on a peer, an Alertmanager still sends gossip to it
+      - on: {kind: link.changed, match: {state: cut, from: alertmanager-1, to: alertmanager-2}}
+        when: {not: {event: {kind: silence.created, at: alertmanager-2}}}
+        say: The link is cut, and neither Alertmanager has noticed yet. Create the silence on alertmanager-2 now, then press “Continue”.
     checks:
+      - id: made
+        title: Where the silence arrives
+        points: 0
+        all:
+          - am.silence: {at: alertmanager-2, covers: &appDown {alertname: AppDown, job: app, instance: "app:8080", severity: page}, state: active}
+          - not: {am.silence: {at: alertmanager-1, covers: *appDown, state: active}}
+        pass: Only alertmanager-2 has the silence. Gossip cannot cross the cut.
+        fail:
+          - when: {am.silence: {at: [alertmanager-1, alertmanager-2], covers: *appDown, state: active}}
+            say: Both Alertmanagers have a silence for AppDown. Press “Try this step again”, and cut the link before you create it.
+          - when: {am.silence: {at: alertmanager-1, covers: *appDown, state: active}}
+            say: alertmanager-1 has a silence for AppDown. Press “Try this step again”, and create the silence on alertmanager-2 only.
+          - when:
+              all:
+                - am.silence: {at: alertmanager-2, state: active}
+                - not: {am.silence: {at: alertmanager-2, covers: *appDown, state: active}}
+            say: alertmanager-2 has a silence, but it does not match the alert about app. Create one for alertname="AppDown".
       - id: c1
-        title: Each sees only itself
+        title: The Alertmanagers notice the split
         points: 5
         am.cluster: {at: [alertmanager-1, alertmanager-2], members: 1}
         eventually: {within: {workshop: 15s, classroom: 8s}}
@@ -90,12 +115,13 @@ steps:
             say: You cut a link of prometheus-1. Restore it, and cut the link between the Alertmanagers.
           - say: The Alertmanagers still see each other. Cut the link between them in both directions.
     hints:
-      - {after: 30s, say: "You can also right-click **alertmanager-1**. Its menu lists its links. Its page *Cluster* lists the members that it sees."}
+      - {after: 30s, say: "You can also right-click **alertmanager-1**. Its menu lists its links."}
+      - {after: 60s, say: "Select **alertmanager-2**, open *Silences*, and click *New silence…*. The matcher is `alertname=\"AppDown\"`."}
 
   - id: predict
     title: Predict
     text: >-
-      Next, you silence `AppDown` on **alertmanager-2** only. Then the app goes down. Both Alertmanagers receive the alert from **prometheus-1**.
+      The link is still cut, and only **alertmanager-2** has the silence. Next, the app goes down. Both Alertmanagers receive the alert from **prometheus-1**.
     kind: predict
     solve:
       - answer: {id: guess, value: first}
@@ -117,15 +143,12 @@ steps:
         pass: Saved. Now try it.
 
   - id: silence
-    title: Silence one side
-    text: >-
-      Open the page *Silences* of **alertmanager-2** and create a silence for `alertname="AppDown"`. Then stop **app**.
+    title: Stop the app
+    text: Click **app**, then **Stop**. Watch both Alertmanagers and the phone.
     kind: do
-    production: >-
-      amtool --alertmanager.url=http://127.0.0.1:9094 silence add alertname=AppDown --duration=2h --comment="planned work"
+    production: amtool --alertmanager.url=http://127.0.0.1:9093 cluster show -o extended
     anchor: {kind: node.stopped, at: app}
     solve:
-      - silence.create: {at: alertmanager-2, match: {alertname: AppDown}, for: 2h, comment: planned work}
       - stop: {node: app}
       - run_until: {check: c2b}
     checks:
@@ -137,8 +160,8 @@ steps:
         tolerance: 3s
         pass: alertmanager-1 notified the webhook {{elapsed}} after the app stopped. It does not know about the silence.
         fail:
-          - when: {am.silence: {at: alertmanager-1, covers: &appDown {alertname: AppDown, job: app, instance: "app:8080", severity: page}, state: active}}
-            say: alertmanager-1 has a silence for AppDown. Press “Try this step again”, and create the silence on alertmanager-2 only.
+          - when: {am.silence: {at: alertmanager-1, covers: *appDown, state: active}}
+            say: alertmanager-1 has a silence for AppDown, too. Press “Try this step again”, and only stop the app.
           - when: # long after the other one has received it
               all:
                 - decision: {at: alertmanager-2}
@@ -168,18 +191,11 @@ steps:
         fail:
           - when: {node: {name: alertmanager-2, state: away}}
             say: alertmanager-2 is not running, so its silence makes no difference. Press “Try this step again”.
-          - when:
-              all:
-                - am.silence: {at: alertmanager-2, state: active}
-                - not: {am.silence: {at: alertmanager-2, covers: *appDown, state: active}}
-            say: alertmanager-2 has a silence, but it does not match the alert about app. Create one for alertname="AppDown" before you stop app.
-          - when: {all: [{node: {name: app, state: stopped}}, {not: {am.silence: {at: alertmanager-2, covers: *appDown, state: active}}}]}
-            say: alertmanager-2 has no active silence for AppDown. Press “Try this step again”, and create the silence before you stop app.
+          - when: {not: {am.silence: {at: alertmanager-2, covers: *appDown, state: active}}}
+            say: alertmanager-2 has no active silence for AppDown. Press “Try this step again”, and leave the silence as it is.
           - when: {am.silence: {at: alertmanager-1, covers: *appDown, state: active}}
             say: Only alertmanager-2 should have the silence.
-          - say: alertmanager-2 notified, or did not have the silence all the time. Press “Try this step again”, and create the silence first.
-    hints:
-      - {after: 60s, say: "Select **alertmanager-2**, open *Silences*, and click *New silence…*. The matcher is `alertname=\"AppDown\"`."}
+          - say: alertmanager-2 notified, or did not have the silence all the time. Press “Try this step again”, and only stop the app.
 
   - id: heal
     title: Restore the link
@@ -298,6 +314,8 @@ steps:
             the all-clear when the silence ends: late
             the Alertmanagers once they have compared their logs: logs
         pass: Right. If you silence an alert after its notification was sent, close the incident yourself.
+    hints:
+      - {after: 30s, say: "Compare two times: when Prometheus stops sending “resolved”, and when the silence ends."}
 
 finish:
   text: |-

@@ -57,14 +57,6 @@ texts:
     de: 'Ein einziger Matcher genügt: `alertname="InstanceDown"`. Die Silence muss sofort beginnen.'
   - en: Find it on alertmanager-1
     de: Sie auf alertmanager-1 wiederfinden
-  - en: |-
-      Click **alertmanager-1** and open *Silences*. You created the silence on alertmanager-2, and it is in this list, too.
-
-      Compare its ID with the one on **alertmanager-2**. It is the same silence.
-    de: |-
-      Klick auf **alertmanager-1** und öffne *Silences*. Du hast die Silence auf alertmanager-2 angelegt, und sie steht auch in dieser Liste.
-
-      Vergleiche ihre ID mit der auf **alertmanager-2**. Es ist dieselbe Silence.
   - en: You opened the silences of alertmanager-1
     de: Du hast die Silences von alertmanager-1 geöffnet
   - en: How it got there
@@ -137,3 +129,17 @@ texts:
       Du hast auf einem Alertmanager eine Silence angelegt und sie auf dem anderen beendet. Beide Änderungen kamen per Gossip an. Darum kannst du jeden Alertmanager eines Clusters benutzen.
 
       Ist die Verbindung zwischen ihnen unterbrochen, führt jede Seite ihre eigene Liste. Sobald die Verbindung wieder steht, gleichen sich die Listen an.
+  - en: alertmanager-1 has the alert, but its silence covers it. So it does not notify.
+    de: alertmanager-1 hat den Alarm, aber seine Silence deckt ihn ab. Also benachrichtigt er nicht.
+  - en: |-
+      Click **alertmanager-1** and open *Silences*. You created the silence on alertmanager-2, and it is in this list, too.
+
+      Does it work here? Press *Send a test alert*: alertmanager-1 then receives the alert `InstanceDown`. Watch the webhook.
+    de: |-
+      Klick auf **alertmanager-1** und öffne *Silences*. Du hast die Silence auf alertmanager-2 angelegt, und sie steht auch in dieser Liste.
+
+      Wirkt sie hier? Klick auf *Testalarm senden*: alertmanager-1 bekommt dann den Alarm `InstanceDown`. Beobachte den Webhook.
+  - en: Send a test alert
+    de: Testalarm senden
+  - en: Remember the packet of the first step. Where did it start, and where did it go?
+    de: Denk an das Paket aus dem ersten Schritt. Wo ging es los, und wohin ging es?

@@ -57,14 +57,6 @@ texts:
     fr: 'Un seul critère suffit : `alertname="InstanceDown"`. Le silence doit commencer maintenant.'
   - en: Find it on alertmanager-1
     fr: Le retrouver sur alertmanager-1
-  - en: |-
-      Click **alertmanager-1** and open *Silences*. You created the silence on alertmanager-2, and it is in this list, too.
-
-      Compare its ID with the one on **alertmanager-2**. It is the same silence.
-    fr: |-
-      Cliquez sur **alertmanager-1** et ouvrez *Silences*. Vous avez créé le silence sur alertmanager-2, et il est aussi dans cette liste.
-
-      Comparez son identifiant avec celui d'**alertmanager-2**. C'est le même silence.
   - en: You opened the silences of alertmanager-1
     fr: Vous avez ouvert les silences d'alertmanager-1
   - en: How it got there
@@ -137,3 +129,17 @@ texts:
       Vous avez créé un silence sur un Alertmanager et l'avez terminé sur l'autre. Le gossip a transmis les deux modifications. Vous pouvez donc utiliser n'importe quel Alertmanager d'un cluster.
 
       Si la liaison entre eux est coupée, chaque côté garde sa propre liste. Les listes redeviennent identiques quand la liaison est rétablie.
+  - en: alertmanager-1 has the alert, but its silence covers it. So it does not notify.
+    fr: alertmanager-1 a l'alerte, mais son silence la couvre. Il ne notifie donc pas.
+  - en: |-
+      Click **alertmanager-1** and open *Silences*. You created the silence on alertmanager-2, and it is in this list, too.
+
+      Does it work here? Press *Send a test alert*: alertmanager-1 then receives the alert `InstanceDown`. Watch the webhook.
+    fr: |-
+      Cliquez sur **alertmanager-1** et ouvrez *Silences*. Vous avez créé le silence sur alertmanager-2, et il figure aussi dans cette liste.
+
+      Agit-il ici ? Cliquez sur *Envoyer une alerte test* : alertmanager-1 reçoit alors l'alerte `InstanceDown`. Observez le webhook.
+  - en: Send a test alert
+    fr: Envoyer une alerte test
+  - en: Remember the packet of the first step. Where did it start, and where did it go?
+    fr: Pensez au paquet de la première étape. D'où est-il parti, et où est-il allé ?

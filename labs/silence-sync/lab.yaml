@@ -15,6 +15,8 @@ picture: [silences]
 timings:
   workshop: {}
   classroom:
+    files:
+      /etc/alertmanager/config.yml: {route.group_wait: 2s}
     args:
       alertmanager: {cluster.gossip-interval: 50ms, cluster.peer-timeout: 3s}
 
@@ -53,6 +55,9 @@ invariants:
     say: The two Alertmanagers cannot reach each other, and this exercise needs both. Start them, and restore the link between them.
 
 narration:
+  - on: {kind: decision, at: alertmanager-1, reason: silenced}
+    once: false
+    say: alertmanager-1 has the alert, but its silence covers it. So it does not notify.
   - on: {kind: silence.merged, at: alertmanager-1, match: {state: active}}
     say: alertmanager-1 has the silence now.
   - on: {kind: silence.merged, at: alertmanager-2, match: {state: expired}}
@@ -113,8 +118,12 @@ steps:
     text: |-
       Click **alertmanager-1** and open *Silences*. You created the silence on alertmanager-2, and it is in this list, too.
 
-      Compare its ID with the one on **alertmanager-2**. It is the same silence.
+      Does it work here? Press *Send a test alert*: alertmanager-1 then receives the alert `InstanceDown`. Watch the webhook.
     kind: observe
+    picture: [silences, phone]
+    play:
+      title: Send a test alert
+      do: [{alert.post: {at: alertmanager-1, labels: {alertname: InstanceDown, job: test}, lasts: {workshop: 15s, classroom: 5s}}}]
     production: amtool --alertmanager.url=http://127.0.0.1:9093 silence query
     solve:
       - ui.open: alertmanager-1/silences
@@ -141,6 +150,8 @@ steps:
             disk: Each Alertmanager has its own disk. Look at the picture again. What did alertmanager-2 send?
           was: {gossip between the Alertmanagers: gossip, Prometheus sent it: prometheus, a disk that both share: disk}
         pass: Yes. An Alertmanager sends every new or changed silence to its peers by gossip.
+    hints:
+      - {after: 30s, say: "Remember the packet of the first step. Where did it start, and where did it go?"}
 
   - id: expire
     title: Expire it on alertmanager-1

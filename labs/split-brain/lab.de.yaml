@@ -129,3 +129,5 @@ texts:
     de: Du hast einen Knoten gestoppt. Auch das kann eine Benachrichtigung auslösen. Klicke auf „Schritt wiederholen“ und stelle nur die Verbindung wieder her.
   - en: One Alertmanager had learned from the other that the webhook was notified. Press “Try this step again”, and cut the link before you stop app-1.
     de: Ein Alertmanager wusste schon vom anderen, dass der Webhook benachrichtigt ist. Klicke auf „Schritt wiederholen“ und trenne die Verbindung, bevor du app-1 stoppst.
+  - en: Each Alertmanager notified when it was alone. Did it ask anybody first?
+    de: Jeder Alertmanager hat benachrichtigt, als er allein war. Hat er vorher jemanden gefragt?

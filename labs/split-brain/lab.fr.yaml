@@ -129,3 +129,5 @@ texts:
     fr: Vous avez arrêté un nœud, ce qui peut aussi provoquer une notification. Cliquez sur « Recommencer cette étape » et rétablissez seulement la liaison.
   - en: One Alertmanager had learned from the other that the webhook was notified. Press “Try this step again”, and cut the link before you stop app-1.
     fr: Un Alertmanager savait déjà par l'autre que le webhook avait reçu la notification. Cliquez sur « Recommencer cette étape » et coupez la liaison avant d'arrêter app-1.
+  - en: Each Alertmanager notified when it was alone. Did it ask anybody first?
+    fr: Chaque Alertmanager a notifié quand il était seul. A-t-il d'abord demandé à quelqu'un ?

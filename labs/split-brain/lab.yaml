@@ -232,6 +232,8 @@ steps:
             "no, and there would be up to three messages": more
             "yes, if it stood in a third place": place
         pass: Right. Alertmanagers do not vote. Each part of a split cluster notifies, because a duplicate does less harm than a missed alert.
+    hints:
+      - {after: 30s, say: "Each Alertmanager notified when it was alone. Did it ask anybody first?"}
 
 finish:
   text: |-

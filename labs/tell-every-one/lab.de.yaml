@@ -207,3 +207,7 @@ texts:
     de: alertmanager-1 läuft nicht, aber diese Übung vergleicht die beiden. Klick auf „Schritt wiederholen“ und stopp nur app-1.
   - en: You changed the file, but prometheus-1 has not read it yet. Press “Reload”.
     de: Du hast die Datei geändert, aber prometheus-1 hat sie noch nicht gelesen. Drücke „Neu laden“.
+  - en: Each Alertmanager's card shows its position. Which of the two had the alert?
+    de: Die Karte jedes Alertmanagers zeigt seine Position. Welcher der beiden hatte den Alarm?
+  - en: On these pages people create silences. Does it matter which Alertmanager gets one?
+    de: Auf diesen Seiten legt man Silences an. Spielt es eine Rolle, welcher Alertmanager eine bekommt?

@@ -207,3 +207,7 @@ texts:
     fr: alertmanager-1 ne tourne pas, et cet exercice compare les deux. Cliquez sur « Recommencer cette étape » et n’arrêtez que app-1.
   - en: You changed the file, but prometheus-1 has not read it yet. Press “Reload”.
     fr: Vous avez changé le fichier, mais prometheus-1 ne l'a pas encore lu. Appuyez sur « Recharger ».
+  - en: Each Alertmanager's card shows its position. Which of the two had the alert?
+    fr: La carte de chaque Alertmanager montre sa position. Lequel des deux avait l'alerte ?
+  - en: On these pages people create silences. Does it matter which Alertmanager gets one?
+    fr: Sur ces pages, on crée des silences. Importe-t-il quel Alertmanager en reçoit un ?

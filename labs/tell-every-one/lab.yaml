@@ -154,6 +154,8 @@ steps:
             vote: They do not discuss it. Each Alertmanager knows its position. At which one is alertmanager-2?
           was: {the one that has the alert is second in line: position, the balancer held the alert back: balancer, the two had to agree who tells: vote}
         pass: Yes. But alertmanager-1, at position 0, did not have the alert at that time. So it sent nothing.
+    hints:
+      - {after: 30s, say: "Each Alertmanager's card shows its position. Which of the two had the alert?"}
 
   - id: second
     title: Stop the second app
@@ -335,6 +337,8 @@ steps:
             never: Only alerts have to reach every Alertmanager. What do people do on these pages?
           was: {"yes, silences reach the other one by gossip": shared, "no, a silence would be made on one of them only": one-only, "no, nothing of an Alertmanager may be behind one": never}
         pass: Yes. People may use a load balancer. Alerts may not.
+    hints:
+      - {after: 30s, say: "On these pages people create silences. Does it matter which Alertmanager gets one?"}
 
 finish:
   text: |-

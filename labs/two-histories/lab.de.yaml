@@ -13,16 +13,12 @@ texts:
     de: einer Sekunde
   - en: both Prometheus servers can scrape the app
     de: beide Prometheus-Server können die App scrapen
-  - en: prometheus-1 has seen the app down, which this exercise does not ask for. You can go on, but its answers will differ from those that the exercise explains.
-    de: prometheus-1 hat die App ausfallen sehen, was diese Übung nicht vorsieht. Du kannst weitermachen, aber seine Antworten werden andere sein, als die Übung erklärt.
   - en: prometheus-2 records that the app is down.
     de: prometheus-2 zeichnet auf, dass die App weg ist.
   - en: prometheus-1 loads the samples that it had stored.
     de: prometheus-1 lädt die Messwerte, die er gespeichert hatte.
   - en: Count the scrapes
     de: Die Scrapes zählen
-  - en: "Both Prometheus servers have the same configuration: scrape the app every {{scrape}}. Watch the picture for a while. Do they share the work?"
-    de: "Beide Prometheus-Server haben dieselbe Konfiguration: die App im Abstand von {{scrape}} scrapen. Beobachte eine Weile das Bild. Teilen sie sich die Arbeit?"
   - en: Load on the app
     de: Last für die App
   - en: How often is the app scraped, compared with a single Prometheus?
@@ -33,132 +29,30 @@ texts:
     de: Doppelt so oft
   - en: Half as often
     de: Halb so oft
-  - en: Each server scrapes on its own schedule. Count the arrows that reach the app.
-    de: Jeder Server scrapt nach seinem eigenen Takt. Zähle die Pfeile, die bei der App ankommen.
   - en: The servers do not take turns. Neither knows about the other.
     de: Die Server wechseln sich nicht ab. Keiner weiß vom anderen.
   - en: Right. Each server scrapes every target itself. This is the price of a second history.
     de: Richtig. Jeder Server scrapt jedes Target selbst. Das ist der Preis für einen zweiten Verlauf.
-  - en: Stop one server
-    de: Einen Server stoppen
-  - en: Stop **prometheus-1**. The other server keeps scraping.
-    de: Stoppe **prometheus-1**. Der andere Server scrapt weiter.
-  - en: prometheus-1 is stopped
-    de: prometheus-1 ist gestoppt
-  - en: Leave it stopped for now.
-    de: Lass ihn vorerst gestoppt.
-  - en: You stopped prometheus-2. Start it again, and stop prometheus-1.
-    de: Du hast prometheus-2 gestoppt. Starte ihn wieder und stoppe prometheus-1.
-  - en: Let the app fail
-    de: Die App ausfallen lassen
-  - en: Stop **app**. Wait until **prometheus-2** has noticed it, then start **app** again. Leave **prometheus-1** stopped for now.
-    de: Stoppe **app**. Warte, bis **prometheus-2** es bemerkt hat, und starte **app** dann wieder. Lass **prometheus-1** vorerst gestoppt.
-  - en: prometheus-2 sees the app down
-    de: prometheus-2 sieht die App als down
   - en: Its next scrape failed {{elapsed}} after the app stopped.
     de: Sein nächster Scrape schlug {{elapsed}} nach dem Stopp der App fehl.
-  - en: prometheus-2 is stopped too, so no server records the failure. Start prometheus-2 and app, then stop app again.
-    de: prometheus-2 ist auch gestoppt, also zeichnet kein Server den Ausfall auf. Starte prometheus-2 und die App und stoppe die App dann noch einmal.
   - en: The app was back before the next scrape. Stop it again, and wait until prometheus-2 has noticed.
     de: Die App war vor dem nächsten Scrape wieder da. Stoppe sie noch einmal und warte, bis prometheus-2 es bemerkt hat.
   - en: No scrape of prometheus-2 has failed in time. Press “Try this step again”.
     de: Kein Scrape von prometheus-2 ist rechtzeitig fehlgeschlagen. Klick auf „Schritt wiederholen“.
-  - en: prometheus-2 sees it up again
-    de: prometheus-2 sieht sie wieder als up
-  - en: The failure is over.
-    de: Der Ausfall ist vorbei.
   - en: prometheus-1 was started too early and may have seen the failure. Try this step again, and leave prometheus-1 stopped.
     de: prometheus-1 wurde zu früh gestartet und hat den Ausfall vielleicht gesehen. Wiederhole den Schritt und lass prometheus-1 gestoppt.
   - en: Start the server again
     de: Den Server wieder starten
-  - en: Start **prometheus-1** and wait for its first scrape.
-    de: Starte **prometheus-1** und warte auf seinen ersten Scrape.
-  - en: prometheus-1 scrapes again
-    de: prometheus-1 scrapt wieder
-  - en: The first scrape came {{elapsed}} after the start.
-    de: Der erste Scrape kam {{elapsed}} nach dem Start.
   - en: The app is stopped. Start it.
     de: Die App ist gestoppt. Starte sie.
   - en: prometheus-1 has not scraped the app yet.
     de: prometheus-1 hat die App noch nicht gescrapt.
   - en: Predict
     de: Vorhersage
-  - en: |-
-      Next, you ask each server for the lowest value of `up` that it has recorded: `min_over_time(up{job="app"}[{{range}}])`.
-
-      1 means that the app was always up. 0 means that at least one scrape failed.
-    de: |-
-      Als Nächstes fragst du jeden Server nach dem niedrigsten Wert von `up`, den er aufgezeichnet hat: `min_over_time(up{job="app"}[{{range}}])`.
-
-      1 heißt, dass die App immer da war. 0 heißt, dass mindestens ein Scrape fehlschlug.
-  - en: Who knows about the failure?
-    de: Wer weiß vom Ausfall?
-  - en: Which server has recorded the failure that you have just caused?
-    de: Welcher Server hat den Ausfall aufgezeichnet, den du gerade verursacht hast?
-  - en: Both servers
-    de: Beide Server
-  - en: Only prometheus-2
-    de: Nur prometheus-2
-  - en: Neither of them
-    de: Keiner von beiden
-  - en: Saved. Now ask them.
-    de: Gespeichert. Jetzt frage sie.
-  - en: Ask both servers
-    de: Beide Server fragen
-  - en: Select **prometheus-1**, open its page *Expression*, and enter `min_over_time(up{job="app"}[{{range}}])`. Do the same on **prometheus-2**.
-    de: Wähle **prometheus-1** aus, öffne seine Seite *Ausdruck* und gib `min_over_time(up{job="app"}[{{range}}])` ein. Tu dasselbe bei **prometheus-2**.
-  - en: Answer of prometheus-1
-    de: Antwort von prometheus-1
-  - en: What does prometheus-1 answer?
-    de: Was antwortet prometheus-1?
-  - en: prometheus-1 gives another answer. Select it, and enter the expression again.
-    de: prometheus-1 gibt eine andere Antwort. Wähle ihn aus und gib den Ausdruck noch einmal ein.
-  - en: Right. The answer covers only the scrapes that prometheus-1 made itself. It made none while it was stopped.
-    de: Richtig. Die Antwort umfasst nur die Scrapes, die prometheus-1 selbst gemacht hat. Solange er gestoppt war, hat er keine gemacht.
-  - en: Answer of prometheus-2
-    de: Antwort von prometheus-2
-  - en: What does prometheus-2 answer?
-    de: Was antwortet prometheus-2?
-  - en: prometheus-2 gives another answer. Select it, and enter the expression again.
-    de: prometheus-2 gibt eine andere Antwort. Wähle ihn aus und gib den Ausdruck noch einmal ein.
-  - en: prometheus-2 was running during that failure, and prometheus-1 was not. The two servers never exchange samples.
-    de: prometheus-2 lief während dieses Ausfalls, prometheus-1 nicht. Die beiden Server tauschen nie Messwerte aus.
   - en: Click a Prometheus in the picture. *Expression* is one of its pages.
     de: Klicke im Bild auf einen Prometheus. *Ausdruck* ist eine seiner Seiten.
-  - en: Ask about the past
-    de: Nach der Vergangenheit fragen
-  - en: |-
-      Ask **prometheus-1** about a moment at which it was stopped.
-
-      1. Find the time of the stop on its page *Log*. It is the time of the line “See you next time!”.
-      2. On its page *Expression*, enter `up{job="app"}`. In the field *at*, write a time 5 seconds after the stop.
-    de: |-
-      Frage **prometheus-1** nach einem Zeitpunkt, zu dem er gestoppt war.
-
-      1. Such die Zeit des Stopps auf seiner Seite *Log*. Es ist die Zeit der Zeile „See you next time!“.
-      2. Gib auf seiner Seite *Ausdruck* `up{job="app"}` ein. Schreibe in das Feld *um* eine Zeit 5 Sekunden nach dem Stopp.
-  - en: Answer for that moment
-    de: Antwort für diesen Zeitpunkt
-  - en: What does prometheus-1 answer for a moment shortly after you stopped it?
-    de: Was antwortet prometheus-1 für einen Zeitpunkt kurz nach seinem Stopp?
-  - en: No value
-    de: Keinen Wert
-  - en: You get no value for moments before its first sample, or more than 5 minutes after its last one. Choose a moment shortly after the stop.
-    de: Keinen Wert gibt es vor dem ersten Messwert und mehr als 5 Minuten nach dem letzten. Wähle einen Zeitpunkt kurz nach dem Stopp.
-  - en: prometheus-1 gives another answer for that moment. Check the server and the time, and ask again.
-    de: prometheus-1 gibt für diesen Zeitpunkt eine andere Antwort. Prüfe den Server und die Zeit und frag noch einmal.
-  - en: Right. That is its answer, although it scraped nothing at that moment.
-    de: Richtig. Das ist seine Antwort, obwohl er zu diesem Zeitpunkt nichts gescrapt hat.
-  - en: The log and the field *at* use the same clock. If the log says `00:52.6`, write `00:57`.
-    de: Das Log und das Feld *um* benutzen dieselbe Uhr. Steht im Log `00:52.6`, schreibe `00:57`.
-  - en: Explain the answer
-    de: Die Antwort erklären
-  - en: prometheus-1 has no sample for that moment. It answers anyway, and a graph shows a line without a gap.
-    de: prometheus-1 hat keinen Messwert für diesen Zeitpunkt. Er antwortet trotzdem, und ein Graph zeigt eine Linie ohne Lücke.
   - en: Source of the value
     de: Herkunft des Werts
-  - en: Where does this value come from?
-    de: Woher kommt dieser Wert?
   - en: From the last sample before the gap
     de: Vom letzten Messwert vor der Lücke
   - en: From prometheus-2
@@ -191,13 +85,157 @@ texts:
     de: Beide Server antworten ohne Fehler, aber ihre Antworten sind verschieden.
   - en: Right. Query one server, or use a tool that merges the data of replicas.
     de: Richtig. Frage einen Server, oder nimm ein Werkzeug, das die Daten von Replikaten vereint.
-  - en: |-
-      Two Prometheus servers have two separate histories, and each history has its own gaps. Graphs draw a line across gaps of less than 5 minutes. `count_over_time(up[5m])` reveals them.
-
-      If you need one complete history, send the samples of both servers to a store that can merge them.
-    de: |-
-      Zwei Prometheus-Server haben zwei getrennte Verläufe, und jeder hat eigene Lücken. Graphen ziehen über Lücken von weniger als 5 Minuten eine Linie. `count_over_time(up[5m])` macht sie sichtbar.
-
-      Wenn du einen vollständigen Verlauf brauchst, sende die Messwerte beider Server an einen Speicher, der sie vereinen kann.
   - en: prometheus-2 was not running when the app failed. Start app, then stop it again.
     de: prometheus-2 lief nicht, als die App ausfiel. Starte app und stoppe sie dann noch einmal.
+  - en: Saved. Now try it.
+    de: Gespeichert. Jetzt probiere es aus.
+  - en: "Both Prometheus servers have the same configuration: scrape the app every {{scrape}}. Do they share the work? Watch the counter on **app**, and the strip of samples on each server."
+    de: "Beide Prometheus-Server haben dieselbe Konfiguration: die App im Abstand von {{scrape}} scrapen. Teilen sie sich die Arbeit? Beobachte den Zähler auf **app** und den Streifen mit Messwerten auf jedem Server."
+  - en: Each server scrapes on its own schedule. Compare the two counts on the app.
+    de: Jeder Server scrapt nach seinem eigenen Takt. Vergleiche die beiden Zahlen auf der App.
+  - en: |-
+      Each dot in a strip is a sample that this server has stored.
+
+      Soon **prometheus-1** will be stopped for a while, and **prometheus-2** will keep scraping. Then prometheus-1 starts again.
+    de: |-
+      Jeder Punkt in einem Streifen ist ein Messwert, den dieser Server gespeichert hat.
+
+      Gleich wird **prometheus-1** für eine Weile gestoppt, und **prometheus-2** scrapt weiter. Dann startet prometheus-1 wieder.
+  - en: The strip of prometheus-1
+    de: Der Streifen von prometheus-1
+  - en: What will prometheus-1 have for the time in which it was stopped?
+    de: Was wird prometheus-1 für die Zeit haben, in der er gestoppt war?
+  - en: The samples of prometheus-2
+    de: Die Messwerte von prometheus-2
+  - en: No samples
+    de: Keine Messwerte
+  - en: Samples that say “the app is down”
+    de: "Messwerte, die sagen: „Die App ist weg“"
+  - en: Hide a failure from one server
+    de: Einen Ausfall vor einem Server verbergen
+  - en: |-
+      Your goal: the app fails for a few seconds and comes back. **prometheus-2** records the failure, and **prometheus-1** misses all of it.
+
+      Use only **Stop** and **Start**. In which order do you need them? Watch the two strips.
+    de: |-
+      Dein Ziel: Die App fällt für ein paar Sekunden aus und kommt zurück. **prometheus-2** zeichnet den Ausfall auf, und **prometheus-1** verpasst ihn ganz.
+
+      Nutze nur **Stoppen** und **Starten**. In welcher Reihenfolge brauchst du sie? Beobachte die beiden Streifen.
+  - en: prometheus-2 records the failure
+    de: prometheus-2 zeichnet den Ausfall auf
+  - en: prometheus-2 is stopped, so it cannot record the failure. Press “Try this step again”.
+    de: prometheus-2 ist gestoppt, also kann er den Ausfall nicht aufzeichnen. Klick auf „Schritt wiederholen“.
+  - en: The app is back, and prometheus-1 has missed it all
+    de: Die App ist zurück, und prometheus-1 hat alles verpasst
+  - en: Only the strip of prometheus-2 has crosses for this failure.
+    de: Nur der Streifen von prometheus-2 hat Kreuze für diesen Ausfall.
+  - en: prometheus-1 was running and has recorded a failed scrape. Press “Try this step again”, and choose another order.
+    de: prometheus-1 lief und hat einen gescheiterten Scrape aufgezeichnet. Klick auf „Schritt wiederholen“ und wähle eine andere Reihenfolge.
+  - en: A server that is stopped scrapes nothing. Stop **prometheus-1**, then stop **app**, and start **app** again a few seconds later.
+    de: Ein gestoppter Server scrapt nichts. Stopp **prometheus-1**, dann **app**, und starte **app** ein paar Sekunden später wieder.
+  - en: Start **prometheus-1** and watch its strip. Does it catch up with prometheus-2?
+    de: Starte **prometheus-1** und beobachte seinen Streifen. Holt er prometheus-2 ein?
+  - en: What prometheus-1 has
+    de: Was prometheus-1 hat
+  - en: It scraped again {{elapsed}} after the start, and the hole in its strip stays. Prometheus servers do not exchange samples.
+    de: Er scrapte {{elapsed}} nach dem Start wieder, und das Loch in seinem Streifen bleibt. Prometheus-Server tauschen keine Messwerte aus.
+  - en: Predict the chart
+    de: Die Grafik vorhersagen
+  - en: |-
+      On call you see charts, not strips. The metric `up` is 1 if a scrape worked, and 0 if it failed.
+
+      Next, you draw `up` from the samples of **prometheus-1**.
+    de: |-
+      In der Bereitschaft siehst du Grafiken, keine Streifen. Die Metrik `up` ist 1, wenn ein Scrape gelang, und 0, wenn er scheiterte.
+
+      Als Nächstes zeichnest du `up` aus den Messwerten von **prometheus-1**.
+  - en: The chart of prometheus-1
+    de: Die Grafik von prometheus-1
+  - en: What will the chart show right after prometheus-1 stopped?
+    de: Was wird die Grafik gleich nach dem Stopp von prometheus-1 zeigen?
+  - en: A gap
+    de: Eine Lücke
+  - en: A line at 0
+    de: Eine Linie bei 0
+  - en: A line at 1
+    de: Eine Linie bei 1
+  - en: Draw both histories
+    de: Beide Verläufe zeichnen
+  - en: |-
+      1. Click **prometheus-1**, open *Expression*, and choose *Chart*.
+      2. Set the field *last* to `{{range}}`. Type `up` as the expression, and press Enter.
+      3. Draw the same chart on **prometheus-2**.
+    de: |-
+      1. Klick auf **prometheus-1**, öffne *Ausdruck* und wähle *Grafik*.
+      2. Setz das Feld *letzte* auf `{{range}}`. Gib `up` als Ausdruck ein und drück Enter.
+      3. Zeichne dieselbe Grafik auf **prometheus-2**.
+  - en: What does the chart of prometheus-1 show right after it stopped?
+    de: Was zeigt die Grafik von prometheus-1 gleich nach seinem Stopp?
+  - en: A gap opens only 5 minutes after the last sample. Look at the time right after the stop.
+    de: Eine Lücke beginnt erst 5 Minuten nach dem letzten Messwert. Sieh dir die Zeit gleich nach dem Stopp an.
+  - en: The chart of prometheus-1 shows something else there. Check the server and the range, and draw it again.
+    de: Die Grafik von prometheus-1 zeigt dort etwas anderes. Prüfe Server und Zeitraum und zeichne sie noch einmal.
+  - en: Right. That is what it draws, although it has no samples for that time.
+    de: Richtig. Das zeichnet er, obwohl er für diese Zeit keine Messwerte hat.
+  - en: The chart of prometheus-2
+    de: Die Grafik von prometheus-2
+  - en: What is the lowest value of “up” on prometheus-2?
+    de: Was ist der niedrigste Wert von „up“ auf prometheus-2?
+  - en: prometheus-2 has another lowest value. Draw its chart again. If the failure was short, set the field “step” to 1s.
+    de: prometheus-2 hat einen anderen niedrigsten Wert. Zeichne seine Grafik noch einmal. War der Ausfall kurz, setz das Feld „Schritt“ auf 1s.
+  - en: Right. Each server answers from its own samples only.
+    de: Richtig. Jeder Server antwortet nur aus seinen eigenen Messwerten.
+  - en: Make the hole visible
+    de: Das Loch sichtbar machen
+  - en: |-
+      The strip of **prometheus-1** has a hole. Find a chart that shows where it is. Try these expressions on prometheus-1:
+
+      - `up == 0`
+      - `min_over_time(up[5m])`
+      - `count_over_time(up[{{short}}])`
+    de: |-
+      Der Streifen von **prometheus-1** hat ein Loch. Finde eine Grafik, die zeigt, wo es ist. Probiere diese Ausdrücke auf prometheus-1:
+
+      - `up == 0`
+      - `min_over_time(up[5m])`
+      - `count_over_time(up[{{short}}])`
+  - en: The expression
+    de: Der Ausdruck
+  - en: Which one shows when samples are missing?
+    de: Welcher zeigt, wann Messwerte fehlen?
+  - en: up == 0
+    de: up == 0
+  - en: min_over_time
+    de: min_over_time
+  - en: count_over_time
+    de: count_over_time
+  - en: That finds failed scrapes. A server that is stopped makes no scrapes, so none of them fails.
+    de: Das findet gescheiterte Scrapes. Ein gestoppter Server macht keine Scrapes, also scheitert auch keiner.
+  - en: That gives the lowest of the samples that are there. It does not say whether some are missing.
+    de: Das liefert den niedrigsten der vorhandenen Messwerte. Es sagt nicht, ob welche fehlen.
+  - en: Right. It counts the samples in a short window, so its line breaks where there are none.
+    de: Richtig. Er zählt die Messwerte in einem kurzen Fenster, also reißt seine Linie ab, wo keine sind.
+  - en: Stay on *Chart*, and replace only the expression. Look for a line that is interrupted.
+    de: Bleib bei *Grafik* und ersetze nur den Ausdruck. Such eine Linie, die unterbrochen ist.
+  - en: Explain the line
+    de: Die Linie erklären
+  - en: prometheus-1 has no samples for the time in which it was stopped. Still, the chart of `up` goes on there.
+    de: prometheus-1 hat keine Messwerte für die Zeit, in der er gestoppt war. Trotzdem geht die Grafik von `up` dort weiter.
+  - en: Where does its value come from?
+    de: Woher kommt ihr Wert?
+  - en: Compare the line with the two strips. Could its value have come from prometheus-2?
+    de: Vergleiche die Linie mit den beiden Streifen. Kann ihr Wert von prometheus-2 gekommen sein?
+  - en: You have drawn the same chart on both servers. Each query gets one of these two answers.
+    de: Du hast dieselbe Grafik auf beiden Servern gezeichnet. Jede Abfrage bekommt eine dieser beiden Antworten.
+  - en: |-
+      Two Prometheus servers have two separate histories, and each history has its own gaps. Graphs draw a line across gaps of less than 5 minutes. `count_over_time` reveals them.
+
+      If you need one complete history, send the samples of both servers to a store that can merge them.
+
+      The second server doubles the scrapes. To see what that costs, press *Details*, click the background of the picture, and open *Figures*.
+    de: |-
+      Zwei Prometheus-Server haben zwei getrennte Verläufe, und jeder hat seine eigenen Lücken. Graphen ziehen eine Linie über Lücken von weniger als 5 Minuten. `count_over_time` deckt sie auf.
+
+      Wenn du einen vollständigen Verlauf brauchst, schick die Messwerte beider Server an einen Speicher, der sie vereinen kann.
+
+      Der zweite Server verdoppelt die Scrapes. Um zu sehen, was das kostet, klick auf *Details*, dann auf den Hintergrund des Bildes, und öffne *Zahlen*.

@@ -13,16 +13,12 @@ texts:
     fr: secondes
   - en: both Prometheus servers can scrape the app
     fr: les deux serveurs Prometheus peuvent collecter l'app
-  - en: prometheus-1 has seen the app down, which this exercise does not ask for. You can go on, but its answers will differ from those that the exercise explains.
-    fr: prometheus-1 a vu l'app en panne, ce que cet exercice ne demande pas. Vous pouvez continuer, mais ses réponses différeront de celles que l'exercice explique.
   - en: prometheus-2 records that the app is down.
     fr: prometheus-2 enregistre que l'app est arrêtée.
   - en: prometheus-1 loads the samples that it had stored.
     fr: prometheus-1 charge les échantillons qu'il avait enregistrés.
   - en: Count the scrapes
     fr: Compter les collectes
-  - en: "Both Prometheus servers have the same configuration: scrape the app every {{scrape}}. Watch the picture for a while. Do they share the work?"
-    fr: "Les deux serveurs Prometheus ont la même configuration : collecter l'app toutes les {{scrape}}. Observez l'image un moment. Se partagent-ils le travail ?"
   - en: Load on the app
     fr: Charge sur l'app
   - en: How often is the app scraped, compared with a single Prometheus?
@@ -33,132 +29,30 @@ texts:
     fr: Deux fois plus souvent
   - en: Half as often
     fr: Deux fois moins souvent
-  - en: Each server scrapes on its own schedule. Count the arrows that reach the app.
-    fr: Chaque serveur collecte à son propre rythme. Comptez les flèches qui arrivent à l'app.
   - en: The servers do not take turns. Neither knows about the other.
     fr: Les serveurs n'alternent pas. Aucun ne connaît l'autre.
   - en: Right. Each server scrapes every target itself. This is the price of a second history.
     fr: Exact. Chaque serveur collecte lui-même chaque cible. C'est le prix d'un second historique.
-  - en: Stop one server
-    fr: Arrêter un serveur
-  - en: Stop **prometheus-1**. The other server keeps scraping.
-    fr: Arrêtez **prometheus-1**. L'autre serveur continue de collecter.
-  - en: prometheus-1 is stopped
-    fr: prometheus-1 est arrêté
-  - en: Leave it stopped for now.
-    fr: Laissez-le arrêté pour l'instant.
-  - en: You stopped prometheus-2. Start it again, and stop prometheus-1.
-    fr: Vous avez arrêté prometheus-2. Relancez-le et arrêtez prometheus-1.
-  - en: Let the app fail
-    fr: Faire tomber l'app
-  - en: Stop **app**. Wait until **prometheus-2** has noticed it, then start **app** again. Leave **prometheus-1** stopped for now.
-    fr: Arrêtez **app**. Attendez que **prometheus-2** l'ait remarqué, puis relancez **app**. Laissez **prometheus-1** arrêté pour l'instant.
-  - en: prometheus-2 sees the app down
-    fr: prometheus-2 voit l'app « down »
   - en: Its next scrape failed {{elapsed}} after the app stopped.
     fr: Sa collecte suivante a échoué {{elapsed}} après l'arrêt de l'app.
-  - en: prometheus-2 is stopped too, so no server records the failure. Start prometheus-2 and app, then stop app again.
-    fr: prometheus-2 est arrêté aussi, aucun serveur n'enregistre donc la panne. Démarrez prometheus-2 et l'app, puis arrêtez l'app de nouveau.
   - en: The app was back before the next scrape. Stop it again, and wait until prometheus-2 has noticed.
     fr: L'app était revenue avant la collecte suivante. Arrêtez-la de nouveau et attendez que prometheus-2 l'ait remarqué.
   - en: No scrape of prometheus-2 has failed in time. Press “Try this step again”.
     fr: Aucune collecte de prometheus-2 n'a échoué à temps. Cliquez sur « Recommencer cette étape ».
-  - en: prometheus-2 sees it up again
-    fr: prometheus-2 la revoit « up »
-  - en: The failure is over.
-    fr: La panne est finie.
   - en: prometheus-1 was started too early and may have seen the failure. Try this step again, and leave prometheus-1 stopped.
     fr: prometheus-1 a été démarré trop tôt et a peut-être vu la panne. Recommencez cette étape et laissez prometheus-1 arrêté.
   - en: Start the server again
     fr: Relancer le serveur
-  - en: Start **prometheus-1** and wait for its first scrape.
-    fr: Démarrez **prometheus-1** et attendez sa première collecte.
-  - en: prometheus-1 scrapes again
-    fr: prometheus-1 collecte de nouveau
-  - en: The first scrape came {{elapsed}} after the start.
-    fr: La première collecte est arrivée {{elapsed}} après le démarrage.
   - en: The app is stopped. Start it.
     fr: L'app est arrêtée. Démarrez-la.
   - en: prometheus-1 has not scraped the app yet.
     fr: prometheus-1 n'a pas encore collecté l'app.
   - en: Predict
     fr: Prédire
-  - en: |-
-      Next, you ask each server for the lowest value of `up` that it has recorded: `min_over_time(up{job="app"}[{{range}}])`.
-
-      1 means that the app was always up. 0 means that at least one scrape failed.
-    fr: |-
-      Ensuite, vous demandez à chaque serveur la plus petite valeur de `up` qu'il a enregistrée : `min_over_time(up{job="app"}[{{range}}])`.
-
-      1 signifie que l'app a toujours répondu. 0 signifie qu'au moins une collecte a échoué.
-  - en: Who knows about the failure?
-    fr: Qui connaît la panne ?
-  - en: Which server has recorded the failure that you have just caused?
-    fr: Quel serveur a enregistré la panne que vous venez de provoquer ?
-  - en: Both servers
-    fr: Les deux serveurs
-  - en: Only prometheus-2
-    fr: Seulement prometheus-2
-  - en: Neither of them
-    fr: Aucun des deux
-  - en: Saved. Now ask them.
-    fr: Enregistré. Interrogez-les maintenant.
-  - en: Ask both servers
-    fr: Interroger les deux serveurs
-  - en: Select **prometheus-1**, open its page *Expression*, and enter `min_over_time(up{job="app"}[{{range}}])`. Do the same on **prometheus-2**.
-    fr: Sélectionnez **prometheus-1**, ouvrez sa page *Expression* et saisissez `min_over_time(up{job="app"}[{{range}}])`. Faites de même sur **prometheus-2**.
-  - en: Answer of prometheus-1
-    fr: Réponse de prometheus-1
-  - en: What does prometheus-1 answer?
-    fr: Que répond prometheus-1 ?
-  - en: prometheus-1 gives another answer. Select it, and enter the expression again.
-    fr: prometheus-1 donne une autre réponse. Sélectionnez-le et saisissez de nouveau l'expression.
-  - en: Right. The answer covers only the scrapes that prometheus-1 made itself. It made none while it was stopped.
-    fr: Exact. La réponse ne couvre que les collectes que prometheus-1 a faites lui-même. Il n'en a fait aucune pendant son arrêt.
-  - en: Answer of prometheus-2
-    fr: Réponse de prometheus-2
-  - en: What does prometheus-2 answer?
-    fr: Que répond prometheus-2 ?
-  - en: prometheus-2 gives another answer. Select it, and enter the expression again.
-    fr: prometheus-2 donne une autre réponse. Sélectionnez-le et saisissez de nouveau l'expression.
-  - en: prometheus-2 was running during that failure, and prometheus-1 was not. The two servers never exchange samples.
-    fr: prometheus-2 tournait pendant cette panne, mais pas prometheus-1. Les deux serveurs n'échangent jamais d'échantillons.
   - en: Click a Prometheus in the picture. *Expression* is one of its pages.
     fr: Cliquez sur un Prometheus dans l'image. *Expression* est une de ses pages.
-  - en: Ask about the past
-    fr: Interroger le passé
-  - en: |-
-      Ask **prometheus-1** about a moment at which it was stopped.
-
-      1. Find the time of the stop on its page *Log*. It is the time of the line “See you next time!”.
-      2. On its page *Expression*, enter `up{job="app"}`. In the field *at*, write a time 5 seconds after the stop.
-    fr: |-
-      Interrogez **prometheus-1** sur un moment où il était arrêté.
-
-      1. Trouvez l'heure de l'arrêt sur sa page *Journal*. C'est celle de la ligne « See you next time! ».
-      2. Sur sa page *Expression*, entrez `up{job="app"}`. Dans le champ *à*, écrivez une heure 5 secondes après l'arrêt.
-  - en: Answer for that moment
-    fr: Réponse pour ce moment
-  - en: What does prometheus-1 answer for a moment shortly after you stopped it?
-    fr: Que répond prometheus-1 pour un moment peu après son arrêt ?
-  - en: No value
-    fr: Aucune valeur
-  - en: You get no value for moments before its first sample, or more than 5 minutes after its last one. Choose a moment shortly after the stop.
-    fr: Il n'y a pas de valeur avant le premier échantillon, ni plus de 5 minutes après le dernier. Choisissez un moment peu après l'arrêt.
-  - en: prometheus-1 gives another answer for that moment. Check the server and the time, and ask again.
-    fr: prometheus-1 donne une autre réponse pour ce moment. Vérifiez le serveur et l'heure, et redemandez.
-  - en: Right. That is its answer, although it scraped nothing at that moment.
-    fr: Exact. C'est sa réponse, alors qu'il n'a rien collecté à ce moment-là.
-  - en: The log and the field *at* use the same clock. If the log says `00:52.6`, write `00:57`.
-    fr: Le journal et le champ *à* utilisent la même horloge. Si le journal indique `00:52.6`, écrivez `00:57`.
-  - en: Explain the answer
-    fr: Expliquer la réponse
-  - en: prometheus-1 has no sample for that moment. It answers anyway, and a graph shows a line without a gap.
-    fr: prometheus-1 n'a aucun échantillon pour ce moment. Il répond quand même, et un graphique montre une ligne sans trou.
   - en: Source of the value
     fr: Source de la valeur
-  - en: Where does this value come from?
-    fr: D'où vient cette valeur ?
   - en: From the last sample before the gap
     fr: Du dernier échantillon avant le trou
   - en: From prometheus-2
@@ -191,13 +85,157 @@ texts:
     fr: Les deux serveurs répondent sans erreur, mais leurs réponses diffèrent.
   - en: Right. Query one server, or use a tool that merges the data of replicas.
     fr: Exact. Interrogez un seul serveur, ou utilisez un outil qui fusionne les données des réplicas.
-  - en: |-
-      Two Prometheus servers have two separate histories, and each history has its own gaps. Graphs draw a line across gaps of less than 5 minutes. `count_over_time(up[5m])` reveals them.
-
-      If you need one complete history, send the samples of both servers to a store that can merge them.
-    fr: |-
-      Deux serveurs Prometheus ont deux historiques séparés, et chacun a ses propres trous. Les graphiques tracent une ligne par-dessus les trous de moins de 5 minutes. `count_over_time(up[5m])` les révèle.
-
-      S'il vous faut un historique complet, envoyez les échantillons des deux serveurs à un stockage qui sait les fusionner.
   - en: prometheus-2 was not running when the app failed. Start app, then stop it again.
     fr: prometheus-2 ne fonctionnait pas quand l'app est tombée. Démarrez app, puis arrêtez-la de nouveau.
+  - en: Saved. Now try it.
+    fr: Enregistré. Essayez maintenant.
+  - en: "Both Prometheus servers have the same configuration: scrape the app every {{scrape}}. Do they share the work? Watch the counter on **app**, and the strip of samples on each server."
+    fr: "Les deux serveurs Prometheus ont la même configuration : collecter l'app toutes les {{scrape}}. Se partagent-ils le travail ? Observez le compteur sur **app**, et la bande d'échantillons de chaque serveur."
+  - en: Each server scrapes on its own schedule. Compare the two counts on the app.
+    fr: Chaque serveur collecte à son propre rythme. Comparez les deux nombres sur l'app.
+  - en: |-
+      Each dot in a strip is a sample that this server has stored.
+
+      Soon **prometheus-1** will be stopped for a while, and **prometheus-2** will keep scraping. Then prometheus-1 starts again.
+    fr: |-
+      Chaque point d'une bande est un échantillon que ce serveur a enregistré.
+
+      Bientôt, **prometheus-1** sera arrêté un moment, et **prometheus-2** continuera de collecter. Puis prometheus-1 redémarre.
+  - en: The strip of prometheus-1
+    fr: La bande de prometheus-1
+  - en: What will prometheus-1 have for the time in which it was stopped?
+    fr: Qu'aura prometheus-1 pour la période où il était arrêté ?
+  - en: The samples of prometheus-2
+    fr: Les échantillons de prometheus-2
+  - en: No samples
+    fr: Aucun échantillon
+  - en: Samples that say “the app is down”
+    fr: Des échantillons qui disent « l'app est en panne »
+  - en: Hide a failure from one server
+    fr: Cacher une panne à un serveur
+  - en: |-
+      Your goal: the app fails for a few seconds and comes back. **prometheus-2** records the failure, and **prometheus-1** misses all of it.
+
+      Use only **Stop** and **Start**. In which order do you need them? Watch the two strips.
+    fr: |-
+      Votre but : l'app tombe en panne quelques secondes, puis revient. **prometheus-2** enregistre la panne, et **prometheus-1** la manque entièrement.
+
+      N'utilisez que **Arrêter** et **Démarrer**. Dans quel ordre en avez-vous besoin ? Observez les deux bandes.
+  - en: prometheus-2 records the failure
+    fr: prometheus-2 enregistre la panne
+  - en: prometheus-2 is stopped, so it cannot record the failure. Press “Try this step again”.
+    fr: prometheus-2 est arrêté, il ne peut donc pas enregistrer la panne. Cliquez sur « Recommencer cette étape ».
+  - en: The app is back, and prometheus-1 has missed it all
+    fr: L'app est de retour, et prometheus-1 a tout manqué
+  - en: Only the strip of prometheus-2 has crosses for this failure.
+    fr: Seule la bande de prometheus-2 a des croix pour cette panne.
+  - en: prometheus-1 was running and has recorded a failed scrape. Press “Try this step again”, and choose another order.
+    fr: prometheus-1 était en marche et a enregistré une collecte échouée. Cliquez sur « Recommencer cette étape » et choisissez un autre ordre.
+  - en: A server that is stopped scrapes nothing. Stop **prometheus-1**, then stop **app**, and start **app** again a few seconds later.
+    fr: Un serveur arrêté ne collecte rien. Arrêtez **prometheus-1**, puis **app**, et redémarrez **app** quelques secondes plus tard.
+  - en: Start **prometheus-1** and watch its strip. Does it catch up with prometheus-2?
+    fr: Démarrez **prometheus-1** et observez sa bande. Rattrape-t-il prometheus-2 ?
+  - en: What prometheus-1 has
+    fr: Ce qu'a prometheus-1
+  - en: It scraped again {{elapsed}} after the start, and the hole in its strip stays. Prometheus servers do not exchange samples.
+    fr: Il a collecté de nouveau {{elapsed}} après le démarrage, et le trou dans sa bande reste. Les serveurs Prometheus n'échangent pas d'échantillons.
+  - en: Predict the chart
+    fr: Prédire le graphique
+  - en: |-
+      On call you see charts, not strips. The metric `up` is 1 if a scrape worked, and 0 if it failed.
+
+      Next, you draw `up` from the samples of **prometheus-1**.
+    fr: |-
+      D'astreinte, vous voyez des graphiques, pas des bandes. La métrique `up` vaut 1 si une collecte a réussi, et 0 si elle a échoué.
+
+      Ensuite, vous tracez `up` à partir des échantillons de **prometheus-1**.
+  - en: The chart of prometheus-1
+    fr: Le graphique de prometheus-1
+  - en: What will the chart show right after prometheus-1 stopped?
+    fr: Que montrera le graphique juste après l'arrêt de prometheus-1 ?
+  - en: A gap
+    fr: Un trou
+  - en: A line at 0
+    fr: Une ligne à 0
+  - en: A line at 1
+    fr: Une ligne à 1
+  - en: Draw both histories
+    fr: Tracer les deux historiques
+  - en: |-
+      1. Click **prometheus-1**, open *Expression*, and choose *Chart*.
+      2. Set the field *last* to `{{range}}`. Type `up` as the expression, and press Enter.
+      3. Draw the same chart on **prometheus-2**.
+    fr: |-
+      1. Cliquez sur **prometheus-1**, ouvrez *Expression* et choisissez *Graphique*.
+      2. Mettez le champ *dernières* à `{{range}}`. Tapez `up` comme expression, et appuyez sur Entrée.
+      3. Tracez le même graphique sur **prometheus-2**.
+  - en: What does the chart of prometheus-1 show right after it stopped?
+    fr: Que montre le graphique de prometheus-1 juste après son arrêt ?
+  - en: A gap opens only 5 minutes after the last sample. Look at the time right after the stop.
+    fr: Un trou ne s'ouvre que 5 minutes après le dernier échantillon. Regardez le moment juste après l'arrêt.
+  - en: The chart of prometheus-1 shows something else there. Check the server and the range, and draw it again.
+    fr: Le graphique de prometheus-1 montre autre chose à cet endroit. Vérifiez le serveur et la période, et tracez-le de nouveau.
+  - en: Right. That is what it draws, although it has no samples for that time.
+    fr: Exact. C'est ce qu'il trace, bien qu'il n'ait aucun échantillon pour cette période.
+  - en: The chart of prometheus-2
+    fr: Le graphique de prometheus-2
+  - en: What is the lowest value of “up” on prometheus-2?
+    fr: Quelle est la plus petite valeur de « up » sur prometheus-2 ?
+  - en: prometheus-2 has another lowest value. Draw its chart again. If the failure was short, set the field “step” to 1s.
+    fr: prometheus-2 a une autre plus petite valeur. Tracez de nouveau son graphique. Si la panne était courte, mettez le champ « pas » à 1s.
+  - en: Right. Each server answers from its own samples only.
+    fr: Exact. Chaque serveur ne répond qu'à partir de ses propres échantillons.
+  - en: Make the hole visible
+    fr: Rendre le trou visible
+  - en: |-
+      The strip of **prometheus-1** has a hole. Find a chart that shows where it is. Try these expressions on prometheus-1:
+
+      - `up == 0`
+      - `min_over_time(up[5m])`
+      - `count_over_time(up[{{short}}])`
+    fr: |-
+      La bande de **prometheus-1** a un trou. Trouvez un graphique qui montre où il est. Essayez ces expressions sur prometheus-1 :
+
+      - `up == 0`
+      - `min_over_time(up[5m])`
+      - `count_over_time(up[{{short}}])`
+  - en: The expression
+    fr: L'expression
+  - en: Which one shows when samples are missing?
+    fr: Laquelle montre quand des échantillons manquent ?
+  - en: up == 0
+    fr: up == 0
+  - en: min_over_time
+    fr: min_over_time
+  - en: count_over_time
+    fr: count_over_time
+  - en: That finds failed scrapes. A server that is stopped makes no scrapes, so none of them fails.
+    fr: Cela trouve les collectes échouées. Un serveur arrêté ne fait aucune collecte, aucune n'échoue donc.
+  - en: That gives the lowest of the samples that are there. It does not say whether some are missing.
+    fr: Cela donne le plus petit des échantillons présents. Cela ne dit pas s'il en manque.
+  - en: Right. It counts the samples in a short window, so its line breaks where there are none.
+    fr: Exact. Elle compte les échantillons d'une courte fenêtre, sa ligne s'interrompt donc là où il n'y en a pas.
+  - en: Stay on *Chart*, and replace only the expression. Look for a line that is interrupted.
+    fr: Restez sur *Graphique*, et ne remplacez que l'expression. Cherchez une ligne interrompue.
+  - en: Explain the line
+    fr: Expliquer la ligne
+  - en: prometheus-1 has no samples for the time in which it was stopped. Still, the chart of `up` goes on there.
+    fr: prometheus-1 n'a aucun échantillon pour la période où il était arrêté. Pourtant, le graphique de `up` y continue.
+  - en: Where does its value come from?
+    fr: D'où vient sa valeur ?
+  - en: Compare the line with the two strips. Could its value have come from prometheus-2?
+    fr: Comparez la ligne avec les deux bandes. Sa valeur peut-elle venir de prometheus-2 ?
+  - en: You have drawn the same chart on both servers. Each query gets one of these two answers.
+    fr: Vous avez tracé le même graphique sur les deux serveurs. Chaque requête reçoit l'une de ces deux réponses.
+  - en: |-
+      Two Prometheus servers have two separate histories, and each history has its own gaps. Graphs draw a line across gaps of less than 5 minutes. `count_over_time` reveals them.
+
+      If you need one complete history, send the samples of both servers to a store that can merge them.
+
+      The second server doubles the scrapes. To see what that costs, press *Details*, click the background of the picture, and open *Figures*.
+    fr: |-
+      Deux serveurs Prometheus ont deux historiques séparés, et chacun a ses propres trous. Les graphiques tracent une ligne par-dessus les trous de moins de 5 minutes. `count_over_time` les révèle.
+
+      S'il vous faut un historique complet, envoyez les échantillons des deux serveurs à un stockage capable de les fusionner.
+
+      Le second serveur double les collectes. Pour voir ce que cela coûte, cliquez sur *Détails*, puis sur le fond de l'image, et ouvrez *Chiffres*.

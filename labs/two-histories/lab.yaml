@@ -13,9 +13,9 @@ picture: [samples]
 
 timings:
   workshop:
-    values: {scrape: 15 seconds, range: 1h, two_scrapes: 30}
+    values: {scrape: 15 seconds, range: 1h, two_scrapes: 30, short: 45s}
   classroom:
-    values: {scrape: second, range: 1h, two_scrapes: 2}
+    values: {scrape: second, range: 1h, two_scrapes: 2, short: 3s}
     files:
       /etc/prometheus/prometheus.yml: {global.scrape_interval: 1s}
 
@@ -41,11 +41,6 @@ ready:
       - prom.target: {at: prometheus-2, instance: "app:8080", health: up}
     eventually: {within: 40s}
 
-invariants:
-  - id: i1
-    not: {event: {kind: target.down, at: prometheus-1}}
-    say: prometheus-1 has seen the app down, which this exercise does not ask for. You can go on, but its answers will differ from those that the exercise explains.
-
 narration:
   - on: {kind: target.down, at: prometheus-2}
     when: {node: {name: prometheus-1, state: stopped}}
@@ -56,7 +51,7 @@ narration:
 steps:
   - id: rate
     title: Count the scrapes
-    text: "Both Prometheus servers have the same configuration: scrape the app every {{scrape}}. Watch the picture for a while. Do they share the work?"
+    text: "Both Prometheus servers have the same configuration: scrape the app every {{scrape}}. Do they share the work? Watch the counter on **app**, and the strip of samples on each server."
     kind: observe
     solve:
       - answer: {id: rate, value: twice}
@@ -73,37 +68,47 @@ steps:
             half: Half as often
           is: twice
           wrong:
-            same: Each server scrapes on its own schedule. Count the arrows that reach the app.
+            same: Each server scrapes on its own schedule. Compare the two counts on the app.
             half: The servers do not take turns. Neither knows about the other.
           was: {just as often: same, twice as often: twice, half as often: half}
         pass: Right. Each server scrapes every target itself. This is the price of a second history.
 
   - id: away
-    title: Stop one server
-    text: Stop **prometheus-1**. The other server keeps scraping.
-    kind: do
-    production: systemctl stop prometheus
-    anchor: {kind: node.stopped, at: prometheus-1}
+    title: Predict
+    text: |-
+      Each dot in a strip is a sample that this server has stored.
+
+      Soon **prometheus-1** will be stopped for a while, and **prometheus-2** will keep scraping. Then prometheus-1 starts again.
+    kind: predict
     solve:
-      - stop: {node: prometheus-1}
-      - run_until: {check: c2}
+      - answer: {id: strip, value: hole}
     checks:
       - id: c2
-        title: prometheus-1 is stopped
+        title: The strip of prometheus-1
         points: 3
-        node: {name: prometheus-1, state: stopped}
-        pass: Leave it stopped for now.
-        fail:
-          - when: {node: {name: prometheus-2, state: stopped}}
-            say: You stopped prometheus-2. Start it again, and stop prometheus-1.
+        answer:
+          id: strip
+          ask: What will prometheus-1 have for the time in which it was stopped?
+          choices:
+            copy: The samples of prometheus-2
+            hole: No samples
+            down: Samples that say “the app is down”
+          one_of: [copy, hole, down]
+          truth: {choice: hole, check: c5}
+        pass: Saved. Now try it.
 
   - id: gap
-    title: Let the app fail
-    text: >-
-      Stop **app**. Wait until **prometheus-2** has noticed it, then start **app** again. Leave **prometheus-1** stopped for now.
+    title: Hide a failure from one server
+    text: |-
+      Your goal: the app fails for a few seconds and comes back. **prometheus-2** records the failure, and **prometheus-1** misses all of it.
+
+      Use only **Stop** and **Start**. In which order do you need them? Watch the two strips.
     kind: do
+    production: systemctl stop prometheus
     anchor: {kind: node.stopped, at: app}
     solve:
+      - stop: {node: prometheus-1}
+      - wait: {workshop: 30s, classroom: 2s}
       - stop: {node: app}
       - run_until: {check: c3}
       - wait: {workshop: 30s, classroom: 2s}
@@ -111,7 +116,7 @@ steps:
       - run_until: {check: c4}
     checks:
       - id: c3
-        title: prometheus-2 sees the app down
+        title: prometheus-2 records the failure
         points: 4
         prom.target: {at: prometheus-2, instance: "app:8080", health: down}
         eventually: {within: {workshop: 15s, classroom: 1s}}
@@ -119,29 +124,34 @@ steps:
         pass: Its next scrape failed {{elapsed}} after the app stopped.
         fail:
           - when: {node: {name: prometheus-2, state: stopped}}
-            say: prometheus-2 is stopped too, so no server records the failure. Start prometheus-2 and app, then stop app again.
-          - when: {event: {kind: node.started, at: prometheus-2}}
+            say: prometheus-2 is stopped, so it cannot record the failure. Press “Try this step again”.
+          - when: {all: [{event: {kind: node.started, at: prometheus-2}}, {event: {kind: node.stopped, at: app}}]}
             say: prometheus-2 was not running when the app failed. Start app, then stop it again.
           - when: {all: [{event: {kind: node.started, at: app}}, {node: {name: app, state: running}}]}
             say: The app was back before the next scrape. Stop it again, and wait until prometheus-2 has noticed.
           - say: No scrape of prometheus-2 has failed in time. Press “Try this step again”.
       - id: c4
-        title: prometheus-2 sees it up again
+        title: The app is back, and prometheus-1 has missed it all
         points: 3
         all:
           - event: {kind: target.down, at: prometheus-2}
           - event: {kind: node.started, at: app}
           - prom.target: {at: prometheus-2, instance: "app:8080", health: up}
           - node: {name: prometheus-1, state: stopped}
-          - not: {event: {kind: node.started, at: prometheus-1}} # it would have seen the app down
-        pass: The failure is over.
+          - not: {event: {kind: target.down, at: prometheus-1}}
+          - not: {event: {kind: node.started, at: prometheus-1}} # it may have seen the app down
+        pass: Only the strip of prometheus-2 has crosses for this failure.
         fail:
-          - when: {event: {kind: node.started, at: prometheus-1}}
+          - when: {event: {kind: target.down, at: prometheus-1}}
+            say: prometheus-1 was running and has recorded a failed scrape. Press “Try this step again”, and choose another order.
+          - when: {all: [{event: {kind: node.started, at: prometheus-1}}, {event: {kind: node.stopped, at: app}}]}
             say: prometheus-1 was started too early and may have seen the failure. Try this step again, and leave prometheus-1 stopped.
+    hints:
+      - {after: 45s, say: "A server that is stopped scrapes nothing. Stop **prometheus-1**, then stop **app**, and start **app** again a few seconds later."}
 
   - id: back
     title: Start the server again
-    text: Start **prometheus-1** and wait for its first scrape.
+    text: Start **prometheus-1** and watch its strip. Does it catch up with prometheus-2?
     kind: do
     production: systemctl start prometheus
     anchor: {kind: node.started, at: prometheus-1}
@@ -150,122 +160,118 @@ steps:
       - run_until: {check: c5}
     checks:
       - id: c5
-        title: prometheus-1 scrapes again
+        title: What prometheus-1 has
         points: 10
         prom.target: {at: prometheus-1, instance: "app:8080", health: up}
         eventually: {within: {workshop: 23s, classroom: 9s}}
         tolerance: 2s
-        pass: The first scrape came {{elapsed}} after the start.
+        pass: It scraped again {{elapsed}} after the start, and the hole in its strip stays. Prometheus servers do not exchange samples.
         fail:
           - when: {node: {name: app, state: stopped}}
             say: The app is stopped. Start it.
           - say: prometheus-1 has not scraped the app yet.
 
   - id: predict
-    title: Predict
+    title: Predict the chart
     text: |-
-      Next, you ask each server for the lowest value of `up` that it has recorded: `min_over_time(up{job="app"}[{{range}}])`.
+      On call you see charts, not strips. The metric `up` is 1 if a scrape worked, and 0 if it failed.
 
-      1 means that the app was always up. 0 means that at least one scrape failed.
+      Next, you draw `up` from the samples of **prometheus-1**.
     kind: predict
     solve:
-      - answer: {id: guess, value: second}
+      - answer: {id: chart, value: one}
     checks:
       - id: q1
-        title: Who knows about the failure?
+        title: The chart of prometheus-1
         points: 5
         answer:
-          id: guess
-          ask: Which server has recorded the failure that you have just caused?
-          choices:
-            both: Both servers
-            second: Only prometheus-2
-            neither: Neither of them
-          one_of: [both, second, neither]
-          truth: {choice: second, check: c7}
-          was: {both do: both, only prometheus-2 knows of the failure: second, neither does: neither}
-        pass: Saved. Now ask them.
+          id: chart
+          ask: What will the chart show right after prometheus-1 stopped?
+          choices: &charts {gap: A gap, zero: A line at 0, one: A line at 1}
+          one_of: [gap, zero, one]
+          truth: {choice: one, check: c6}
+        pass: Saved. Now try it.
 
   - id: ask
-    title: Ask both servers
-    text: >-
-      Select **prometheus-1**, open its page *Expression*, and enter `min_over_time(up{job="app"}[{{range}}])`. Do the same on **prometheus-2**.
+    title: Draw both histories
+    text: |-
+      1. Click **prometheus-1**, open *Expression*, and choose *Chart*.
+      2. Set the field *last* to `{{range}}`. Type `up` as the expression, and press Enter.
+      3. Draw the same chart on **prometheus-2**.
     kind: observe
     production: promtool query instant http://127.0.0.1:9090 'min_over_time(up{job="app"}[{{range}}])'
     solve:
-      - answer: {id: one, value: "1"}
+      - answer: {id: drawn, value: one}
       - answer: {id: two, value: "0"}
     checks:
       - id: c6
-        title: Answer of prometheus-1
+        title: The chart of prometheus-1
         points: 10
         answer:
-          id: one
-          ask: What does prometheus-1 answer?
-          choices: ["0", "1"]
-          is: "1"
+          id: drawn
+          ask: What does the chart of prometheus-1 show right after it stopped?
+          choices: *charts
+          is: one
           instead:
-            "0": {prom.query: {at: prometheus-1, expr: 'min_over_time(up{job="app"}[{{range}}])', op: "==", value: 0}}
-          wrong:
-            "0": prometheus-1 gives another answer. Select it, and enter the expression again.
-            "1": prometheus-1 gives another answer. Select it, and enter the expression again.
-        pass: Right. The answer covers only the scrapes that prometheus-1 made itself. It made none while it was stopped.
-      - id: c7
-        title: Answer of prometheus-2
-        points: 10
-        answer:
-          id: two
-          ask: What does prometheus-2 answer?
-          choices: ["0", "1"]
-          is: "0"
-          instead:
-            "1": {prom.query: {at: prometheus-2, expr: 'min_over_time(up{job="app"}[{{range}}])', op: "==", value: 1}}
-          wrong:
-            "0": prometheus-2 gives another answer. Select it, and enter the expression again.
-            "1": prometheus-2 gives another answer. Select it, and enter the expression again.
-        pass: prometheus-2 was running during that failure, and prometheus-1 was not. The two servers never exchange samples.
-    hints:
-      - {after: 45s, say: "Click a Prometheus in the picture. *Expression* is one of its pages."}
-
-  - id: moment
-    title: Ask about the past
-    text: |-
-      Ask **prometheus-1** about a moment at which it was stopped.
-
-      1. Find the time of the stop on its page *Log*. It is the time of the line “See you next time!”.
-      2. On its page *Expression*, enter `up{job="app"}`. In the field *at*, write a time 5 seconds after the stop.
-    kind: observe
-    solve:
-      - answer: {id: moment, value: "1"}
-    checks:
-      - id: c8
-        title: Answer for that moment
-        points: 15
-        answer:
-          id: moment
-          ask: What does prometheus-1 answer for a moment shortly after you stopped it?
-          choices: {none: No value, "0": "0", "1": "1"}
-          is: "1"
-          instead:
-            none: {event: {kind: node.wiped, at: prometheus-1}}
-            "0": # the value of “up” at the moments when its newest sample was old
+            gap: {event: {kind: node.wiped, at: prometheus-1}}
+            zero: # the value of “up” at the moments when its newest sample was old
               prom.query:
                 at: prometheus-1
                 expr: 'min_over_time((up{job="app"} and time() - timestamp(up{job="app"}) > {{two_scrapes}})[{{range}}:5s])'
                 op: "=="
                 value: 0
           wrong:
-            none: You get no value for moments before its first sample, or more than 5 minutes after its last one. Choose a moment shortly after the stop.
-            "0": prometheus-1 gives another answer for that moment. Check the server and the time, and ask again.
-            "1": prometheus-1 gives another answer for that moment. Check the server and the time, and ask again.
-          was: {nothing: none}
-        pass: Right. That is its answer, although it scraped nothing at that moment.
+            gap: A gap opens only 5 minutes after the last sample. Look at the time right after the stop.
+            zero: &otherChart The chart of prometheus-1 shows something else there. Check the server and the range, and draw it again.
+            one: *otherChart
+        pass: Right. That is what it draws, although it has no samples for that time.
+      - id: c7
+        title: The chart of prometheus-2
+        points: 10
+        answer:
+          id: two
+          ask: What is the lowest value of “up” on prometheus-2?
+          choices: ["0", "1"]
+          is: "0"
+          instead:
+            "1": {prom.query: {at: prometheus-2, expr: 'min_over_time(up{job="app"}[{{range}}])', op: "==", value: 1}}
+          wrong:
+            "0": &otherValue prometheus-2 has another lowest value. Draw its chart again. If the failure was short, set the field “step” to 1s.
+            "1": *otherValue
+        pass: Right. Each server answers from its own samples only.
     hints:
-      - {after: 60s, say: "The log and the field *at* use the same clock. If the log says `00:52.6`, write `00:57`."}
+      - {after: 45s, say: "Click a Prometheus in the picture. *Expression* is one of its pages."}
+
+  - id: moment
+    title: Make the hole visible
+    text: |-
+      The strip of **prometheus-1** has a hole. Find a chart that shows where it is. Try these expressions on prometheus-1:
+
+      - `up == 0`
+      - `min_over_time(up[5m])`
+      - `count_over_time(up[{{short}}])`
+    kind: observe
+    solve:
+      - answer: {id: reveal, value: count}
+    checks:
+      - id: c8
+        title: The expression
+        points: 15
+        answer:
+          id: reveal
+          ask: Which one shows when samples are missing?
+          choices: {zero: up == 0, min: min_over_time, count: count_over_time}
+          is: count
+          wrong:
+            zero: That finds failed scrapes. A server that is stopped makes no scrapes, so none of them fails.
+            min: That gives the lowest of the samples that are there. It does not say whether some are missing.
+        pass: Right. It counts the samples in a short window, so its line breaks where there are none.
+    hints:
+      - {after: 60s, say: "Stay on *Chart*, and replace only the expression. Look for a line that is interrupted."}
 
   - id: source
-    title: Explain the answer
-    text: prometheus-1 has no sample for that moment. It answers anyway, and a graph shows a line without a gap.
+    title: Explain the line
+    text: prometheus-1 has no samples for the time in which it was stopped. Still, the chart of `up` goes on there.
     kind: explain
     solve:
       - answer: {id: source, value: last}
@@ -275,7 +281,7 @@ steps:
         points: 15
         answer:
           id: source
-          ask: Where does this value come from?
+          ask: Where does its value come from?
           choices:
             last: From the last sample before the gap
             peer: From prometheus-2
@@ -286,6 +292,8 @@ steps:
             mean: Prometheus does not calculate values between samples. It returns one that it has stored.
           was: {the last sample before the gap: last, prometheus-2 has sent it over: peer, the mean of the samples around it: mean}
         pass: Right. Prometheus returns the newest sample of the last 5 minutes. So graphs hide gaps that are shorter than that.
+    hints:
+      - {after: 30s, say: "Compare the line with the two strips. Could its value have come from prometheus-2?"}
 
   - id: dashboard
     title: One dashboard for both
@@ -310,10 +318,14 @@ steps:
             error: Both servers answer without an error, but their answers differ.
           was: {the union of both histories: merged, graphs that change with every reload: changing, an error: error}
         pass: Right. Query one server, or use a tool that merges the data of replicas.
+    hints:
+      - {after: 30s, say: "You have drawn the same chart on both servers. Each query gets one of these two answers."}
 
 finish:
   text: |-
-    Two Prometheus servers have two separate histories, and each history has its own gaps. Graphs draw a line across gaps of less than 5 minutes. `count_over_time(up[5m])` reveals them.
+    Two Prometheus servers have two separate histories, and each history has its own gaps. Graphs draw a line across gaps of less than 5 minutes. `count_over_time` reveals them.
 
     If you need one complete history, send the samples of both servers to a store that can merge them.
+
+    The second server doubles the scrapes. To see what that costs, press *Details*, click the background of the picture, and open *Figures*.
 grading: {pass: 70}

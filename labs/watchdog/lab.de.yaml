@@ -3,80 +3,26 @@ made_by: model
 texts:
   - en: A heartbeat for your monitoring
     de: Ein Heartbeat für dein Monitoring
-  - en: Build a dead man's switch from one rule and one route
-    de: Aus einer Regel und einer Route einen Totmannschalter bauen
   - en: Know how long it takes to notice that the monitoring has failed
     de: Wissen, wie lange es dauert, bis ein Ausfall des Monitorings auffällt
   - en: both Alertmanagers are ready
     de: beide Alertmanager sind bereit
   - en: both Alertmanagers have the alert Watchdog
     de: beide Alertmanager haben den Alarm Watchdog
-  - en: A heartbeat has arrived. So a Prometheus evaluates its rules, and an Alertmanager can notify.
-    de: Ein Heartbeat ist da. Also wertet ein Prometheus seine Regeln aus, und ein Alertmanager kann benachrichtigen.
   - en: The webhook has received “resolved” instead of a heartbeat.
     de: Der Webhook hat „resolved“ statt eines Heartbeats bekommen.
-  - en: Count the heartbeats
-    de: Die Heartbeats zählen
-  - en: |-
-      The rule `vector(1)` is always true, so its alert *Watchdog* fires all the time. The webhook receives a notification about it every {{beat}}. That is the heartbeat of your monitoring.
-
-      Change nothing, and wait for three heartbeats.
-    de: |-
-      Die Regel `vector(1)` ist immer wahr, also ist ihr Alarm *Watchdog* die ganze Zeit firing. Der Webhook bekommt alle {{beat}} eine Benachrichtigung darüber. Das ist der Heartbeat deines Monitorings.
-
-      Ändere nichts und warte auf drei Heartbeats.
-  - en: One heartbeat every {{beat}}
-    de: Alle {{beat}} ein Heartbeat
-  - en: Three heartbeats have arrived, each {{elapsed}} after the one before.
-    de: Drei Heartbeats sind angekommen, jeder {{elapsed}} nach dem vorigen.
-  - en: The interval is set in `config.yml`. Click an Alertmanager and open *Configuration*.
-    de: Der Abstand steht in `config.yml`. Klick auf einen Alertmanager und öffne *Konfiguration*.
   - en: Predict
     de: Vorhersagen
-  - en: |-
-      In a moment you will stop both Prometheus servers. When does the heartbeat end?
-
-      - Prometheus sends a firing alert again every {{resend}}. This is the *resend delay*.
-      - Alertmanager keeps the alert firing for {{life}} after it last arrived. That is four resend delays.
-      - Then it sends “resolved” in place of the next heartbeat. One is due every {{beat}}.
-    de: |-
-      Gleich stoppst du beide Prometheus-Server. Wann endet der Heartbeat?
-
-      - Prometheus schickt einen feuernden Alarm alle {{resend}} noch einmal. Das ist das *Resend-Delay*.
-      - Alertmanager hält den Alarm noch {{life}} lang für firing, nachdem er zuletzt ankam. Das sind vier Resend-Delays.
-      - Dann schickt er „resolved“ anstelle des nächsten Heartbeats. Alle {{beat}} ist einer fällig.
-  - en: The end of the heartbeat
-    de: Das Ende des Heartbeats
-  - en: Seconds from the second stop to the “resolved” notification
-    de: Sekunden vom zweiten Stopp bis zur Benachrichtigung „resolved“
   - en: Noted.
     de: Notiert.
-  - en: Stop one Prometheus
-    de: Einen Prometheus stoppen
-  - en: Click **prometheus-1**, then **Stop**. Does the heartbeat change?
-    de: Klick auf **prometheus-1** und dann auf **Stoppen**. Ändert sich der Heartbeat?
   - en: What the webhook receives
     de: Was der Webhook bekommt
-  - en: The heartbeat continues. The other Prometheus has the same rule, so one is enough.
-    de: Der Heartbeat geht weiter. Der andere Prometheus hat dieselbe Regel, also genügt einer.
-  - en: You stopped both Prometheus servers. Press “Try this step again” and stop only one.
-    de: Du hast beide Prometheus-Server gestoppt. Klick auf „Schritt wiederholen“ und stopp nur einen.
-  - en: Stop the other Prometheus
-    de: Den anderen Prometheus stoppen
-  - en: Click the other Prometheus, then **Stop**. Watch what the webhook receives, and when.
-    de: Klick auf den anderen Prometheus und dann auf **Stoppen**. Beobachte, was der Webhook bekommt und wann.
-  - en: The webhook receives “resolved”
-    de: Der Webhook bekommt „resolved“
-  - en: “Resolved” came {{elapsed}} after the stop. The Alertmanagers kept the alert firing for up to {{life}}, and then waited for the next flush.
-    de: „Resolved“ kam {{elapsed}} nach dem Stopp. Die Alertmanager hielten den Alarm noch bis zu {{life}} für firing und warteten dann auf den nächsten Flush.
   - en: A Prometheus is still running and sends the alert. Stop it, too.
     de: Ein Prometheus läuft noch und schickt den Alarm. Stopp ihn auch.
   - en: The webhook received no “resolved” notification. Press “Try this step again”.
     de: Der Webhook bekam keine Benachrichtigung „resolved“. Klick auf „Schritt wiederholen“.
   - en: What “resolved” means here
     de: Was „resolved“ hier bedeutet
-  - en: The last notification says that the alert *Watchdog* is resolved.
-    de: Die letzte Benachrichtigung sagt, dass der Alarm *Watchdog* resolved ist.
   - en: The meaning
     de: Die Bedeutung
   - en: What does that mean?
@@ -89,60 +35,36 @@ texts:
     de: Ein Alertmanager hat seine Daten verloren
   - en: Nobody has repaired anything. For this alert, “resolved” is bad news.
     de: Niemand hat etwas behoben. Bei diesem Alarm ist „resolved“ die schlechte Nachricht.
-  - en: Both Alertmanagers still have their data. Which programs did you stop?
-    de: Beide Alertmanager haben ihre Daten noch. Welche Programme hast du gestoppt?
   - en: Yes. An alert counts as resolved when Prometheus has not sent it for four resend delays, here four times {{resend}}.
     de: Ja. Ein Alarm gilt als resolved, wenn Prometheus ihn vier Resend-Delays lang nicht geschickt hat, hier viermal {{resend}}.
-  - en: Start both Prometheus servers
-    de: Beide Prometheus-Server starten
-  - en: Click each Prometheus, then **Start**. Wait for the next heartbeat.
-    de: Klick auf jeden Prometheus und dann auf **Starten**. Warte auf den nächsten Heartbeat.
   - en: The heartbeat is back
     de: Der Heartbeat ist wieder da
   - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again.
     de: Der Heartbeat kam nach {{elapsed}} zurück. Ein gerade gestarteter Prometheus kennt noch keinen Alertmanager, also muss er seinen ersten Alarm noch einmal schicken.
   - en: No heartbeat has arrived. Press “Try this step again”.
     de: Kein Heartbeat ist angekommen. Klick auf „Schritt wiederholen“.
-  - en: Stop one Alertmanager
-    de: Einen Alertmanager stoppen
-  - en: Now try the same with the Alertmanagers. Click one of them, then **Stop**. Does the heartbeat change?
-    de: Versuch jetzt dasselbe mit den Alertmanagern. Klick auf einen von ihnen und dann auf **Stoppen**. Ändert sich der Heartbeat?
-  - en: One Alertmanager is enough for the heartbeat, too.
-    de: Auch ein Alertmanager genügt für den Heartbeat.
   - en: You stopped both Alertmanagers. Press “Try this step again” and stop only one.
     de: Du hast beide Alertmanager gestoppt. Klick auf „Schritt wiederholen“ und stopp nur einen.
   - en: The heartbeat has stopped. Press “Try this step again”.
     de: Der Heartbeat hat aufgehört. Klick auf „Schritt wiederholen“.
-  - en: Stop the other Alertmanager
-    de: Den anderen Alertmanager stoppen
-  - en: Click the other Alertmanager, then **Stop**. Does “resolved” arrive this time, too?
-    de: Klick auf den anderen Alertmanager und dann auf **Stoppen**. Kommt auch diesmal ein „resolved“?
-  - en: No notification has arrived. Only somebody outside can notice that.
-    de: Keine Benachrichtigung ist angekommen. Das kann nur jemand von außen bemerken.
   - en: An Alertmanager is still running. Stop both.
     de: Ein Alertmanager läuft noch. Stopp beide.
   - en: The webhook has received a notification. Press “Try this step again”.
     de: Der Webhook hat eine Benachrichtigung bekommen. Klick auf „Schritt wiederholen“.
   - en: Choose the limit
     de: Die Grenze wählen
-  - en: A service outside your own systems raises an alarm when no heartbeat has arrived for some time. You choose that time. Here a heartbeat is due every {{beat}}.
-    de: Ein Dienst außerhalb deiner eigenen Systeme schlägt Alarm, wenn eine Zeit lang kein Heartbeat kam. Du wählst diese Zeit. Hier ist alle {{beat}} ein Heartbeat fällig.
   - en: A good limit
     de: Eine gute Grenze
   - en: After how long without a heartbeat should it raise an alarm?
     de: Nach wie langer Zeit ohne Heartbeat sollte er Alarm schlagen?
   - en: One heartbeat interval
     de: Nach einem Heartbeat-Abstand
-  - en: About four heartbeat intervals
-    de: Etwa vier Heartbeat-Abstände
   - en: One day
     de: Nach einem Tag
   - en: Then it raises an alarm whenever a heartbeat arrives a moment late.
     de: Dann schlägt er Alarm, sobald ein Heartbeat einen Moment zu spät kommt.
   - en: Then a whole day can pass without any alerts before somebody notices.
     de: Dann kann ein ganzer Tag ohne Alarme vergehen, bevor es jemand merkt.
-  - en: Yes. One interval is the normal gap. A crashed Alertmanager or a restarted Prometheus can make it longer by one or two. The rest is a margin.
-    de: Ja. Ein Abstand ist die normale Lücke. Ein abgestürzter Alertmanager oder ein neu gestarteter Prometheus kann sie um einen oder zwei verlängern. Der Rest ist Reserve.
   - en: |-
       No notification can mean two things: everything works, or nobody is left to notify you. One rule, one route and one service outside tell you which one it is.
 
@@ -151,15 +73,145 @@ texts:
       Keine Benachrichtigung kann zweierlei heißen: Alles funktioniert, oder niemand ist mehr da, der dich benachrichtigt. Eine Regel, eine Route und ein Dienst von außen sagen dir, was davon stimmt.
 
       Rechne mit einer Verzögerung. Das Resend-Delay ist normalerweise eine Minute. Darum geht der Heartbeat noch bis zu vier Minuten weiter, nachdem alle Prometheus-Server ausgefallen sind.
-  - en: You stopped an Alertmanager. Start it again, then stop prometheus-1.
-    de: Du hast einen Alertmanager gestoppt. Starte ihn wieder und stopp dann prometheus-1.
-  - en: The link between the Alertmanagers was cut, so both sent heartbeats. Press “Try this step again”, and change nothing.
-    de: Die Verbindung zwischen den Alertmanagern war getrennt, also haben beide Heartbeats gesendet. Klicke auf „Schritt wiederholen“ und ändere nichts.
-  - en: The webhook received {{count}} heartbeats instead of three. Press “Try this step again”.
-    de: Der Webhook bekam {{count}} Heartbeats statt drei. Klick auf „Schritt wiederholen“.
-  - en: Both Prometheus servers are running
-    de: Beide Prometheus-Server laufen
-  - en: Either of them can keep the heartbeat going again.
-    de: Jeder der beiden kann den Heartbeat wieder allein aufrechterhalten.
   - en: One Prometheus is still stopped. Start it, too.
     de: Ein Prometheus ist noch gestoppt. Starte auch ihn.
+  - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
+    de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“.
+  - en: Know what a heartbeat alert proves, and how it ends
+    de: Wissen, was ein Heartbeat-Alarm beweist und wie er endet
+  - en: A heartbeat has arrived.
+    de: Ein Heartbeat ist da.
+  - en: Find the rhythm
+    de: Den Takt finden
+  - en: |-
+      If your monitoring fails, it cannot tell you. So it sends a *heartbeat* while it works: the alert `Watchdog` always fires, and is reported again and again.
+
+      Read on the phone how far apart the heartbeats are. Then click an Alertmanager, open *Configuration*, and find that time.
+    de: |-
+      Wenn dein Monitoring ausfällt, kann es dir das nicht sagen. Darum schickt es einen *Heartbeat*, solange es läuft: Der Alarm `Watchdog` feuert immer und wird immer wieder gemeldet.
+
+      Lies am Telefon ab, wie weit die Heartbeats auseinanderliegen. Klick dann auf einen Alertmanager, öffne *Konfiguration* und such diese Zeit.
+  - en: The setting
+    de: Die Einstellung
+  - en: Which setting equals the time between two heartbeats?
+    de: Welche Einstellung ist gleich der Zeit zwischen zwei Heartbeats?
+  - en: group_wait
+    de: group_wait
+  - en: group_interval
+    de: group_interval
+  - en: repeat_interval
+    de: repeat_interval
+  - en: That is the wait before the very first notification. Compare the times on the phone with the file.
+    de: Das ist die Wartezeit vor der allerersten Benachrichtigung. Vergleiche die Zeiten am Telefon mit der Datei.
+  - en: A reminder is due after that time, but it is not sent at once. Compare the times on the phone with the file.
+    de: Nach dieser Zeit ist eine Erinnerung fällig, aber sie geht nicht sofort raus. Vergleiche die Zeiten am Telefon mit der Datei.
+  - en: Yes. A reminder waits for the next flush, so there is one heartbeat every {{beat}}.
+    de: Ja. Eine Erinnerung wartet auf den nächsten Flush, also kommt alle {{beat}} ein Heartbeat.
+  - en: Each entry on the phone has its time. Subtract two of them, and look for the result below `route`.
+    de: Jeder Eintrag am Telefon hat seine Zeit. Zieh zwei voneinander ab und such das Ergebnis unter `route`.
+  - en: |-
+      You will break this monitoring in two ways. What does the webhook receive then?
+
+      - Prometheus sends a firing alert again every {{resend}}. This is the *resend delay*.
+      - Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.
+      - Alertmanager flushes the group every {{beat}}.
+    de: |-
+      Du wirst dieses Monitoring auf zwei Arten kaputt machen. Was bekommt der Webhook dann?
+
+      - Prometheus schickt einen feuernden Alarm alle {{resend}} noch einmal. Das ist das *Resend-Delay*.
+      - Alertmanager hält einen Alarm noch {{life}} lang für firing, nachdem er zuletzt ankam. Das sind vier Resend-Delays.
+      - Alertmanager flusht die Gruppe alle {{beat}}.
+  - en: Without Prometheus
+    de: Ohne Prometheus
+  - en: Both Prometheus servers fail. What arrives?
+    de: Beide Prometheus-Server fallen aus. Was kommt an?
+  - en: Nothing more
+    de: Nichts mehr
+  - en: Heartbeats for a while, then “resolved”
+    de: Eine Weile Heartbeats, dann „resolved“
+  - en: Heartbeats, as before
+    de: Heartbeats wie bisher
+  - en: The last notification
+    de: Die letzte Benachrichtigung
+  - en: Seconds from that failure to the last notification
+    de: Sekunden von diesem Ausfall bis zur letzten Benachrichtigung
+  - en: Without Alertmanager
+    de: Ohne Alertmanager
+  - en: Both Alertmanagers fail instead. What arrives?
+    de: Stattdessen fallen beide Alertmanager aus. Was kommt an?
+  - en: How much can fail?
+    de: Wie viel darf ausfallen?
+  - en: |-
+      Your goal: **Stop** as many of the four servers as you can, and keep the heartbeat going.
+
+      You choose which ones. Leave the webhook running.
+    de: |-
+      Dein Ziel: Halte mit **Stoppen** möglichst viele der vier Server an, ohne dass der Heartbeat aufhört.
+
+      Du wählst, welche. Lass den Webhook laufen.
+  - en: The heartbeat goes on
+    de: Der Heartbeat geht weiter
+  - en: The heartbeat went on. The other Prometheus has the same rule, so one is enough.
+    de: Der Heartbeat ging weiter. Der andere Prometheus hat dieselbe Regel, also genügt einer.
+  - en: You stopped both Prometheus servers, so nobody sends the alert. Press “Try this step again”.
+    de: Du hast beide Prometheus-Server gestoppt, also schickt niemand den Alarm. Klick auf „Schritt wiederholen“.
+  - en: You stopped both Alertmanagers, so nobody notifies. Press “Try this step again”.
+    de: Du hast beide Alertmanager gestoppt, also benachrichtigt niemand. Klick auf „Schritt wiederholen“.
+  - en: "Heartbeats since a Prometheus stopped: {{count}}. There should be three or four. Press “Try this step again”."
+    de: "Heartbeats seit dem Stopp eines Prometheus: {{count}}. Es sollten drei oder vier sein. Klick auf „Schritt wiederholen“."
+  - en: No further server can be spared
+    de: Kein weiterer Server ist entbehrlich
+  - en: Half of the monitoring is down, and the heartbeat does not show it. It proves only that one server of each kind works.
+    de: Das halbe Monitoring ist weg, und der Heartbeat zeigt es nicht. Er beweist nur, dass von jeder Art ein Server läuft.
+  - en: One server is stopped. You can stop more.
+    de: Ein Server ist gestoppt. Du kannst mehr stoppen.
+  - en: A heartbeat needs a server that evaluates the rule, and a server that notifies.
+    de: Ein Heartbeat braucht einen Server, der die Regel auswertet, und einen, der benachrichtigt.
+  - en: Stop the last Prometheus
+    de: Den letzten Prometheus stoppen
+  - en: "Click the Prometheus that is still running, then **Stop**. Watch the phone: how does the heartbeat end?"
+    de: "Klick auf den Prometheus, der noch läuft, und dann auf **Stoppen**. Beobachte das Telefon: Wie endet der Heartbeat?"
+  - en: The heartbeat went on at first, and “resolved” came {{elapsed}} after the stop. Alertmanager kept the alert firing for up to {{life}}, and then waited for the next flush.
+    de: Der Heartbeat ging zuerst weiter, und „resolved“ kam {{elapsed}} nach dem Stopp. Alertmanager hielt den Alarm bis zu {{life}} für firing und wartete dann auf den nächsten Flush.
+  - en: The last notification says that the alert `Watchdog` is resolved.
+    de: Die letzte Benachrichtigung sagt, dass der Alarm `Watchdog` resolved ist.
+  - en: The Alertmanager that is running still has its data. Which program did you stop last?
+    de: Der laufende Alertmanager hat seine Daten noch. Welches Programm hast du zuletzt gestoppt?
+  - en: The rule `vector(1)` is always true. Which server is left to evaluate it?
+    de: Die Regel `vector(1)` ist immer wahr. Welcher Server ist noch da, um sie auszuwerten?
+  - en: Repair the monitoring
+    de: Das Monitoring reparieren
+  - en: Click each stopped server, then **Start**. How long does it take until the heartbeat is back?
+    de: Klick auf jeden gestoppten Server und dann auf **Starten**. Wie lange dauert es, bis der Heartbeat wieder da ist?
+  - en: All four servers are ready
+    de: Alle vier Server sind bereit
+  - en: Both Alertmanagers have the alert again.
+    de: Beide Alertmanager haben den Alarm wieder.
+  - en: One Alertmanager is still stopped. Start it, too.
+    de: Ein Alertmanager ist noch gestoppt. Starte auch ihn.
+  - en: Measure a harmless gap
+    de: Eine harmlose Lücke messen
+  - en: |-
+      A service outside raises an alarm when a heartbeat is late. But the crash of one Alertmanager should not wake anybody. How late can that make a heartbeat?
+
+      Read on the phone which Alertmanager sends the heartbeats. Click it, then **Kill**. Compare the times of the next heartbeats.
+    de: |-
+      Ein Dienst von außen schlägt Alarm, wenn ein Heartbeat zu spät kommt. Aber der Absturz eines Alertmanagers soll niemanden wecken. Wie sehr kann er einen Heartbeat verspäten?
+
+      Lies am Telefon ab, welcher Alertmanager die Heartbeats schickt. Klick auf ihn und dann auf **Abschießen**. Vergleiche die Zeiten der nächsten Heartbeats.
+  - en: "{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. The phone shows the gap to the one before."
+    de: "{{from}} schickte den nächsten Heartbeat {{elapsed}}, nachdem sein Peer weg war. Das Telefon zeigt den Abstand zum vorigen."
+  - en: Stop the last Alertmanager
+    de: Den letzten Alertmanager stoppen
+  - en: "Click the Alertmanager that is still running, then **Stop**. Watch the phone: how does the heartbeat end this time?"
+    de: "Klick auf den Alertmanager, der noch läuft, und dann auf **Stoppen**. Beobachte das Telefon: Wie endet der Heartbeat diesmal?"
+  - en: Nothing arrived, not even “resolved”, because no Alertmanager was left to send it. Only a service outside can notice that.
+    de: Nichts kam an, nicht einmal „resolved“, denn kein Alertmanager war mehr da, um es zu schicken. Das kann nur ein Dienst von außen bemerken.
+  - en: The service outside raises an alarm when no heartbeat has arrived for some time. You choose that time. Here a heartbeat is due every {{beat}}.
+    de: Der Dienst von außen schlägt Alarm, wenn eine Zeit lang kein Heartbeat kam. Du wählst diese Zeit. Hier ist alle {{beat}} ein Heartbeat fällig.
+  - en: About three heartbeat intervals
+    de: Etwa drei Heartbeat-Abstände
+  - en: Yes. With these settings, a crash of one Alertmanager leaves a gap of at most two intervals. The third is a margin.
+    de: Ja. Mit diesen Einstellungen lässt der Absturz eines Alertmanagers eine Lücke von höchstens zwei Abständen. Der dritte ist Reserve.
+  - en: The limit has to be longer than the gap after the crash, and short enough to be of use.
+    de: Die Grenze muss länger sein als die Lücke nach dem Absturz, und kurz genug, um zu nützen.

@@ -5,7 +5,7 @@ locale: en
 level: intermediate
 minutes: 9
 objectives:
-  - Build a dead man's switch from one rule and one route
+  - Know what a heartbeat alert proves, and how it ends
   - Know how long it takes to notice that the monitoring has failed
 runtimes: [loopback, simulated]
 seed: 42
@@ -23,6 +23,9 @@ timings:
     args:
       alertmanager: {cluster.gossip-interval: 50ms, cluster.peer-timeout: 2s}
       prometheus: {rules.alert.resend-delay: 2s}
+
+variables:
+  spare: {pool: [alertmanager-1, alertmanager-2], pick: index} # either is a right choice in the step “one”
 
 like: {alertmanager: "0.33", prometheus: "3.5"}
 
@@ -65,78 +68,122 @@ ready:
 
 narration:
   - on: {kind: notification.received, match: {status: firing}}
-    say: A heartbeat has arrived. So a Prometheus evaluates its rules, and an Alertmanager can notify.
+    say: A heartbeat has arrived.
   - on: {kind: notification.received, match: {status: resolved}}
     when: {node: {name: [prometheus-1, prometheus-2], state: stopped}}
     say: The webhook has received “resolved” instead of a heartbeat.
 
 steps:
   - id: count
-    title: Count the heartbeats
+    title: Find the rhythm
     text: |-
-      The rule `vector(1)` is always true, so its alert *Watchdog* fires all the time. The webhook receives a notification about it every {{beat}}. That is the heartbeat of your monitoring.
+      If your monitoring fails, it cannot tell you. So it sends a *heartbeat* while it works: the alert `Watchdog` always fires, and is reported again and again.
 
-      Change nothing, and wait for three heartbeats.
+      Read on the phone how far apart the heartbeats are. Then click an Alertmanager, open *Configuration*, and find that time.
     kind: observe
-    anchor: {kind: notification.received, at: webhook, match: {status: firing}}
     solve:
-      - run_until: {check: c1}
+      - answer: {id: rhythm, value: interval}
     checks:
       - id: c1
-        title: One heartbeat every {{beat}}
+        title: The setting
         points: 10
-        notification: {receiver: webhook, status: firing, match: {alertname: Watchdog}}
-        count: {min: 3, max: 3, window: {workshop: [1m, 3m], classroom: [4s, 12s]}}
-        tolerance: {workshop: 5s, classroom: 1s}
-        pass: Three heartbeats have arrived, each {{elapsed}} after the one before.
-        fail:
-          - when: {event: {kind: link.changed, from: alertmanager-1, to: alertmanager-2, match: {state: cut}}}
-            say: The link between the Alertmanagers was cut, so both sent heartbeats. Press “Try this step again”, and change nothing.
-          - say: The webhook received {{count}} heartbeats instead of three. Press “Try this step again”.
+        answer:
+          id: rhythm
+          ask: Which setting equals the time between two heartbeats?
+          choices: {wait: group_wait, interval: group_interval, repeat: repeat_interval}
+          is: interval
+          wrong:
+            wait: That is the wait before the very first notification. Compare the times on the phone with the file.
+            repeat: A reminder is due after that time, but it is not sent at once. Compare the times on the phone with the file.
+        pass: Yes. A reminder waits for the next flush, so there is one heartbeat every {{beat}}.
     hints:
-      - {after: 30s, say: "The interval is set in `config.yml`. Click an Alertmanager and open *Configuration*."}
+      - {after: 30s, say: "Each entry on the phone has its time. Subtract two of them, and look for the result below `route`."}
 
   - id: predict
     title: Predict
     text: |-
-      In a moment you will stop both Prometheus servers. When does the heartbeat end?
+      You will break this monitoring in two ways. What does the webhook receive then?
 
       - Prometheus sends a firing alert again every {{resend}}. This is the *resend delay*.
-      - Alertmanager keeps the alert firing for {{life}} after it last arrived. That is four resend delays.
-      - Then it sends “resolved” in place of the next heartbeat. One is due every {{beat}}.
+      - Alertmanager keeps an alert firing for {{life}} after it last arrived. That is four resend delays.
+      - Alertmanager flushes the group every {{beat}}.
     kind: predict
     solve:
+      - answer: {id: senders, value: resolved}
       - answer: {id: last, value: "{{quiet_after}}"}
+      - answer: {id: notifiers, value: nothing}
     checks:
-      - {id: q1, title: The end of the heartbeat, points: 5, answer: {id: last, ask: Seconds from the second stop to the “resolved” notification, range: [0, 600], truth: {time: c3}}, pass: Noted.}
+      - id: q0
+        title: Without Prometheus
+        points: 0
+        answer:
+          id: senders
+          ask: Both Prometheus servers fail. What arrives?
+          choices: &ends
+            nothing: Nothing more
+            resolved: Heartbeats for a while, then “resolved”
+            forever: Heartbeats, as before
+          one_of: [nothing, resolved, forever]
+          truth: {choice: resolved, check: c3}
+        pass: Noted.
+      - {id: q1, title: The last notification, points: 5, answer: {id: last, ask: Seconds from that failure to the last notification, range: [0, 600], truth: {time: c3}}, pass: Noted.}
+      - id: q2
+        title: Without Alertmanager
+        points: 0
+        answer:
+          id: notifiers
+          ask: Both Alertmanagers fail instead. What arrives?
+          choices: *ends
+          one_of: [nothing, resolved, forever]
+          truth: {choice: nothing, check: c6}
+        pass: Noted.
 
   - id: one
-    title: Stop one Prometheus
-    text: Click **prometheus-1**, then **Stop**. Does the heartbeat change?
+    title: How much can fail?
+    text: |-
+      Your goal: **Stop** as many of the four servers as you can, and keep the heartbeat going.
+
+      You choose which ones. Leave the webhook running.
     kind: do
     production: systemctl stop prometheus
     anchor: {kind: node.stopped, node_kind: prometheus}
     solve:
       - stop: {node: prometheus-1}
+      - {stop: {node: alertmanager-1}, when: {spare: alertmanager-1}}
+      - {stop: {node: alertmanager-2}, when: {spare: alertmanager-2}}
       - run_until: {check: c2}
+      - run_until: {check: most}
     checks:
       - id: c2
-        title: What the webhook receives
+        title: The heartbeat goes on
         points: 15
         notification: {receiver: webhook, status: firing, match: {alertname: Watchdog}}
         count: {min: 3, max: 4, window: {workshop: [0s, 3m], classroom: [0s, 12s]}}
         tolerance: {workshop: 5s, classroom: 1s}
-        pass: The heartbeat continues. The other Prometheus has the same rule, so one is enough.
+        pass: The heartbeat went on. The other Prometheus has the same rule, so one is enough.
         fail:
           - when: {node: {name: [prometheus-1, prometheus-2], state: stopped}}
-            say: You stopped both Prometheus servers. Press “Try this step again” and stop only one.
-          - when: {any: [{node: {name: alertmanager-1, state: stopped}}, {node: {name: alertmanager-2, state: stopped}}]}
-            say: You stopped an Alertmanager. Start it again, then stop prometheus-1.
-          - say: The webhook received {{count}} heartbeats instead of three. Press “Try this step again”.
+            say: You stopped both Prometheus servers, so nobody sends the alert. Press “Try this step again”.
+          - when: {node: {name: [alertmanager-1, alertmanager-2], state: stopped}}
+            say: You stopped both Alertmanagers, so nobody notifies. Press “Try this step again”.
+          - say: "Heartbeats since a Prometheus stopped: {{count}}. There should be three or four. Press “Try this step again”."
+      - id: most
+        title: No further server can be spared
+        points: 0
+        all:
+          - any: [{node: {name: prometheus-1, state: stopped}}, {node: {name: prometheus-2, state: stopped}}]
+          - any: [{node: {name: prometheus-1, state: running}}, {node: {name: prometheus-2, state: running}}]
+          - node: {name: [alertmanager-1, alertmanager-2], state: stopped, exactly: 1} # the holder
+        pass: Half of the monitoring is down, and the heartbeat does not show it. It proves only that one server of each kind works.
+        fail:
+          - when: {node: {name: [prometheus-1, prometheus-2, alertmanager-1, alertmanager-2], state: stopped, exactly: 1}}
+            say: One server is stopped. You can stop more.
+    hints:
+      - {after: 45s, say: "A heartbeat needs a server that evaluates the rule, and a server that notifies."}
 
   - id: both
-    title: Stop the other Prometheus
-    text: Click the other Prometheus, then **Stop**. Watch what the webhook receives, and when.
+    title: Stop the last Prometheus
+    text: "Click the Prometheus that is still running, then **Stop**. Watch the phone: how does the heartbeat end?"
     kind: do
     anchor: {kind: node.stopped, node_kind: prometheus}
     solve:
@@ -144,21 +191,23 @@ steps:
       - run_until: {check: c3}
     checks:
       - id: c3
-        title: The webhook receives “resolved”
+        title: What the webhook receives
         points: 25
         notification: {receiver: webhook, status: resolved, match: {alertname: Watchdog}}
         eventually: {within: {workshop: 120s, classroom: 12s}}
         tolerance: 2s
-        pass: “Resolved” came {{elapsed}} after the stop. The Alertmanagers kept the alert firing for up to {{life}}, and then waited for the next flush.
+        pass: The heartbeat went on at first, and “resolved” came {{elapsed}} after the stop. Alertmanager kept the alert firing for up to {{life}}, and then waited for the next flush.
         fail:
-          - when: {any: [{node: {name: prometheus-1, state: running}}, {node: {name: prometheus-2, state: running}}]}
+          - when: {all: [{event: {kind: node.started, node_kind: prometheus}}, {any: [{node: {name: prometheus-1, state: running}}, {node: {name: prometheus-2, state: running}}]}]}
             say: A Prometheus is still running and sends the alert. Stop it, too.
+          - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
+            say: No Alertmanager is running, so nobody can notify. Press “Try this step again”.
           - say: The webhook received no “resolved” notification. Press “Try this step again”.
 
   - id: meaning
     title: What “resolved” means here
     text: |-
-      The last notification says that the alert *Watchdog* is resolved.
+      The last notification says that the alert `Watchdog` is resolved.
     kind: explain
     solve:
       - answer: {id: meaning, value: unsaid}
@@ -176,20 +225,24 @@ steps:
           is: unsaid
           wrong:
             repaired: Nobody has repaired anything. For this alert, “resolved” is bad news.
-            lost: Both Alertmanagers still have their data. Which programs did you stop?
+            lost: The Alertmanager that is running still has its data. Which program did you stop last?
           was: {what was broken has been repaired: repaired, nobody says any more that it fires: unsaid, an Alertmanager has lost its data: lost}
         pass: Yes. An alert counts as resolved when Prometheus has not sent it for four resend delays, here four times {{resend}}.
+    hints:
+      - {after: 30s, say: "The rule `vector(1)` is always true. Which server is left to evaluate it?"}
 
   - id: back
-    title: Start both Prometheus servers
+    title: Repair the monitoring
     text: |-
-      Click each Prometheus, then **Start**. Wait for the next heartbeat.
+      Click each stopped server, then **Start**. How long does it take until the heartbeat is back?
     kind: do
     anchor: {kind: node.started, node_kind: prometheus}
     solve:
       - start: {node: prometheus-1}
       - start: {node: prometheus-2}
+      - start: {node: holder}
       - run_until: {check: c4}
+      - run_until: {check: c7}
     checks:
       - id: c4
         title: The heartbeat is back
@@ -201,21 +254,29 @@ steps:
         fail:
           - say: No heartbeat has arrived. Press “Try this step again”.
       - id: c7
-        title: Both Prometheus servers are running
+        title: All four servers are ready
         points: 0
-        node: {name: [prometheus-1, prometheus-2], state: running}
-        pass: Either of them can keep the heartbeat going again.
+        all:
+          - node: {name: [prometheus-1, prometheus-2], state: running}
+          - am.cluster: {at: [alertmanager-1, alertmanager-2], members: 2, status: ready}
+          - am.alert: {at: [alertmanager-1, alertmanager-2], match: {alertname: Watchdog}}
+        pass: Both Alertmanagers have the alert again.
         fail:
           - when: {all: [{event: {kind: node.started, node_kind: prometheus}}, {any: [{node: {name: prometheus-1, state: stopped}}, {node: {name: prometheus-2, state: stopped}}]}]}
             say: One Prometheus is still stopped. Start it, too.
+          - when: {all: [{event: {kind: node.started}}, {any: [{node: {name: alertmanager-1, state: stopped}}, {node: {name: alertmanager-2, state: stopped}}]}]}
+            say: One Alertmanager is still stopped. Start it, too.
 
   - id: half
-    title: Stop one Alertmanager
-    text: Now try the same with the Alertmanagers. Click one of them, then **Stop**. Does the heartbeat change?
+    title: Measure a harmless gap
+    text: |-
+      A service outside raises an alarm when a heartbeat is late. But the crash of one Alertmanager should not wake anybody. How late can that make a heartbeat?
+
+      Read on the phone which Alertmanager sends the heartbeats. Click it, then **Kill**. Compare the times of the next heartbeats.
     kind: do
-    anchor: {kind: node.stopped, node_kind: alertmanager}
+    anchor: {kind: node.stopped, node_kind: alertmanager} # a kill, too
     solve:
-      - stop: {node: alertmanager-1}
+      - kill: {node: alertmanager-1}
       - run_until: {check: c5}
     checks:
       - id: c5
@@ -224,15 +285,15 @@ steps:
         notification: {receiver: webhook, status: firing, match: {alertname: Watchdog}}
         eventually: {within: {workshop: 130s, classroom: 9s}}
         tolerance: 3s
-        pass: One Alertmanager is enough for the heartbeat, too.
+        pass: "{{from}} sent the next heartbeat {{elapsed}} after its peer was gone. The phone shows the gap to the one before."
         fail:
           - when: {node: {name: [alertmanager-1, alertmanager-2], state: stopped}}
             say: You stopped both Alertmanagers. Press “Try this step again” and stop only one.
           - say: The heartbeat has stopped. Press “Try this step again”.
 
   - id: silence
-    title: Stop the other Alertmanager
-    text: Click the other Alertmanager, then **Stop**. Does “resolved” arrive this time, too?
+    title: Stop the last Alertmanager
+    text: "Click the Alertmanager that is still running, then **Stop**. Watch the phone: how does the heartbeat end this time?"
     kind: do
     anchor: {kind: node.stopped, node_kind: alertmanager}
     solve:
@@ -246,15 +307,15 @@ steps:
           - notification: {receiver: webhook}
           - not: {node: {name: [alertmanager-1, alertmanager-2], state: stopped}}
         never: {until: {workshop: 3m, classroom: 12s}}
-        pass: No notification has arrived. Only somebody outside can notice that.
+        pass: Nothing arrived, not even “resolved”, because no Alertmanager was left to send it. Only a service outside can notice that.
         fail:
-          - when: {any: [{node: {name: alertmanager-1, state: running}}, {node: {name: alertmanager-2, state: running}}]}
+          - when: {all: [{event: {kind: node.started, node_kind: alertmanager}}, {any: [{node: {name: alertmanager-1, state: running}}, {node: {name: alertmanager-2, state: running}}]}]}
             say: An Alertmanager is still running. Stop both.
           - say: The webhook has received a notification. Press “Try this step again”.
 
   - id: limit
     title: Choose the limit
-    text: A service outside your own systems raises an alarm when no heartbeat has arrived for some time. You choose that time. Here a heartbeat is due every {{beat}}.
+    text: The service outside raises an alarm when no heartbeat has arrived for some time. You choose that time. Here a heartbeat is due every {{beat}}.
     kind: explain
     solve:
       - answer: {id: limit, value: enough}
@@ -267,14 +328,16 @@ steps:
           ask: After how long without a heartbeat should it raise an alarm?
           choices:
             beat: One heartbeat interval
-            enough: About four heartbeat intervals
+            enough: About three heartbeat intervals
             day: One day
           is: enough
           wrong:
             beat: Then it raises an alarm whenever a heartbeat arrives a moment late.
             day: Then a whole day can pass without any alerts before somebody notices.
           was: {one beat: beat, four resend delays and two beats: enough, a day: day}
-        pass: Yes. One interval is the normal gap. A crashed Alertmanager or a restarted Prometheus can make it longer by one or two. The rest is a margin.
+        pass: Yes. With these settings, a crash of one Alertmanager leaves a gap of at most two intervals. The third is a margin.
+    hints:
+      - {after: 30s, say: "The limit has to be longer than the gap after the crash, and short enough to be of use."}
 
 finish:
   text: |-

@@ -137,3 +137,5 @@ texts:
     de: Beide Apps fallen im selben Moment aus
   - en: Which apps does the first notification name?
     de: Welche Apps nennt die erste Benachrichtigung?
+  - en: Look at the pins in the story below the picture. Each pin is a flush.
+    de: Sieh dir die Nadeln im Ablauf unter dem Bild an. Jede Nadel ist ein Flush.

@@ -137,3 +137,5 @@ texts:
     fr: Les deux applications tombent en panne au même moment
   - en: Which apps does the first notification name?
     fr: Quelles applications la première notification nomme-t-elle ?
+  - en: Look at the pins in the story below the picture. Each pin is a flush.
+    fr: Regardez les épingles dans le récit sous l'image. Chaque épingle est un flush.

@@ -212,6 +212,8 @@ steps:
             resend: That is true, but the Alertmanagers had both alerts all the time. When do they look at the group?
           was: {it comes with the first tick after that time: flush, the gossip between the Alertmanagers was slow: gossip, Prometheus sends an alert only now and then: resend}
         pass: Yes. Alertmanager sends notifications only when it flushes the group, every {{group_interval}}.
+    hints:
+      - {after: 30s, say: "Look at the pins in the story below the picture. Each pin is a flush."}
 
 finish:
   text: |-

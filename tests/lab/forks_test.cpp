@@ -37,7 +37,7 @@ private Q_SLOTS:
         QTest::newRow("the first in line dies")
             << "lose-one-prometheus" << 1 << 1 << 2 << 60; // and it is missed, a little later
         QTest::newRow("both apps at once") << "when-will-it-ring" << 0 << 3 << 2 << 0;
-        QTest::newRow("grouped by all labels") << "one-label-too-many" << 0 << 2 << 2 << 0;
+        QTest::newRow("grouped by name") << "one-label-too-many" << 0 << 3 << 1 << 0;
         QTest::newRow("one way is cut") << "split-brain" << 0 << 4 << 1 << 0;
     }
 

@@ -205,11 +205,11 @@ private Q_SLOTS:
         row("when-will-it-ring", "first", "stop prometheus-1; stop app-1; wait 12", "prometheus-1 is stopped");
         row("watchdog", "one", "stop prometheus-1; stop prometheus-2; wait 15", "You stopped both Prometheus servers");
         row("watchdog", "back", "start prometheus-1; wait 12", "One Prometheus is still stopped");
-        row("watchdog", "count", "partition alertmanager-1 alertmanager-2; wait 14", "so both sent heartbeats");
+        row("watchdog", "one", "stop alertmanager-2; wait 2", "You can stop more");
         row("moving-house", "names", "restart alertmanager-1; wait 6", "started without the new address");
         row("name-each-other", "repair", "start alertmanager-2; start alertmanager-3; wait 4", "with its old flags");
-        row("two-histories", "away", "stop prometheus-2; wait 2", "You stopped prometheus-2");
-        row("two-histories", "gap", "stop prometheus-2; stop app; wait 6", "prometheus-2 is stopped too");
+        row("two-histories", "gap", "stop app; wait 4", "prometheus-1 was running and has recorded");
+        row("two-histories", "gap", "stop prometheus-2; stop app; wait 6", "so it cannot record the failure");
         row("false-all-clear", "restart", "start prometheus-2; wait 22; restart prometheus-1; wait 25",
             "prometheus-2 is running and keeps sending the alert");
         row("false-all-clear", "restart", "start app; wait 4; restart prometheus-1; wait 20",
@@ -225,7 +225,6 @@ private Q_SLOTS:
         row("split-brain", "cut", "stop app-1; wait 14", "so only one of them notifies");
         row("split-brain", "cut", "partition alertmanager-1 alertmanager-2; wait 25; stop app-1; wait 14",
             "Both Alertmanagers had already noticed the cut");
-        row("silence-in-a-split", "silence", "stop app; wait 14", "alertmanager-2 has no active silence");
         row("two-opinions", "heal", "heal prometheus-1 app; heal prometheus-2 app; wait 15",
             "prometheus-2 can reach the app too");
         row("ghost", "play", "stop alertmanager-3; wait 1; play; wait 15", "One Alertmanager is not running");

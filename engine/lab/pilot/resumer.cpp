@@ -54,6 +54,12 @@ void Resumer::begin(const SavedStep& saved)
         if (action.kind == Action::Kind::Answer && own != saved.answers.end() && !own->second.empty())
             action.value = own->second;
     }
+    // A prediction that the exercise has got since stays unanswered: the lab's answer would pass for the student's.
+    std::erase_if(actions, [&](const Action& action) {
+        const auto* question = action.kind == Action::Kind::Answer ? m_exercise.question(action.id) : nullptr;
+        return question && question->truth.kind != LaterTruth::Kind::None && !saved.solved &&
+            !saved.answers.contains(action.id);
+    });
     m_runner.beginReplay();
     m_solver.begin(actions);
 }

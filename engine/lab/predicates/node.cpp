@@ -20,6 +20,7 @@ public:
         fields.required("state");
         fields.choice("state", m_state,
             {"starting", "settling", "running", "stopping", "stopped", "killed", "paused", "failed", away});
+        readExactly(fields);
         fields.finish();
     }
 

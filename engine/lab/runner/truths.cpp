@@ -1,5 +1,6 @@
 #include "lab/runner/truths.h"
 
+#include "lab/evidence/given_answers.h"
 #include "lab/exercise/question.h"
 #include "lab/runner/time_sum.h"
 
@@ -17,6 +18,13 @@ std::string secondsText(Duration time)
     char out[32];
     std::snprintf(out, sizeof out, "%.1f", seconds(tenths(time)));
     return out;
+}
+
+/// A question that has passed with the answer for a changed cluster (`instead`) does not show what the author expects.
+bool isAsExpected(const Judge& judge, const Evidence& evidence)
+{
+    const auto* question = judge.check().predicate->question();
+    return !question || givenAnswers(*question, evidence).isLastRight;
 }
 
 } // namespace truths_detail
@@ -52,6 +60,8 @@ void Truths::look(const Question& question, const FindJudge& judge, Evidence& ev
     } else if (allPassed && truth.kind == K::Apart) {
         known.text = truths_detail::secondsText(judges.front()->apart());
     } else if (allPassed && truth.kind == K::Choice) {
+        if (!truths_detail::isAsExpected(*judges.front(), evidence))
+            return;
         known.text = question.texts.contains(truth.choice)
             ? truth.choice
             : resolveValue(truth.choice, evidence).value_or(truth.choice);

@@ -4,20 +4,34 @@
   do: [{stop: {node: alertmanager-2}}]
   for: 15s
   not: [c1]
-- step: silence
+- step: cut
   name: the silence is created on the other Alertmanager
   do:
+    - partition: {a: alertmanager-1, b: alertmanager-2}
     - silence.create: {at: alertmanager-1, match: {alertname: AppDown}}
-    - stop: {node: app}
+  for: 10s
+  not: [made]
+  says: create the silence on alertmanager-2 only
+- step: cut
+  name: the silence is created before the cut
+  do:
+    - silence.create: {at: alertmanager-2, match: {alertname: AppDown}}
+    - wait: 2s
+    - partition: {a: alertmanager-1, b: alertmanager-2}
+  for: 10s
+  not: [made]
+  says: cut the link before you create it
+- step: silence
+  name: the link is restored first
+  do: [{heal: {a: alertmanager-1, b: alertmanager-2}}, {wait: 8s}, {stop: app}]
   for: 20s
   not: [c2, c2b]
 - step: silence
-  name: another alert is silenced
-  do:
-    - silence.create: {at: alertmanager-2, match: {alertname: Other}}
-    - stop: {node: app}
+  name: the silence is expired first
+  do: [{silence.expire: {at: alertmanager-2, match: {alertname: AppDown}}}, {stop: app}]
   for: 20s
   not: [c2b]
+  says: alertmanager-2 has no active silence
 - step: heal
   name: only one direction works again
   do: [{link: {from: alertmanager-1, to: alertmanager-2}}]
@@ -49,14 +63,21 @@
   do: [{start: app}, {wait: 500ms}, {stop: app}]
   for: 15s
   not: [c5]
-- step: silence
-  name: another alert is silenced, and the guide says so before the app is stopped
-  do: [{silence.create: {at: alertmanager-2, match: {alertname: InstanceDown}}}]
+- step: cut
+  name: another alert is silenced
+  do:
+    - partition: {a: alertmanager-1, b: alertmanager-2}
+    - silence.create: {at: alertmanager-2, match: {alertname: InstanceDown}}
   for: 2s
-  not: [c2b]
+  not: [made]
   says: it does not match the alert about app
-- step: silence
+- step: cut
   name: the silence names the instance by a regular expression
-  do: [{silence.create: {at: alertmanager-2, matchers: '{instance=~"app:.*"}'}}, {wait: 1s}, {stop: app}]
+  do:
+    - partition: {a: alertmanager-1, b: alertmanager-2}
+    - silence.create: {at: alertmanager-2, matchers: '{instance=~"app:.*"}'}
+    - wait: 10s
+    - answer: {id: guess, value: first}
+    - stop: app
   for: 15s
-  ticks: [c2, c2b]
+  ticks: [made, c2, c2b]

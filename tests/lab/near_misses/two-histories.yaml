@@ -1,66 +1,67 @@
 # What looks like the right deed and is not.
-- step: away
+- step: gap
   name: the other Prometheus is stopped
-  do: [{stop: {node: prometheus-2}}]
+  do: [{stop: prometheus-2}, {stop: app}, {wait: 3s}, {start: app}]
   for: 5s
-  not: [c2]
+  not: [c3, c4]
 - step: gap
   name: the app is back before a scrape has failed
-  do: [{restart: {node: app}}]
+  do: [{stop: prometheus-1}, {restart: app}]
   for: 10s
   not: [c3, c4]
 - step: gap
   name: prometheus-1 starts while the app is down
   do:
-    - stop: {node: app}
+    - stop: prometheus-1
+    - stop: app
     - wait: 3s
-    - start: {node: prometheus-1}
+    - start: prometheus-1
     - wait: 8s
-    - stop: {node: prometheus-1}
-    - start: {node: app}
+    - stop: prometheus-1
+    - start: app
   for: 10s
   not: [c4]
+- step: gap
+  name: prometheus-1 is stopped too late
+  do: [{stop: app}, {wait: 3s}, {stop: prometheus-1}, {start: app}]
+  for: 5s
+  not: [c4]
+  says: prometheus-1 was running and has recorded a failed scrape
 - step: back
   name: the other Prometheus is restarted
-  do: [{restart: {node: prometheus-2}}]
+  do: [{restart: prometheus-2}]
   for: 15s
   not: [c5]
 - step: away
-  name: prometheus-1 sees the app down
-  do: [{stop: app}, {wait: 3s}, {start: app}]
-  for: 5s
-  not: [c2]
-  says: prometheus-1 has seen the app down
-- step: away
-  name: prometheus-1 has seen the app down until it stopped, and its true answers count
+  name: prometheus-1 has seen the app down until it stopped, and its true chart counts
   do:
     - stop: app
     - wait: 3s
     - stop: prometheus-1
     - start: app
     - wait: 3s
+    - answer: {id: strip, value: hole}
+    - wait: 1s
     - stop: app
-    - run_until: {check: c3}
+    - wait: 3s
     - start: app
     - run_until: {check: c4}
     - start: prometheus-1
     - run_until: {check: c5}
-    - answer: {id: guess, value: second}
+    - answer: {id: chart, value: one}
     - wait: 2s
-    - answer: {id: one, value: "0"}
+    - answer: {id: drawn, value: zero}
     - answer: {id: two, value: "0"}
-    - wait: 2s
-    - answer: {id: moment, value: "0"}
   for: 1s
-  ticks: [c6, c7, c8]
+  ticks: [c6, c7]
 - step: ask
-  name: the usual answer is not the one that prometheus-1 gives
-  do: [{stop: app}, {wait: 4s}, {answer: {id: one, value: "1"}}]
+  name: the chart is said to have a gap
+  do: [{answer: {id: drawn, value: gap}}]
   for: 1s
   not: [c6]
-  says: prometheus-1 gives another answer
-- step: moment
-  name: a later failure does not change the answer for the gap
-  do: [{stop: app}, {wait: 10s}, {answer: {id: moment, value: "1"}}]
+  says: A gap opens only 5 minutes after the last sample
+- step: ask
+  name: a later failure does not change the chart of the gap
+  do: [{stop: app}, {wait: 10s}, {answer: {id: drawn, value: one}}]
   for: 1s
-  ticks: [c8]
+  ticks: [c6]

@@ -1,14 +1,20 @@
 # What looks like the right deed and is not.
-- step: count
-  name: the heartbeat stops too early
-  do: [{stop: prometheus-1}, {stop: prometheus-2}]
-  for: 15s
-  not: [c1]
 - step: one
   name: an Alertmanager is stopped instead
   do: [{stop: alertmanager-1}]
   for: 15s
-  not: [c2]
+  not: [c2, most]
+- step: one
+  name: the other two are stopped, in the other order
+  do: [{stop: alertmanager-2}, {wait: 3s}, {stop: prometheus-2}]
+  for: 15s
+  ticks: [c2, most]
+- step: one
+  name: both Alertmanagers are stopped
+  do: [{stop: alertmanager-1}, {stop: alertmanager-2}, {wait: 1s}, {stop: prometheus-1}]
+  for: 15s
+  not: [c2, most]
+  says: You stopped both Alertmanagers
 - step: both
   name: the same Prometheus is stopped again
   do: [{start: prometheus-1}, {wait: 2s}, {stop: prometheus-1}]
@@ -16,7 +22,7 @@
   not: [c3]
 - step: back
   name: an Alertmanager is started
-  do: [{restart: alertmanager-1}]
+  do: [{start: alertmanager-1}]
   for: 15s
   not: [c4]
 - step: half
