@@ -388,8 +388,9 @@ QString ConfigurationPage::firstFault(Kept& kept) const
         for (const auto& finding : judge(kept, file)) {
             if (!finding.isError)
                 continue;
-            return file.path == m_files->current() ? tr("line %1").arg(finding.line + 1)
-                                          : tr("line %1 of %2").arg(finding.line + 1).arg(nameOfFile(file.path));
+            return file.path == m_files->current()
+                ? tr("line %1").arg(finding.line + 1)
+                : tr("line %1 of %2").arg(finding.line + 1).arg(nameOfFile(file.path));
         }
     return {};
 }

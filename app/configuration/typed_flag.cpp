@@ -88,7 +88,8 @@ std::optional<FlagText> typedFlag(const QString& nameField, const QString& value
     if (flag.name.isEmpty())
         return std::nullopt;
     if (typed_flag::wantsPage(flag.name))
-        return refused(FlagRefusal::tr("With --%1 the program only prints a text and exits. Remove this row.").arg(flag.name));
+        return refused(
+            FlagRefusal::tr("With --%1 the program only prints a text and exits. Remove this row.").arg(flag.name));
     if (value)
         return FlagText{.name = flag.name, .value = *value};
     const QLatin1String no("no-");

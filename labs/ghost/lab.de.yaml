@@ -172,6 +172,6 @@ texts:
   - en: When the alert was played, at least one Alertmanager had settings that can cause a ghost. Compare all three, then play the alert again.
     de: Als der Alarm abgespielt wurde, hatte mindestens ein Alertmanager Einstellungen, die einen Geist auslösen können. Vergleiche alle drei und spiele den Alarm dann noch einmal ab.
   - en: The phone names the sender of each notification. In the story, look where that sender's wait begins.
-    de: Das Telefon nennt den Absender jeder Benachrichtigung. Sieh im Ablauf nach, wo das Warten dieses Absenders beginnt.
+    de: Das Telefon nennt den Absender jeder Benachrichtigung. Sieh im Verlauf nach, wo das Warten dieses Absenders beginnt.
   - en: With three Alertmanagers, the last one waits two peer timeouts. What did you compare that time with?
     de: Bei drei Alertmanagern wartet der letzte zwei Peer-Timeouts. Womit hast du diese Zeit verglichen?

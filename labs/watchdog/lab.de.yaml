@@ -39,8 +39,8 @@ texts:
     de: Ja. Ein Alarm gilt als resolved, wenn Prometheus ihn vier Resend-Delays lang nicht geschickt hat, hier viermal {{resend}}.
   - en: The heartbeat is back
     de: Der Heartbeat ist wieder da
-  - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again.
-    de: Der Heartbeat kam nach {{elapsed}} zurück. Ein gerade gestarteter Prometheus kennt noch keinen Alertmanager, also muss er seinen ersten Alarm noch einmal schicken.
+  - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. Since release 3.12, Prometheus finds its Alertmanagers at once.
+    de: Der Heartbeat kam nach {{elapsed}} zurück. Ein gerade gestarteter Prometheus kennt noch keinen Alertmanager, also muss er seinen ersten Alarm noch einmal schicken. Seit Version 3.12 findet Prometheus seine Alertmanager sofort.
   - en: No heartbeat has arrived. Press “Try this step again”.
     de: Kein Heartbeat ist angekommen. Klick auf „Schritt wiederholen“.
   - en: You stopped both Alertmanagers. Press “Try this step again” and stop only one.

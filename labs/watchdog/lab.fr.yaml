@@ -39,8 +39,8 @@ texts:
     fr: Oui. Une alerte est resolved quand Prometheus ne l'a pas envoyée pendant quatre délais de renvoi, ici quatre fois {{resend}}.
   - en: The heartbeat is back
     fr: Le signal de vie est revenu
-  - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again.
-    fr: Le signal de vie est revenu après {{elapsed}}. Un Prometheus qui vient de démarrer ne connaît encore aucun Alertmanager, il doit donc renvoyer sa première alerte.
+  - en: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. Since release 3.12, Prometheus finds its Alertmanagers at once.
+    fr: Le signal de vie est revenu après {{elapsed}}. Un Prometheus qui vient de démarrer ne connaît encore aucun Alertmanager, il doit donc renvoyer sa première alerte. Depuis la version 3.12, Prometheus trouve ses Alertmanagers aussitôt.
   - en: No heartbeat has arrived. Press “Try this step again”.
     fr: Aucun signal de vie n'est arrivé. Cliquez sur « Recommencer cette étape ».
   - en: You stopped both Alertmanagers. Press “Try this step again” and stop only one.

@@ -250,7 +250,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {alertname: Watchdog}}
         eventually: {within: {workshop: 120s, classroom: 20s}}
         tolerance: 3s
-        pass: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again.
+        pass: The heartbeat came back after {{elapsed}}. A Prometheus that has just started knows no Alertmanager yet, so it has to send its first alert again. Since release 3.12, Prometheus finds its Alertmanagers at once.
         fail:
           - say: No heartbeat has arrived. Press “Try this step again”.
       - id: c7

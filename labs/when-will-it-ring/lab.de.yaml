@@ -138,4 +138,4 @@ texts:
   - en: Which apps does the first notification name?
     de: Welche Apps nennt die erste Benachrichtigung?
   - en: Look at the pins in the story below the picture. Each pin is a flush.
-    de: Sieh dir die Nadeln im Ablauf unter dem Bild an. Jede Nadel ist ein Flush.
+    de: Sieh dir die Nadeln im Verlauf unter dem Bild an. Jede Nadel ist ein Flush.

@@ -199,7 +199,8 @@ private Q_SLOTS:
         row("--cluster.label=a --log.level=info", "", "two flags");
         row("cluster.label", "--log.level=info", "two flags");
         row("--cluster.peer-timeout=4", "", "a whole number and a unit");
-        for (const char* page : {"--help", "-h", "--help-long", "--help-man", "--version", "--no-version", "--complete"})
+        for (const char* page :
+            {"--help", "-h", "--help-long", "--help-man", "--version", "--no-version", "--complete"})
             row(page, "", "only prints a text");
         row("--version", "true", "only prints a text");
         row("", "--help", "only prints a text");

@@ -184,8 +184,8 @@ private Q_SLOTS:
             QCOMPARE(test::clipped(m_lab->window()), QStringList());
             m_lab->pictures(QStringLiteral("room-") + picture);
         };
-        const auto wrong = QString(right).replace(
-            QStringLiteral("alerting:\n"), QStringLiteral("alerting:\n  alert_relabel_configs:\n    action: labeldrop\n"));
+        const auto wrong = QString(right).replace(QStringLiteral("alerting:\n"),
+            QStringLiteral("alerting:\n  alert_relabel_configs:\n    action: labeldrop\n"));
         editor().replaceText(wrong);
         QVERIFY(says("A reload would fail"));
         QVERIFY(m_student->waitFor([&] { return noted().contains(QStringLiteral("[]*relabel.Config\nA list is")); }));

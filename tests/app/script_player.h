@@ -16,7 +16,7 @@
 //     flag --name value         of the node whose configuration is open
 //     file saveSilences /tmp/mine.json       a button that asks for a file, and the file
 //     chart up 1h               on the page Expression that is open: the expression, and how far back
-//     picture NAME
+//     picture NAME              also pictures: light and dark, at 1440×900 and 1366×768
 
 #include "app/lab_window.h"
 #include "configuration/configuration_page.h"
@@ -100,6 +100,8 @@ private:
             chooseFile(words[0], words[1]);
         else if (verb == u"chart" && words.size() >= 2)
             drawChart(rest.section(u' ', 0, -2), words.last());
+        else if (verb == u"pictures")
+            takePictures(rest);
         else if (verb == u"picture")
             m_lab->picture(rest);
         else if (words.size() == 2)
@@ -320,6 +322,14 @@ private:
         m_student->key(Qt::Key_Escape); // what is offered
         configuration().flags()->rows().last()->valueField()->setFocus(Qt::TabFocusReason);
         m_student->type(value);
+    }
+
+    void takePictures(const QString& name)
+    {
+        for (const QSize size : {QSize(1366, 768), QSize(1440, 900)}) {
+            m_lab->window().resize(size);
+            m_lab->pictures(name + QStringLiteral("-%1").arg(size.width()));
+        }
     }
 
     void drawChart(const QString& expression, const QString& range)

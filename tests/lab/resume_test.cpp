@@ -85,14 +85,18 @@ private Q_SLOTS:
     void aReworkedExerciseKeepsThePoints_data()
     {
         QTest::addColumn<QString>("saved");
-        QTest::newRow("one-label-too-many") << "predict q1=5 q2=5 alerts:two messages:1; break c1=15 c2=10; compare c3=10 label:replica; repair "
-"c4=10 c5=10 gone=0";
-        QTest::newRow("watchdog") << "count c1=10; predict q1=5 last:9; one c2=15; both c3=25; meaning e1=15 meaning:unsaid; back c4=5 "
-"c7=0; half c5=5; silence c6=5";
-        QTest::newRow("silence-in-a-split") << "cut c1=5; predict q1=5 guess:first; silence c2=10 c2a=0 c2b=10; heal c3=20 c4=5; repair c5=20; "
-"expire c6=10";
-        QTest::newRow("two-histories") << "rate c1=10 rate:twice; away c2=3; gap c3=4 c4=3; back c5=10; predict q1=5 guess:second; ask c6=10 "
-"c7=10 one:1 two:0; moment c8=15 moment:1; source e1=15 source:last";
+        QTest::newRow("one-label-too-many")
+            << "predict q1=5 q2=5 alerts:two messages:1; break c1=15 c2=10; compare c3=10 label:replica; repair "
+               "c4=10 c5=10 gone=0";
+        QTest::newRow("watchdog")
+            << "count c1=10; predict q1=5 last:9; one c2=15; both c3=25; meaning e1=15 meaning:unsaid; back c4=5 "
+               "c7=0; half c5=5; silence c6=5";
+        QTest::newRow("silence-in-a-split")
+            << "cut c1=5; predict q1=5 guess:first; silence c2=10 c2a=0 c2b=10; heal c3=20 c4=5; repair c5=20; "
+               "expire c6=10";
+        QTest::newRow("two-histories")
+            << "rate c1=10 rate:twice; away c2=3; gap c3=4 c4=3; back c5=10; predict q1=5 guess:second; ask c6=10 "
+               "c7=10 one:1 two:0; moment c8=15 moment:1; source e1=15 source:last";
     }
 
     void aReworkedExerciseKeepsThePoints()
