@@ -52,8 +52,10 @@ QString timeText(const lab::CheckView& check)
 /// "after 7.6 s = 1.2 scrape + 0.4 evaluation + 4.0 for + 2.0 group wait"; "Result in 4 s."
 QString timeSentence(const lab::CheckView& check)
 {
+    constexpr auto generous = std::chrono::minutes{10}; // a limit, not how long it takes
     if (check.verdict == lab::Verdict::Pass) {
-        if (!isTimed(check))
+        const bool isWorthIt = check.elapsed >= std::chrono::seconds{1} && check.windowTo < generous;
+        if (!isTimed(check) || (!isWorthIt && check.sum.empty()))
             return {};
         const auto after = CheckRow::tr("after %1").arg(secondsText(check.elapsed));
         return check.sum.empty() ? after : QStringLiteral("%1 = %2").arg(after, namedSum(check.sum));
@@ -63,7 +65,6 @@ QString timeSentence(const lab::CheckView& check)
     const auto whole = [](Duration time) { return std::ceil(seconds(time)); };
     if (check.left > Duration::zero())
         return CheckRow::tr("Result in %1 s.").arg(whole(check.left));
-    constexpr auto generous = std::chrono::minutes{10}; // a limit, not how long it takes
     return check.windowTo > check.elapsed && check.windowTo < generous
         ? CheckRow::tr("Takes up to %1 s.").arg(whole(check.windowTo - check.elapsed))
                                           : QString();

@@ -173,6 +173,9 @@ FinishCard::FinishCard(QWidget* parent)
     auto* recording = new QPushButton(tr("Save the recording…"), this);
     recording->setObjectName(QStringLiteral("finishRecording"));
     recording->setToolTip(tr("Save the whole run as one small file that you can open on any machine"));
+    m_export = new QPushButton(tr("Export for real servers"), this);
+    m_export->setObjectName(QStringLiteral("finishExport"));
+    connect(m_export, &QPushButton::clicked, this, &FinishCard::exportWanted);
     connect(report, &QPushButton::clicked, this, &FinishCard::reportWanted);
     connect(recording, &QPushButton::clicked, this, &FinishCard::recordingWanted);
     connect(m_next, &QPushButton::clicked, this, &FinishCard::nextWanted);
@@ -182,7 +185,7 @@ FinishCard::FinishCard(QWidget* parent)
         column->addWidget(widget);
     auto* buttons = new QWidget(this);
     auto* flow = new FlowLayout(buttons, 8, 8);
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_next, m_home, again, report, recording}) {
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_next, m_home, again, m_export, report, recording}) {
         widget->installEventFilter(this);
         flow->addWidget(widget);
     }
@@ -217,6 +220,7 @@ void FinishCard::show(const lab::GuideView& guide)
     if (guide.verdict == lab::Verdict::Fail)
         m_title->setText(m_title->text() + u'\n' + tr("You need %1 points to pass").arg(lab::Exercise().passPoints));
     m_text->showText(guide.finishText, termsIn(labTextAsHtml(guide.finishText)) - m_explained);
+    m_export->setVisible(std::ranges::any_of(guide.steps, [](const auto& step) { return !step.rounds.empty(); }));
     showLosses(guide);
     showPredictions(guide);
     showForks(guide.forks);

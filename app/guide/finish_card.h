@@ -34,6 +34,7 @@ Q_SIGNALS:
     void nextWanted();
     void reportWanted();
     void recordingWanted();
+    void exportWanted();
     void forkWanted(int index); ///< of GuideView::forks
     void eventWanted(quint64 event);
 
@@ -53,6 +54,7 @@ private:
     WrapLabel* m_nextTitle = nullptr;
     QPushButton* m_next = nullptr;
     QPushButton* m_home = nullptr;
+    QPushButton* m_export = nullptr; ///< of a cluster that has been through a trial
     QElapsedTimer m_seenSince;
     QPoint m_pointer; ///< where it was then
     QWidget* m_predictions = nullptr; ///< the student's own, beside what came

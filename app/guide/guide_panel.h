@@ -65,6 +65,7 @@ Q_SIGNALS:
     void nextWanted();
     void reportWanted();
     void recordingWanted();
+    void exportWanted();
     void forkWanted(int index); ///< something else to try, of GuideView::forks
     void rebuilt(); ///< there are new controls
     void stepRead(int step); ///< a finished one is shown, from 0; -1: the current one

@@ -75,6 +75,7 @@ QWidget* GuidePanel::makeSteps()
     connect(m_finish, &FinishCard::resetWanted, this, &GuidePanel::resetWanted);
     connect(m_finish, &FinishCard::nextWanted, this, &GuidePanel::nextWanted);
     connect(m_finish, &FinishCard::reportWanted, this, &GuidePanel::reportWanted);
+    connect(m_finish, &FinishCard::exportWanted, this, &GuidePanel::exportWanted);
     connect(m_finish, &FinishCard::recordingWanted, this, &GuidePanel::recordingWanted);
     connect(m_finish, &FinishCard::forkWanted, this, &GuidePanel::forkWanted);
     connect(m_finish, &FinishCard::eventWanted, this, &GuidePanel::eventWanted);

@@ -84,7 +84,10 @@ void HelpButtons::arrange()
     const bool hasNext = next != m_step.hints.end();
     // While it has the focus it stays: the next press of the key would otherwise meet its neighbour.
     const bool isHeld = m_hint->hasFocus();
-    m_hint->setVisible(left > 0 || isHeld || m_isSteady);
+    auto policy = m_hint->sizePolicy();
+    policy.setRetainSizeWhenHidden(m_isSteady); // its neighbours keep their places in a step without hints
+    m_hint->setSizePolicy(policy);
+    m_hint->setVisible(left > 0 || isHeld || (m_isSteady && !m_step.hints.empty()));
     m_hint->setEnabled((hasNext && !m_isWaiting) || isHeld);
     m_hint->setText(left == 0 && !m_isSteady ? tr("No more hints")
             : hasNext && next->cost > 0      ? tr("Hint (−%1)").arg(next->cost)

@@ -15,7 +15,7 @@ namespace halab::app {
 namespace {
 
 /// In letters: "after", "12.5 s".
-constexpr double toldWidth = 3.2, afterWidth = 3.6;
+constexpr double toldWidth = 3.2, afterWidth = 3.6, earnedWidth = 3.2;
 
 QString toldText(const lab::RoundView& round)
 {
@@ -55,7 +55,7 @@ RoundRow::RoundRow(QWidget* parent)
     m_text->hide();
     m_told->setMinimumWidth(qRound(toldWidth * Theme::letter()));
     m_after->setMinimumWidth(qRound(afterWidth * Theme::letter()));
-    m_points->setMinimumWidth(CheckRow::pointsWidth());
+    m_points->setMinimumWidth(qRound(earnedWidth * Theme::letter()));
     grid->addWidget(m_mark, 0, 0, Qt::AlignTop);
     grid->addWidget(m_title, 0, 1, Qt::AlignTop);
     int column = 2;
@@ -99,7 +99,8 @@ void RoundRow::showHead()
     m_title->setText(tr("Round"));
     m_told->setText(tr("sent"));
     m_after->setText(tr("after"));
-    for (QLabel* label : std::initializer_list<QLabel*>{m_title, m_told, m_after}) {
+    m_points->setText(tr("points"));
+    for (QLabel* label : std::initializer_list<QLabel*>{m_title, m_told, m_after, m_points}) {
         label->setProperty("role", "muted");
         label->setFont(Theme::font(0.9));
     }

@@ -61,6 +61,8 @@ public:
     /// The last seconds once more.
     void replay() { m_replay.start(); }
 
+    const StateHistory& stateHistory() const { return m_state; }
+
 Q_SIGNALS:
     void moved();
     void nodeChosen(const QString& node);

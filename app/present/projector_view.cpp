@@ -9,6 +9,7 @@
 #include "sequence/step_story.h"
 #include "sequence/step_story_view.h"
 #include "theme/theme.h"
+#include "topology/state_history.h"
 #include "topology/topology_view.h"
 #include "widgets/lab_time.h"
 #include "widgets/shown_text.h"
@@ -86,6 +87,12 @@ ProjectorView::ProjectorView(LabController& controller, Presenter& presenter, QW
     showPointer();
 }
 
+void ProjectorView::setHistory(const StateHistory* history)
+{
+    m_history = history;
+    showPicture();
+}
+
 void ProjectorView::setPair(const std::optional<Pair>& pair)
 {
     m_pair = pair;
@@ -112,7 +119,8 @@ void ProjectorView::showPicture()
         m_picture->clear();
         return m_clock->clear();
     }
-    m_picture->showSnapshot(snapshot);
+    m_picture->showSnapshot(snapshot,
+        m_history ? m_history->at(*snapshot, m_history->partsAt(snapshot->guide, snapshot->now)) : PictureState());
     m_picture->showMessages(m_presenter.messages());
     if (m_pair && m_pair->whole == Pair::Whole::None)
         m_pairView->showPair(*m_pair, snapshot);

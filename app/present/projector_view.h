@@ -22,6 +22,7 @@ class PairView;
 class Presenter;
 class QuestionView;
 class SentenceView;
+class StateHistory;
 class StepRow;
 class StepStoryView;
 class TopologyView;
@@ -32,6 +33,8 @@ class ProjectorView : public QWidget {
 public:
     ProjectorView(LabController& controller, Presenter& presenter, QWidget* parent = nullptr);
 
+    /// What the nodes hold. It is the window's, which has seen the run from its beginning, and outlives this.
+    void setHistory(const StateHistory* history);
     /// Instead of what belongs to the moment; none: that.
     void setPair(const std::optional<Pair>& pair);
     const std::optional<Pair>& pair() const { return m_pair; }
@@ -56,6 +59,7 @@ private:
     void showPointer();
 
     Presenter& m_presenter;
+    const StateHistory* m_history = nullptr;
     lab::StoryReader m_reader;
     QWidget* m_content;
     QWidget* m_head;

@@ -25,6 +25,10 @@ Look lookOf(const lab::StoryBlock& block)
 {
     if (block.isFailed)
         return {"alert", Symbol::Cross};
+    if (block.judged == explain::NotificationKind::FalseResolved)
+        return {"pending", Symbol::Warning};
+    if (block.judged == explain::NotificationKind::Outdated)
+        return {"alert", Symbol::Clock};
     const auto envelope = block.isResolved ? Glyph::NotificationResolved : Glyph::NotificationFiring;
     switch (block.kind) {
     case Kind::Stopped:
@@ -67,9 +71,7 @@ Look lookOf(const lab::StoryBlock& block)
         return {"gossip", Glyph::Membership};
     case Kind::Notification:
     case Kind::Received:
-        return {"notification", envelope};
-    case Kind::Duplicate:
-        return {"alert", envelope};
+        return {explain::isUnwanted(block.judged) ? "alert" : "notification", envelope};
     case Kind::Changed:
         return {"", Symbol::Reset};
     case Kind::Skewed:
@@ -93,7 +95,7 @@ QColor fillOf(const lab::StoryBlock& bar)
 const lab::StoryBlock& foremost(const PlacedBlock& one)
 {
     const auto found = std::ranges::find_if(
-        one.blocks, [](const auto* block) { return block->isFailed || block->kind == Kind::Duplicate; });
+        one.blocks, [](const auto* block) { return block->isFailed || explain::isUnwanted(block->judged); });
     return found == one.blocks.end() ? one.block() : **found;
 }
 
@@ -209,7 +211,7 @@ void StepStoryView::paintMark(QPainter& painter, const PlacedBlock& one) const
     const auto look = story_painting::lookOf(block);
     const auto color = story_painting::colorOf(block);
     const auto box = boxOf(one);
-    painter.setPen(block.kind == story_painting::Kind::Duplicate ? QPen(color, 1.6) : QPen(Qt::NoPen));
+    painter.setPen(explain::isUnwanted(block.judged) ? QPen(color, 1.6) : QPen(Qt::NoPen));
     painter.setBrush(theme.colors().panel);
     painter.drawRoundedRect(box.adjusted(0.5, 0.5, -0.5, -0.5), m_sizes.foot, m_sizes.foot);
     drawRunMark(painter, QPointF(box.left() + m_sizes.mark / 2, box.center().y()), m_sizes.mark * 0.68,

@@ -79,6 +79,8 @@ QString choiceOf(const Story& story, const Explanation& explanation)
     const auto text = StoryPage::tr("%1, %2 later, %3")
                           .arg(wordsOf(explain::ordinalWords(explanation.message + 1)), later,
                               wordsOf(explain::clockWords(at).substr(0, 8)));
+    if (const auto kind = messages[explanation.message].kind; kind && explain::isUnwanted(*kind))
+        return QStringLiteral("%1 (%2)").arg(text, wordsOf(explain::wordOf(*kind)));
     return explanation.ruling.isExpected ? text : StoryPage::tr("%1 (unexpected)").arg(text);
 }
 
@@ -178,7 +180,7 @@ void StoryPage::readEvents(std::vector<Event> events)
     m_isReading = false;
     m_isLive = true;
     m_paths.clear();
-    take(explain::explain(explain::readTrace(events)));
+    take(explain::explainTrace(events));
 }
 
 void StoryPage::take(Account account)

@@ -1,6 +1,5 @@
 // How a story is drawn: what was observed is filled, what was concluded is hatched and has a dashed rim.
 
-#include "explain/words.h"
 #include "story/story_lanes.h"
 #include "theme/shapes.h"
 #include "theme/theme.h"
@@ -61,22 +60,19 @@ void StoryLanes::paintEvent(QPaintEvent*)
     paintWays(painter);
     paintLate(painter);
     const auto& colors = Theme::instance().colors();
-    for (const auto& fold : m_picture.axis().folds()) {
-        const QRectF box(fold.left, m_sizes.top, fold.right - fold.left, height() - m_sizes.top);
+    for (const auto& fold : m_picture.folds()) {
+        const QRectF box(fold.box.left(), m_sizes.top, fold.box.width(), height() - m_sizes.top);
         painter.fillRect(box, colors.panel);
         painter.setPen(QPen(colors.muted, 1, Qt::DotLine));
         painter.drawLine(box.topLeft(), box.bottomLeft());
         painter.drawLine(box.topRight(), box.bottomRight());
-        // On the receiver's line: there it is in nobody's way.
-        const qreal y = m_picture.lanes().empty() ? box.center().y() : m_picture.lanes().back().y;
         painter.save();
-        painter.translate(box.center().x(), y);
+        painter.translate(fold.box.center());
         painter.rotate(-90);
         painter.setPen(colors.muted);
         painter.setFont(Theme::font(0.85));
-        const auto span = QString::fromStdString(explain::spanWords(fold.span));
-        painter.drawText(QRectF(-box.height() / 2, -box.width() / 2, box.height(), box.width()), Qt::AlignCenter,
-            tr("%1 left out").arg(span));
+        painter.drawText(
+            QRectF(-box.height() / 2, -box.width() / 2, box.height(), box.width()), Qt::AlignCenter, fold.text);
         painter.restore();
     }
     painter.setFont(m_sizes.font);

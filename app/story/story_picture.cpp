@@ -126,6 +126,7 @@ void StoryPicture::arrange(const StorySizes& sizes, Time from, Time until)
     m_ways.clear();
     m_labels.clear();
     m_ruler.clear();
+    m_folds.clear();
     m_taken.clear();
     m_late = {};
     if (m_lanes.empty())
@@ -134,6 +135,7 @@ void StoryPicture::arrange(const StorySizes& sizes, Time from, Time until)
     for (std::size_t i = 0; i < m_lanes.size(); ++i)
         m_lanes[i].y = sizes.top + sizes.pitch * (qreal(i) + 0.52);
     placeRuler(sizes);
+    placeFolds(sizes);
     placeBars(sizes);
     placeLate(sizes);
     placeMarks(sizes, from, until);
@@ -155,6 +157,19 @@ void StoryPicture::placeRuler(const StorySizes& sizes)
             continue;
         free = box.right() + between;
         m_ruler.push_back({.text = text, .box = box, .meaning = {}});
+    }
+}
+
+/// Their words stand upright on the receiver's line, as far down as they fit.
+void StoryPicture::placeFolds(const StorySizes& sizes)
+{
+    const QFontMetricsF metrics(sizes.font);
+    for (const auto& fold : m_axis.folds()) {
+        const auto text = StoryText::tr("%1 left out").arg(QString::fromStdString(explain::spanWords(fold.span)));
+        const qreal length = metrics.horizontalAdvance(text);
+        const qreal bottom = std::min(m_lanes.back().y + length / 2, height(sizes));
+        m_folds.push_back({.text = text, .box = QRectF(fold.left, bottom - length, fold.right - fold.left, length)});
+        m_taken.push_back(m_folds.back().box);
     }
 }
 
@@ -239,8 +254,17 @@ void StoryPicture::placeMarks(const StorySizes& sizes, Time from, Time until)
             .isResolved = message.isOver});
         m_taken.emplace_back(end - sizes.mark / 2, receiverY - sizes.mark / 2, sizes.mark, sizes.mark);
         const auto word = QString::fromStdString(explain::ordinalWords(std::size_t(number)));
-        label(sizes, {end, receiverY},
-            {.text = StoryText::tr("%1 notification").arg(word), .meaning = QStringLiteral("notification")}, true);
+        const bool isUnwanted = message.kind && explain::isUnwanted(*message.kind);
+        const auto name = StoryText::tr("%1 notification").arg(word);
+        const auto meaning = isUnwanted ? QStringLiteral("alert") : QStringLiteral("notification");
+        const auto labels = m_labels.size();
+        if (isUnwanted)
+            label(sizes, {end, receiverY},
+                {.text = QStringLiteral("%1 (%2)").arg(name, shownLine(explain::wordOf(*message.kind))),
+                    .meaning = meaning},
+                true);
+        if (m_labels.size() == labels)
+            label(sizes, {end, receiverY}, {.text = name, .meaning = meaning}, true);
     }
     for (std::size_t i = 0; i < m_story.moments.size(); ++i) {
         const auto& moment = m_story.moments[i];

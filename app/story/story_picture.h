@@ -88,6 +88,7 @@ public:
     const std::vector<StoryWay>& ways() const { return m_ways; }
     const std::vector<StoryLabel>& labels() const { return m_labels; }
     const std::vector<StoryLabel>& ruler() const { return m_ruler; }
+    const std::vector<StoryLabel>& folds() const { return m_folds; } ///< how much is left out there
     const StoryAxis& axis() const { return m_axis; }
     /// From the look into the log to the entry that came too late; null: there is none.
     const QLineF& late() const { return m_late; }
@@ -101,6 +102,7 @@ private:
     void placeMarks(const StorySizes& sizes, Time from, Time until);
     void placeBars(const StorySizes& sizes);
     QRectF freePart(const QRectF& box, const std::string& member, const StorySizes& sizes) const;
+    void placeFolds(const StorySizes& sizes);
     void placeRuler(const StorySizes& sizes);
     void placeLate(const StorySizes& sizes);
     /// Above or below, where nothing else stands; else not at all.
@@ -115,7 +117,7 @@ private:
     std::vector<RunMarkPlace> m_marks;
     std::vector<StoryBar> m_bars;
     std::vector<StoryWay> m_ways;
-    std::vector<StoryLabel> m_labels, m_ruler;
+    std::vector<StoryLabel> m_labels, m_ruler, m_folds;
     std::vector<QRectF> m_taken;
     QLineF m_late;
     QString m_lateText;

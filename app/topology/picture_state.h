@@ -3,6 +3,7 @@
 // What the nodes hold at one moment, as far as a step wants it in the picture. Plain values: StateHistory makes them
 // from the trace, state_texts.h has their words, and state_painting.h draws them.
 
+#include "explain/notification_judge.h"
 #include "lab/exercise/snapshot.h"
 
 #include <map>
@@ -60,7 +61,7 @@ struct StoredRecords {
 
 /// A notification at a receiver, or the attempts to deliver one.
 struct PhoneCall {
-    enum class Kind { Firing, Resolved, Reminder, Duplicate, FalseResolved, Failed };
+    using Kind = explain::NotificationKind;
 
     Kind kind = Kind::Firing;
     bool saysResolved = false;

@@ -75,7 +75,7 @@ private:
         qreal wide = 0;
         for (const auto& link : m_snapshot.links)
             if (card.strip && link.layer == lab::LinkLayer::Scrape)
-                wide = std::max(wide, widthOf(m.plain, StateText::stripCaption(link.to)));
+                wide = std::max(wide, widthOf(m.plain, StateText::stripCaption(link.from, link.to)));
         for (const auto& count : card.scrapes)
             wide = std::max({wide, m.icon + widthOf(m.plain, StateText::scrapesBy({count.server, many})),
                 widthOf(m.strong, StateText::scrapesInAll({{count.server, many}}))});

@@ -1,7 +1,7 @@
 #pragma once
 
 // How large the cards are that show state. Either all of it has room, in letters that can be read, or the picture has
-// plain cards.
+// plain cards with one line of it.
 
 #include "topology/card_form.h"
 #include "topology/picture_state.h"

@@ -43,12 +43,16 @@ CallLook lookOfCall(PhoneCall::Kind kind)
             .ground = theme.soft(colors.pending),
             .edge = Qt::SolidLine,
             .symbol = Symbol::Warning};
+    case PhoneCall::Kind::Outdated:
+        return {
+            .color = colors.alert, .ground = theme.soft(colors.alert), .edge = Qt::DotLine, .symbol = Symbol::Clock};
     case PhoneCall::Kind::Failed:
         return {.color = colors.alert, .ground = colors.canvas, .edge = Qt::DashLine, .symbol = Symbol::Cross};
     case PhoneCall::Kind::Resolved:
         return {.color = colors.ok, .ground = colors.panel};
     case PhoneCall::Kind::Firing:
     case PhoneCall::Kind::Reminder:
+    case PhoneCall::Kind::Heartbeat:
         break;
     }
     return {.color = colors.notification, .ground = colors.panel};
@@ -107,8 +111,11 @@ void StatePainter::paintParts(const QRectF& box, const lab::NodeView& node)
         top += high + m.air;
         return QRectF(box.left(), top - high - m.air, box.width(), high);
     };
-    if (card.strip)
-        paintStrip(next(m.line + m.strip), *card.strip, m_state.markOf(node.name));
+    if (card.strip) {
+        const auto place = next(m.line + m.strip);
+        write(place, StateText::stripCaption(node.name, card.strip->target), m.plain, Theme::instance().colors().muted);
+        paintStrip(state_painting_detail::lowered(place, m.line + 1), *card.strip, m_state.markOf(node.name));
+    }
     if (!card.scrapes.empty())
         paintCounts(next(m.line * qreal(1 + card.scrapes.size())), card.scrapes);
     if (card.log && !isGone(node))
@@ -117,13 +124,64 @@ void StatePainter::paintParts(const QRectF& box, const lab::NodeView& node)
         paintRecords(next(m.line + 2 + m.record), *card.silences, false);
 }
 
-/// As a graph of `up`: a failed scrape lies lower.
-void StatePainter::paintStrip(const QRectF& box, const SampleStrip& strip, int mark)
+void StatePainter::paintBand(const QRectF& box, const lab::NodeView& node)
 {
     using namespace state_painting_detail;
     const auto& colors = Theme::instance().colors();
-    write(box, StateText::stripCaption(strip.target), m_measures.plain, colors.muted);
-    const QRectF ground = lowered(box, m_measures.line + 1);
+    const auto& card = *m_state.of(node.name);
+    if (card.strip)
+        return paintStrip(box, *card.strip, m_state.markOf(node.name));
+    if (card.phone)
+        return paintSigns(box, *card.phone);
+    const auto& records = card.log ? card.log : card.silences;
+    if (!records || isGone(node))
+        return;
+    const bool isActive = records->newest && records->newest->state == StoredRecord::State::Active;
+    m_painter.setOpacity(isActive ? 1 : 0.4);
+    drawGlyph(m_painter, {box.left() + m_form.em() / 2, box.center().y()}, m_form.em(),
+        card.log ? Glyph::LogEntry : Glyph::Silence);
+    m_painter.setOpacity(1);
+    const auto font = m_form.roleFont();
+    write(box.adjusted(m_measures.icon, (box.height() - QFontMetricsF(font).height()) / 2, 0, 0),
+        StateText::recordInBrief(*records, card.log.has_value()), font,
+        Theme::instance().readable(isActive ? colors.gossip : colors.muted, colors.panel));
+}
+
+/// The last calls, the newest at the right.
+void StatePainter::paintSigns(const QRectF& box, const Phone& phone)
+{
+    using namespace state_painting_detail;
+    const qreal side = box.height(), pitch = side + m_measures.air;
+    const bool isSilent = !isZero(phone.silentSince);
+    const auto places = std::size_t(std::max(1.0, (box.width() + m_measures.air) / pitch)) - (isSilent ? 1 : 0);
+    QRectF place(box.topLeft(), QSizeF(side, side));
+    for (auto i = std::min(places, phone.calls.size()); i > 0; --i, place.translate(pitch, 0)) {
+        const auto& call = phone.calls[i - 1];
+        const auto look = lookOfCall(call.kind);
+        m_painter.setPen(QPen(look.color, 1, look.edge));
+        m_painter.setBrush(look.ground);
+        m_painter.drawRoundedRect(place, stateRadius / 2, stateRadius / 2);
+        paintSign(place.center(), call);
+    }
+    if (isSilent)
+        drawSymbol(m_painter, place, Symbol::Hourglass, Theme::instance().colors().alert);
+}
+
+void StatePainter::paintSign(const QPointF& at, const PhoneCall& call)
+{
+    using namespace state_painting_detail;
+    if (const auto look = lookOfCall(call.kind); look.symbol)
+        drawSymbol(m_painter, squareAt(at, m_measures.icon * 0.85), *look.symbol, look.color);
+    else
+        drawGlyph(m_painter, at + QPointF(0, 0.5), m_form.em() * 0.9,
+            call.saysResolved ? Glyph::NotificationResolved : Glyph::NotificationFiring);
+}
+
+/// As a graph of `up`: a failed scrape lies lower.
+void StatePainter::paintStrip(const QRectF& ground, const SampleStrip& strip, int mark)
+{
+    using namespace state_painting_detail;
+    const auto& colors = Theme::instance().colors();
     m_painter.setPen(QPen(colors.hairline, 1));
     m_painter.setBrush(colors.canvas);
     m_painter.drawRoundedRect(ground, stateRadius - 2, stateRadius - 2);
@@ -281,12 +339,7 @@ void StatePainter::paintCall(const QRectF& box, const PhoneCall& call)
     m_painter.drawRoundedRect(box, stateRadius, stateRadius);
     const QRectF words = box.adjusted(m.air, m.air * 0.75, -m.air + 1, 0);
     writeName(words, StateText::callTitle(call), m.strong, colors.text);
-    const QPointF sign(words.left() + m.icon * 0.4, words.top() + m.line * 1.5);
-    if (look.symbol)
-        drawSymbol(m_painter, squareAt(sign, m.icon * 0.85), *look.symbol, look.color);
-    else
-        drawGlyph(m_painter, sign + QPointF(0, 0.5), m_form.em() * 0.9,
-            call.saysResolved ? Glyph::NotificationResolved : Glyph::NotificationFiring);
+    paintSign({words.left() + m.icon * 0.4, words.top() + m.line * 1.5}, call);
     write(words.adjusted(m.icon, m.line, 0, 0), StateText::callKind(call, m_state), m.strong,
         theme.readable(look.color, look.ground));
     write(lowered(words, 2 * m.line), StateText::callSender(call), m.plain, theme.readable(colors.muted, look.ground));

@@ -19,23 +19,10 @@ QString withTime(const QString& text, Time at, Time start)
     return text + QStringLiteral(" · ") + clockText(at, start);
 }
 
-QString kindWord(const PhoneCall& call, bool isHeartbeat)
+QString kindWord(const PhoneCall& call)
 {
-    switch (call.kind) {
-    case PhoneCall::Kind::Firing:
-        return isHeartbeat ? StateText::tr("heartbeat") : QStringLiteral("firing");
-    case PhoneCall::Kind::Reminder:
-        return isHeartbeat ? StateText::tr("heartbeat") : StateText::tr("reminder");
-    case PhoneCall::Kind::Resolved:
-        return QStringLiteral("resolved");
-    case PhoneCall::Kind::Duplicate:
-        return StateText::tr("duplicate");
-    case PhoneCall::Kind::FalseResolved:
-        return StateText::tr("false “resolved”");
-    case PhoneCall::Kind::Failed:
-        break;
-    }
-    return StateText::tr("failed %1×").arg(call.attempts);
+    return call.kind == PhoneCall::Kind::Failed ? StateText::tr("failed %1×").arg(call.attempts)
+                                                : shownLine(explain::wordOf(call.kind));
 }
 
 QString spokenRecords(const QString& heading, const StoredRecords& records, const QString& none, Time start)
@@ -67,7 +54,10 @@ bool isGone(const lab::NodeView& node)
         node.state == lab::NodeState::Failed;
 }
 
-QString StateText::stripCaption(const std::string& target) { return tr("its scrapes of %1").arg(shownLine(target)); }
+QString StateText::stripCaption(const std::string& server, const std::string& target)
+{
+    return server == target ? tr("its scrapes of itself") : tr("its scrapes of %1").arg(shownLine(target));
+}
 
 QString StateText::scrapesInAll(const std::vector<ScrapeCount>& counts)
 {
@@ -81,6 +71,15 @@ QString StateText::scrapesBy(const ScrapeCount& count)
 {
     return tr("%1 by %2", "a number of scrapes, and a server")
         .arg(QString::number(count.count), shownLine(count.server));
+}
+
+QString StateText::recordInBrief(const StoredRecords& records, bool isLog)
+{
+    if (!records.newest)
+        return isLog ? noEntry(records) : noSilence(records);
+    if (records.newest->state == StoredRecord::State::Expired)
+        return tr("expired", "a silence");
+    return records.newest->isOwn ? tr("written here") : tr("from a peer");
 }
 
 QString StateText::logHeading() { return tr("Notification log"); }
@@ -139,7 +138,7 @@ QString StateText::callTitle(const PhoneCall& call)
 QString StateText::callKind(const PhoneCall& call, const PictureState& state)
 {
     using namespace state_texts_detail;
-    return withTime(kindWord(call, state.parts.heartbeat), call.at, state.start);
+    return withTime(kindWord(call), call.at, state.start);
 }
 
 QString StateText::callSender(const PhoneCall& call) { return tr("from %1").arg(shownLine(call.sender)); }
@@ -161,7 +160,7 @@ QString StateText::spoken(const PictureState& state, const lab::NodeView& node)
         const auto& samples = card->strip->samples;
         const auto up = std::ranges::count(samples, true, &SampleStrip::Sample::isUp);
         out << tr("%1: the strip shows %2 successful and %3 failed")
-                   .arg(stripCaption(card->strip->target), QString::number(up),
+                   .arg(stripCaption(node.name, card->strip->target), QString::number(up),
                        QString::number(std::ssize(samples) - up));
     }
     if (!card->scrapes.empty())

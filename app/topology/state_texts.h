@@ -13,7 +13,7 @@ class StateText {
     Q_DECLARE_TR_FUNCTIONS(StateText)
 
 public:
-    static QString stripCaption(const std::string& target); ///< "its scrapes of app"
+    static QString stripCaption(const std::string& server, const std::string& target); ///< "its scrapes of app"
     static QString scrapesInAll(const std::vector<ScrapeCount>& counts); ///< "scraped 24 times"
     static QString scrapesBy(const ScrapeCount& count); ///< "12 by prometheus-1"
 
@@ -24,6 +24,7 @@ public:
     static QString noSilence(const StoredRecords& silences);
     static QString recordTitle(const StoredRecord& record); ///< "resolved: AppDown · app"
     static QString recordOrigin(const StoredRecord& record, Time start); ///< "from alertmanager-1 · 00:21"
+    static QString recordInBrief(const StoredRecords& records, bool isLog); ///< "from a peer"
     static QString lost(const LostGossip& gossip); ///< "log entry lost"
 
     static QString received(int count); ///< "2 notifications"

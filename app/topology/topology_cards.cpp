@@ -78,6 +78,7 @@ void TopologyView::paintCard(QPainter& painter, const lab::NodeView& view) const
         StatePainter(painter, m_form, m_state).paintParts(box.adjusted(m_form.pad(), head, -m_form.pad(), 0), view);
         box.setHeight(head);
     }
+    box = paintBand(painter, box, view);
     const bool hasPill = !texts.pill.isEmpty() && !m_isStill, hasRole = m_form.kind == CardForm::Kind::Full || !hasPill;
     const QFontMetricsF names(m_form.nameFont()), roles(m_form.roleFont());
     const qreal roleHigh = hasRole ? roles.height() + 2 : 0,
@@ -103,8 +104,17 @@ void TopologyView::paintCard(QPainter& painter, const lab::NodeView& view) const
     }
     if (hasPill)
         paintPill(painter, {inside.left(), line.bottom() + roleHigh + gap, inside.width(), m_form.pillHeight()}, view);
-    if (!view.plays.empty())
-        paintStandIn(painter, box);
+    paintChip(painter, box, view);
+}
+
+QRectF TopologyView::paintBand(QPainter& painter, const QRectF& card, const lab::NodeView& view) const
+{
+    if (!m_showsBands || !m_state.of(view.name))
+        return card;
+    const qreal band = StatePainter::bandHeight(m_form), below = m_form.em() * 0.35;
+    const QRectF place(card.left() + m_form.pad(), card.bottom() - band - below, card.width() - 2 * m_form.pad(), band);
+    StatePainter(painter, m_form, m_state).paintBand(place, view);
+    return card.adjusted(0, 0, 0, -band);
 }
 
 void TopologyView::paintPhone(QPainter& painter, const lab::NodeView& view) const
@@ -112,18 +122,18 @@ void TopologyView::paintPhone(QPainter& painter, const lab::NodeView& view) cons
     const QRectF box = m_cards.value(QString::fromStdString(view.name));
     paintGround(painter, box, view, StatePainter::phoneRadius(m_form));
     StatePainter(painter, m_form, m_state).paintPhone(box, view);
-    if (!view.plays.empty())
-        paintStandIn(painter, box);
+    paintChip(painter, box, view);
 }
 
 /// The name, and what is most worth knowing of the node in one or two lines.
 void TopologyView::paintLarge(QPainter& painter, const lab::NodeView& view) const
 {
     const auto name = QString::fromStdString(view.name);
-    const QRectF box = m_cards.value(name);
+    QRectF box = m_cards.value(name);
     const auto& colors = Theme::instance().colors();
     const auto texts = markedTexts(view, m_marks.value(name));
     paintGround(painter, box, view, cardRadius);
+    box = paintBand(painter, box, view);
     const bool hasPill = !texts.pill.isEmpty();
     const QFontMetricsF names(m_form.nameFont()), words(m_form.pillFont());
     const QRectF inside = box.adjusted(m_form.pad(), 0, -m_form.pad(), 0);
@@ -175,13 +185,17 @@ void TopologyView::paintPill(QPainter& painter, const QRectF& box, const lab::No
     painter.drawText(box, int(Qt::AlignCenter) | (isLarge ? int(Qt::TextWordWrap) : 0), fitted.text);
 }
 
-/// On the card's upper edge: it is not the service whose name it has.
-void TopologyView::paintStandIn(QPainter& painter, const QRectF& box) const
+/// On the card's upper edge: the machine that it runs on, or that it is not the service whose name it has.
+void TopologyView::paintChip(QPainter& painter, const QRectF& box, const lab::NodeView& view) const
 {
+    if (view.plays.empty() && view.machine.empty())
+        return;
     const auto& colors = Theme::instance().colors();
     const QFont font = m_form.font(0.78, QFont::DemiBold);
     const QFontMetricsF metrics(font);
-    const auto text = tr("stand-in");
+    const auto text =
+        metrics.elidedText(view.plays.empty() ? tr("machine %1").arg(shownLine(view.machine)) : tr("stand-in"),
+            Qt::ElideMiddle, box.width() - 28);
     const qreal wide = metrics.horizontalAdvance(text) + 12, high = metrics.height() + 2;
     const QRectF chip(box.right() - wide - 8, box.top() - high / 2, wide, high);
     painter.setPen(QPen(colors.hairline, 1));

@@ -158,8 +158,10 @@ void TopologyView::paintLink(QPainter& painter, const lab::LinkView& link, const
         return;
     const auto& colors = Theme::instance().colors();
     const bool works = isAlive(*source) && isAlive(*target) && !link.cut, isActive = isBusy(*m_snapshot, link);
-    if (!link.cut && link.layer == lab::LinkLayer::Gossip && source->members < 2 && target->members < 2)
-        return; // they do not know each other
+    // Old recordings and clusters that are only watched have the numbers of members alone.
+    const bool areAlone = link.layer == lab::LinkLayer::Gossip && source->members < 2 && target->members < 2;
+    if (!link.cut && (link.areStrangers || areAlone))
+        return;
     auto look = lineLook(link.layer, isActive);
     const float faint = 0.16F, quiet = Theme::instance().isDark() ? 0.5F : 0.34F, usual = 0.9F;
     if (!works)

@@ -5,6 +5,7 @@
 #include "theme/theme.h"
 #include "topology/node_texts.h"
 #include "topology/state_form.h"
+#include "topology/state_painting.h"
 #include "topology/state_texts.h"
 #include "topology/topology_accessible.h"
 #include "topology/topology_layout.h"
@@ -15,6 +16,7 @@
 #include <QMenu>
 #include <QMouseEvent>
 #include <QPainterPathStroker>
+#include <QToolTip>
 
 #include <algorithm>
 #include <cmath>
@@ -44,7 +46,7 @@ bool looksLike(const lab::NodeView& one, const lab::NodeView& other)
 bool hasSameLines(const lab::Snapshot& one, const lab::Snapshot& other)
 {
     const auto line = [](const lab::LinkView& link) {
-        return std::make_tuple(link.from, link.to, link.layer, link.cut, link.degraded, link.fault);
+        return std::make_tuple(link.from, link.to, link.layer, link.cut, link.degraded, link.fault, link.areStrangers);
     };
     // Alertmanagers that know nobody have no line of gossip.
     const auto node = [](const lab::NodeView& view) { return std::pair(view.state, view.members < 2); };
@@ -83,7 +85,7 @@ void TopologyView::invalidateChanges(const PictureState& before)
 {
     if (before.lost != m_state.lost)
         return invalidate();
-    if (!m_showsState)
+    if (!m_showsState && !m_showsBands)
         return;
     for (const auto& [name, card] : m_state.cards)
         if (card != *before.of(name))
@@ -133,7 +135,7 @@ void TopologyView::clear()
     m_missing.clear();
     m_cards.clear();
     m_state = {};
-    m_showsState = false;
+    m_showsState = m_showsBands = false;
     invalidate();
 }
 
@@ -243,13 +245,15 @@ void TopologyView::layOut()
 {
     const auto free = QRectF(QPointF(), room()).adjusted(0, m_topRoom / m_scale + pictureEdge, 0, -pictureEdge);
     m_cards.clear();
-    const auto withState = m_snapshot ? stateFormFor(*m_snapshot, m_state, free.size()) : std::nullopt;
+    const auto withState = m_snapshot && !m_isFar ? stateFormFor(*m_snapshot, m_state, free.size()) : std::nullopt;
     m_showsState = withState.has_value();
+    m_showsBands = false;
     if (withState) {
         m_form = withState->cards;
         m_cards = layoutTopology(m_snapshot->nodes, free, withState->sizes);
     } else if (m_snapshot) {
         m_form = cardFormFor(m_snapshot->nodes, free.size(), m_isStill, m_isFar);
+        m_showsBands = makeRoomForBands(free.size());
         m_cards = layoutTopology(m_snapshot->nodes, free, m_form.card, m_form.target);
     }
     LinkWays::Places places;
@@ -259,6 +263,17 @@ void TopologyView::layOut()
     placeMessages();
     invalidate();
     Q_EMIT laidOut();
+}
+
+/// Plain cards have one line for their state, if all of them can grow by it.
+bool TopologyView::makeRoomForBands(const QSizeF& room)
+{
+    const qreal high = m_form.card.height() + StatePainter::bandHeight(m_form);
+    if (m_form.kind == CardForm::Kind::Shape || m_state.cards.empty() ||
+        high > largestCard(m_snapshot->nodes, room, m_form.target, m_form.em()).height())
+        return false;
+    m_form.card.setHeight(high);
+    return true;
 }
 
 QPainterPath TopologyView::wayOf(const lab::LinkView& link) const
@@ -334,6 +349,20 @@ const lab::LinkView* TopologyView::linkAt(const QPointF& position) const
     return nullptr;
 }
 
+QString TopologyView::messageAt(const QPointF& position) const
+{
+    const auto found = std::ranges::find_if(m_flying, [&](const Flying& one) {
+        return one.glyph.isHeld && !one.glyph.label.isEmpty() && one.area.contains(position / m_scale);
+    });
+    if (found == m_flying.end())
+        return {};
+    const auto& message = found->glyph;
+    const auto text = message.layer == lab::LinkLayer::Gossip
+        ? tr("On its way by gossip from %2 to %3: %1")
+        : tr("On its way from %2 to %3: %1");
+    return text.arg(shownLine(message.label), shownLine(message.from), shownLine(message.to));
+}
+
 void TopologyView::resizeEvent(QResizeEvent*) { layOut(); }
 
 void TopologyView::mousePressEvent(QMouseEvent* event)
@@ -346,8 +375,14 @@ void TopologyView::mousePressEvent(QMouseEvent* event)
     if (!name.isEmpty()) {
         Q_EMIT nodeSelected(name);
         Q_EMIT nodePressed(name);
-    } else if (!linkAt(event->position()))
+    } else if (const auto message = messageAt(event->position()); !message.isEmpty()) {
+        QToolTip::showText(event->globalPosition().toPoint(), message, this);
+    } else if (const auto* link = linkAt(event->position()); !link) {
         Q_EMIT clusterSelected();
+    } else if (!m_isStill) {
+        Q_EMIT linkMenuWanted(
+            QString::fromStdString(link->from), QString::fromStdString(link->to), event->globalPosition().toPoint());
+    }
 }
 
 void TopologyView::mouseMoveEvent(QMouseEvent* event)
@@ -361,12 +396,14 @@ void TopologyView::mouseMoveEvent(QMouseEvent* event)
     }
     if (m_isStill)
         return setToolTip(view ? tr("%1 will listen on %2").arg(name, shownText(view->address)) : QString());
-    setCursor(name.isEmpty() ? Qt::ArrowCursor : Qt::PointingHandCursor);
     const auto* link = view ? nullptr : linkAt(event->position());
+    setCursor(view || (link && !m_isReadOnly) ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    if (const auto message = view ? QString() : messageAt(event->position()); !message.isEmpty())
+        return setToolTip(message);
     if (link) {
         const auto from = QString::fromStdString(link->from), to = QString::fromStdString(link->to);
         const auto state = !link->fault.empty() ? shownLine(link->fault) : link->cut ? tr("cut") : link->degraded ? tr("bad") : tr("healthy");
-        const auto text = tr("%1 to %2: %3\nRight-click to cut, heal or slow the link").arg(from, to, state);
+        const auto text = tr("%1 to %2: %3\nClick to cut, restore or slow the link").arg(from, to, state);
         return setToolTip(m_isReadOnly ? text.section(u'\n', 0, 0) : text);
     }
     if (!view)

@@ -30,10 +30,11 @@ class TopologyView : public QWidget {
 public:
     explicit TopologyView(QWidget* parent = nullptr);
 
-    /// With `state` on the cards, if all of it has room.
+    /// With `state` on the cards: all of it, or else one line of it on each, as far as there is room.
     void showSnapshot(const lab::SnapshotPtr& snapshot, PictureState state = {});
     const PictureState& state() const { return m_state; }
     bool showsState() const { return m_showsState; }
+    bool showsBands() const { return m_showsBands; }
     /// What a screen reader is told of a node: its state too, with or without room for it.
     QString descriptionOf(const lab::NodeView& view) const;
     /// What is under way now, drawn over the picture.
@@ -117,8 +118,10 @@ private:
     QSizeF room() const { return QSizeF(size()) / m_scale; } ///< in the picture's own pixels
     QString nodeAt(const QPointF& position) const;
     const lab::LinkView* linkAt(const QPointF& position) const;
+    QString messageAt(const QPointF& position) const; ///< in words, if one is held there
     void moveSelection(const QPointF& direction);
     void layOut();
+    bool makeRoomForBands(const QSizeF& room);
     void invalidate(); ///< all of it
     void invalidate(const QRectF& area); ///< in the picture's own pixels
     void invalidateNode(const QString& place);
@@ -146,10 +149,12 @@ private:
     qreal settledShare(const lab::NodeView& view) const;
     void paintNode(QPainter& painter, const lab::NodeView& view) const;
     void paintCard(QPainter& painter, const lab::NodeView& view) const;
+    /// Returns what is left of the card above it.
+    QRectF paintBand(QPainter& painter, const QRectF& card, const lab::NodeView& view) const;
     void paintPhone(QPainter& painter, const lab::NodeView& view) const;
     void paintLarge(QPainter& painter, const lab::NodeView& view) const;
     void paintTarget(QPainter& painter, const lab::NodeView& view) const;
-    void paintStandIn(QPainter& painter, const QRectF& box) const;
+    void paintChip(QPainter& painter, const QRectF& box, const lab::NodeView& view) const;
     void paintSmall(QPainter& painter, const lab::NodeView& view) const;
     void paintPill(QPainter& painter, const QRectF& box, const lab::NodeView& view) const;
     void placeMessages();
@@ -168,7 +173,7 @@ private:
     lab::SnapshotPtr m_snapshot; ///< with one node for many targets
     TargetCrowd m_crowd;
     PictureState m_state;
-    bool m_showsState = false;
+    bool m_showsState = false, m_showsBands = false;
     qreal m_scale = 1;
     int m_topRoom = 0;
     QMap<QString, QRectF> m_cards; ///< the picture's own pixels

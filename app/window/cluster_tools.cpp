@@ -149,10 +149,11 @@ void ClusterTools::addNode(lab::NodeKind kind)
 {
     if (!m_panes.rewind()->isLive())
         return Q_EMIT said(tr("You cannot add a node in the past. Go back to live first."));
-    m_controller.addNode(kind, this, [this](const QString& name) {
-        Q_EMIT undoOffered(
-            tr("%1 was added to the cluster and to the configuration of the others.").arg(shownLine(name)),
-            [this, name] { m_controller.removeNode(name, this, [] {}); });
+    m_controller.addNode(kind, this, [this, kind](const QString& name) {
+        const auto said = kind == lab::NodeKind::Receiver
+            ? tr("%1 was added. It receives nothing until you add http://%1:8080/ to a receiver of the Alertmanagers.")
+            : tr("%1 was added to the cluster and to the configuration of the others.");
+        Q_EMIT undoOffered(said.arg(shownLine(name)), [this, name] { m_controller.removeNode(name, this, [] {}); });
     });
 }
 

@@ -5,6 +5,7 @@
 #include "course/lab_info.h"
 #include "deploy/sources/running_lab.h"
 #include "export/export_page.h"
+#include "guide/guide_panel.h"
 #include "host/world.h"
 #include "inspector/inspector_panel.h"
 #include "link/lab_controller.h"
@@ -22,6 +23,7 @@ LabExport::LabExport(LabController& controller, WindowPages& pages)
     , m_pages(pages)
 {
     connect(pages.lab(), &LabPage::exportWanted, this, &LabExport::show);
+    connect(pages.lab()->guide(), &GuidePanel::exportWanted, this, &LabExport::show);
 }
 
 namespace {

@@ -10,9 +10,11 @@
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "link/lab_controller.h"
+#include "panes/rewind.h"
 #include "present/notes_view.h"
 #include "present/prepared.h"
 #include "present/presenter.h"
+#include "present/projector_view.h"
 #include "present/stage.h"
 #include "widgets/message.h"
 #include "widgets/shown_text.h"
@@ -72,6 +74,7 @@ void Teaching::present()
     if (!m_pages.isInLab() || !m_controller.isOpen())
         return tell(m_pages.window(), tr("First open the exercise that you want to present."));
     m_stage = new Stage(m_controller, *m_pages.window());
+    m_stage->projector().setHistory(&m_pages.lab()->rewind()->stateHistory());
     m_stage->presenter().setVotes([this](const QString& lab, const QString& question) {
         return m_desk && m_desk->isOpen() ? votesOf(m_desk->roster(), lab, question) : QMap<QString, int>();
     });

@@ -5,6 +5,7 @@
 // about the same alerts have one story together.
 
 #include "explain/causes.h"
+#include "explain/notification_judge.h"
 
 #include <cstddef>
 #include <map>
@@ -39,6 +40,7 @@ struct Delivered {
     std::string group = {};
     bool isOnlyKept = false; ///< known from a notification log, which keeps the last message of each group
     bool isOver = false; ///< it says that all alerts are resolved, as far as it is known
+    std::optional<NotificationKind> kind = {}; ///< what it was to its receiver; only a trace shows that
 };
 
 struct Story {

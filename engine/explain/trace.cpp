@@ -8,8 +8,10 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <set>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 namespace halab::explain {
@@ -416,6 +418,28 @@ Record readTrace(std::span<const Event> events)
     for (const auto& event : events)
         reader.take(event);
     return reader.finish();
+}
+
+Account explainTrace(std::span<const Event> events)
+{
+    NotificationJudge judge;
+    std::map<EventId, JudgedNotification> judged;
+    for (const auto& event : events)
+        if (auto one = judge.take(event); one && one->kind != NotificationKind::Failed)
+            judged[one->event] = std::move(*one);
+    std::multimap<std::tuple<Time, std::string, std::string>, NotificationKind> kinds; // by time, sender and group
+    for (const auto& event : events)
+        if (const auto one = judged.find(event.id); one != judged.end())
+            kinds.emplace(std::tuple(event.at, one->second.sender, event.fieldText("group")), one->second.kind);
+    auto out = explain(readTrace(events));
+    for (auto& story : out.stories) {
+        for (auto& message : story.messages) {
+            const std::tuple key(message.at, message.member, message.group);
+            if (const auto found = kinds.lower_bound(key); found != kinds.end() && found->first == key)
+                message.kind = kinds.extract(found).mapped();
+        }
+    }
+    return out;
 }
 
 } // namespace halab::explain

@@ -153,11 +153,8 @@ texts:
     de: Das war die letzte Runde. Jede Maschine hat selbst benachrichtigt.
   - en: Yes. Your pair cannot report this failure through the same webhook. A heartbeat reveals it only if the heartbeat takes that way, too. Otherwise you need a second receiver.
     de: Ja. Diesen Ausfall kann dein Paar nicht über denselben Webhook melden. Ein Heartbeat zeigt ihn nur, wenn er auch diesen Weg nimmt. Sonst brauchst du einen zweiten Empfänger.
-  - en: |-
-      In the menu *File*, *Export for real servers* writes such a pair as files for compose or systemd. Each line has its reason beside it. Compare them with your solution.
-
-      Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, on the same way as your notifications.
+  - en: "The button *Export for real servers* writes such a pair as files for compose or systemd. Each line has its reason beside it. Compare them with your solution. Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, on the same way as your notifications."
     de: |-
-      Im Menü *Datei* schreibt *Für echte Server exportieren* so ein Paar als Dateien für Compose oder systemd. Neben jeder Zeile steht ihre Begründung. Vergleiche sie mit deiner Lösung.
+      Der Knopf *Für echte Server exportieren* schreibt so ein Paar als Dateien für Compose oder systemd. Neben jeder Zeile steht ihre Begründung. Vergleiche sie mit deiner Lösung.
 
       Wiederhole den Probelauf dann auf deinen eigenen Maschinen: Stoppe jedes Programm einmal, während etwas ausgefallen ist, und zähle die Benachrichtigungen. Sende einen Heartbeat an einen Dienst außerhalb, auf demselben Weg wie deine Benachrichtigungen.

@@ -153,11 +153,8 @@ texts:
     fr: C'était le dernier tour. Chaque machine a envoyé sa propre notification.
   - en: Yes. Your pair cannot report this failure through the same webhook. A heartbeat reveals it only if the heartbeat takes that way, too. Otherwise you need a second receiver.
     fr: Oui. Votre paire ne peut pas signaler cette panne par le même webhook. Un signal de vie ne la révèle que s'il prend aussi ce chemin. Sinon, il vous faut un second destinataire.
-  - en: |-
-      In the menu *File*, *Export for real servers* writes such a pair as files for compose or systemd. Each line has its reason beside it. Compare them with your solution.
-
-      Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, on the same way as your notifications.
+  - en: "The button *Export for real servers* writes such a pair as files for compose or systemd. Each line has its reason beside it. Compare them with your solution. Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, on the same way as your notifications."
     fr: |-
-      Dans le menu *Fichier*, *Exporter pour de vrais serveurs* écrit une telle paire sous forme de fichiers pour Compose ou systemd. Chaque ligne a sa raison à côté. Comparez-les à votre solution.
+      Le bouton *Exporter pour de vrais serveurs* écrit une telle paire sous forme de fichiers pour Compose ou systemd. Chaque ligne a sa raison à côté. Comparez-les à votre solution.
 
       Refaites ensuite l'essai sur vos propres machines : arrêtez chaque programme une fois pendant que quelque chose est en panne, et comptez les notifications. Envoyez un signal de vie à un service extérieur, par le même chemin que vos notifications.

@@ -45,21 +45,25 @@ topology:
   nodes:
     alertmanager-1:
       kind: alertmanager
+      machine: a
       watched: true
       args: {cluster.peer-name: alertmanager-1}
       publish: {9093: 9093}
     alertmanager-2:
       kind: alertmanager
+      machine: b
       watched: true
       args: {cluster.peer-name: alertmanager-2}
       publish: {9093: 9094}
     prometheus-1:
       kind: prometheus
+      machine: a
       watched: true
       files: {/etc/prometheus/prometheus.yml: prometheus-a.yml, /etc/prometheus/rules.yml: rules.yml}
       publish: {9090: 9090}
     prometheus-2:
       kind: prometheus
+      machine: b
       watched: true
       files: {/etc/prometheus/prometheus.yml: prometheus-b.yml, /etc/prometheus/rules.yml: rules.yml}
       publish: {9090: 9091}
@@ -292,7 +296,7 @@ steps:
 
 finish:
   text: |-
-    In the menu *File*, *Export for real servers* writes such a pair as files for compose or systemd. Each line has its reason beside it. Compare them with your solution.
+    The button *Export for real servers* writes such a pair as files for compose or systemd. Each line has its reason beside it. Compare them with your solution.
 
     Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, on the same way as your notifications.
 grading: {pass: 70}

@@ -119,12 +119,9 @@ texts:
     de: prometheus-2 ist gestoppt. Starte ihn, warte, bis sein Alarm feuert, und starte prometheus-1 noch einmal neu.
   - en: The app is running, so there is no alert. Stop it, wait until both servers have noticed, and restart prometheus-1 again.
     de: Die App läuft, also gibt es keinen Alarm. Stoppe sie, warte, bis beide Server es bemerkt haben, und starte prometheus-1 noch einmal neu.
-  - en: |-
-      With the default settings, this can happen when you restart a single Prometheus. It affects alerts with a `for` between 4 and 10 minutes. With a longer `for`, Prometheus restores the state of the alert.
-
-      A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`.
+  - en: With the default settings, this can happen when you restart a single Prometheus. It affects alerts with a `for` between 4 and 10 minutes. With a longer `for`, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`.
     de: |-
-      Mit den Standardwerten kann das passieren, wenn du einen einzelnen Prometheus neu startest. Es betrifft Alarme mit einem `for` zwischen 4 und 10 Minuten. Bei einem längeren `for` stellt Prometheus den Zustand des Alarms wieder her.
+      Mit den Standardwerten kann das passieren, wenn du einen einzelnen Prometheus neu startest. Es betrifft Alarme mit einem `for` zwischen 4 und 10 Minuten. Bei einem längeren `for` stellt Prometheus den Zustand des Alarms wieder her. Vor Prometheus 3.11 misslingt das bei einer Regel mit einem Template in ihren Labels.
 
       Ein zweiter Prometheus verhindert es. Starte einen Server nach dem anderen neu und warte dazwischen mindestens so lange wie das längste `for`.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.

@@ -119,12 +119,9 @@ texts:
     fr: prometheus-2 est arrêté. Démarrez-le, attendez que son alerte se déclenche et redémarrez encore prometheus-1.
   - en: The app is running, so there is no alert. Stop it, wait until both servers have noticed, and restart prometheus-1 again.
     fr: L'app fonctionne, il n'y a donc pas d'alerte. Arrêtez-la, attendez que les deux serveurs l'aient remarqué et redémarrez encore prometheus-1.
-  - en: |-
-      With the default settings, this can happen when you restart a single Prometheus. It affects alerts with a `for` between 4 and 10 minutes. With a longer `for`, Prometheus restores the state of the alert.
-
-      A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`.
+  - en: With the default settings, this can happen when you restart a single Prometheus. It affects alerts with a `for` between 4 and 10 minutes. With a longer `for`, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for`.
     fr: |-
-      Avec les valeurs par défaut, cela peut arriver quand vous redémarrez un Prometheus seul. Cela concerne les alertes dont le `for` est compris entre 4 et 10 minutes. Avec un `for` plus long, Prometheus rétablit l'état de l'alerte.
+      Avec les valeurs par défaut, cela peut arriver quand vous redémarrez un Prometheus seul. Cela concerne les alertes dont le `for` est compris entre 4 et 10 minutes. Avec un `for` plus long, Prometheus rétablit l'état de l'alerte. Avant Prometheus 3.11, cela échoue pour une règle qui a un modèle dans ses labels.
 
       Un second Prometheus l'évite. Redémarrez les serveurs l'un après l'autre et attendez entre les deux au moins le plus long `for`.
   - en: No Alertmanager is running, so nobody can notify. Press “Try this step again”.

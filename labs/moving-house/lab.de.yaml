@@ -163,8 +163,8 @@ texts:
     de: '**alertmanager-2** ist gestoppt, also braucht Prometheus seine Adresse nicht mehr. Lösche unter `alerting` von **prometheus-1** und **prometheus-2** die Zeile mit `alertmanager-2:9093`. Drücke bei beiden **Neu laden**.'
   - en: Both have only the two current addresses
     de: Beide haben nur die zwei aktuellen Adressen
-  - en: Both Prometheus servers send alerts to alertmanager-1 and alertmanager-3.
-    de: Beide Prometheus-Server senden Alarme an alertmanager-1 und alertmanager-3.
+  - en: Both Prometheus servers send alerts to alertmanager-1 and alertmanager-3. Since Prometheus 3.10, such a reload first sends the waiting alerts to the old address. If that machine does not answer, new alerts wait, too.
+    de: Beide Prometheus-Server senden Alarme an alertmanager-1 und alertmanager-3. Seit Prometheus 3.10 sendet so ein Neuladen zuerst die wartenden Alarme an die alte Adresse. Antwortet diese Maschine nicht, warten auch neue Alarme.
   - en: A Prometheus still has the address of alertmanager-2. Each alert that it sends there fails.
     de: Ein Prometheus hat noch die Adresse von alertmanager-2. Jeder Alarm, den es dorthin sendet, schlägt fehl.
   - en: Both need the addresses of alertmanager-1 and alertmanager-3. When both files are right, press “Reload” on both.

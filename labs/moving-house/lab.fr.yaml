@@ -163,8 +163,8 @@ texts:
     fr: '**alertmanager-2** est arrêté, Prometheus n''a donc plus besoin de son adresse. Sous `alerting` de **prometheus-1** et de **prometheus-2**, supprimez la ligne avec `alertmanager-2:9093`. Appuyez sur **Recharger** pour les deux.'
   - en: Both have only the two current addresses
     fr: Les deux n'ont que les deux adresses actuelles
-  - en: Both Prometheus servers send alerts to alertmanager-1 and alertmanager-3.
-    fr: Les deux serveurs Prometheus envoient les alertes à alertmanager-1 et alertmanager-3.
+  - en: Both Prometheus servers send alerts to alertmanager-1 and alertmanager-3. Since Prometheus 3.10, such a reload first sends the waiting alerts to the old address. If that machine does not answer, new alerts wait, too.
+    fr: Les deux serveurs Prometheus envoient les alertes à alertmanager-1 et alertmanager-3. Depuis Prometheus 3.10, un tel rechargement envoie d'abord les alertes en attente à l'ancienne adresse. Si cette machine ne répond pas, les nouvelles alertes attendent aussi.
   - en: A Prometheus still has the address of alertmanager-2. Each alert that it sends there fails.
     fr: Un Prometheus a encore l'adresse d'alertmanager-2. Chaque alerte qu'il y envoie échoue.
   - en: Both need the addresses of alertmanager-1 and alertmanager-3. When both files are right, press “Reload” on both.

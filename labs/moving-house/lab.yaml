@@ -350,7 +350,7 @@ steps:
           - not: {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-2}}
           - metric: {at: [prometheus-1, prometheus-2], name: prometheus_notifications_alertmanagers_discovered, op: "==", value: 2}
         eventually: {within: 15m}
-        pass: Both Prometheus servers send alerts to alertmanager-1 and alertmanager-3.
+        pass: Both Prometheus servers send alerts to alertmanager-1 and alertmanager-3. Since Prometheus 3.10, such a reload first sends the waiting alerts to the old address. If that machine does not answer, new alerts wait, too.
         fail:
           - when: {any: [{metric: {at: prometheus-1, name: prometheus_config_last_reload_successful, op: "==", value: 0}}, {metric: {at: prometheus-2, name: prometheus_config_last_reload_successful, op: "==", value: 0}}]}
             say: A Prometheus refused its file and keeps the old configuration. Its log names the line with the mistake.

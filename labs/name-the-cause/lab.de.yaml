@@ -148,8 +148,8 @@ texts:
     de: '{{from}} hat sie {{elapsed}} nach dem Stopp des Shops gesendet.'
   - en: 'Notifications so far: {{count}}. Exactly 1 is right. Wait until shop is running again and “resolved” has arrived.'
     de: 'Benachrichtigungen bisher: {{count}}. Genau 1 ist richtig. Warte, bis shop wieder läuft und „resolved“ angekommen ist.'
-  - en: "The webhook received “firing” {{count}}× instead of once. Repair every node that has the mistake, and play the outage again. A “firing” after “resolved” has another cause: after a reload, the Alertmanagers can flush at different moments. Then press “Try this step again”, and repair all nodes before you play."
-    de: "Der Webhook bekam {{count}}× „firing“ statt einmal. Repariere jeden Knoten, der den Fehler hat, und spiel den Ausfall noch einmal ab. Ein „firing“ nach „resolved“ hat eine andere Ursache: Nach dem Neuladen können die Alertmanager zu verschiedenen Zeiten flushen. Klick dann auf „Schritt wiederholen“ und repariere alle Knoten, bevor du abspielst."
+  - en: The webhook received “firing” {{count}}× instead of once. Repair every node that has the mistake, and play the outage again. Is a notification marked “out of date”? Then the Alertmanagers flush at different moments. Press “Try this step again”, and repair all nodes before you play.
+    de: Der Webhook bekam {{count}}× „firing“ statt einmal. Repariere jeden Knoten, der den Fehler hat, und spiel den Ausfall noch einmal ab. Ist eine Benachrichtigung als „veraltet“ markiert? Dann flushen die Alertmanager zu verschiedenen Zeiten. Klick auf „Schritt wiederholen“ und repariere alle Knoten, bevor du abspielst.
   - en: The shop is running again
     de: Der Shop läuft wieder
   - en: The outage is over.
@@ -192,8 +192,8 @@ texts:
     de: Er vergleicht die Konfigurationen der zwei Alertmanager. Waren sie verschieden?
   - en: One of them would have fired. Compare the cause with what each rule checks.
     de: Einer von ihnen hätte gefeuert. Vergleiche die Ursache mit dem, was jede Regel prüft.
-  - en: Yes. To find the other causes, count the notifications for each alert.
-    de: Ja. Die anderen Ursachen findest du, wenn du die Benachrichtigungen zu jedem Alarm zählst.
+  - en: Yes. These rules notice a split cluster and different configurations. The other causes show only when you count the notifications for each alert.
+    de: Ja. Diese Regeln bemerken einen geteilten Cluster und verschiedene Konfigurationen. Die anderen Ursachen zeigen sich erst, wenn du die Benachrichtigungen zu jedem Alarm zählst.
   - en: 'The time between two notifications and their senders lead you to the cause: - almost the same moment, two senders: the Alertmanagers are not a cluster - one `peer-timeout` apart, two senders: they are a cluster, but one does not find the other''s log entry in time - one sender: gossip is not the problem, so read the configuration Start over, and the lab may hide another cause.'
     de: |-
       Die Zeit zwischen zwei Benachrichtigungen und ihre Absender führen dich zur Ursache:

@@ -148,8 +148,8 @@ texts:
     fr: '{{from}} l''a envoyée {{elapsed}} après l''arrêt de la boutique.'
   - en: 'Notifications so far: {{count}}. Exactly 1 is right. Wait until shop is running again and “resolved” has arrived.'
     fr: 'Notifications reçues : {{count}}. Il en faut exactement 1. Attendez que shop tourne de nouveau et que « resolved » soit arrivé.'
-  - en: "The webhook received “firing” {{count}}× instead of once. Repair every node that has the mistake, and play the outage again. A “firing” after “resolved” has another cause: after a reload, the Alertmanagers can flush at different moments. Then press “Try this step again”, and repair all nodes before you play."
-    fr: "Le webhook a reçu « firing » {{count}}× au lieu d'une fois. Réparez chaque nœud qui a l'erreur et rejouez la panne. Un « firing » après « resolved » a une autre cause : après un rechargement, les Alertmanagers peuvent faire leur flush à des moments différents. Cliquez alors sur « Recommencer cette étape » et réparez tous les nœuds avant de jouer."
+  - en: The webhook received “firing” {{count}}× instead of once. Repair every node that has the mistake, and play the outage again. Is a notification marked “out of date”? Then the Alertmanagers flush at different moments. Press “Try this step again”, and repair all nodes before you play.
+    fr: Le webhook a reçu « firing » {{count}}× au lieu d'une fois. Réparez chaque nœud qui a l'erreur et rejouez la panne. Une notification est-elle marquée « périmée » ? Alors les Alertmanagers font leur flush à des moments différents. Cliquez sur « Recommencer cette étape » et réparez tous les nœuds avant de jouer.
   - en: The shop is running again
     fr: La boutique tourne de nouveau
   - en: The outage is over.
@@ -192,8 +192,8 @@ texts:
     fr: Elle compare les configurations des deux Alertmanagers. Étaient-elles différentes ?
   - en: One of them would have fired. Compare the cause with what each rule checks.
     fr: L'une d'elles se serait déclenchée. Comparez la cause à ce que vérifie chaque règle.
-  - en: Yes. To find the other causes, count the notifications for each alert.
-    fr: Oui. Pour trouver les autres causes, comptez les notifications de chaque alerte.
+  - en: Yes. These rules notice a split cluster and different configurations. The other causes show only when you count the notifications for each alert.
+    fr: Oui. Ces règles remarquent un cluster coupé et des configurations différentes. Les autres causes n'apparaissent que si vous comptez les notifications de chaque alerte.
   - en: 'The time between two notifications and their senders lead you to the cause: - almost the same moment, two senders: the Alertmanagers are not a cluster - one `peer-timeout` apart, two senders: they are a cluster, but one does not find the other''s log entry in time - one sender: gossip is not the problem, so read the configuration Start over, and the lab may hide another cause.'
     fr: |-
       Le temps entre deux notifications et leurs expéditeurs mènent à la cause :

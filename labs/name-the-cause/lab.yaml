@@ -365,7 +365,7 @@ steps:
         fail:
           - when: {all: [{event: {kind: node.stopped, at: shop}}, {not: {event: {kind: node.started, at: shop}}}]}
             say: "Notifications so far: {{count}}. Exactly 1 is right. Wait until shop is running again and “resolved” has arrived."
-          - say: "The webhook received “firing” {{count}}× instead of once. Repair every node that has the mistake, and play the outage again. A “firing” after “resolved” has another cause: after a reload, the Alertmanagers can flush at different moments. Then press “Try this step again”, and repair all nodes before you play."
+          - say: "The webhook received “firing” {{count}}× instead of once. Repair every node that has the mistake, and play the outage again. Is a notification marked “out of date”? Then the Alertmanagers flush at different moments. Press “Try this step again”, and repair all nodes before you play."
       - id: c6
         title: The shop is running again
         points: 5
@@ -417,7 +417,7 @@ steps:
             ConfigsDiffer: It compares the configurations of the two Alertmanagers. Were they different?
             none: One of them would have fired. Compare the cause with what each rule checks.
           was: {ProgramDown: ProgramDown, ClusterTooSmall: ClusterTooSmall, ConfigsDiffer: ConfigsDiffer, none of them: none}
-        pass: Yes. To find the other causes, count the notifications for each alert.
+        pass: Yes. These rules notice a split cluster and different configurations. The other causes show only when you count the notifications for each alert.
 
 finish:
   text: |-

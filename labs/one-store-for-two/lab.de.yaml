@@ -83,12 +83,9 @@ texts:
     de: Der Speicher hat keine zwei vollständigen Zeitreihen bekommen. Klick auf „Schritt wiederholen“.
   - en: A line for the dashboard
     de: Eine Linie fürs Dashboard
-  - en: |-
-      The store now receives one series from each server. Their label is called `replica` below. The old series without it gets no more samples, but queries find it for five more minutes.
-
-      A dashboard should show a single line, even while one of the servers is down.
+  - en: The store now receives one series from each server. The choices below call their label `replica`. The old series without it gets no more samples, but queries find it for five more minutes. A dashboard should show a single line, even while one of the servers is down.
     de: |-
-      Der Speicher bekommt jetzt von jedem Server eine Zeitreihe. Ihr Label heißt unten `replica`. Die alte Zeitreihe ohne Label bekommt keine Messwerte mehr, aber Abfragen finden sie noch fünf Minuten lang.
+      Der Speicher bekommt jetzt von jedem Server eine Zeitreihe. Die Antworten unten nennen ihr Label `replica`. Die alte Zeitreihe ohne Label bekommt keine Messwerte mehr, aber Abfragen finden sie noch fünf Minuten lang.
 
       Ein Dashboard soll eine einzige Linie zeigen, auch wenn einer der Server ausgefallen ist.
   - en: The expression

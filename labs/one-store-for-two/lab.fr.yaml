@@ -83,12 +83,9 @@ texts:
     fr: Le stockage n'a pas reçu deux séries complètes. Cliquez sur « Recommencer cette étape ».
   - en: A line for the dashboard
     fr: Une ligne pour le tableau de bord
-  - en: |-
-      The store now receives one series from each server. Their label is called `replica` below. The old series without it gets no more samples, but queries find it for five more minutes.
-
-      A dashboard should show a single line, even while one of the servers is down.
+  - en: The store now receives one series from each server. The choices below call their label `replica`. The old series without it gets no more samples, but queries find it for five more minutes. A dashboard should show a single line, even while one of the servers is down.
     fr: |-
-      Le stockage reçoit maintenant une série de chaque serveur. Leur label s'appelle `replica` ci-dessous. L'ancienne série sans ce label ne reçoit plus d'échantillons, mais les requêtes la trouvent encore pendant cinq minutes.
+      Le stockage reçoit maintenant une série de chaque serveur. Les réponses ci-dessous appellent leur label `replica`. L'ancienne série sans ce label ne reçoit plus d'échantillons, mais les requêtes la trouvent encore pendant cinq minutes.
 
       Un tableau de bord doit montrer une seule ligne, même quand l'un des serveurs est en panne.
   - en: The expression

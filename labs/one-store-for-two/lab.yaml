@@ -151,7 +151,7 @@ steps:
   - id: question
     title: A line for the dashboard
     text: |-
-      The store now receives one series from each server. Their label is called `replica` below. The old series without it gets no more samples, but queries find it for five more minutes.
+      The store now receives one series from each server. The choices below call their label `replica`. The old series without it gets no more samples, but queries find it for five more minutes.
 
       A dashboard should show a single line, even while one of the servers is down.
     kind: explain

@@ -73,8 +73,8 @@ texts:
     de: Kein Alertmanager läuft, also kann niemand benachrichtigen. Klick auf „Schritt wiederholen“ und starte nur alertmanager-2 neu.
   - en: app-1 is running again, so there is no alert. Try this step again.
     de: app-1 läuft wieder, also gibt es keinen Alarm. Wiederhole den Schritt.
-  - en: A longer group_wait does not help here. Alertmanager skips it for an alert that started long ago.
-    de: Ein längeres group_wait hilft hier nicht. Alertmanager überspringt es bei einem Alarm, der schon lange feuert.
+  - en: You changed the file of an Alertmanager, but this step needs only a restart. Try this step again, and restart alertmanager-2 during the pause.
+    de: Du hast die Datei eines Alertmanagers geändert, aber dieser Schritt braucht nur einen Neustart. Wiederhole den Schritt, und starte alertmanager-2 während der Pause neu.
   - en: You restarted alertmanager-1. Try this step again, and restart alertmanager-2.
     de: Du hast alertmanager-1 neu gestartet. Wiederhole den Schritt, und nimm alertmanager-2.
   - en: You restarted alertmanager-1 as well, so it may have sent PageSlow first. Try this step again, and restart only alertmanager-2.

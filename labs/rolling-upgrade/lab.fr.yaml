@@ -73,8 +73,8 @@ texts:
     fr: Aucun Alertmanager ne tourne, donc personne ne peut notifier. Cliquez sur « Recommencer cette étape » et redémarrez seulement alertmanager-2.
   - en: app-1 is running again, so there is no alert. Try this step again.
     fr: app-1 tourne de nouveau, il n'y a donc pas d'alerte. Recommencez cette étape.
-  - en: A longer group_wait does not help here. Alertmanager skips it for an alert that started long ago.
-    fr: Un group_wait plus long n'aide pas ici. Alertmanager le saute pour une alerte qui a commencé il y a longtemps.
+  - en: You changed the file of an Alertmanager, but this step needs only a restart. Try this step again, and restart alertmanager-2 during the pause.
+    fr: Vous avez modifié le fichier d'un Alertmanager, mais cette étape ne demande qu'un redémarrage. Recommencez cette étape et redémarrez alertmanager-2 pendant la pause.
   - en: You restarted alertmanager-1. Try this step again, and restart alertmanager-2.
     fr: Vous avez redémarré alertmanager-1. Recommencez cette étape et redémarrez alertmanager-2.
   - en: You restarted alertmanager-1 as well, so it may have sent PageSlow first. Try this step again, and restart only alertmanager-2.

@@ -180,7 +180,7 @@ steps:
           - when: {node: {name: app-1, state: running}}
             say: app-1 is running again, so there is no alert. Try this step again.
           - when: {any: [{event: {kind: config.changed, at: alertmanager-1}}, {event: {kind: config.changed, at: alertmanager-2}}]}
-            say: A longer group_wait does not help here. Alertmanager skips it for an alert that started long ago.
+            say: You changed the file of an Alertmanager, but this step needs only a restart. Try this step again, and restart alertmanager-2 during the pause.
           - when: {all: [{event: {kind: node.started, at: alertmanager-1}}, {not: {event: {kind: node.started, at: alertmanager-2}}}]}
             say: You restarted alertmanager-1. Try this step again, and restart alertmanager-2.
           - when: {event: {kind: node.started, at: alertmanager-1}}

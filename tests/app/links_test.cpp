@@ -12,6 +12,7 @@
 #include <QContextMenuEvent>
 #include <QMenu>
 #include <QSignalSpy>
+#include <QToolTip>
 
 #include <memory>
 
@@ -126,7 +127,7 @@ private Q_SLOTS:
         QVERIFY(makeNodeMenu(*snapshot, "127.0.0.1:29094", nullptr, perform()) == nullptr);
     }
 
-    void aRightClickOnALineIsAboutTheLink()
+    void aClickOnALineIsAboutTheLink()
     {
         TopologyView view;
         view.resize(900, 560);
@@ -136,9 +137,32 @@ private Q_SLOTS:
         const auto middle = (view.cardOf("alertmanager-1").center() + view.cardOf("alertmanager-2").center()) / 2;
         QContextMenuEvent event(QContextMenuEvent::Mouse, middle.toPoint(), view.mapToGlobal(middle.toPoint()));
         QApplication::sendEvent(&view, &event);
-        QCOMPARE(wanted.size(), 1);
+        QTest::mouseClick(&view, Qt::LeftButton, {}, middle.toPoint());
+        QCOMPARE(wanted.size(), 2);
+        QCOMPARE(wanted.back(), wanted.front());
         const QSet<QString> ends{wanted.front()[0].toString(), wanted.front()[1].toString()};
         QCOMPARE(ends, (QSet<QString>{"alertmanager-1", "alertmanager-2"}));
+    }
+
+    void aHeldPacketSaysWhatItIs()
+    {
+        TopologyView view;
+        view.resize(900, 560);
+        view.showSnapshot(test::sampleSnapshot());
+        view.show();
+        const lab::LinkView link{.from = "alertmanager-1", .to = "alertmanager-2", .layer = lab::LinkLayer::Gossip};
+        view.showMessages({{.from = QStringLiteral("alertmanager-1"),
+            .to = QStringLiteral("alertmanager-2"),
+            .glyph = Glyph::Silence,
+            .layer = link.layer,
+            .label = QStringLiteral("silence"),
+            .progress = 0.5,
+            .isHeld = true}});
+        const QSignalSpy wanted(&view, &TopologyView::linkMenuWanted);
+        QTest::mouseClick(&view, Qt::LeftButton, {}, view.wayOf(link).pointAtPercent(0.5).toPoint());
+        QCOMPARE(
+            QToolTip::text(), QStringLiteral("On its way by gossip from alertmanager-1 to alertmanager-2: silence"));
+        QVERIFY(wanted.isEmpty());
     }
 
     void theTableSaysWhatThePictureShows()

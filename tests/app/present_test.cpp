@@ -173,6 +173,8 @@ private Q_SLOTS:
         QVERIFY2(reaches(QStringLiteral("The alert is pending")), qPrintable(text()));
         QVERIFY2(reaches(QStringLiteral("The alert is firing")), qPrintable(text()));
         QVERIFY(teacher.waitFor([&] { return !presenter.messages().empty(); }));
+        QVERIFY(projector.picture()->showsBands() &&
+            !projector.picture()->state().of("prometheus-1")->strip->samples.empty());
         QVERIFY2(presenter.messages().back().isHeld, "it hangs in the air until the next press");
         stage->notes().show();
         picturesOf(*stage, QStringLiteral("present"));

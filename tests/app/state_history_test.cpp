@@ -109,6 +109,22 @@ private Q_SLOTS:
         row("its sender tells the reason", Kind::Duplicate, {first, old, sent(4, "b", reason::firstNotification)});
         row("its sender says that it reminds", Kind::Reminder, {first, old, sent(4, "b", reason::repeatInterval)});
 
+        const auto reminder = [](double at, const char* from) {
+            return arrival(at, from, "firing", "repeat interval elapsed");
+        };
+        row("both halves remind", Kind::Duplicate, {first, second, reminder(41, "a"), reminder(44, "b")});
+        row("a peer reminds in its turn", Kind::Reminder,
+            {first, reminder(20, "b"), reminder(40, "a"), entry(40, "b", kind::nflogMerged), reminder(50, "b")});
+        const auto beat = [](const Event& event) { return with(event, "alertname", std::string("Watchdog")); };
+        row("a heartbeat", Kind::Heartbeat, {beat(first), beat(reminder(4, "a"))});
+        row("a heartbeat twice", Kind::Duplicate, {beat(first), beat(second)});
+        row("no heartbeat for its name", Kind::Firing, {with(first, "alertname", std::string("WatchdogDown"))});
+        const auto flush = [](double at, const char* node) { return entry(at, node, kind::groupFlush); };
+        const auto late = arrival(10, "b", "firing");
+        row("flushed before the end", Kind::Outdated, {first, flush(6, "b"), flush(9, "a"), end, late});
+        row("flushed after the end", Kind::Firing, {first, flush(9, "a"), end, flush(10, "b"), late});
+        row("its flush is not known", Kind::Firing, {first, flush(9, "a"), end, late});
+
         const auto fires = alert(0, "p", kind::alertFiring), stop = traced(2, "p", kind::nodeStopped);
         row("resolved by Prometheus", Kind::Resolved, {fires, alert(5, "p", kind::alertResolved), end});
         row("pending after a restart", Kind::FalseResolved, {fires, stop, alert(3, "p", kind::alertPending), end});
@@ -238,12 +254,14 @@ private Q_SLOTS:
         QTest::addColumn<QString>("name");
         QTest::addColumn<QStringList>("shown");
         const auto row = [](const char* name, const QStringList& shown) { QTest::newRow(name) << name << shown; };
-        row("lose-one-prometheus", {"by prometheus-2", "its scrapes of prometheus-2", "from alertmanager-"});
+        row("lose-one-prometheus",
+            {"by prometheus-2", "its scrapes of prometheus-2", "its scrapes of itself", "from alertmanager-"});
         row("silence-sync", {"written here", "from alertmanager-2", "expired: InstanceDown"});
         row("split-brain", {"duplicate", "log entry lost"});
         row("silence-in-a-split", {"Silences: none active", "silence lost", "from alertmanager-2"});
         row("ill-pager", {": failed ", "duplicate"});
-        row("watchdog", {"no heartbeat"});
+        row("watchdog", {"no heartbeat", ": heartbeat"});
+        row("ghost", {"out of date"});
         row("false-all-clear", {"false “resolved”"});
         row("when-will-it-ring", {"reminder"});
     }
@@ -268,7 +286,7 @@ private Q_SLOTS:
         });
         for (const auto& words : shown)
             QVERIFY2(said.contains(words), qPrintable(words));
-        for (const QString mark : {"duplicate", "false “resolved”", ": failed ", "no heartbeat"})
+        for (const QString mark : {"duplicate", "out of date", "false “resolved”", ": failed ", "no heartbeat"})
             QVERIFY2(shown.contains(mark) || !said.contains(mark), qPrintable(mark));
         for (const auto& [snapshot, then] : moments) {
             const auto past = history.at(snapshot, then.parts);

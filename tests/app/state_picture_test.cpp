@@ -70,6 +70,13 @@ private Q_SLOTS:
             test::saveScreenshot(
                 view, QStringLiteral("state-%1-%2").arg(name, QString::fromStdString(steps[std::size_t(done)].id)));
             QVERIFY(view.showsState());
+            view.resize(600, view.height()); // beside a node's panel
+            QResizeEvent narrower(view.size(), {});
+            QCoreApplication::sendEvent(&view, &narrower);
+            test::saveScreenshot(view, QStringLiteral("state-%1-narrow").arg(name));
+            QVERIFY(view.showsState() || view.showsBands());
+            asOnALaptop(view);
+            QCoreApplication::sendEvent(&view, &narrower);
         });
     }
 

@@ -47,6 +47,34 @@ private Q_SLOTS:
         QVERIFY(session.world().runUntil([&] { return decisions == 2; }, 1min));
         QCOMPARE(waited(), -1.0);
     }
+
+    /// Two of three Alertmanagers see two members each, and neither has ever heard of the third.
+    void gossipLinksArePeers()
+    {
+        const auto opened = halab::lab::Session::open({.labFolder = lt::sourceFolder() + "/labs/moving-house",
+            .runtime = "simulated",
+            .timing = "classroom",
+            .headless = true});
+        QVERIFY(opened);
+        auto& session = **opened;
+        QVERIFY(session.world().runUntil([&] { return session.runner().isReady(); }, 3min));
+        const auto peers = [&] {
+            (void)session.snapshot(); // asks the nodes
+            session.world().runUntil([] { return false; }, 10s);
+            (void)session.snapshot();
+            session.world().runUntil([] { return false; }, 1s);
+            QStringList out;
+            for (const auto& link : session.snapshot().links)
+                if (link.layer == halab::lab::LinkLayer::Gossip && !link.areStrangers && link.from < link.to)
+                    out << QString::fromStdString(std::string{link.from.back(), link.to.back()});
+            return out.join(u' ');
+        };
+        QCOMPARE(peers(), QStringLiteral("12"));
+        QVERIFY(lt::act(session, "start", "alertmanager-3").has_value());
+        QCOMPARE(peers(), QStringLiteral("12 13 23"));
+        QVERIFY(lt::act(session, "stop", "alertmanager-2").has_value());
+        QCOMPARE(peers(), QStringLiteral("13"));
+    }
 };
 
 HALAB_TEST(SessionViewTest, "session_view")

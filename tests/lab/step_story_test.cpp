@@ -426,9 +426,9 @@ private Q_SLOTS:
         QFETCH(QString, timing);
         Played played(lab, timing);
         const std::map<StoryBlock::Kind, std::string> sources{{Received, halab::kind::notificationReceived},
-            {Duplicate, halab::kind::notificationReceived}, {Flush, halab::kind::groupFlush},
-            {TurnWait, halab::kind::notifyWait}, {Notification, halab::kind::notificationSend},
-            {Retry, halab::kind::notificationFailed}, {FailedRetry, halab::kind::notificationFailed}};
+            {Flush, halab::kind::groupFlush}, {TurnWait, halab::kind::notifyWait},
+            {Notification, halab::kind::notificationSend}, {Retry, halab::kind::notificationFailed},
+            {FailedRetry, halab::kind::notificationFailed}};
         for (const auto& block : played.all()) {
             if (!sources.contains(block.kind))
                 continue;
@@ -449,13 +449,15 @@ private Q_SLOTS:
         QTest::addColumn<QStringList>("texts"); // each begins another block
         const auto row = [](const char* lab, const char* step, const char* texts) {
             QTest::addRow("%s, %s", lab, step)
-                << QString::fromLatin1(lab) << QString::fromLatin1(step) << QString::fromLatin1(texts).split(u'|');
+                << QString::fromLatin1(lab) << QString::fromLatin1(step) << QString::fromUtf8(texts).split(u'|');
         };
         row("three-ways-to-leave", "wake", "firing from alertmanager-2|duplicate from alertmanager-1");
         row("when-will-it-ring", "reminder", "flush|flush|flush|flush|reminder from");
         row("tell-every-one", "crash", "group waited|killed by the lab: it loses|sends the alert again|firing from");
         row("ill-pager", "back", "could not notify webhook, tries again|started by|firing from");
-        row("watchdog", "one", "reminder from|reminder from");
+        row("watchdog", "one", "heartbeat from|heartbeat from");
+        row("false-all-clear", "restart", "false “resolved” from|firing from");
+        row("ghost", "play", "firing from alertmanager-1|resolved from|out of date from alertmanager-3");
         row("two-histories", "gap", "scrape|failed scrape");
     }
 

@@ -46,6 +46,7 @@ struct NodeView {
     double waitFraction = -1;   ///< of a wait that runs: 0–1; -1 = none
     Duration skew{};
     std::string plays = {};     ///< of a stand-in: whom it plays, "hooks.slack.com"; empty = it is what it is
+    std::string machine = {};   ///< that it runs on, where the lab says it
 
     bool operator==(const NodeView&) const = default;
 };
@@ -61,6 +62,7 @@ struct LinkView {
     double perSecond = 0;  ///< messages over the last seconds
     std::string fault = {}; ///< of one that is cut or bad: "cut by you, 00:24"
     bool isOneWay = false;  ///< cut for what one end sends, and so for the answers or the requests of the other
+    bool areStrangers = false; ///< of gossip: neither end has the other among its peers
 
     bool operator==(const LinkView&) const = default;
 };

@@ -157,6 +157,7 @@ void SessionView::note(const Event& event)
         m_groups = 0;
     }
     m_deliveries.take(event);
+    m_judge.take(event);
     if (event.kind == kind::nodeStarted || (event.kind == kind::configReloaded && event.fieldBool("ok")))
         rewire(event.node);
 }
@@ -204,6 +205,7 @@ Snapshot SessionView::snapshot()
     for (const auto& slot : m_fleet.slots())
         out.nodes.push_back(nodeView(slot));
     out.links = m_wiring;
+    markStrangers(out);
     addGuests(out);
     for (auto& link : out.links) {
         const auto there = m_wires.shown(link.from, link.to);
@@ -284,6 +286,7 @@ NodeView SessionView::nodeView(const Fleet::Slot& slot)
     out.state = slot.state;
     out.stateSince = slot.since;
     out.plays = slot.spec->plays;
+    out.machine = slot.spec->machine;
     viewAddress(slot, out);
     out.ownAddress = slot.host->network().ownAddress().toString();
     session_view_detail::countNotifications(m_events, out);
@@ -343,6 +346,26 @@ void SessionView::viewAlertmanager(const Fleet::Slot& slot, NodeView& out)
         : Words::tr("settling, %1 of %n peer|settling, %1 of %n peers", nullptr, out.membersExpected);
     out.stateText = filled(text, {std::to_string(out.members)});
     viewWait(slot, out);
+}
+
+/// The wiring has a link between any two Alertmanagers. Only their own lists of peers say who knows whom.
+void SessionView::markStrangers(Snapshot& out) const
+{
+    std::set<std::pair<std::string, std::string>> known; // a node, and one of its peers
+    for (const auto& node : out.nodes) {
+        const bool answers = node.kind == NodeKind::Alertmanager && m_fleet.isUp(node.name);
+        const auto* status = answers ? said(node.name, "/api/v2/status") : nullptr;
+        for (std::size_t i = 0; status && i < status->json["cluster"]["peers"].size(); ++i) {
+            const auto address = status->json["cluster"]["peers"].at(i)["address"].text();
+            const auto peer =
+                std::ranges::find(out.nodes, address.substr(0, address.rfind(':')), &NodeView::ownAddress);
+            if (peer != out.nodes.end())
+                known.emplace(node.name, peer->name);
+        }
+    }
+    for (auto& link : out.links)
+        link.areStrangers = link.layer == LinkLayer::Gossip && !known.contains({link.from, link.to}) &&
+            !known.contains({link.to, link.from});
 }
 
 /// Who has joined the lab's Alertmanagers by gossip stands beside them, and is linked to those that see it.
@@ -476,12 +499,16 @@ void SessionView::viewReceiver(const Fleet::Slot& slot, NodeView& out)
 {
     out.stateText = Words::tr("ready");
     said(slot.spec->name, "/api/notifications"); // as above, for the past
-    const auto* last = session_view_detail::lastAfter(m_events, kind::notificationReceived, slot.spec->name, 0);
+    const auto* last = m_judge.last(slot.spec->name);
     if (!last)
         return;
-    out.badge = last->fieldText("status") == "resolved"
-        ? filled(Words::tr("received %1, last “resolved”"), {std::to_string(out.notificationsSent)})
-        : Words::tr("received %n", "notifications", out.notificationsSent);
+    const auto count = std::to_string(out.notificationsSent);
+    if (explain::isUnwanted(last->kind))
+        out.badge = filled(Words::tr("received %1, last: %2"), {count, explain::wordOf(last->kind)});
+    else if (last->saysResolved)
+        out.badge = filled(Words::tr("received %1, last “resolved”"), {count});
+    else
+        out.badge = Words::tr("received %n", "notifications", out.notificationsSent);
     out.badgeKind = "notification";
 }
 

@@ -4,6 +4,7 @@
 // in a simulated world it asks the nodes nothing, or a run would depend on who has looked at it when.
 
 #include "explain/deliveries.h"
+#include "explain/notification_judge.h"
 #include "lab/evidence/evidence.h"
 #include "lab/live/newest_alert.h"
 #include "lab/nodes/fleet.h"
@@ -40,6 +41,7 @@ private:
     bool isVirtual() const { return m_world.kind() == "simulated"; }
     bool isGuest(const std::string& address) const { return m_evidence.isGuest(address); }
     void rewire(const std::string& node);
+    void markStrangers(Snapshot& out) const;
     void addGuests(Snapshot& out) const;
 
     NodeView nodeView(const Fleet::Slot& slot);
@@ -63,6 +65,7 @@ private:
     std::vector<LinkView> m_wiring; ///< by the configuration that each node has read last
     Traffic m_traffic;
     NewestAlert m_newest;
+    explain::NotificationJudge m_judge;
     explain::Deliveries m_deliveries;
     std::size_t m_groups = 0; ///< that were created since m_deliveries was empty
 };

@@ -34,4 +34,14 @@ bool hasReadFile(const std::string& node, const std::string& file, const Evidenc
     return read > lastOf(kind::configChanged, node, evidence, "file", file);
 }
 
+bool hasRefused(const std::string& node, const Evidence& evidence)
+{
+    using in_use_detail::lastOf;
+    const auto refused =
+        std::max(lastOf(kind::nodeFailed, node, evidence), lastOf(kind::configReloaded, node, evidence, "ok", "false"));
+    return refused >
+        std::max({lastOf(kind::configChanged, node, evidence), lastOf(kind::flagsChanged, node, evidence),
+            lastOf(kind::configReloaded, node, evidence, "ok", "true"), lastOf(kind::nodeStarted, node, evidence)});
+}
+
 } // namespace halab::lab

@@ -1,5 +1,5 @@
 // lint: {rules, except, level, in_use}: the linter has nothing against the nodes, as their files and flags are now;
-// with in_use they have read them, too.
+// with in_use they have read them, too. While a node cannot load its file, nothing is known about that file.
 
 #include "lab/evidence/absence.h"
 #include "lab/exercise/map_reader.h"
@@ -48,7 +48,12 @@ public:
             return Finding::unknown();
         const bool isFaulty =
             std::ranges::any_of(*findings, [this](const LintFinding& one) { return m_wish.wants(one); });
-        return isFaulty || (m_inUse && !areRead(evidence)) ? Finding::no() : Finding::yes(evidence.now());
+        if (isFaulty)
+            return Finding::no();
+        const auto isRefusing = [&](const NodeSpec& node) { return hasRefused(node.name, evidence); };
+        if (std::ranges::any_of(evidence.exercise().nodes, isRefusing))
+            return m_inUse ? Finding::no() : Finding::unknown();
+        return m_inUse && !areRead(evidence) ? Finding::no() : Finding::yes(evidence.now());
     }
 
 private:

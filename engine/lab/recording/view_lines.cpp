@@ -44,6 +44,7 @@ void write(json::Writer& out, Time start, const NodeView& node)
     fields.number("wait", node.waitFraction, -1);
     fields.whole("skew", node.skew.count());
     fields.text("plays", node.plays);
+    fields.text("machine", node.machine);
     out.endObject();
 }
 
@@ -84,6 +85,7 @@ NodeView readNode(const json::Value& value, Time start, FieldReader& line)
     out.waitFraction = std::clamp(in.number("wait", -1), -1.0, 1.0);
     out.skew = Duration{in.whole("skew")};
     out.plays = in.text("plays");
+    out.machine = in.text("machine");
     if (!in.isSound())
         line.spoil();
     return out;
@@ -98,6 +100,7 @@ void write(json::Writer& out, Time start, const LinkView& link)
     fields.flag("bad", link.degraded);
     fields.number("rate", link.perSecond);
     fields.text("fault", link.fault);
+    fields.flag("strangers", link.areStrangers);
     out.endObject();
 }
 
@@ -111,7 +114,8 @@ LinkView readLink(const json::Value& value, FieldReader& line)
         .cut = in.flag("cut"),
         .degraded = in.flag("bad"),
         .perSecond = std::clamp(in.number("rate"), 0.0, 1e6),
-        .fault = in.text("fault")};
+        .fault = in.text("fault"),
+        .areStrangers = in.flag("strangers")};
     if (!in.isSound() || layer == layers.end())
         line.spoil();
     return out;

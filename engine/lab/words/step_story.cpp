@@ -82,6 +82,8 @@ void StoryReader::take(const Event& event)
     m_place = m_deliveries.take(event);
     if (const auto found = handlers().find(event.kind); found != handlers().end())
         (this->*found->second)(event);
+    if (const auto judged = m_judge.take(event); judged && judged->kind != explain::NotificationKind::Failed)
+        nameArrival(*judged);
 }
 
 void StoryReader::clear()
@@ -96,7 +98,7 @@ void StoryReader::clear()
     m_place = {};
     m_firing.clear();
     m_posts.clear();
-    m_arrived.clear();
+    m_judge = {};
     for (auto* known : {&m_ready, &m_down, &m_up, &m_lostPeers, &m_routine, &m_held, &m_logged})
         known->clear();
     m_faults.clear();

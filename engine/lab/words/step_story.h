@@ -66,13 +66,6 @@ private:
     using Handler = void (StoryReader::*)(const Event&);
     static const std::map<std::string_view, Handler>& handlers();
 
-    /// A notification as its receiver got it.
-    struct Content {
-        std::string node, group, alerts;
-        std::string state; ///< of the alerts; empty: their outage is over, and the same again is another one
-        Time at = zeroTime;
-    };
-
     static StoryBlock blockOf(const Event& event, StoryBlock::Kind kind);
     static StoryBlock& tick(std::deque<StoryBlock>& ticks, const Event& event, StoryBlock::Kind kind);
     StoryBlock& append(const Event& event, StoryBlock::Kind kind);
@@ -126,7 +119,7 @@ private:
     StoryBlock* confirmFiring(const std::string& prometheus, const Event& alert);
     /// The alert.post that an event follows from, also through a balancer; null where there is none.
     const Event* postOf(const Event& event) const;
-    void nameArrival(const Event& sent);
+    void nameArrival(const explain::JudgedNotification& judged);
 
     EventId m_first = 0; ///< that was ever taken
     std::list<StoryBlock> m_blocks;
@@ -145,7 +138,7 @@ private:
     std::deque<Event> m_posts; ///< the last ones that left a Prometheus or a balancer
     std::set<std::string> m_held; ///< an Alertmanager and an alert that it has received as firing
     std::set<std::string> m_logged; ///< Alertmanagers whose newest log entry has met no cut
-    std::deque<Content> m_arrived; ///< the last ones
+    explain::NotificationJudge m_judge;
     std::uint64_t m_revision = 0;
 };
 

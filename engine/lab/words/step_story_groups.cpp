@@ -8,9 +8,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <initializer_list>
-#include <ranges>
-#include <utility>
 
 namespace halab::lab {
 
@@ -18,7 +15,6 @@ namespace story_groups_detail {
 
 /// A group that waits shorter than this has not waited.
 constexpr auto waitMin = std::chrono::milliseconds{50};
-constexpr std::size_t arrivalsKept = 200;
 
 /// What the flush before had decided; null: nothing.
 const Event* lastDecision(const explain::GroupState& group, const std::string& integration)
@@ -41,21 +37,6 @@ bool isRoutine(const explain::GroupState& group, const Event& flush)
         return true;
     const bool isNewGroup = group.created && group.created->at > before.at;
     return !isNewGroup && isAsBefore("firing") && isAsBefore("resolved");
-}
-
-std::string joined(const Event& event, std::initializer_list<const char*> fields)
-{
-    std::string out;
-    for (const char* field : fields)
-        out += event.fieldText(field) + "\n";
-    return out;
-}
-
-/// "duplicate from alertmanager-2".
-void callIt(StoryBlock& block, const std::string& what, const Event& arrival)
-{
-    block.brief = what;
-    block.text = filled(Words::tr("%1 from %2", "duplicate, alertmanager-2"), {what, arrival.fieldText("from")});
 }
 
 } // namespace story_groups_detail
@@ -91,10 +72,6 @@ void StoryReader::beginFlush(const Event& event)
         m_routine.insert(keyOf(event, about));
     else
         m_routine.erase(keyOf(event, about));
-    if (event.fieldInteger("firing", 1) == 0)
-        for (auto& one : m_arrived)
-            if (one.group == event.fieldText("group") && one.state.starts_with("firing"))
-                one.state.clear();
     auto& flush = tick(m_ticks, event, StoryBlock::Kind::Flush);
     flush.about = about;
     flush.text = Words::tr("flush", "a noun");
@@ -153,10 +130,14 @@ void StoryReader::noteAnswer(const Event& event)
     auto* retry = openOf(StoryBlock::Kind::Retry, event.node, block->about);
     if (event.kind == kind::notificationSent) {
         end(retry, block->from);
-        block->isReminder = event.reason == reason::repeatInterval;
+        const auto* arrival = m_place.attempt->arrival ? find(m_place.attempt->arrival->id) : nullptr;
+        const bool isHeartbeat = arrival && arrival->judged == explain::NotificationKind::Heartbeat;
+        block->isReminder = isHeartbeat || event.reason == reason::repeatInterval;
         if (block->isReminder)
-            block->text = filled(Words::tr("%1: reminder", "notifies webhook"), {eventInBrief(m_place.attempt->begin)});
-        return nameArrival(event);
+            block->text = filled(isHeartbeat ? Words::tr("%1: heartbeat", "notifies webhook")
+                                             : Words::tr("%1: reminder", "notifies webhook"),
+                {eventInBrief(m_place.attempt->begin)});
+        return;
     }
     block->isFailed = true;
     block->text = eventInBrief(event);
@@ -170,41 +151,24 @@ void StoryReader::noteAnswer(const Event& event)
 void StoryReader::noteArrival(const Event& event)
 {
     auto& block = append(event, StoryBlock::Kind::Received);
-    const auto status = event.fieldText("status");
     block.about = groupOf(event);
-    block.isResolved = status == "resolved";
-    if (block.isResolved || status == "firing")
-        story_groups_detail::callIt(block, block.isResolved ? Words::tr("resolved") : Words::tr("firing"), event);
-    Content content{.node = event.node,
-        .group = event.fieldText("group"),
-        .alerts = story_groups_detail::joined(event, {"alertname", "instances", "labels"}),
-        .state = story_groups_detail::joined(event, {"status", "firing", "resolved", "service"}),
-        .at = event.at};
-    const auto last = std::ranges::find_if(m_arrived | std::views::reverse, [&](const Content& one) {
-        return one.node == content.node && (one.group == content.group || one.alerts == content.alerts); // two routes
-    });
-    const bool isSame = last != m_arrived.rend() && last->alerts == content.alerts && last->state == content.state;
-    if (isSame && !event.fieldText("alertname").empty()) // else its service does not say what it is about
-        block.original = last->at;
-    m_arrived.push_back(std::move(content));
-    if (m_arrived.size() > story_groups_detail::arrivalsKept)
-        m_arrived.pop_front();
+    if (const auto status = event.fieldText("status"); status == "firing" || status == "resolved")
+        block.brief = status; // else its service does not say it, and it keeps the words of its event
 }
 
-/// Only its sender knows whether the same content is a reminder, and says so when the receiver has answered.
-void StoryReader::nameArrival(const Event& sent)
+void StoryReader::nameArrival(const explain::JudgedNotification& judged)
 {
-    const auto& arrival = m_place.attempt->arrival;
-    auto* block = arrival ? find(arrival->id) : nullptr;
-    if (!block || sent.reason.empty())
+    using enum explain::NotificationKind;
+    auto* block = find(judged.event);
+    if (!block || block->brief.empty())
         return;
-    if (sent.reason == reason::repeatInterval) {
-        block->isReminder = true;
-        story_groups_detail::callIt(*block, Words::tr("reminder"), *arrival);
-    } else if (!isZero(block->original)) {
-        block->kind = StoryBlock::Kind::Duplicate;
-        story_groups_detail::callIt(*block, Words::tr("duplicate"), *arrival);
-    }
+    block->judged = judged.kind;
+    block->original = judged.original;
+    block->isResolved = judged.saysResolved;
+    block->isReminder = judged.kind == Reminder || judged.kind == Heartbeat;
+    block->brief = explain::wordOf(judged.kind);
+    block->text = filled(Words::tr("%1 from %2", "duplicate, alertmanager-2"), {block->brief, judged.sender});
+    ++m_revision;
 }
 
 void StoryReader::decide(const Event& event)

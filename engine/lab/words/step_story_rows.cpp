@@ -131,7 +131,8 @@ Time firstCause(const std::vector<StoryBlock>& blocks, Time since, Time start)
         const bool isCause = isWait(block.kind) ? isEnded || block.isOpen() : isEnded && block.from >= since;
         if (isCause && start - block.from <= waitBack)
             first = std::min(first, block.from);
-        if (block.kind == Kind::Duplicate && block.from >= start && start - block.original <= originalBack)
+        if (explain::isUnwanted(block.judged) && !isZero(block.original) && block.from >= start &&
+            start - block.original <= originalBack)
             first = std::min(first, block.original);
     }
     return first;
@@ -202,7 +203,7 @@ StoryPeriod StoryReader::period(Time since, Time passedAt, Time until) const
     for (const auto& block : told) {
         if (const auto moment = detail::lastMomentOf(block, until); moment >= since)
             last = std::max(last, moment);
-        if (block.kind == detail::Kind::Received || block.kind == detail::Kind::Duplicate)
+        if (block.kind == detail::Kind::Received)
             notifications.push_back(block.from);
     }
     auto from = detail::firstCause(told, since, detail::lastStart(told, since, until));

@@ -141,7 +141,7 @@ bool isOfGroup(StoryBlock::Kind kind)
 {
     using enum StoryBlock::Kind;
     return kind == GroupWait || kind == Flush || kind == TurnWait || kind == Notification || kind == Retry ||
-        kind == Received || kind == Duplicate || kind == NotSent;
+        kind == Received || kind == NotSent;
 }
 
 bool isOfAlert(StoryBlock::Kind kind)

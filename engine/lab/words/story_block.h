@@ -3,6 +3,7 @@
 // What the story of a run is made of: one thing that was done or that happened, with its words. step_story.h puts them
 // together; marks on the time line are single ones.
 
+#include "explain/notification_judge.h"
 #include "host/trace.h"
 
 #include <optional>
@@ -39,7 +40,6 @@ struct StoryBlock {
         Retry, ///< from a failed attempt to the last one
         FailedRetry, ///< one of these attempts
         Received, ///< came to a receiver
-        Duplicate, ///< the same, with the content of the one before, and no reminder
         LogEntry, ///< of the notification log: comes from a peer, or is lost on its way
         NotSent,
         Silence,
@@ -57,11 +57,12 @@ struct StoryBlock {
     std::string brief = {}; ///< the same where there is little room: "already notified"
     std::string group = {}; ///< in words, where a story has several: "app-2"
     std::string sentence = {}; ///< all that there is to say: "alertmanager-2 does not send: …"
-    Time original = zeroTime; ///< of a notification: when the same content came to its receiver before
+    explain::NotificationKind judged = explain::NotificationKind::Firing; ///< of what was received
+    Time original = zeroTime; ///< likewise: when the one came that it repeats or contradicts
     bool isCounted = false; ///< how long it takes is part of its text
     bool isFailed = false; ///< a notification that nobody took, a scrape without an answer
     bool isResolved = false; ///< a notification that says so
-    bool isReminder = false; ///< it comes of repeat_interval
+    bool isReminder = false; ///< it comes of repeat_interval, or is a heartbeat
     bool isCommand = false; ///< somebody did it on purpose
     bool isShown = true;
 

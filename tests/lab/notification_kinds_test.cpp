@@ -1,0 +1,74 @@
+// The picture calls a notification a duplicate, a reminder or out of date, and “Why?” finds its cause. The two must not
+// contradict each other in any exercise.
+
+#include "explain/trace.h"
+#include "lab/solved.h"
+#include "support/registry.h"
+
+#include <algorithm>
+
+namespace lt = halab::test::lab;
+
+class NotificationKindsTest : public QObject {
+    Q_OBJECT
+
+    using Kind = halab::explain::NotificationKind;
+
+    static bool fits(Kind kind, const halab::explain::Explanation& why)
+    {
+        const auto isOneOf = [&](std::initializer_list<std::string_view> causes) {
+            return std::ranges::find(causes, why.cause) != causes.end();
+        };
+        switch (kind) {
+        case Kind::Duplicate:
+            return !why.ruling.isExpected;
+        case Kind::Outdated:
+            return isOneOf({"overtaken", "servers-disagree", "resolved-missed", "ran-out"});
+        case Kind::FalseResolved:
+            return isOneOf({"ran-out"});
+        case Kind::Reminder:
+            return isOneOf({"reminder"});
+        case Kind::Heartbeat:
+            return true;
+        default: // it has news, or other labels than the one before
+            return isOneOf({"news", "two-alerts", "servers-disagree", "resolved-missed", "ran-out"});
+        }
+    }
+
+private Q_SLOTS:
+    void causesFitKinds_data()
+    {
+        QTest::addColumn<QString>("lab");
+        for (const char* lab : {"three-ways-to-leave", "when-will-it-ring", "ill-pager", "watchdog", "split-brain",
+                 "ghost", "false-all-clear", "two-opinions", "name-each-other", "half-a-reload", "name-the-cause"})
+            QTest::newRow(lab) << lab;
+    }
+
+    void causesFitKinds()
+    {
+        QFETCH(const QString, lab);
+        std::vector<halab::Event> events;
+        const auto opened = halab::lab::Session::open({.labFolder = lt::sourceFolder() + "/labs/" + lab.toStdString(),
+            .runtime = "simulated",
+            .timing = "classroom",
+            .headless = true,
+            .solveCounts = true,
+            .listener = [&](const halab::Event& event) { events.push_back(event); }});
+        QVERIFY(opened.has_value() && lt::playSolved(**opened, std::chrono::hours{1}));
+        int compared = 0;
+        for (const auto& story : halab::explain::explainTrace(events).stories) {
+            for (const auto& why : story.explanations) {
+                if (why.about.size() < 2)
+                    continue;
+                const auto kind = story.messages.at(why.message).kind;
+                QVERIFY2(kind.has_value(), why.ruling.answer.c_str());
+                QVERIFY2(fits(*kind, why), (wordOf(*kind) + ", " + why.cause + ": " + why.ruling.answer).c_str());
+                ++compared;
+            }
+        }
+        QVERIFY(compared > 0);
+    }
+};
+
+HALAB_TEST(NotificationKindsTest, "notification_kinds")
+#include "notification_kinds_test.moc"
