@@ -295,6 +295,8 @@ void FinishCard::showLosses(const lab::GuideView& guide)
         collectLosses(step, losses);
     if (guide.hintCost > 0)
         losses << tr("−%1  hints").arg(guide.hintCost);
+    if (std::ranges::any_of(guide.steps, &lab::StepView::isReplayed))
+        losses << tr("The lab replayed some steps when you came back. Their times and names are those of the replay.");
     m_losses->setText(losses.join(u'\n'));
     m_losses->setVisible(!losses.isEmpty());
 }

@@ -17,7 +17,7 @@ namespace {
 
 std::string everythingIn(const lab::StepView& step)
 {
-    std::string out = step.kind + (step.solved ? "solved" : "");
+    std::string out = step.kind + (step.solved ? "solved" : "") + (step.isReplayed ? "replayed" : "");
     const auto add = [&](const std::string& text) { out += '\n' + text; };
     for (const auto& command : step.commands)
         add(command);
@@ -75,6 +75,12 @@ void StepRecord::show(const lab::StepView& step)
     addPredictions(step);
     addChecks(step);
     addCommands(step);
+    if (!step.isReplayed || step.solved)
+        return;
+    auto* note = plainLabel(
+        tr("The lab replayed this step when you came back. Its times and names are those of the replay."), this);
+    note->setProperty("role", "muted");
+    m_column->addWidget(note);
 }
 
 void StepRecord::addPredictions(const lab::StepView& step)

@@ -66,7 +66,7 @@ private Q_SLOTS:
         const auto guide = after.snapshot().guide;
         QCOMPARE(guide.currentStep, 2);
         QVERIFY2(guide.score >= 70, lt::describe(after).constData());
-        QVERIFY(!guide.steps[1].solved);
+        QVERIFY(!guide.steps[1].solved && guide.steps[1].isReplayed && !guide.steps[2].isReplayed);
         QVERIFY(guide.steps[1].wrongWays.empty());
         QCOMPARE(guide.steps[0].checks[1].questions[0].answer, std::string("3"));
         QVERIFY(!guide.steps[0].checks[1].questions[0].truth.empty());

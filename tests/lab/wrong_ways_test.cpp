@@ -258,7 +258,7 @@ private Q_SLOTS:
         row("rolling-upgrade", "restart",
             "set alertmanager-2 /etc/alertmanager/config.yml route.group_wait 20s; wait 7; restart alertmanager-2; "
             "wait 14",
-            "A longer group_wait does not help");
+            "this step needs only a restart");
         row("rolling-upgrade", "upgrade-1",
             "flag alertmanager-2 dispatch.start-delay=5s; restart alertmanager-2; wait 3", "The delay is too short");
         row("rolling-upgrade", "upgrade-1",

@@ -237,6 +237,7 @@ struct StepView {
     std::string again = {}; ///< after a failure: what to do for another try
     PictureParts picture = {};
     std::vector<QuestionView> predictions = {}; ///< of the student in earlier steps, whose truth this one has shown
+    bool isReplayed = false; ///< for a student who came back: its times and names are not those of the student's run
 };
 
 /// A line or a flag of a node that a step is about.

@@ -141,6 +141,7 @@ StepView Runner::stepView(std::size_t index) const
     out.production = fillText(progress.step->production, {}, m_evidence);
     out.state = progress.state;
     out.solved = progress.solved;
+    out.isReplayed = progress.givenBack.has_value();
     out.earned = earned(progress);
     out.wrongWays = m_diary.wrongWays(index);
     out.commands = m_diary.commands(index);
