@@ -175,3 +175,5 @@ texts:
     de: Das Telefon nennt den Absender jeder Benachrichtigung. Sieh im Verlauf nach, wo das Warten dieses Absenders beginnt.
   - en: With three Alertmanagers, the last one waits two peer timeouts. What did you compare that time with?
     de: Bei drei Alertmanagern wartet der letzte zwei Peer-Timeouts. Womit hast du diese Zeit verglichen?
+  - en: From which group interval on is the ghost gone?
+    de: Ab welchem Gruppenintervall ist der Geist verschwunden?

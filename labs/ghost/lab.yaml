@@ -238,6 +238,15 @@ steps:
     hints:
       - {after: 60s, say: "Compare two times. The group is flushed again after `group_interval`. The last Alertmanager may notify {{last}} after a flush."}
       - {after: 180s, say: "Open *Configuration* of each Alertmanager, set `group_interval: 15s`, and press *Reload*."}
+    slider:
+      title: From which group interval on is the ghost gone?
+      at: [alertmanager-1, alertmanager-2, alertmanager-3]
+      file: /etc/alertmanager/config.yml
+      path: route.group_interval
+      values: {workshop: [3s, 5s, 7s, 10s, 13s, 15s, 20s], classroom: [2s, 3s, 4s, 6s, 8s, 10s]}
+      do:
+        - alert.post: {at: [alertmanager-1, alertmanager-2, alertmanager-3], labels: {alertname: Ghost}, lasts: {workshop: 5s, classroom: 2500ms}}
+      for: {workshop: 45s, classroom: 20s}
 
   - id: rule
     title: The rule

@@ -209,3 +209,5 @@ texts:
     de: Was hatte alertmanager-1 erreicht, als alertmanager-2 ins Protokoll sah?
   - en: The peer timeout is how long position 1 waits for position 0. When does that wait matter?
     de: Das Peer-Timeout ist die Zeit, die Position 1 auf Position 0 wartet. Wann fällt dieses Warten auf?
+  - en: Which peer timeout is long enough for the slow webhook?
+    de: Welcher Peer-Timeout ist lang genug für den langsamen Webhook?

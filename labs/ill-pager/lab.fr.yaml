@@ -209,3 +209,5 @@ texts:
     fr: Qu'avait obtenu alertmanager-1 quand alertmanager-2 a consulté le journal ?
   - en: The peer timeout is how long position 1 waits for position 0. When does that wait matter?
     fr: Le peer timeout est le temps pendant lequel la position 1 attend la position 0. Quand cette attente compte-t-elle ?
+  - en: Which peer timeout is long enough for the slow webhook?
+    fr: Quel délai des pairs est assez long pour le webhook lent ?

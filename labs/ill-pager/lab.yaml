@@ -304,6 +304,13 @@ steps:
         pass: Both were running, so either of them could have notified.
         fail:
           - say: A single Alertmanager never sends duplicates, so this proves nothing. Press “Try this step again” and leave both running.
+    slider:
+      title: Which peer timeout is long enough for the slow webhook?
+      at: [alertmanager-1, alertmanager-2]
+      flag: cluster.peer-timeout
+      values: {workshop: [5s, 10s, 15s, 25s, 30s, 45s], classroom: [500ms, 1s, 1500ms, 2500ms, 3s, 5s]}
+      do: [{args.set: {node: webhook, args: {answer.delay: "{{slow}}"}}}, {restart: webhook}, {stop: app-1}]
+      for: {workshop: 2m, classroom: 12s}
 
   - id: cost
     title: What it costs

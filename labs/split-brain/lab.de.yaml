@@ -131,3 +131,5 @@ texts:
     de: Ein Alertmanager wusste schon vom anderen, dass der Webhook benachrichtigt ist. Klicke auf „Schritt wiederholen“ und trenne die Verbindung, bevor du app-1 stoppst.
   - en: Each Alertmanager notified when it was alone. Did it ask anybody first?
     de: Jeder Alertmanager hat benachrichtigt, als er allein war. Hat er vorher jemanden gefragt?
+  - en: Does a longer peer timeout help?
+    de: Hilft ein längerer Peer-Timeout?

@@ -131,3 +131,5 @@ texts:
     fr: Un Alertmanager savait déjà par l'autre que le webhook avait reçu la notification. Cliquez sur « Recommencer cette étape » et coupez la liaison avant d'arrêter app-1.
   - en: Each Alertmanager notified when it was alone. Did it ask anybody first?
     fr: Chaque Alertmanager a notifié quand il était seul. A-t-il d'abord demandé à quelqu'un ?
+  - en: Does a longer peer timeout help?
+    fr: Un délai des pairs plus long aide-t-il ?

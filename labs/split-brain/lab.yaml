@@ -133,6 +133,13 @@ steps:
           - say: 2 notifications about app-1 were expected, and the webhook received {{count}}. Press “Try this step again”.
     hints:
       - {after: 45s, say: "You can also right-click **alertmanager-1**. Its menu lists its links."}
+    slider:
+      title: Does a longer peer timeout help?
+      at: [alertmanager-1, alertmanager-2]
+      flag: cluster.peer-timeout
+      values: {workshop: [1s, 5s, 10s, 15s, 30s, 45s], classroom: [1s, 2s, 3s, 5s, 10s, 15s]}
+      do: [{partition: {a: alertmanager-1, b: alertmanager-2}}, {stop: app-1}]
+      for: {workshop: 2m, classroom: 25s}
 
   - id: alone
     title: Wait until they notice

@@ -139,3 +139,5 @@ texts:
     de: Welche Apps nennt die erste Benachrichtigung?
   - en: Look at the pins in the story below the picture. Each pin is a flush.
     de: Sieh dir die Nadeln im Verlauf unter dem Bild an. Jede Nadel ist ein Flush.
+  - en: When is the second app reported with another group interval?
+    de: Wann wird die zweite App bei einem anderen Gruppenintervall gemeldet?

@@ -139,3 +139,5 @@ texts:
     fr: Quelles applications la première notification nomme-t-elle ?
   - en: Look at the pins in the story below the picture. Each pin is a flush.
     fr: Regardez les épingles dans le récit sous l'image. Chaque épingle est un flush.
+  - en: When is the second app reported with another group interval?
+    fr: Quand la deuxième app est-elle signalée avec un autre intervalle de groupe ?

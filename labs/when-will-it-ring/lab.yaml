@@ -159,6 +159,14 @@ steps:
         say: The first notification has arrived. Stop app-2 now, then press “Continue”.
     hints:
       - {after: 20s, say: "Click **app-2** in the picture, then **Stop**. Under *Decisions*, an Alertmanager shows when it flushed the group."}
+    slider:
+      title: When is the second app reported with another group interval?
+      at: [alertmanager-1, alertmanager-2]
+      file: /etc/alertmanager/config.yml
+      path: route.group_interval
+      values: {workshop: [15s, 30s, 45s, 1m, 90s, 2m], classroom: [2s, 3s, 4s, 5s, 7s, 10s]}
+      do: [{stop: app-1}, {run_until: {check: c1}}, {stop: app-2}]
+      for: {workshop: 200s, classroom: 18s}
 
   - id: reminder
     title: Wait for the reminder
