@@ -1,4 +1,4 @@
-#include "theme/dresser.h"
+#include "theme/repolisher.h"
 
 #include <QApplication>
 #include <QEvent>
@@ -9,21 +9,26 @@
 
 namespace halab::app {
 
-void Dresser::dressAll()
+namespace repolisher_detail {
+
+constexpr char hasOldColors[] = "hasOldColors"; ///< a property of widgets that were hidden at a change
+
+} // namespace repolisher_detail
+
+void Repolisher::repolishAll()
 {
     if (!std::exchange(m_isWatching, true))
         qApp->installEventFilter(this);
-    m_waiting.clear();
     for (auto* widget : QApplication::allWidgets()) {
         if (widget->isVisible())
-            dress(*widget);
+            repolish(*widget);
         else
-            m_waiting.insert(widget);
+            widget->setProperty(repolisher_detail::hasOldColors, true);
     }
 }
 
 /// The style keeps what the sheet says of a widget until it is polished.
-void Dresser::dress(QWidget& widget)
+void Repolisher::repolish(QWidget& widget)
 {
     auto* style = widget.style();
     style->unpolish(&widget);
@@ -31,11 +36,12 @@ void Dresser::dress(QWidget& widget)
     widget.update();
 }
 
-bool Dresser::eventFilter(QObject* watched, QEvent* event)
+bool Repolisher::eventFilter(QObject* watched, QEvent* event)
 {
-    // Where a widget was that has gone, something else may stand now: a part of a chart, for example.
-    if (event->type() == QEvent::Show && m_waiting.remove(watched) && watched->isWidgetType())
-        dress(*static_cast<QWidget*>(watched));
+    if (event->type() == QEvent::Show && watched->property(repolisher_detail::hasOldColors).toBool()) {
+        watched->setProperty(repolisher_detail::hasOldColors, false);
+        repolish(*static_cast<QWidget*>(watched));
+    }
     return false;
 }
 

@@ -5,24 +5,22 @@
 // rest when it is shown.
 
 #include <QObject>
-#include <QSet>
 
 class QWidget;
 
 namespace halab::app {
 
-class Dresser : public QObject {
+class Repolisher : public QObject {
 public:
     /// After the application has a new palette.
-    void dressAll();
+    void repolishAll();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    static void dress(QWidget& widget);
+    static void repolish(QWidget& widget);
 
-    QSet<QObject*> m_waiting; ///< hidden ones with the old colours; never looked into
     bool m_isWatching = false;
 };
 

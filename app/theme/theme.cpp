@@ -279,7 +279,7 @@ void Theme::apply(Mode mode)
     if (const auto sheet = styleSheet(); std::exchange(m_sheet, sheet) != sheet)
         qApp->setStyleSheet(sheet);
     else
-        m_dresser.dressAll();
+        m_repolisher.repolishAll();
     Q_EMIT changed();
 }
 
@@ -368,6 +368,11 @@ QHeaderView::section { background: @panel; color: @muted; border: none; border-b
 QTableCornerButton::section { background: @panel; border: none; }
 QSplitter::handle { background: @line; }
 QSplitter::handle:hover { background: @accent; }
+QSlider { min-height: 24px; }
+QSlider::groove:horizontal { background: @line; height: 4px; border-radius: 2px; }
+QSlider::sub-page:horizontal { background: @accent; border-radius: 2px; }
+QSlider::handle:horizontal { background: @panel; border: 2px solid @accent; width: 16px; margin: -8px 0; border-radius: 10px; }
+QSlider::handle:horizontal:focus { background: @accent; }
 QScrollBar:vertical { background: transparent; width: 9px; margin: 0; }
 QScrollBar:horizontal { background: transparent; height: 9px; margin: 0; }
 QScrollBar::handle { background: @line; border-radius: 4px; min-height: 24px; min-width: 24px; }
@@ -429,7 +434,7 @@ QComboBox QAbstractItemView::item { min-height: 44px; }
     sheet.replace(QLatin1String("@low"), QStringLiteral("%1px").arg(qRound(low * letter())));
     sheet.replace(QLatin1String("@row"), QStringLiteral("%1px").arg(2 * letter()));
     const auto put = [&sheet](const char* name, const char* color) { sheet.replace(QLatin1String(name), QLatin1String(color)); };
-    // Colours by their roles, see Dresser. These two are thin enough for light and dark grounds.
+    // Colours by their roles, see Repolisher. These two are thin enough for light and dark grounds.
     put("@warn", "rgba(226, 163, 8, 0.2)");
     put("@bad", "rgba(226, 92, 52, 0.2)");
     put("@onaccent", "palette(highlighted-text)");

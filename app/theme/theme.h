@@ -3,7 +3,7 @@
 // The look: two palettes, fonts, one style sheet. Colours carry meaning (gossip is blue, an
 // alert is red-brown, …) and never do so alone: a shape or a word says the same.
 
-#include "theme/dresser.h"
+#include "theme/repolisher.h"
 
 #include <QColor>
 #include <QFont>
@@ -95,7 +95,7 @@ private:
     Accessibility m_accessibility;
     qreal m_textScale = 1;
     QString m_sheet;
-    Dresser m_dresser;
+    Repolisher m_repolisher;
 };
 
 /// Sets the dynamic property that the style sheet looks at, and has the widget styled again.

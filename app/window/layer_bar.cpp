@@ -48,11 +48,12 @@ QToolButton* LayerBar::makeButton(const char* name, const QString& text, const Q
 
 void LayerBar::makeChips(TopologyView& picture)
 {
-    const std::array<std::tuple<lab::LinkLayer, const char*, QString>, 4> layers{
-        {{lab::LinkLayer::Scrape, "scrape", tr("scrapes")}, {lab::LinkLayer::Gossip, "gossip", tr("gossip")},
-            {lab::LinkLayer::Alert, "alert", tr("alerts")},
-            {lab::LinkLayer::Notification, "notification", tr("notifications")}}};
-    for (const auto& [layer, name, title] : layers) {
+    const std::array<std::tuple<lab::LinkLayer, const char*, QString, Glyph, qreal>, 4> layers{
+        {{lab::LinkLayer::Scrape, "scrape", tr("scrapes"), Glyph::Scrape, 18},
+            {lab::LinkLayer::Gossip, "gossip", tr("gossip"), Glyph::Membership, 20},
+            {lab::LinkLayer::Alert, "alert", tr("alerts"), Glyph::AlertFiring, 12},
+            {lab::LinkLayer::Notification, "notification", tr("notifications"), Glyph::NotificationFiring, 13}}};
+    for (const auto& [layer, name, title, glyph, size] : layers) {
         auto* chip = makeButton(name, title, tr("Show or hide: %1").arg(title), "chip");
         chip->setObjectName(QStringLiteral("layer:") + QString::fromLatin1(name));
         chip->setAccessibleName(tr("Show %1").arg(title));
@@ -63,6 +64,9 @@ void LayerBar::makeChips(TopologyView& picture)
             if (layer == lab::LinkLayer::Scrape) // samples on their way, too
                 picture.setLayerVisible(lab::LinkLayer::Write, on);
         });
+        const auto paintIcon = [chip, glyph = glyph, size = size] { chip->setIcon(glyphIcon(glyph, size)); };
+        connect(&Theme::instance(), &Theme::changed, chip, paintIcon);
+        paintIcon();
         m_chips << chip;
     }
 }
@@ -84,10 +88,6 @@ void LayerBar::applyTheme()
 {
     m_fire->setIcon(glyphIcon(Glyph::AlertFiring, 12));
     m_table->setIcon(symbolIcon(Symbol::Table, Theme::instance().colors().muted));
-    constexpr std::array<std::pair<Glyph, qreal>, 4> glyphs{
-        {{Glyph::Scrape, 18}, {Glyph::Membership, 20}, {Glyph::AlertFiring, 12}, {Glyph::NotificationFiring, 13}}};
-    for (std::size_t i = 0; i < glyphs.size(); ++i)
-        m_chips[qsizetype(i)]->setIcon(glyphIcon(glyphs[i].first, glyphs[i].second));
 }
 
 } // namespace halab::app

@@ -70,8 +70,10 @@ private:
     {
         const auto member = m_record.members.find(flush.member);
         const auto* next = replacement(m_history, flush);
-        if (flush.source.event != 0 || member == m_record.members.end() || next == nullptr ||
-            m_cluster.position(flush.member, flush.at) != 0 || (!hasRestarted && next->at <= member->second.until))
+        const bool isFromLog = flush.source.event == 0 && member != m_record.members.end();
+        if (!isFromLog || next == nullptr || m_cluster.position(flush.member, flush.at) != 0)
+            return;
+        if (!hasRestarted && next->at <= member->second.until) // its log goes on, and would tell of an attempt
             return;
         m_out.push_back({.member = flush.member,
             .at = flush.at,

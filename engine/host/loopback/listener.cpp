@@ -142,7 +142,7 @@ std::unique_ptr<Acceptor> openOutside(
 
 } // namespace
 
-Result<std::unique_ptr<Listener>> SocketNetwork::listenOutside(std::uint16_t port, StreamCallback accepted)
+std::unique_ptr<Listener> SocketNetwork::listenOutside(std::uint16_t port, StreamCallback accepted)
 {
     PortInfo info{.host = m_place.name, .port = port, .actual = {}, .published = 0, .note = {}};
     auto listener = std::make_unique<SocketListener>(m_fabric, m_place.name, port);

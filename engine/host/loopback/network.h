@@ -14,7 +14,7 @@ public:
     Result<std::unique_ptr<Listener>> listen(SocketAddress local, StreamCallback accepted) override;
     /// Of a host in a network namespace of its own, where somebody else listens on this port: accepts connections from
     /// this machine, which cannot see the host, at the same places as a lab without namespaces.
-    Result<std::unique_ptr<Listener>> listenOutside(std::uint16_t port, StreamCallback accepted);
+    std::unique_ptr<Listener> listenOutside(std::uint16_t port, StreamCallback accepted);
     Result<std::unique_ptr<DatagramSocket>> bindDatagrams(SocketAddress local, DatagramCallback received) override;
     Call dial(SocketAddress to, Duration timeout, DialCallback done) override;
     Call resolve(Endpoint place, ResolveCallback done) override;

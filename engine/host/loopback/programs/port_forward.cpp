@@ -13,10 +13,8 @@ constexpr Duration dialWithin = std::chrono::seconds{5};
 PortForward::PortForward(SocketNetwork& network, std::uint16_t port)
     : m_network(network)
     , m_port(port)
+    , m_listener(network.listenOutside(port, [this](std::unique_ptr<Stream> stream) { accept(std::move(stream)); }))
 {
-    auto listener = network.listenOutside(port, [this](std::unique_ptr<Stream> stream) { accept(std::move(stream)); });
-    if (listener)
-        m_listener = std::move(*listener);
 }
 
 void PortForward::accept(std::unique_ptr<Stream> stream)
