@@ -256,6 +256,12 @@ void FinishCard::showPredictions(const lab::GuideView& guide)
     auto* view = new PredictionView(questions, false, m_predictions);
     connect(view, &PredictionView::eventWanted, this, &FinishCard::eventWanted);
     m_predictions->layout()->addWidget(view);
+    if (std::ranges::any_of(guide.steps, [](const auto& step) { return step.isReplayed && !step.predictions.empty(); })) {
+        auto* note = new WrapLabel(m_predictions);
+        note->setProperty("role", "muted");
+        note->setText(tr("Some results are from steps that the lab replayed when you came back."));
+        m_predictions->layout()->addWidget(note);
+    }
     m_predictions->setVisible(!questions.empty());
 }
 
@@ -274,7 +280,7 @@ void FinishCard::showForks(const std::vector<lab::ForkView>& forks)
         const auto& fork = forks[std::size_t(i)];
         auto* button = new ForkButton(shownLine(fork.title), m_forks);
         button->setObjectName(QStringLiteral("fork:%1").arg(i));
-        button->setToolTip(tr("Play this run again with this change, and compare both runs"));
+        button->setToolTip(tr("Play this step again with this change. Your result stays."));
         button->installEventFilter(this);
         connect(button, &QPushButton::clicked, this, [this, i] { Q_EMIT forkWanted(i); });
         m_forks->layout()->addWidget(button);

@@ -4,6 +4,7 @@
 #include "guide/help_buttons.h"
 #include "guide/notices.h"
 #include "guide/production_card.h"
+#include "guide/slider_box.h"
 #include "guide/step_bar.h"
 #include "guide/step_card.h"
 #include "guide/step_help.h"
@@ -102,6 +103,12 @@ GuidePanel::GuidePanel(QWidget* parent)
 
     m_production = new ProductionCard(this);
     outer->addLayout(new RowOfOne(m_production, {12, 6, 12, 6}));
+    m_timeWaits = new WrapLabel(this);
+    m_timeWaits->setObjectName(QStringLiteral("timeWaits"));
+    m_timeWaits->setProperty("role", "muted");
+    m_timeWaits->setText(tr("The lab waits until you go on."));
+    m_timeWaits->hide();
+    outer->addLayout(new RowOfOne(m_timeWaits, {18, 4, 18, 0}));
     outer->addLayout(new RowOfOne(makeNext(), {18, 4, 18, 10}));
     outer->addWidget(makeScore());
     outer->addWidget(makeFoot());
@@ -167,6 +174,9 @@ void GuidePanel::rebuild(const lab::GuideView& guide)
         });
         connect(card->help(), &StepHelp::declined, m_help, &HelpButtons::focusSolve);
         connect(card->help(), &StepHelp::againWanted, this, &GuidePanel::againWanted);
+        if (card->slider())
+            connect(card->slider(), &SliderBox::chosen, this,
+                [this, index = int(m_cards.size())](int value) { Q_EMIT sliderMoved(index, value); });
         card->help()->setButtonsAside(hasFoot());
         card->setCalm(m_isCalm);
         connect(card, &StepCard::unfolded, this, [this] {
@@ -303,6 +313,16 @@ void GuidePanel::show(const lab::GuideView& guide)
     m_production->show(isAboutShown ? guide.steps[std::size_t(guide.currentStep)].production : std::string());
     arrangeFoot();
 }
+
+void GuidePanel::showSliderOutcome(int step, const QString& text)
+{
+    for (int i = 0; i < int(m_cards.size()); ++i) {
+        if (auto* slider = m_cards[i]->slider())
+            slider->showOutcome(i == step ? text : QString());
+    }
+}
+
+void GuidePanel::setTimeWaits(bool waits) { m_timeWaits->setVisible(waits); }
 
 void GuidePanel::showDraft(const std::optional<std::vector<lab::LintFinding>>& findings)
 {

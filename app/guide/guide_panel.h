@@ -54,6 +54,10 @@ public:
     bool focusCurrent();
     /// Asks whether the lab shall do the current step.
     void askToSolve();
+    /// Below the slider of a step, from 0; the others show none.
+    void showSliderOutcome(int step, const QString& text);
+    /// The lab's time stands still until the student goes on.
+    void setTimeWaits(bool waits);
 
 Q_SIGNALS:
     void hintWanted(int index);
@@ -67,6 +71,8 @@ Q_SIGNALS:
     void recordingWanted();
     void exportWanted();
     void forkWanted(int index); ///< something else to try, of GuideView::forks
+    void sliderMoved(int step, int value);
+    void stepShown(int step); ///< in the calm view, from 0; the result is one more
     void rebuilt(); ///< there are new controls
     void stepRead(int step); ///< a finished one is shown, from 0; -1: the current one
     void pictureWanted(); ///< the next step is worked on there
@@ -132,6 +138,7 @@ private:
     ScoreBar* m_scoreBar = nullptr;
     QLabel* m_score = nullptr;
     QPushButton* m_next = nullptr; ///< in the calm view: from a finished step to the current one
+    WrapLabel* m_timeWaits = nullptr; ///< above it
     bool m_isNextByMouse = false; ///< its last press
     QWidget* m_foot = nullptr;
     HelpButtons* m_help = nullptr;

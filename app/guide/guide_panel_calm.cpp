@@ -90,6 +90,7 @@ void GuidePanel::arrangeOneStep()
     m_finish->setVisible(m_isFinished && shown < 0);
     m_steps->setShown(shown, m_kept >= 0 ? m_kept + 1 : -1);
     Q_EMIT stepRead(shown == m_current ? -1 : shown);
+    Q_EMIT stepShown(shown < 0 && m_isFinished ? int(m_cards.size()) : shown);
     arrangeNext();
 }
 

@@ -161,18 +161,23 @@ QString PredictionAnswers::sentenceOf(const lab::QuestionView& question)
 void PredictionAnswers::show(const std::vector<lab::QuestionView>& predictions)
 {
     QStringList texts;
-    for (const auto& question : predictions)
-        texts << shownText(question.ask) << sentenceOf(question);
+    for (const auto& question : predictions) {
+        const auto sum = QStringLiteral("%1 = %2").arg(valueText(question, question.truth), namedSum(question.sum));
+        texts << shownText(question.ask) << sentenceOf(question)
+              << (question.sum.empty() ? shownText(question.because) : sum);
+    }
     if (std::exchange(m_shown, texts) == texts)
         return;
     qDeleteAll(findChildren<WrapLabel*>());
     for (qsizetype i = 0; i < texts.size(); ++i) {
+        if (texts[i].isEmpty())
+            continue;
         auto* text = wrapped(texts[i], this);
         text->setTextFormat(Qt::PlainText);
-        if (i % 2 == 0) {
+        if (i % 3 == 0) {
             text->setProperty("role", "muted");
             text->setContentsMargins(0, i > 0 ? 6 : 0, 0, 0);
-        } else {
+        } else if (i % 3 == 1) {
             text->setFont(Theme::font(1.08, QFont::DemiBold));
         }
         layout()->addWidget(text);

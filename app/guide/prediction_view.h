@@ -25,7 +25,7 @@ private:
     void addSum(const lab::QuestionView& question);
 };
 
-/// "You said 1. It was 2.", in the step that shows the truth. The checks below it say why.
+/// "You said 1. It was 2.", and why, in the step that shows the truth.
 class PredictionAnswers : public QFrame {
     Q_OBJECT
 
@@ -36,7 +36,7 @@ public:
 private:
     static QString sentenceOf(const lab::QuestionView& question);
 
-    QStringList m_shown; ///< each question, and what is said to it
+    QStringList m_shown; ///< each question, what is said to it, and the reason
 };
 
 /// Whether the answer was as good as right: exactly for a count or a choice, about for a time.

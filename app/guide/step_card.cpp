@@ -5,6 +5,7 @@
 #include "guide/prediction_view.h"
 #include "guide/question_box.h"
 #include "guide/rounds_table.h"
+#include "guide/slider_box.h"
 #include "guide/step_help.h"
 #include "guide/step_record.h"
 #include "guide/step_title.h"
@@ -38,6 +39,20 @@ bool isAwaited(const lab::CheckView& check)
 /// It is something to see, and not an answer.
 bool isSeen(const lab::CheckView& check) { return check.questions.empty(); }
 
+/// What the answer to a prediction says is not said again by a check below it.
+lab::StepView withoutReasons(lab::StepView step)
+{
+    for (const auto& prediction : step.predictions) {
+        for (auto& check : step.checks) {
+            if (check.text == prediction.because)
+                check.text.clear();
+            if (!check.sum.empty() && !prediction.sum.empty() && check.sum.back().to == prediction.sum.back().to)
+                check.sum.clear();
+        }
+    }
+    return step;
+}
+
 } // namespace
 
 StepCard::StepCard(int number, const lab::StepView& step, QWidget* parent)
@@ -57,6 +72,10 @@ StepCard::StepCard(int number, const lab::StepView& step, QWidget* parent)
     for (QWidget* widget :
         std::initializer_list<QWidget*>{m_title, makeHead(), m_text, m_asked, makePredicted(), makeExpected(), m_work, m_record})
         column->addWidget(widget);
+    if (step.slider) {
+        m_slider = new SliderBox(*step.slider, this);
+        column->addWidget(m_slider);
+    }
     indent();
     connect(&Theme::instance(), &Theme::changed, this, &StepCard::indent);
     connect(m_title, &StepTitle::openWanted, this, &StepCard::setOpen);
@@ -178,6 +197,8 @@ void StepCard::indent()
     m_predicted->layout()->setContentsMargins(left, 6, right, 3);
     m_work->layout()->setContentsMargins(left, 0, right, m_isCalm ? 0 : 6); // with a card's frame below it
     m_record->setContentsMargins(left, 0, right, 0);
+    if (m_slider)
+        m_slider->setContentsMargins(left, 0, right, 0);
 }
 
 void StepCard::setCalm(bool isCalm)
@@ -226,6 +247,8 @@ void StepCard::arrange()
     if (isOpen)
         m_record->show(m_step);
     m_record->setVisible(isOpen);
+    if (m_slider)
+        m_slider->setVisible(isOpen);
 }
 
 QWidget* StepCard::firstControl() const
@@ -260,8 +283,9 @@ void StepCard::showDraft(const std::optional<std::vector<lab::LintFinding>>& fin
         list->showDraft(findings);
 }
 
-void StepCard::show(const lab::StepView& step, const lab::GuideView& guide)
+void StepCard::show(const lab::StepView& told, const lab::GuideView& guide)
 {
+    const auto step = withoutReasons(told);
     const bool isCurrent = step.state == lab::StepState::Current;
     const bool isDone = step.state == lab::StepState::Passed || step.state == lab::StepState::Skipped;
     const auto* focus = QApplication::focusWidget();

@@ -19,6 +19,7 @@ class LintList;
 class PredictionAnswers;
 class QuestionBox;
 class RoundsTable;
+class SliderBox;
 class StepHelp;
 class StepRecord;
 class StepTitle;
@@ -32,7 +33,7 @@ class StepCard : public QFrame {
 public:
     StepCard(int number, const lab::StepView& step, QWidget* parent = nullptr);
 
-    void show(const lab::StepView& step, const lab::GuideView& guide);
+    void show(const lab::StepView& told, const lab::GuideView& guide);
     /// What the linter says about what is written in the editors; nothing while the nodes have the same.
     void showDraft(const std::optional<std::vector<lab::LintFinding>>& findings);
     /// The terms of the glossary that no step before this one has used.
@@ -44,6 +45,7 @@ public:
     /// The calm look: no frame and no line for itself, because it stands alone.
     void setCalm(bool isCalm);
     StepTitle* title() const { return m_title; }
+    SliderBox* slider() const { return m_slider; } ///< null: the step has none
     StepHelp* help() const { return m_help; }
     /// The first control of the card that the keyboard can reach: where F6 leads.
     QWidget* firstControl() const;
@@ -92,6 +94,7 @@ private:
     WrapLabel* m_again = nullptr;
     StepHelp* m_help = nullptr;
     StepRecord* m_record = nullptr; ///< of a finished one
+    SliderBox* m_slider = nullptr; ///< likewise
 };
 
 } // namespace halab::app

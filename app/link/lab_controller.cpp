@@ -179,6 +179,7 @@ void LabController::standStill(const QString& why)
     m_isPaused = true;
     m_pause.text = why.toStdString();
     m_pause.byLab = false;
+    m_pause.beforeStep = -1;
     m_presentation.pause(Presentation::Clock::now());
     Q_EMIT pauseChanged();
     present();
@@ -241,6 +242,7 @@ void LabController::present()
 void LabController::perform(const lab::LabCommand& command)
 {
     callLater(m_worker, [this, command] { m_worker->perform(command); });
+    stopWaitingBeforeStep();
     if (lab::changesConfiguration(command))
         Q_EMIT changed();
 }
@@ -264,6 +266,7 @@ void LabController::run(double speed, lab::RunUntil until, bool isSolving)
     m_until = until;
     m_isPaused = speed <= 0;
     m_isLanding = false;
+    m_pause.beforeStep = -1;
     if (m_isPaused) {
         m_pause.text.clear();
         m_pause.question.clear();
@@ -311,6 +314,26 @@ void LabController::setLabPauses(bool on)
 {
     m_options.labPauses = on;
     callLater(m_worker, [this, on] { m_worker->ask([on](lab::Pilot& pilot) { pilot.setLabPauses(on); }); });
+}
+
+void LabController::setWaitsForReader(bool on)
+{
+    callLater(m_worker, [this, on] { m_worker->ask([on](lab::Pilot& pilot) { pilot.setWaitsForReader(on); }); });
+    if (!on)
+        stopWaitingBeforeStep();
+}
+
+/// Later: the guide says it while it is being told the news.
+void LabController::noteShown(int step)
+{
+    if (waitsBeforeStep() && step >= m_pause.beforeStep)
+        callLater(this, [this] { stopWaitingBeforeStep(); });
+}
+
+void LabController::stopWaitingBeforeStep()
+{
+    if (waitsBeforeStep())
+        setPaused(false);
 }
 
 /// The engine has stopped its time by itself. What left at that moment is to be seen in the air. Where a step ended or
@@ -421,6 +444,8 @@ quint64 LabController::request(const Request& asked, QObject* context, std::func
     request.body = asked.body.toStdString();
     if (!asked.body.isEmpty())
         request.headers.set("Content-Type", asked.contentType.toStdString());
+    if (asked.method != "GET" && !asked.target.startsWith("/api/v1/query")) // a long query is posted
+        stopWaitingBeforeStep();
     const auto number = ++m_lastRequest;
     const auto question = asked.method == "GET"
         ? asked.node + u' ' + QString::fromUtf8(asked.target) + u' ' + QString::number(quintptr(context))

@@ -70,6 +70,11 @@ public:
     /// The same, and the lab does the current step meanwhile.
     void solveUntil(lab::RunUntil until);
     void setLabPauses(bool on);
+    /// The guide keeps a finished step in sight until the student goes on. Time then waits before a step that depends
+    /// on it, until that step is shown or the student acts.
+    void setWaitsForReader(bool on);
+    bool waitsBeforeStep() const { return m_isPaused && m_pause.beforeStep >= 0; }
+    void noteShown(int step); ///< by the guide, from 0
     /// The last message of weight travels once more, slowly.
     void showAgain();
     bool hasMessage() const { return m_presentation.hasMessage(); }
@@ -136,6 +141,7 @@ private:
     quint64 beginOpening();
     void forgetRun();
     void standStill(const QString& why);
+    void stopWaitingBeforeStep();
     /// Brings what the engine thread found out to the window, unless `context` or the lab is gone by then.
     std::function<void(std::function<void()>)> toWindow(QObject* context);
     void tellWhatLanded(const std::vector<Event>& events);

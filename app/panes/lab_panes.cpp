@@ -158,6 +158,22 @@ void LabPanes::setStory(QWidget* story)
     showPanes();
 }
 
+void LabPanes::setCover(QWidget* cover)
+{
+    if (cover == m_cover)
+        return;
+    if (m_cover)
+        m_cover->hide();
+    m_cover = cover;
+    if (cover && m_restColumn->indexOf(cover) < 0)
+        m_restColumn->addWidget(cover, 1);
+    if (cover)
+        m_edge->setChecked(false);
+    showPanes();
+    if (cover)
+        cover->show();
+}
+
 void LabPanes::setCalm(bool isCalm)
 {
     if (std::exchange(m_isCalm, isCalm) == isCalm)
@@ -282,6 +298,10 @@ QList<QWidget*> LabPanes::stops() const
         : page == u"node"          ? m_inspector
         : page == u"story"         ? m_story
                                    : static_cast<QWidget*>(m_history);
+    if (m_cover && m_fold != Fold::Everything)
+        return {m_guide, m_cover};
+    if (m_cover && page != u"guide")
+        shown = m_cover;
     switch (m_fold) {
     case Fold::Nothing:
         break;
@@ -365,13 +385,14 @@ void LabPanes::showPanes()
     m_history->setLook(!isTabbed() ? HistoryPanel::Look::Panel
             : inHistory            ? HistoryPanel::Look::Page
                                    : HistoryPanel::Look::TimeLine);
-    m_tabRow->setVisible(isTabbed());
+    m_tabRow->setVisible(isTabbed() && (alone || !m_cover));
+    m_rows->setVisible(!m_cover);
     m_guide->setVisible(alone ? page == u"guide" : !(m_fold == Fold::Pages && m_isWide && page == u"node"));
     m_rest->setVisible(!alone || page != u"guide");
     m_middle->setVisible(!inHistory && !(isTabbed() && page == u"story"));
     m_pictureRows->setVisible(!isTabbed() || page == u"picture");
     m_inspector->setVisible(floats ? m_edge->isChecked() : isTabbed() ? page == u"node" : !m_isCalm || m_isNodeOpen);
-    m_edge->setVisible(floats);
+    m_edge->setVisible(floats && !m_cover);
     arrange();
 }
 

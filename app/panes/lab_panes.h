@@ -38,6 +38,8 @@ public:
     /// The story of the current step, which the calm view has in the place of the history. Takes it.
     void setStory(QWidget* story);
     QWidget* story() const { return m_story; }
+    /// Stands in the place of all panes but the guide, until it is called with null. Takes it.
+    void setCover(QWidget* cover);
     void setCalm(bool isCalm);
     bool isCalm() const { return m_isCalm; }
     /// In the calm view: whether the inspector stands beside the picture.
@@ -101,6 +103,7 @@ private:
     QWidget* m_inspector;
     HistoryPanel* m_history;
     QWidget* m_story = nullptr;
+    QWidget* m_cover = nullptr;
     QVBoxLayout* m_column = nullptr;
     QSplitter* m_columns = nullptr; ///< guide | the rest
     QWidget* m_rest = nullptr;

@@ -16,6 +16,7 @@
 #include "query/query_page.h"
 #include "runs/branching.h"
 #include "runs/runs_page.h"
+#include "runs/variations.h"
 #include "runs/worlds.h"
 #include "sequence/step_story.h"
 #include "theme/theme.h"
@@ -57,6 +58,7 @@ LabPage::LabPage(LabController& controller, QWidget* parent)
     , m_guide(new GuidePanel(m_left))
     , m_run(new RunPanes(controller, m_left, this))
     , m_branching(new Branching(controller, *rewind(), history()))
+    , m_variations(new Variations(controller, *m_guide, *panes()))
     , m_head(new LabHead(controller, *rewind(), this))
     , m_cluster(new ClusterTools(controller, *m_run, m_left))
     , m_layers(new LayerBar(*topology(), m_run->canvas()->parentWidget()))
@@ -77,6 +79,7 @@ LabPage::LabPage(LabController& controller, QWidget* parent)
     connectGuide();
     connectParts();
     connectStory();
+    controller.setWaitsForReader(!m_hasDetails);
     connect(&Theme::instance(), &Theme::changed, this, &LabPage::fit);
     fit();
 }
@@ -121,9 +124,16 @@ void LabPage::connectGuide()
 {
     connect(m_guide, &GuidePanel::eventWanted, rewind(), &Rewind::goToEvent);
     connect(m_guide, &GuidePanel::forkWanted, this, [this](int index) {
-        if (m_snapshot)
+        if (!hasDetails())
+            m_variations->playFork(index);
+        else if (m_snapshot)
             m_branching->tryFork(index, m_snapshot->guide);
     });
+    connect(m_variations, &Variations::said, m_announcer, &Announcer::say);
+    connect(m_variations, &Variations::refused, m_message, &MessageBar::say);
+    connect(m_guide, &GuidePanel::stepShown, &m_controller, &LabController::noteShown);
+    connect(&m_controller, &LabController::pauseChanged, m_guide,
+        [this] { m_guide->setTimeWaits(m_controller.waitsBeforeStep()); });
     connect(m_guide, &GuidePanel::homeWanted, this, &LabPage::backWanted);
     connect(m_guide, &GuidePanel::pictureWanted, m_run, &RunPanes::focusPicture);
     connect(m_guide, &GuidePanel::hintWanted, &m_controller, &LabController::showHint);
@@ -226,6 +236,7 @@ void LabPage::forgetRun()
 {
     m_snapshot.reset();
     m_message->hide();
+    m_variations->close();
     m_guide->clear();
     m_story->clear();
     m_run->clear();
@@ -380,6 +391,8 @@ void LabPage::showDetails(bool on)
 {
     if (std::exchange(m_hasDetails, on) == on)
         return;
+    m_variations->close();
+    m_controller.setWaitsForReader(!on);
     fit();
     Q_EMIT kindChanged();
     if (const auto* focus = focusWidget(); !focus || !focus->isVisible())

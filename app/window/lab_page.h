@@ -25,6 +25,7 @@ class LayerBar;
 class MessageBar;
 class PaneKeys;
 class StepStory;
+class Variations;
 struct ClusterStart;
 
 class LabPage : public QWidget {
@@ -74,6 +75,7 @@ public:
     LabHead* head() const { return m_head; }
     Announcer* announcer() const { return m_announcer; } ///< what a screen reader is told
     Branching* branching() const { return m_branching; } ///< other runs from a moment of this one
+    Variations* variations() const { return m_variations; } ///< of a slider or a “What if”
 
 Q_SIGNALS:
     void backWanted();
@@ -112,6 +114,7 @@ private:
     GuidePanel* m_guide;
     RunPanes* m_run;
     Branching* m_branching;
+    Variations* m_variations;
     LabHead* m_head;
     ClusterTools* m_cluster;
     LayerBar* m_layers;

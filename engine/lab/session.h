@@ -70,6 +70,8 @@ public:
     /// Loads the lab, makes its world and starts its nodes. Errors are those of the lab's file
     /// (file:line:column) or of the world.
     static Result<std::unique_ptr<Session>> open(SessionOptions options);
+    /// The same with an exercise that is loaded already.
+    static Result<std::unique_ptr<Session>> open(SessionOptions options, Exercise exercise);
     virtual ~Session() = default;
 
     virtual World& world() = 0;
@@ -81,6 +83,9 @@ public:
     /// Lets time run at this speed (0: not at all) and stand still at the very event that is asked for.
     virtual void run(double speed, RunUntil until) = 0;
     virtual void setLabPauses(bool on) = 0;
+    /// The guide keeps a finished step in sight until the student goes on. Then one of the lab's pauses comes before
+    /// each step whose clock would run meanwhile (PauseView::beforeStep).
+    virtual void setWaitsForReader(bool on) = 0;
 
     /// Does something to a node or a link (faults.h). Unknown names and what cannot be done now (start what runs) are errors.
     virtual Status perform(const LabCommand& command, Actor by) = 0;

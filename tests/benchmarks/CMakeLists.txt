@@ -11,6 +11,7 @@ endfunction()
 
 halab_benchmark(host host_benchmark.cpp halab::host)
 halab_benchmark(lab lab_benchmark.cpp halab::lab)
+halab_benchmark(slider slider_benchmark.cpp halab::deploy)
 halab_benchmark(past past_benchmark.cpp halab_app)
 halab_benchmark(alertmanager alertmanager_benchmark.cpp)
 target_sources(benchmark_alertmanager PRIVATE child_process.cpp child_process.h)

@@ -37,6 +37,14 @@ std::string whoIsMissed(const std::vector<std::string>& names, const Evidence& e
         {absenceInWords(away.front(), evidence)});
 }
 
+/// The anchor itself counts only where the window has room for it.
+Scope scopeOf(const Temporal& time, const Judge::Anchor& anchor)
+{
+    using T = Temporal::Kind;
+    const bool strictlyAfter = time.kind == T::Never || (time.kind == T::Count && time.from > time.tolerance);
+    return {.since = anchor.event + (strictlyAfter ? 1 : 0), .notBefore = anchor.at};
+}
+
 } // namespace judge_detail
 
 std::string spokenDuration(Duration d)
@@ -137,8 +145,10 @@ void Judge::update(const Anchor& anchor, EventId seenSince, Evidence& evidence)
     using T = Temporal::Kind;
     const Scope before{.since = seenSince, .notBefore = zeroTime};
     if (m_settled) {
-        if (m_verdict == Verdict::Fail)
+        if (m_verdict == Verdict::Fail) {
+            noteLater(evidence);
             say(before, evidence); // what explained it may have been put right meanwhile
+        }
         return;
     }
     m_running = anchor.set;
@@ -146,11 +156,8 @@ void Judge::update(const Anchor& anchor, EventId seenSince, Evidence& evidence)
     if (anchor.set && !m_check->predicate->canBeTold(evidence))
         return leaveUntold();
     if (anchor.set) {
-        // The anchor itself counts only where the window has room for it.
-        const auto& time = m_check->temporal;
-        const bool strictlyAfter = time.kind == T::Never || (time.kind == T::Count && time.from > time.tolerance);
-        const Now now{anchor, {.since = anchor.event + (strictlyAfter ? 1 : 0), .notBefore = anchor.at}, evidence,
-            evidence.now() - anchor.at, evidence.late(anchor.at)};
+        const Now now{anchor, judge_detail::scopeOf(m_check->temporal, anchor), evidence, evidence.now() - anchor.at,
+            evidence.late(anchor.at)};
         if (m_verdict == Verdict::Unknown)
             m_elapsed = std::max(Duration::zero(), now.since);
         switch (m_check->temporal.kind) {
@@ -295,6 +302,24 @@ void Judge::count(const Now& now)
         waitForTheRest(found);
 }
 
+void Judge::noteLater(const Evidence& evidence)
+{
+    using T = Temporal::Kind;
+    const auto& time = m_check->temporal;
+    const auto* occurrence = m_check->predicate->occurrence();
+    if (!occurrence || (time.kind != T::Count && time.kind != T::Eventually))
+        return;
+    const auto all = occurrence->all(judge_detail::scopeOf(time, m_anchor), evidence);
+    if (std::ssize(all) <= m_counted)
+        return;
+    m_facts["count"] = std::to_string(all.size());
+    m_facts["apart"] = spokenDuration(all.back()->at - all.front()->at);
+    const auto latest = time.to + time.tolerance, came = all.at(static_cast<std::size_t>(m_counted))->at - m_anchor.at;
+    if (m_counted < time.min && came > latest)
+        m_ownWords = filled(Words::tr("It came too late, after %1. It was expected within %3."),
+            {spokenDuration(came), std::string(), spokenDuration(latest)});
+}
+
 /// One too many may still come until the window ends.
 void Judge::waitForTheRest(Duration first)
 {
@@ -360,6 +385,20 @@ void Judge::say(const Scope& scope, Evidence& evidence)
     }
     if (!sayWhoIsAway(evidence) && !sayGeneralCause(evidence))
         m_text = m_ownWords;
+}
+
+std::string Judge::textNow(Evidence& evidence) const
+{
+    using T = Temporal::Kind;
+    const auto kind = m_check->temporal.kind;
+    const auto& feedback = m_check->feedback;
+    if (m_verdict != Verdict::Fail || (kind != T::Eventually && kind != T::Always) || feedback.empty() ||
+        feedback.back().when || m_text != fillText(feedback.back().say, m_facts, evidence))
+        return m_text;
+    if (m_check->predicate->judge(judge_detail::scopeOf(m_check->temporal, m_anchor), evidence).truth != Truth::True)
+        return m_text;
+    return kind == T::Always ? Words::tr("This is true again, but it was not true all the time. Press “Try this step again”.")
+                             : Words::tr("This is true now, but it came too late. Press “Try this step again”.");
 }
 
 bool Judge::sayGeneralCause(const Evidence& evidence)

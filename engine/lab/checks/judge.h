@@ -40,6 +40,8 @@ public:
     const Check& check() const { return *m_check; }
     Verdict verdict() const { return m_verdict; }
     const std::string& text() const { return m_text; }
+    /// The same for somebody who looks now: the lab's last explanation does not outlive what it describes.
+    std::string textNow(Evidence& evidence) const;
     /// When what it asks for came; else now. Since the anchor.
     Duration elapsed() const { return m_elapsed; }
     /// Nothing that comes can change the verdict any more.
@@ -86,6 +88,8 @@ private:
     void decideSilence(const Now& now, Duration elapsed);
     void count(const Now& now);
     bool isApart(const Now& now, Duration distance);
+    /// Of a check that has failed: what it says has to fit what has happened since.
+    void noteLater(const Evidence& evidence);
     void waitForTheRest(Duration first);
     void leaveUntold();
     void decide(Verdict verdict, Duration elapsed, bool settled);

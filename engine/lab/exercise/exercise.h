@@ -94,6 +94,30 @@ struct Round {
     std::string title; ///< "prometheus-1 stopped"
 };
 
+/// “What if”: the run once more from the beginning of a step, with something else done in it.
+struct Fork {
+    std::string title;
+    std::string say; ///< what to look at; may be empty
+    std::string from; ///< the step
+    std::vector<Action> actions;
+    Duration lasts{}; ///< 0 = until its actions have had their effect
+};
+
+/// A “What if” for each value of one setting, which the nodes have from their first start.
+struct Slider {
+    static constexpr std::size_t valuesMax = 21;
+
+    Fork fork;
+    std::vector<std::string> nodes;
+    std::string flag; ///< without dashes; empty: it is in a file
+    std::string file, path;
+    std::vector<std::string> values; ///< durations, as they are written
+    std::size_t start = 0; ///< the value that the lab has itself, else the first
+
+    /// "--cluster.peer-timeout", "group_interval".
+    std::string setting() const { return flag.empty() ? path.substr(path.rfind('.') + 1) : "--" + flag; }
+};
+
 struct Step {
     std::string id, title, text, kind, production;
     std::optional<EventPattern> anchor; ///< none: the moment the step becomes current
@@ -106,14 +130,7 @@ struct Step {
     std::vector<Round> rounds; ///< that `play` goes through; each has checks of its own
     std::optional<EventPattern> roundAnchor; ///< from which their clocks run
     std::optional<PictureParts> picture = {}; ///< none: as the exercise says
-};
-
-/// “What if”: the run once more from the beginning of a step, with something else done in it.
-struct Fork {
-    std::string title;
-    std::string say; ///< what to look at; may be empty
-    std::string from; ///< the step
-    std::vector<Action> actions;
+    std::optional<Slider> slider = {}; ///< offered once the step is done
 };
 
 struct Narration {

@@ -104,6 +104,7 @@ struct QuestionView {
     std::string truth = {};      ///< what really came; empty: not known yet, or nothing measures it
     bool isTime = false;         ///< the numbers are seconds
     std::vector<SumPart> sum = {}; ///< what the true time is made of, where the trace tells
+    std::string because = {}; ///< why the truth is as it is, where no sum says that
     bool wantsAll = false;       ///< several choices are right, and each is given by itself
     std::vector<std::string> found = {}, missed = {}; ///< of those: the right and the wrong ones that were given
     std::map<std::string, PlaceView> places = {}; ///< by choice
@@ -206,6 +207,13 @@ struct ForkView {
     std::string from; ///< the id of the step in which it is done
 };
 
+/// A setting that can be tried with other values, in runs of their own.
+struct SliderView {
+    std::string title, say, setting;
+    std::vector<std::string> values;
+    int start = 0;
+};
+
 /// Which state of the nodes the picture shows during a step: the key “picture” of lab.yaml.
 struct PictureParts {
     bool samples = false; ///< of each Prometheus, and who scrapes a target
@@ -238,6 +246,7 @@ struct StepView {
     PictureParts picture = {};
     std::vector<QuestionView> predictions = {}; ///< of the student in earlier steps, whose truth this one has shown
     bool isReplayed = false; ///< for a student who came back: its times and names are not those of the student's run
+    std::optional<SliderView> slider = {};
 };
 
 /// A line or a flag of a node that a step is about.
@@ -301,6 +310,7 @@ struct PauseView {
     std::string asWritten = {}; ///< the same as the exercise has it, without this run's names; empty: it says nothing
     bool byLab = false;       ///< the exercise has placed it; else somebody asked for it
     std::string question = {}; ///< its id, where the lab's solution answers it next
+    int beforeStep = -1; ///< time waits until this step is shown, from 0; -1 = it waits for something else
 };
 
 /// An alert that somebody fires by hand, and that has not ended yet.

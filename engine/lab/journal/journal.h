@@ -104,7 +104,7 @@ struct Journal {
 };
 
 inline constexpr std::size_t entriesMax =
-    100'000; ///< a keeper writes no more, and says so (JournaledSession::isComplete)
+    100'000; ///< a session writes no more, and says so (JournaledSession::isComplete)
 inline constexpr std::size_t bytesMax = 32 * 1024 * 1024; ///< of a journal as JSON
 
 std::string toJson(const Journal& journal);

@@ -36,6 +36,7 @@ public:
     Snapshot snapshot() override { return m_session->snapshot(); }
     void run(double speed, RunUntil until) override { m_session->run(speed, until); }
     void setLabPauses(bool on) override { m_session->setLabPauses(on); }
+    void setWaitsForReader(bool on) override { m_session->setWaitsForReader(on); }
     Status perform(const LabCommand& command, Actor by) override;
     std::uint64_t request(const std::string& node, http::Request request, Duration timeout, Answer answer) override;
     void cancelRequest(std::uint64_t number) override;

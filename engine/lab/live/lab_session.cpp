@@ -60,19 +60,25 @@ Result<std::unique_ptr<Session>> Session::open(SessionOptions options)
     const auto machine = makeMachineHost();
     auto exercise = loadExercise(machine->host().disk(), options.labFolder, options.timing);
     HALAB_TRY(exercise);
-    if (!runsOn(exercise->runtimes, options.runtime))
+    return open(std::move(options), std::move(*exercise));
+}
+
+Result<std::unique_ptr<Session>> Session::open(SessionOptions options, Exercise exercise)
+{
+    const auto machine = makeMachineHost();
+    if (!runsOn(exercise.runtimes, options.runtime))
         return fail(ErrorKind::InvalidInput, "this lab does not support the runtime “" + options.runtime + "”");
-    options.timing = exercise->timing;
-    translate(machine->host().disk(), Words::language(), *exercise);
+    options.timing = exercise.timing;
+    translate(machine->host().disk(), Words::language(), exercise);
     if (options.seed == 0)
         options.seed = options.resume.seed;
-    if (options.seed == 0 && options.hidesByChance && exercise->hidesBySeed())
+    if (options.seed == 0 && options.hidesByChance && exercise.hidesBySeed())
         options.seed = 1 + machine->host().random().below(session_detail::seedsByChance);
     if (options.seed == 0)
-        options.seed = exercise->seed;
+        options.seed = exercise.seed;
     auto world = session_detail::makeWorld(options);
     HALAB_TRY(world);
-    auto session = std::make_unique<LabSession>(std::move(options), std::move(*exercise), std::move(*world));
+    auto session = std::make_unique<LabSession>(std::move(options), std::move(exercise), std::move(*world));
     HALAB_TRY(session->begin());
     return session;
 }
@@ -227,10 +233,13 @@ void LabSession::tick()
 /// Lets the checks look at everything.
 void LabSession::judge()
 {
+    const int step = m_runner->currentStep();
     if (m_recorder)
         m_recorder->look([this] { m_runner->update(); });
     else
         m_runner->update();
+    if (m_runner->currentStep() != step && canStop() && m_stops->isBeforeStep())
+        m_world->setSpeed(0);
 }
 
 void LabSession::run(double speed, RunUntil until)

@@ -34,6 +34,7 @@ public:
     Snapshot snapshot() override;
     void run(double speed, RunUntil until) override;
     void setLabPauses(bool on) override { m_stops->setLabPauses(on); }
+    void setWaitsForReader(bool on) override { m_stops->setWaitsForReader(on); }
     Status perform(const LabCommand& command, Actor by) override;
     std::uint64_t request(const std::string& node, http::Request request, Duration timeout, Answer answer) override;
     void cancelRequest(std::uint64_t number) override { m_calls.erase(number); }

@@ -57,6 +57,16 @@ bool StopPoints::isBefore(const std::string& question)
     return true;
 }
 
+bool StopPoints::isBeforeStep()
+{
+    if (!m_hasLabPauses || !m_waitsForReader || m_runner.currentStep() <= 0 || !m_runner.dependsOnTime())
+        return false;
+    m_until = RunUntil::Nothing;
+    m_when = nullptr;
+    m_last = {.number = m_last.number + 1, .event = m_newest, .text = {}, .beforeStep = m_runner.currentStep()};
+    return true;
+}
+
 bool StopPoints::isAsked(const Event& event)
 {
     const bool isTold = isFirstTelling(event); // also remembers it

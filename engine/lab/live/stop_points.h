@@ -25,6 +25,9 @@ public:
 
     void setUntil(RunUntil until) { m_until = until; }
     void setLabPauses(bool on) { m_hasLabPauses = on; }
+    void setWaitsForReader(bool on) { m_waitsForReader = on; }
+    /// Whether time stands still until the step that has just become the current one is shown.
+    bool isBeforeStep();
 
     /// Whether time has to stand still at this event. Call for each, in order, while time runs.
     bool isAt(const Event& event);
@@ -47,6 +50,7 @@ private:
     Evidence& m_evidence;
     RunUntil m_until = RunUntil::Nothing;
     bool m_hasLabPauses = false;
+    bool m_waitsForReader = false;
     /// Pauses of the lab that have been, by step and index: when their event came last.
     std::map<std::pair<std::string, std::size_t>, Time> m_paused;
     std::set<std::pair<EventId, std::string>> m_told; ///< cause and receiver of gossip

@@ -136,6 +136,20 @@ void setup(const yaml::Node& list, const Exercise& exercise, Reading& reading)
     }
 }
 
+/// What is tried in another run goes on from a step, and answers no questions.
+void fork(const Fork& fork, const yaml::Node& where, const Exercise& exercise, Reading& reading)
+{
+    using K = Action::Kind;
+    if (std::ranges::find(exercise.steps, fork.from, &Step::id) == exercise.steps.end())
+        reading.complain(where, "“from” names the step “" + fork.from + "”, which does not exist");
+    for (const auto& one : fork.actions) {
+        if (one.kind == K::Answer || one.kind == K::UiOpen)
+            reading.complain(where, "a fork cannot contain “answer” or “ui.open”, and neither can a slider");
+        else
+            action(one, where, exercise, reading);
+    }
+}
+
 void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
 {
     std::set<std::string> stepIds, checkIds;
@@ -179,28 +193,12 @@ void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
             for (const auto& one : *actions)
                 action(one, where, exercise, reading);
         }
+        if (step.slider)
+            fork(step.slider->fork, *where.find("slider"), exercise, reading);
     }
     if (points != 100)
         reading.complain(
             list, "the points of all checks add up to " + std::to_string(points) + "; they must add up to 100");
-}
-
-/// What is tried in another run goes on from a step, and answers no questions.
-void forks(const yaml::Node& list, const Exercise& exercise, Reading& reading)
-{
-    using K = Action::Kind;
-    for (std::size_t i = 0; i < exercise.forks.size(); ++i) {
-        const auto& fork = exercise.forks[i];
-        const auto& where = list.items[i];
-        if (std::ranges::find(exercise.steps, fork.from, &Step::id) == exercise.steps.end())
-            reading.complain(where, "“from” names the step “" + fork.from + "”, which does not exist");
-        for (const auto& one : fork.actions) {
-            if (one.kind == K::Answer || one.kind == K::UiOpen)
-                reading.complain(where, "a fork cannot contain “answer” or “ui.open”");
-            else
-                action(one, where, exercise, reading);
-        }
-    }
 }
 
 /// What a lab may have wrong on purpose, under the names that `halab check` has for it. These flaws break any lesson, so
@@ -260,8 +258,9 @@ void checkReferences(const yaml::Node& root, const Exercise& exercise, Reading& 
         return;
     cross_references_detail::flaws(root, nodes, exercise, reading);
     cross_references_detail::steps(*steps, exercise, reading);
-    if (!exercise.forks.empty())
-        cross_references_detail::forks(*root.find("finish")->find("forks"), exercise, reading);
+    for (std::size_t i = 0; i < exercise.forks.size(); ++i)
+        cross_references_detail::fork(
+            exercise.forks[i], root.find("finish")->find("forks")->items[i], exercise, reading);
 }
 
 } // namespace halab::lab::loading

@@ -179,6 +179,8 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
     }
     if (const auto* list = fields.optional("pauses"))
         pauses(*list, out.pauses, reading);
+    if (const auto* setting = fields.optional("slider"))
+        out.slider = slider(*setting, reading);
     fields.notYet({"checkpoint", "cleanup"});
     fields.finish();
 }

@@ -53,6 +53,8 @@ void keepDefault(const std::string& flag, const std::string& value, Exercise& ou
     for (auto& step : out.steps) {
         replaceRemovals(step.solve);
         replaceRemovals(step.play);
+        if (step.slider)
+            replaceRemovals(step.slider->fork.actions);
     }
     for (auto& fork : out.forks)
         replaceRemovals(fork.actions);
@@ -121,29 +123,13 @@ void variables(MapReader& fields, Exercise& out, Reading& reading)
     }
 }
 
-void forks(const yaml::Node& list, Exercise& out, Reading& reading)
-{
-    for (const auto& item : list.items) {
-        MapReader fields(item, "a fork", reading);
-        auto& fork = out.forks.emplace_back();
-        fields.required("title");
-        fields.text("title", fork.title);
-        fields.text("say", fork.say);
-        fork.from = out.steps.empty() ? std::string() : out.steps.front().id;
-        fields.string("from", fork.from);
-        if (const auto* actions = fields.required("do"))
-            loading::actions(*actions, fork.actions, reading);
-        fields.finish();
-    }
-}
-
 void ending(MapReader& fields, Exercise& out, Reading& reading)
 {
     if (const auto* finish = fields.optional("finish")) {
         MapReader inner(*finish, "“finish”", reading);
         inner.text("text", out.finishText);
         if (const auto* list = inner.optional("forks"))
-            forks(*list, out, reading);
+            loading::forks(*list, out, reading);
         inner.finish();
     }
     if (const auto* grading = fields.optional("grading")) {
@@ -289,6 +275,10 @@ Result<Exercise> loadExercise(const Disk& disk, const std::string& folder, const
     fields.notYet({"requires", "allow", "timing"});
     fields.finish();
     out.texts = std::move(reading.texts);
+    for (std::size_t i = 0; i < out.steps.size() && reading.complaints.empty(); ++i) {
+        if (auto& slider = out.steps[i].slider)
+            loading::settleSlider(*root->find("steps")->items[i].find("slider"), *slider, out, reading);
+    }
     if (reading.complaints.empty())
         loading::checkReferences(*root, out, reading);
     if (!reading.complaints.empty())

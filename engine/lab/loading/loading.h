@@ -24,6 +24,12 @@ bool eventPattern(const yaml::Node& outer, EventPattern& out, Reading& reading);
 /// load_actions.cpp
 void actions(const yaml::Node& list, std::vector<Action>& out, Reading& reading);
 
+// load_forks.cpp
+void forks(const yaml::Node& list, Exercise& out, Reading& reading);
+Slider slider(const yaml::Node& node, Reading& reading);
+/// Once the nodes and the steps are known: its setting is one that its nodes can have.
+void settleSlider(const yaml::Node& where, Slider& slider, const Exercise& exercise, Reading& reading);
+
 // load_steps.cpp
 void checks(const yaml::Node& list, const std::string& what, std::vector<Check>& out, Reading& reading);
 void steps(const yaml::Node& list, std::vector<Step>& out, Reading& reading);

@@ -126,6 +126,7 @@ void Pilot::start(const SessionOptions& options, const Play& play)
     } else if (options.runtime == "simulated") {
         m_run->run(options.speed, RunUntil::Nothing); // the other kinds had their speed from the beginning
     }
+    m_run->setWaitsForReader(m_waitsForReader);
     m_listener.runBegins();
 }
 
@@ -193,6 +194,13 @@ void Pilot::setLabPauses(bool on)
     m_options.labPauses = on;
     if (m_run)
         m_run->setLabPauses(on);
+}
+
+void Pilot::setWaitsForReader(bool on)
+{
+    m_waitsForReader = on;
+    if (m_run)
+        m_run->setWaitsForReader(on);
 }
 
 bool Pilot::needsNewRun()

@@ -76,6 +76,7 @@ public:
     void beginStepAgain(journal::Beginning beginning);
     void skipStep();
     void setLabPauses(bool on);
+    void setWaitsForReader(bool on); ///< in this run and the next ones
 
     /// Looks after a solution. True if the run has to be replaced: for a caller who must let go of it before attend().
     bool needsNewRun();
@@ -103,6 +104,7 @@ private:
     Solving m_solving;
     std::optional<Restart> m_restart;
     std::uint64_t m_runsEnded = 0;
+    bool m_waitsForReader = false;
 };
 
 } // namespace halab::lab

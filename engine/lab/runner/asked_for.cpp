@@ -82,4 +82,22 @@ bool accepts(const Step& step, const Event& command, const Evidence& evidence)
     return isPartOfIt(command) || isPartOfIt(twin);
 }
 
+bool takesBack(const Event& event, const Event& earlier)
+{
+    static const std::map<std::string_view, std::vector<std::string_view>> endedBy{
+        {kind::nodeStopping, {kind::nodeStarted}}, {kind::nodeStopped, {kind::nodeStarted}},
+        {kind::nodeKilled, {kind::nodeStarted}}, {kind::nodeFailed, {kind::nodeStarted}},
+        {kind::flagsChanged, {kind::nodeStarted}}, {kind::nodePaused, {kind::nodeResumed, kind::nodeKilled}},
+        {kind::nodeStarted, {kind::nodeStopping, kind::nodeKilled, kind::nodePaused, kind::nodeFailed}},
+        {kind::nodeResumed, {kind::nodeStopping, kind::nodeKilled, kind::nodePaused}}};
+    const auto isSame = [&](const char* field) { return event.fieldText(field) == earlier.fieldText(field); };
+    if (event.kind == kind::linkChanged)
+        return earlier.kind == event.kind && isSame("from") && isSame("to") && !isSame("state");
+    if (event.kind == kind::silenceExpired)
+        return (earlier.kind == kind::silenceCreated || earlier.kind == kind::silenceMerged) && isSame("id");
+    const auto ends = endedBy.find(earlier.kind);
+    return ends != endedBy.end() && event.node == earlier.node &&
+        std::ranges::find(ends->second, event.kind) != ends->second.end();
+}
+
 } // namespace halab::lab

@@ -12,4 +12,7 @@ bool asksFor(const Step& step, EventId command, const Evidence& evidence);
 /// The same with all that the step accepts: what its button plays, what starts its clock, and a kill for a stop.
 bool accepts(const Step& step, const Event& command, const Evidence& evidence);
 
+/// Whether an event takes back an earlier one: the node runs again, the link is restored, the silence has expired.
+bool takesBack(const Event& event, const Event& earlier);
+
 } // namespace halab::lab

@@ -50,12 +50,23 @@ bool Runner::awaitsAnchor() const
     return m_current >= 0 && !m_steps[static_cast<std::size_t>(m_current)].attempt.anchor().set;
 }
 
+bool Runner::dependsOnTime() const
+{
+    const auto runs = [](const Judge& judge) {
+        return judge.isRunning() && judge.check().temporal.kind != Temporal::Kind::Once;
+    };
+    return m_current >= 0 &&
+        (!step()->pauses.empty() || std::ranges::any_of(m_steps[static_cast<std::size_t>(m_current)].attempt.judges(), runs));
+}
+
 void Runner::noteNarration(const Event& event)
 {
     m_newest = event.id;
     m_said = nullptr;
     if (m_ready)
         m_diary.note(event, m_solved, m_isSolving);
+    if (takesBack(event, m_narratedEvent))
+        withdrawNarration();
     for (std::size_t i = 0; i < m_narrated.size(); ++i) {
         const auto& narration = m_exercise.narration[i];
         if (!m_ready || (m_narrated[i] && narration.once) || !fits(event, narration.on, m_evidence))
@@ -64,6 +75,7 @@ void Runner::noteNarration(const Event& event)
             continue;
         m_narrated[i] = true;
         m_said = &narration;
+        m_narratedEvent = event;
         m_narration = fillText(narration.say, {{"from", event.fieldText("from")}}, m_evidence);
         ++m_narrationNumber;
     }
@@ -98,13 +110,14 @@ void Runner::update()
     updateTruths();
     advance();
     finishIfDone();
-    withdrawNarration();
+    // It was written for a step that goes well: “Now you can stop the next app.”
+    if (m_current >= 0 && m_steps[static_cast<std::size_t>(m_current)].attempt.phase() == StepAttempt::Phase::Failed)
+        withdrawNarration();
 }
 
-/// It was written for a step that goes well: “Now you can stop the next app.”
 void Runner::withdrawNarration()
 {
-    if (m_current < 0 || m_narration.empty() || m_steps[static_cast<std::size_t>(m_current)].attempt.phase() != StepAttempt::Phase::Failed)
+    if (m_narration.empty())
         return;
     m_narration.clear();
     ++m_narrationNumber;

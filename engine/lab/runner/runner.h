@@ -72,6 +72,8 @@ public:
     const Step* step() const; ///< the current one
     /// The event with which its clock begins has not come yet.
     bool awaitsAnchor() const;
+    /// A clock of the current step runs, or the step pauses the lab at some moment: time must not pass unseen.
+    bool dependsOnTime() const;
     /// Every check that is judged here passed (regardless of points).
     bool allPassed() const;
     /// The worst that a check says: fail before unknown before pass.
@@ -150,6 +152,7 @@ private:
     std::vector<bool> m_narrated;
     std::string m_narration;
     std::uint64_t m_narrationNumber = 0;
+    Event m_narratedEvent; ///< that it speaks of
     const Narration* m_said = nullptr; ///< to the newest event
     bool m_isSettled = false; ///< all that has to be ready was so at once
     bool m_ready = false, m_finished = false, m_readyLate = false;

@@ -79,7 +79,7 @@ CheckView checkView(const Judge& judge, const Truths& truths, Evidence& evidence
     out.id = check.id;
     out.title = fillText(check.title, {}, evidence);
     out.verdict = judge.verdict();
-    out.text = judge.text();
+    out.text = judge.textNow(evidence);
     out.points = check.points;
     out.elapsed = judge.elapsed();
     out.windowFrom = check.temporal.from;
@@ -139,6 +139,12 @@ StepView Runner::stepView(std::size_t index) const
     out.picture = progress.step->picture.value_or(m_exercise.picture);
     out.play = m_exercise.shown(progress.step->playTitle);
     out.production = fillText(progress.step->production, {}, m_evidence);
+    if (const auto& slider = progress.step->slider; slider && runsOn(m_exercise.runtimes, "simulated"))
+        out.slider = {.title = fillText(slider->fork.title, {}, m_evidence),
+            .say = fillText(slider->fork.say, {}, m_evidence),
+            .setting = slider->setting(),
+            .values = slider->values,
+            .start = static_cast<int>(slider->start)};
     out.state = progress.state;
     out.solved = progress.solved;
     out.isReplayed = progress.givenBack.has_value();

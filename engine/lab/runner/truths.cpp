@@ -2,6 +2,7 @@
 
 #include "lab/evidence/given_answers.h"
 #include "lab/exercise/question.h"
+#include "lab/runner/reasons.h"
 #include "lab/runner/time_sum.h"
 
 #include <algorithm>
@@ -69,6 +70,8 @@ void Truths::look(const Question& question, const FindJudge& judge, Evidence& ev
         known.text = truths_detail::secondsText(judges.front()->elapsed());
         known.sum = timeSum(*judges.front(), evidence);
     }
+    if (allPassed && known.sum.empty())
+        known.because = reasonFor(truth.kind, judges, evidence);
 }
 
 const std::vector<std::string>* Truths::measuredBy(const std::string& question) const
@@ -83,6 +86,7 @@ void Truths::fill(QuestionView& view) const
     if (found == m_known.end())
         return;
     view.truth = found->second.text;
+    view.because = found->second.because;
     view.sum = found->second.sum;
 }
 

@@ -24,7 +24,7 @@ public:
 
 private:
     struct Known {
-        std::string text;
+        std::string text, because;
         std::vector<SumPart> sum;
         const std::vector<std::string>* checks = nullptr; ///< the question's, once they have passed
         bool isFinal = false; ///< nothing that comes can change it

@@ -1,0 +1,131 @@
+// What can be tried in another run: “forks” at the end of an exercise, and the “slider” of a step.
+
+#include "base/durations.h"
+#include "lab/exercise/substitute.h"
+#include "lab/loading/loading.h"
+#include "lab/loading/theory.h"
+#include "lab/loading/variation.h"
+#include "lab/nodes/kinds.h"
+
+#include <algorithm>
+
+namespace halab::lab::loading {
+
+namespace forks_detail {
+
+constexpr Duration lastsMax = std::chrono::minutes{30};
+
+Fork fork(MapReader& fields, Reading& reading)
+{
+    Fork out;
+    fields.required("title");
+    fields.text("title", out.title);
+    fields.text("say", out.say);
+    fields.string("from", out.from);
+    if (const auto* list = fields.required("do"))
+        actions(*list, out.actions, reading);
+    if (fields.duration("for", out.lasts) && (out.lasts == Duration::zero() || out.lasts > lastsMax))
+        reading.complain(*fields.optional("for"), "“for” must be longer than 0s, and at most 30m");
+    return out;
+}
+
+std::vector<std::string> listOfValues(const yaml::Node& list, Reading& reading)
+{
+    std::vector<std::string> out;
+    if (list.items.size() < 2 || list.items.size() > Slider::valuesMax)
+        reading.complain(
+            list, "“values” must be a list of 2 to " + std::to_string(Slider::valuesMax) + " durations: [1s, 5s, 15s]");
+    Duration before{-1};
+    for (const auto& item : list.items) {
+        Duration value{};
+        if (!readString(item, "a value of the slider", reading, out.emplace_back()) ||
+            !readDuration(item, "a value of the slider", reading, value))
+            continue;
+        if (value <= before)
+            reading.complain(item, "each value of the slider must be longer than the one before it");
+        before = value;
+    }
+    return out;
+}
+
+/// A list, or one for each timing.
+std::vector<std::string> values(const yaml::Node& node, Reading& reading)
+{
+    if (node.kind != yaml::Node::Kind::Map)
+        return listOfValues(node, reading);
+    std::vector<std::string> out;
+    MapReader fields(node, "“values”", reading);
+    for (const auto& timing : reading.timings) {
+        const auto* list = fields.required(timing);
+        auto read = list ? listOfValues(*list, reading) : std::vector<std::string>();
+        if (timing == reading.timing)
+            out = std::move(read);
+    }
+    fields.finish();
+    return out;
+}
+
+/// What a node has without the slider; nothing where a file leaves it to the program.
+std::optional<Duration> givenTo(const NodeSpec& node, const Slider& slider)
+{
+    const auto durationOf = [](const std::string& text) {
+        const auto parsed = parseGoDuration(text);
+        return parsed ? std::optional(*parsed) : std::nullopt;
+    };
+    if (!slider.flag.empty()) {
+        const auto known = kindOf(node.kind).flags();
+        const auto usual = std::ranges::find(known, slider.flag, &FlagInfo::name);
+        const auto given = flagOf(node, slider.flag);
+        return given || usual == known.end() ? given : durationOf(usual->value);
+    }
+    const auto root = yaml::load(node.files.at(slider.file), slider.file);
+    const auto* value = root ? valueAt(*root, slider.path) : nullptr;
+    return value ? durationOf(value->scalar) : std::nullopt;
+}
+
+} // namespace forks_detail
+
+void forks(const yaml::Node& list, Exercise& out, Reading& reading)
+{
+    for (const auto& item : list.items) {
+        MapReader fields(item, "a fork", reading);
+        auto& fork = out.forks.emplace_back(forks_detail::fork(fields, reading));
+        if (fork.from.empty() && !out.steps.empty())
+            fork.from = out.steps.front().id;
+        fields.finish();
+    }
+}
+
+Slider slider(const yaml::Node& node, Reading& reading)
+{
+    MapReader fields(node, "the slider", reading);
+    Slider out;
+    out.fork = forks_detail::fork(fields, reading);
+    if (fields.required("at") && fields.strings("at", out.nodes) && out.nodes.empty())
+        reading.complain(*fields.optional("at"), "“at” of the slider must name at least one node");
+    fields.string("flag", out.flag);
+    fields.string("file", out.file);
+    fields.string("path", out.path);
+    const bool isFlag = !out.flag.empty();
+    if (node.kind == yaml::Node::Kind::Map && (out.file.empty() != isFlag || out.path.empty() != isFlag))
+        reading.complain(node, "the slider needs either “flag”, or “file” and “path”");
+    if (const auto* list = fields.required("values"))
+        out.values = forks_detail::values(*list, reading);
+    fields.finish();
+    return out;
+}
+
+void settleSlider(const yaml::Node& where, Slider& slider, const Exercise& exercise, Reading& reading)
+{
+    if (slider.fork.from.empty())
+        slider.fork.from = exercise.steps.front().id;
+    auto nodes = exercise.nodes;
+    if (const auto set = setValue(slider, slider.values.front(), nodes); !set)
+        return reading.complain(where, set.error().message);
+    const auto given = forks_detail::givenTo(*exercise.node(slider.nodes.front()), slider);
+    const auto isGiven = [&](const std::string& value) { return given == *parseGoDuration(value); };
+    if (const auto found = std::ranges::find_if(slider.values, isGiven); found != slider.values.end())
+        slider.start = static_cast<std::size_t>(found - slider.values.begin());
+}
+
+} // namespace halab::lab::loading

@@ -1,0 +1,55 @@
+#include "lab/loading/variation.h"
+
+#include "lab/exercise/substitute.h"
+#include "lab/loading/loader.h"
+#include "lab/nodes/kinds.h"
+
+#include <algorithm>
+
+namespace halab::lab {
+
+Status setValue(const Slider& slider, const std::string& value, std::vector<NodeSpec>& nodes)
+{
+    for (const auto& name : slider.nodes) {
+        const auto node = std::ranges::find(nodes, name, &NodeSpec::name);
+        if (node == nodes.end())
+            return fail(ErrorKind::NotFound, "the slider names the node “" + name + "”, which does not exist");
+        if (!slider.flag.empty()) {
+            node->arguments = withFlags(node->arguments, {{slider.flag, {value}}});
+            if (const auto taken = kindOf(node->kind).check(node->arguments); !taken)
+                return fail(ErrorKind::InvalidInput, name + " refuses the slider's flag: " + taken.error().message);
+            continue;
+        }
+        const auto file = node->files.find(slider.file);
+        if (file == node->files.end())
+            return fail(ErrorKind::NotFound, "the slider names the file " + slider.file + ", but " + name + " has none");
+        auto text = replaceValue(file->second, slider.path, value);
+        if (!text)
+            return fail(ErrorKind::NotFound,
+                "the slider cannot set “" + slider.path + "” on " + name + ": " + text.error().message);
+        file->second = std::move(*text);
+    }
+    return {};
+}
+
+Result<Exercise> loadVariation(const Disk& disk, const Variation& variation)
+{
+    auto out = loadExercise(disk, variation.labFolder, variation.timing);
+    HALAB_TRY(out);
+    auto& steps = out->steps;
+    const auto index = variation.index;
+    const auto* slider = index < steps.size() && steps[index].slider ? &*steps[index].slider : nullptr;
+    if (variation.value ? !slider || *variation.value >= slider->values.size() : index >= out->forks.size())
+        return fail(ErrorKind::NotFound, "the exercise has no such variation to try");
+    const auto fork = variation.value ? slider->fork : out->forks[index];
+    if (variation.value)
+        HALAB_TRY(setValue(*slider, slider->values[*variation.value], out->nodes));
+    const auto from = std::ranges::find(steps, fork.from, &Step::id);
+    from->solve = fork.actions;
+    out->picture = (variation.value ? steps[index] : *from).picture.value_or(out->picture);
+    out->picture.phone = true;
+    out->forks = {fork};
+    return out;
+}
+
+} // namespace halab::lab

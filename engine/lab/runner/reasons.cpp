@@ -1,0 +1,126 @@
+#include "lab/runner/reasons.h"
+
+#include "base/words.h"
+#include "host/vocabulary.h"
+#include "lab/predicates/notification.h"
+
+#include <algorithm>
+
+namespace halab::lab {
+
+namespace reasons_detail {
+
+/// In order of time; none where a check counts something else.
+std::vector<const Event*> counted(const std::vector<const Judge*>& judges, Evidence& evidence)
+{
+    std::vector<const Event*> out;
+    for (const auto* judge : judges) {
+        const auto* wanted = dynamic_cast<const Notification*>(judge->check().predicate.get());
+        if (!wanted)
+            return {};
+        const auto all = wanted->all({.since = judge->anchor().event, .notBefore = zeroTime}, evidence);
+        out.insert(out.end(), all.begin(), all.begin() + std::min<std::ptrdiff_t>(judge->counted(), std::ssize(all)));
+    }
+    std::ranges::sort(out, {}, &Event::id);
+    return out;
+}
+
+/// Of the sender of a notification, about its group.
+bool isOwn(const Event& event, const Event& arrival)
+{
+    return event.node == arrival.fieldText("from") && event.fieldText("group") == arrival.fieldText("group");
+}
+
+/// Its first attempt, just before which the sender looked into its notification log.
+const Event* lookOf(const Event& arrival, const EventLog& events)
+{
+    return events.last(kind::notificationSend, [&](const Event& event) {
+        return event.id < arrival.id && isOwn(event, arrival) && event.fieldInteger("attempt") == 1;
+    });
+}
+
+/// Null where its sender did not wait for a peer.
+const Event* waitOf(const Event& arrival, const EventLog& events)
+{
+    const auto isBefore = [&](const Event& event) { return event.id < arrival.id && isOwn(event, arrival); };
+    const auto* flush = events.last(kind::groupFlush, isBefore);
+    const auto* wait = events.last(kind::notifyWait, isBefore);
+    return flush && wait && wait->id > flush->id ? wait : nullptr;
+}
+
+/// What kept the entry of the first notification from the sender of the second; empty where the trace does not say it.
+std::string whyNoEntry(const Event& first, const Event& again, const Event& look, const EventLog& events)
+{
+    const auto writer = first.fieldText("from"), reader = again.fieldText("from");
+    const auto* link = events.last(kind::linkChanged, [&](const Event& event) {
+        return event.id < look.id && event.fieldText("from") == writer && event.fieldText("to") == reader;
+    });
+    if (link && link->id < first.id && link->fieldText("state") == "cut")
+        return Words::tr("The link between them was cut.");
+    if (events.first(kind::nodeResumed, first.id, [&](const Event& one) { return one.node == reader && one.id < look.id; }))
+        return Words::tr("It was paused when the entry was written.");
+    const auto* taken = events.first(kind::notificationSent, first.id, [&](const Event& one) { return isOwn(one, first); });
+    const bool tookTurns = waitOf(first, events) || waitOf(again, events);
+    return tookTurns && (!taken || taken->id > look.id)
+        ? filled(Words::tr("%1 had not accepted any notification yet, so there was no entry."), {first.node})
+        : std::string();
+}
+
+std::string whyAgain(const Event& first, const Event& again, const EventLog& events)
+{
+    const auto writer = first.fieldText("from"), reader = again.fieldText("from");
+    const auto* look = lookOf(again, events);
+    if (!look || writer == reader || first.fieldText("status") != again.fieldText("status") ||
+        first.fieldText("group") != again.fieldText("group"))
+        return {};
+    if (events.first(kind::nflogMerged, first.id, [&](const Event& one) { return one.id < look->id && isOwn(one, again); }))
+        return {};
+    const auto text = filled(Words::tr("%1 found no entry from %2 in its notification log, so it notified, too."), {reader, writer});
+    const auto cause = whyNoEntry(first, again, *look, events);
+    return cause.empty() ? text : text + " " + cause;
+}
+
+std::string whyOnce(const Event& only, const EventLog& events)
+{
+    const auto* quiet = events.first(kind::decision, only.id, [&](const Event& event) {
+        return event.reason == reason::deduplicated && event.node != only.fieldText("from") &&
+            event.fieldText("group") == only.fieldText("group");
+    });
+    return quiet ? filled(Words::tr("%1 found this notification in its notification log, so it sent none."), {quiet->node})
+                 : std::string();
+}
+
+std::string whyApart(const Event& first, const Event& again, const EventLog& events)
+{
+    const auto* wait = waitOf(again, events);
+    if (!wait || waitOf(first, events))
+        return {};
+    const auto waited = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(wait->fieldNumber("wait")));
+    return filled(Words::tr("%1 sent at once, and %2 first waited %3 for its turn."),
+        {first.fieldText("from"), wait->node, spokenDuration(waited)});
+}
+
+std::string fromTrace(LaterTruth::Kind truth, const std::vector<const Event*>& all, const EventLog& events)
+{
+    if (truth == LaterTruth::Kind::Count && all.size() == 1)
+        return whyOnce(*all.front(), events);
+    if (truth == LaterTruth::Kind::Count && all.size() == 2)
+        return whyAgain(*all.front(), *all.back(), events);
+    if (truth == LaterTruth::Kind::Apart && all.size() == 2)
+        return whyApart(*all.front(), *all.back(), events);
+    return {};
+}
+
+} // namespace reasons_detail
+
+std::string reasonFor(LaterTruth::Kind truth, const std::vector<const Judge*>& judges, Evidence& evidence)
+{
+    namespace detail = reasons_detail;
+    // The real programs tell neither of their waits nor of all gossip: a missing event proves nothing there.
+    const auto read = evidence.tells(kind::notifyWait)
+        ? detail::fromTrace(truth, detail::counted(judges, evidence), evidence.events())
+        : std::string();
+    return read.empty() && judges.back()->verdict() == Verdict::Pass ? judges.back()->text() : read;
+}
+
+} // namespace halab::lab

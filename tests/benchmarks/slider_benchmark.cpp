@@ -1,0 +1,63 @@
+// How long a student waits for a value of a slider: from the lab's file to the last picture, in each timing.
+//
+//     benchmark_slider LAB_FOLDER...
+
+#include "benchmarks/usage.h"
+#include "deploy/rules/lab_linter.h"
+#include "lab/loading/loader.h"
+#include "lab/pilot/variation_run.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+
+using namespace halab;
+
+namespace {
+
+template <class T> T orGiveUp(Result<T> result)
+{
+    if (!result) {
+        std::fprintf(stderr, "benchmark_slider: %s\n", result.error().toString().c_str());
+        std::exit(1);
+    }
+    return std::move(*result);
+}
+
+void measure(const lab::Exercise& exercise, std::size_t step)
+{
+    double wall = 0, cpu = 0;
+    for (std::size_t value = 0; value < exercise.steps[step].slider->values.size(); ++value) {
+        const auto begin = benchmark::usageNow();
+        const auto run = orGiveUp(lab::VariationRun::open(
+            {.labFolder = exercise.folder, .timing = exercise.timing, .index = step, .value = value}));
+        while (!orGiveUp(run->advance())) { }
+        (void)run->take();
+        wall = std::max(wall, benchmark::usageNow().wall - begin.wall);
+        cpu = std::max(cpu, benchmark::usageNow().cpu - begin.cpu);
+    }
+    std::printf("%-20s %-10s the slowest value: %.2f s on the clock, %.2f s of processor time\n", exercise.id.c_str(),
+        exercise.timing.c_str(), wall, cpu);
+}
+
+} // namespace
+
+int main(int argc, char** argv)
+{
+    const QCoreApplication application(argc, argv);
+    deploy::lintLabs();
+    const auto machine = makeMachineHost();
+    for (const auto& argument : QCoreApplication::arguments().mid(1)) {
+        const auto folder = argument.toStdString();
+        const auto timings = orGiveUp(lab::loadExercise(machine->host().disk(), folder)).timings;
+        for (const auto& timing : timings) {
+            const auto exercise = orGiveUp(lab::loadExercise(machine->host().disk(), folder, timing));
+            for (std::size_t step = 0; step < exercise.steps.size(); ++step) {
+                if (exercise.steps[step].slider)
+                    measure(exercise, step);
+            }
+        }
+    }
+}

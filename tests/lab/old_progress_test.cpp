@@ -1,0 +1,43 @@
+// Progress that release 1.0.0 has saved keeps its points. The file has a line for each exercise: its folder, and the
+// saved run of a student who is at its last step, or at its trial.
+
+#include "support.h"
+#include "support/registry.h"
+
+namespace lt = halab::test::lab;
+
+class OldProgressTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    static void itKeepsItsPoints_data()
+    {
+        QTest::addColumn<QByteArray>("saved");
+        QFile file(QString::fromStdString(lt::sourceFolder() + "/tests/lab/recordings/progress-of-version-1.txt"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        for (const auto& line : file.readAll().trimmed().split('\n'))
+            QTest::newRow(line.left(line.indexOf(' ')).constData()) << line.mid(line.indexOf(' ') + 1);
+    }
+
+    static void itKeepsItsPoints()
+    {
+        QFETCH(const QByteArray, saved);
+        const std::string lab = QTest::currentDataTag();
+        const auto run = halab::lab::savedRunFrom(saved.toStdString());
+        QVERIFY(run.has_value() && !run->steps.empty());
+        const auto opened = halab::lab::Session::open({.labFolder = lt::sourceFolder() + "/labs/" + lab,
+            .runtime = "simulated",
+            .timing = run->timing,
+            .resume = *run});
+        QVERIFY(opened.has_value());
+        auto& session = **opened;
+        QVERIFY(session.world().runUntil([&] { return !session.isResuming(); }, std::chrono::hours{1}));
+        const auto guide = session.snapshot().guide;
+        QVERIFY2(guide.currentStep >= std::ssize(run->steps), lt::describe(session).constData());
+        QCOMPARE(guide.score, run->score());
+        QVERIFY(guide.steps.front().isReplayed);
+    }
+};
+
+HALAB_TEST(OldProgressTest, "old_progress")
+#include "old_progress_test.moc"
