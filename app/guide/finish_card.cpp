@@ -256,12 +256,6 @@ void FinishCard::showPredictions(const lab::GuideView& guide)
     auto* view = new PredictionView(questions, false, m_predictions);
     connect(view, &PredictionView::eventWanted, this, &FinishCard::eventWanted);
     m_predictions->layout()->addWidget(view);
-    if (std::ranges::any_of(guide.steps, [](const auto& step) { return step.isReplayed && !step.predictions.empty(); })) {
-        auto* note = new WrapLabel(m_predictions);
-        note->setProperty("role", "muted");
-        note->setText(tr("Some results are from steps that the lab replayed when you came back."));
-        m_predictions->layout()->addWidget(note);
-    }
     m_predictions->setVisible(!questions.empty());
 }
 

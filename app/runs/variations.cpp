@@ -40,7 +40,9 @@ void Variations::playValue(int step, int value)
     m_slider = step;
     m_guide.showSliderOutcome(step, tr("Playing…"));
     play(step, std::size_t(value),
-        {.title = setting, .question = shownLine(slider.say.empty() ? slider.title : slider.say), .back = tr("Back to your lab")});
+        {.title = setting,
+            .question = shownLine(slider.say.empty() ? slider.title : slider.say),
+            .back = tr("Back to your lab")});
 }
 
 void Variations::playFork(int index)

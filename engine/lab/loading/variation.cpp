@@ -22,7 +22,8 @@ Status setValue(const Slider& slider, const std::string& value, std::vector<Node
         }
         const auto file = node->files.find(slider.file);
         if (file == node->files.end())
-            return fail(ErrorKind::NotFound, "the slider names the file " + slider.file + ", but " + name + " has none");
+            return fail(
+                ErrorKind::NotFound, "the slider names the file " + slider.file + ", but " + name + " has none");
         auto text = replaceValue(file->second, slider.path, value);
         if (!text)
             return fail(ErrorKind::NotFound,

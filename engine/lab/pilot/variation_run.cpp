@@ -33,7 +33,8 @@ void tell(PlayedVariation& played)
             continue;
         const auto text = event.fieldText("status") == "resolved" ? Words::tr("“resolved” after %1 from %2")
                                                                   : Words::tr("“firing” after %1 from %2");
-        played.details += (count > 1 ? " · " : "") + filled(text, {spokenDuration(event.at - from), event.fieldText("from")});
+        played.details +=
+            (count > 1 ? " · " : "") + filled(text, {spokenDuration(event.at - from), event.fieldText("from")});
     }
     played.details += count > toldMax ? " · …" : "";
     played.summary = filled(Words::tr("%n notification in %1|%n notifications in %1", nullptr, count),
@@ -96,7 +97,8 @@ Result<bool> VariationRun::advance()
     if (world.now() >= m_end)
         return true;
     const auto lasts = m_session->exercise().forks.front().lasts;
-    const auto frameAt = m_played.frames.back()->now + (lasts > Duration::zero() ? lasts : m_effects) / detail::framesWanted;
+    const auto frameAt =
+        m_played.frames.back()->now + (lasts > Duration::zero() ? lasts : m_effects) / detail::framesWanted;
     const auto next = m_played.frames.size() < framesMax ? std::min(frameAt, m_end) : m_end;
     world.runUntil([] { return false; }, std::min<Duration>(next - world.now(), detail::slice));
     if (lasts == Duration::zero() && m_session->isSolving())

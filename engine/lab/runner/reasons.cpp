@@ -57,9 +57,11 @@ std::string whyNoEntry(const Event& first, const Event& again, const Event& look
     });
     if (link && link->id < first.id && link->fieldText("state") == "cut")
         return Words::tr("The link between them was cut.");
-    if (events.first(kind::nodeResumed, first.id, [&](const Event& one) { return one.node == reader && one.id < look.id; }))
+    if (events.first(
+            kind::nodeResumed, first.id, [&](const Event& one) { return one.node == reader && one.id < look.id; }))
         return Words::tr("It was paused when the entry was written.");
-    const auto* taken = events.first(kind::notificationSent, first.id, [&](const Event& one) { return isOwn(one, first); });
+    const auto* taken =
+        events.first(kind::notificationSent, first.id, [&](const Event& one) { return isOwn(one, first); });
     const bool tookTurns = waitOf(first, events) || waitOf(again, events);
     return tookTurns && (!taken || taken->id > look.id)
         ? filled(Words::tr("%1 had not accepted any notification yet, so there was no entry."), {first.node})
@@ -73,9 +75,11 @@ std::string whyAgain(const Event& first, const Event& again, const EventLog& eve
     if (!look || writer == reader || first.fieldText("status") != again.fieldText("status") ||
         first.fieldText("group") != again.fieldText("group"))
         return {};
-    if (events.first(kind::nflogMerged, first.id, [&](const Event& one) { return one.id < look->id && isOwn(one, again); }))
+    if (events.first(
+            kind::nflogMerged, first.id, [&](const Event& one) { return one.id < look->id && isOwn(one, again); }))
         return {};
-    const auto text = filled(Words::tr("%1 found no entry from %2 in its notification log, so it notified, too."), {reader, writer});
+    const auto text =
+        filled(Words::tr("%1 found no entry from %2 in its notification log, so it notified, too."), {reader, writer});
     const auto cause = whyNoEntry(first, again, *look, events);
     return cause.empty() ? text : text + " " + cause;
 }
@@ -86,8 +90,9 @@ std::string whyOnce(const Event& only, const EventLog& events)
         return event.reason == reason::deduplicated && event.node != only.fieldText("from") &&
             event.fieldText("group") == only.fieldText("group");
     });
-    return quiet ? filled(Words::tr("%1 found this notification in its notification log, so it sent none."), {quiet->node})
-                 : std::string();
+    return quiet
+        ? filled(Words::tr("%1 found this notification in its notification log, so it sent none."), {quiet->node})
+        : std::string();
 }
 
 std::string whyApart(const Event& first, const Event& again, const EventLog& events)

@@ -1,0 +1,124 @@
+// A step's slider and a “What if” in the calm view, and a step that waits until it is shown.
+
+#include "app/lab_window.h"
+#include "panes/lab_panes.h"
+#include "runs/variations.h"
+#include "sequence/step_story_view.h"
+#include "support/registry.h"
+
+#include <QPushButton>
+#include <QSlider>
+
+using namespace halab;
+using namespace halab::app;
+
+class VariationViewTest : public QObject {
+    Q_OBJECT
+
+    static QString summaryIn(const test::Student& student)
+    {
+        const auto* label = student.find<WrapLabel>(QStringLiteral("variationSummary"));
+        return label ? label->text() : QString();
+    }
+
+    /// Until the guide shows this step as done, or the result.
+    static void readUpTo(test::Student& student, const QString& objectName)
+    {
+        while (!student.find(objectName) && !QTest::currentTestFailed()) {
+            student.click(student.find(QStringLiteral("nextStep")));
+            student.rest();
+        }
+    }
+
+private Q_SLOTS:
+    static void init()
+    {
+        test::LabWindow::useOwnSettings();
+        QSettings().setValue(QStringLiteral("details"), false);
+    }
+
+    static void theSliderPlaysBesideTheLab()
+    {
+        test::LabWindow lab;
+        lab.open(QStringLiteral("split-brain"));
+        test::Student student(lab.window());
+        QVERIFY(student.getsSolvedUpTo(QStringLiteral("cut")));
+        QVERIFY(!student.find(QStringLiteral("slider")));
+        QVERIFY2(student.getsSolvedUpTo(QStringLiteral("noticed")), student.story());
+        readUpTo(student, QStringLiteral("slider"));
+        const auto entries = [&] {
+            int count = -1;
+            lab.window().controller().journal(
+                &lab.page(), [&](const auto& journal, const auto& /*now*/) { count = int(journal.entries.size()); });
+            return student.waitFor([&] { return count >= 0; }) ? count : -1;
+        };
+        const int before = entries(), score = student.snapshot()->guide.score;
+
+        QVERIFY(student.tabToName(QStringLiteral("slider")));
+        student.key(Qt::Key_Right);
+        QVERIFY(student.waitFor([&] { return summaryIn(student).startsWith(u"2 notifications"); }));
+        QCOMPARE(QApplication::focusWidget()->accessibleName(), QStringLiteral("--cluster.peer-timeout 5s"));
+        const auto* view = lab.page().variations()->view();
+        QCOMPARE(view->picture()->state().of("webhook")->phone->received, 2);
+        QVERIFY(!view->story()->shown().empty());
+        QVERIFY(!lab.page().topology()->isVisible());
+        lab.pictures(QStringLiteral("variation-slider"));
+        lab.window().resize(1366, 768);
+        lab.picture(QStringLiteral("variation-slider-low"));
+
+        student.click(student.find(QStringLiteral("nextStep")));
+        QVERIFY(lab.page().topology()->isVisible() && !view->isVisible());
+        QCOMPARE(entries(), before);
+        QCOMPARE(student.snapshot()->guide.score, score);
+    }
+
+    static void whatIfReturnsToTheResult()
+    {
+        test::LabWindow lab;
+        lab.open(QStringLiteral("lose-one-prometheus"));
+        test::Student student(lab.window());
+        QVERIFY2(student.getsSolvedUpTo(QStringLiteral("finished")), student.story());
+        readUpTo(student, QStringLiteral("fork:0"));
+        QVERIFY(student.tabToName(QStringLiteral("fork:0")));
+        student.key(Qt::Key_Space);
+        QVERIFY(student.waitFor([&] { return lab.page().variations()->view() != nullptr; }));
+        const auto* view = lab.page().variations()->view();
+        QVERIFY(view->isPlaying() && summaryIn(student).endsWith(u'?'));
+        student.click(student.find(QStringLiteral("variationPlay")));
+        QVERIFY2(summaryIn(student).startsWith(u"2 notifications"), qPrintable(summaryIn(student)));
+        QVERIFY(!lab.page().hasDetails() && student.find(QStringLiteral("finishNext")));
+        lab.picture(QStringLiteral("variation-what-if"));
+        student.key(Qt::Key_Escape);
+        QVERIFY(!view->isVisible() && lab.page().topology()->isVisible());
+        QCOMPARE(student.step(), QStringLiteral("finished"));
+    }
+
+    static void aStepBeginsWhenItIsShown()
+    {
+        test::LabWindow lab;
+        lab.open(QStringLiteral("split-brain"));
+        test::Student student(lab.window());
+        auto& controller = lab.window().controller();
+        controller.setLabPauses(true);
+        controller.answer(QStringLiteral("messages"), QStringLiteral("1"));
+        controller.answer(QStringLiteral("distance"), QStringLiteral("0"));
+        QVERIFY(student.waitFor(
+            [&] { return student.find(QStringLiteral("timeWaits")) && student.find(QStringLiteral("nextStep")); }));
+        student.click(student.find(QStringLiteral("nextStep")));
+        QVERIFY(student.waitFor([&] { return !controller.isPaused(); }));
+
+        controller.perform({.fault = "partition", .node = "alertmanager-1", .other = "alertmanager-2"});
+        QVERIFY(student.waitFor([&] { return controller.isPaused(); })); // the step's own pause
+        controller.perform({.fault = "stop", .node = "app-1", .other = {}});
+        controller.setPaused(false);
+        QVERIFY2(student.hurryUntil([&] { return student.hasPassed(QStringLiteral("cut")); }), student.story());
+        QVERIFY(controller.waitsBeforeStep());
+        QCOMPARE(student.step(), QStringLiteral("alone"));
+        lab.picture(QStringLiteral("variation-prediction"));
+        student.click(student.find(QStringLiteral("nextStep")));
+        QVERIFY2(student.hurriesTo(QStringLiteral("noticed")), student.story());
+    }
+};
+
+HALAB_TEST(VariationViewTest, "variation_view")
+#include "variation_view_test.moc"

@@ -1,0 +1,143 @@
+#pragma once
+
+// Plain facts about a run, read from its events and from the text of its lab.yaml. It shares no code with the checks,
+// the cards or engine/explain, so that a test can hold what they say against it.
+
+#include "base/yaml.h"
+#include "host/trace.h"
+#include "host/vocabulary.h"
+
+#include <algorithm>
+#include <functional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace halab::test::lab {
+
+class TraceReader {
+public:
+    using Test = std::function<bool(const Event&)>;
+
+    void add(const Event& event)
+    {
+        if (event.kind != kind::log && event.kind != kind::scrapeOk && !event.kind.starts_with("gossip."))
+            m_events.push_back(event);
+    }
+    const std::vector<Event>& events() const { return m_events; }
+
+    /// Of these kinds, at a node or anywhere.
+    const Event* last(
+        const std::set<std::string_view>& kinds, const std::string& node = {}, const Test& test = {}) const
+    {
+        const auto found = std::find_if(m_events.rbegin(), m_events.rend(), [&](const Event& event) {
+            return (node.empty() || event.node == node) && kinds.contains(event.kind) && (!test || test(event));
+        });
+        return found == m_events.rend() ? nullptr : &*found;
+    }
+    std::vector<const Event*> all(std::string_view kind, const Test& test) const
+    {
+        std::vector<const Event*> out;
+        for (const auto& event : m_events)
+            if (event.kind == kind && test(event))
+                out.push_back(&event);
+        return out;
+    }
+    static Test has(const char* field, const std::string& value)
+    {
+        return [=](const Event& event) { return event.fieldText(field) == value; };
+    }
+
+    const Event* lifeOf(const std::string& node) const
+    {
+        return last({kind::nodeStarted, kind::nodeStopping, kind::nodeStopped, kind::nodeKilled, kind::nodePaused,
+                        kind::nodeResumed, kind::nodeFailed},
+            node);
+    }
+    /// running, stopping, stopped, killed, paused or failed.
+    std::string stateOf(const std::string& node) const
+    {
+        const auto* event = lifeOf(node);
+        const auto word = event ? event->kind.substr(event->kind.find('.') + 1) : std::string("stopped");
+        return word == "started" || word == "resumed" ? "running" : word;
+    }
+    EventId startOf(const std::string& node) const
+    {
+        const auto* start = last({kind::nodeStarted}, node);
+        return start ? start->id : 0;
+    }
+    bool isCut(const std::string& from, const std::string& to, EventId before = ~EventId{}) const
+    {
+        const auto* change = last({kind::linkChanged}, {}, [&](const Event& event) {
+            return event.id < before && event.fieldText("from") == from && event.fieldText("to") == to;
+        });
+        return change && change->fieldText("state") == "cut";
+    }
+    /// Things of a node, by the field `key`, whose last event since its start is of the kind `on`.
+    int countOn(const std::string& node, const char* key, std::string_view on, std::string_view off) const
+    {
+        std::set<std::string> out;
+        const auto start = startOf(node);
+        for (const auto& event : m_events) {
+            if (event.node == node && event.id > start && event.kind == on)
+                out.insert(event.fieldText(key));
+            else if (event.node == node && event.kind == off)
+                out.erase(event.fieldText(key));
+        }
+        return int(out.size());
+    }
+    /// Whether the sender of `again` had been sent an entry about the group of `first` when it began to notify.
+    bool hadEntry(const Event& first, const Event& again) const
+    {
+        const auto isOfGroup = has("group", first.fieldText("group"));
+        const auto* look = last({kind::notificationSend}, again.fieldText("from"), [&](const Event& event) {
+            return event.id < again.id && isOfGroup(event) && event.fieldInteger("attempt") == 1;
+        });
+        return look && last({kind::nflogMerged}, look->node, [&](const Event& event) {
+            return event.id > first.id && event.id < look->id && isOfGroup(event) &&
+                (event.fieldInteger("firing") > 0) == (first.fieldText("status") == "firing");
+        });
+    }
+
+    /// What `notification:` of a check asks for, since an event. `meant` says what a name stands for.
+    std::vector<const Event*> notifications(
+        const yaml::Node& wanted, EventId since, const std::function<std::string(const std::string&)>& meant) const
+    {
+        const auto fits = [&](const char* key, const std::string& value) {
+            const auto* one = wanted.find(key);
+            return !one || meant(one->scalar) == value ||
+                std::ranges::any_of(one->items, [&](const yaml::Node& item) { return item.scalar == value; });
+        };
+        const auto* labels = wanted.find("match");
+        return all(kind::notificationReceived, [&](const Event& event) {
+            const auto alerts = std::to_string(event.fieldInteger("firing") + event.fieldInteger("resolved"));
+            const auto carries = [&](const auto& label) {
+                return hasLabel(event, label.key.scalar, meant(label.value.scalar));
+            };
+            return event.id >= since && fits("receiver", event.node) && fits("status", event.fieldText("status")) &&
+                fits("from", event.fieldText("from")) && fits("alerts", alerts) && fits("reason", reasonOf(event)) &&
+                (!labels || std::ranges::all_of(labels->members, carries));
+        });
+    }
+
+private:
+    static bool hasLabel(const Event& event, const std::string& name, const std::string& value)
+    {
+        const auto text = event.fieldText(name == "instance" ? "instances" : name);
+        const auto pair = name + "=\"" + value + "\"";
+        return (name == "instance" ? text.find(value) != std::string::npos : text == value) ||
+            (event.fieldText("group") + event.fieldText("labels")).find(pair) != std::string::npos;
+    }
+    std::string reasonOf(const Event& arrival) const
+    {
+        const auto sent = std::find_if(&arrival, m_events.data() + m_events.size(), [&](const Event& event) {
+            return event.kind == kind::notificationSent && event.node == arrival.fieldText("from") &&
+                event.fieldText("group") == arrival.fieldText("group");
+        });
+        return sent == m_events.data() + m_events.size() ? std::string() : sent->reason;
+    }
+
+    std::vector<Event> m_events;
+};
+
+} // namespace halab::test::lab
