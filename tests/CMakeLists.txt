@@ -32,10 +32,10 @@ halab_tests(oracle DEPENDS halab::deploy)
 # The same comparisons with the Alertmanagers of Debian 13 and of Debian's next release.
 halab_test_like(oracle RELEASES 0.28 0.33
     CLASSES alertmanager_api alertmanager_cluster alertmanager_releases alertmanager_web amtool config_errors config_keys
-        config_print config_random email explain json_bodies mixed_cluster production release_flags running_pair snapshots
+        config_print config_random damaged_deployment email explain json_bodies mixed_cluster production release_flags running_pair snapshots
         templates two_notifications)
 # The same with later Prometheus; one seed, since of 10,000 random expressions a few differ.
-set(classes exposition_differential own_series promql_parse promql_edges promql_differential prometheus_differential
+set(classes damaged_deployment exposition_differential own_series promql_parse promql_edges promql_differential prometheus_differential
     release_flags rule_tests situations)
 halab_test_like(oracle RELEASES 2.53 3.5 CLASSES ${classes})
 foreach(class ${classes})

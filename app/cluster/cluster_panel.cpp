@@ -24,6 +24,7 @@
 #include <algorithm>
 #include <array>
 #include <ranges>
+#include <set>
 
 namespace halab::app {
 
@@ -71,9 +72,15 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     m_notes->setProperty("role", "muted");
     m_notes->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_notes->setContentsMargins(8, 6, 8, 0);
+    m_coverage = new WrapLabel(m_list);
+    m_coverage->setObjectName(QStringLiteral("coverage"));
+    m_coverage->setProperty("role", "muted");
+    m_coverage->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_coverage->setContentsMargins(8, 6, 8, 0);
     m_nothing->setContentsMargins(8, 2, 8, 2);
     m_column->addWidget(m_nothing);
     m_column->addWidget(m_hints);
+    m_column->addWidget(m_coverage);
     m_column->addWidget(m_notes);
     m_column->addStretch(1);
     m_scroll->setWidget(m_list);
@@ -248,11 +255,40 @@ void ClusterPanel::showFindings()
     m_hints->setText(tr("Show %1 hints").arg(hints));
     m_hints->setVisible(hints > 1 && hints < count);
     m_nothing->setVisible(count == 0);
-    m_nothing->setText(m_isFromFiles ? tr("✓ No problems found in these files.")
-            : m_start.files          ? tr("✓ No problems found in this cluster.")
-                                     : tr("Not checked yet."));
-    setLook(m_nothing, "role", m_start.files ? QStringLiteral("ok") : QStringLiteral("muted"));
+    showCoverage();
     showCounts();
+}
+
+void ClusterPanel::showCoverage()
+{
+    constexpr std::size_t gapsMax = 30;
+    const auto coverage = m_start.files ? m_start.files->coverage() : deploy::lint::Coverage{};
+    const bool isWhole = m_start.files && coverage.gaps.empty();
+    m_nothing->setText(!m_start.files ? tr("Not checked yet.")
+            : !isWhole                ? tr("No problems found, but not everything could be checked.")
+            : m_isFromFiles           ? tr("✓ No problems found in these files.")
+                                      : tr("✓ No problems found in this cluster."));
+    setLook(m_nothing, "role", isWhole ? QStringLiteral("ok") : QStringLiteral("muted"));
+    QStringList lines;
+    for (const auto& sentence : deploy::lint::groupSentences(coverage))
+        lines << shownLine(sentence);
+    if (!coverage.gaps.empty())
+        lines << tr("Not checked:");
+    std::set<std::string> hindered;
+    for (const auto& one : coverage.gaps)
+        hindered.insert(one.rules.begin(), one.rules.end());
+    for (std::size_t i = 0; i < std::min(coverage.gaps.size(), gapsMax); ++i) {
+        auto listed = coverage.gaps[i].listed;
+        if (!m_isFromFiles)
+            listed.gap.place = {}; // files that nobody has seen
+        lines << shownLine(deploy::asLine(listed));
+    }
+    if (coverage.gaps.size() > gapsMax)
+        lines << tr("halab check lists the other %1.").arg(coverage.gaps.size() - gapsMax);
+    if (!hindered.empty())
+        lines << shownLine(deploy::lint::rulesSentence({hindered.begin(), hindered.end()}));
+    m_coverage->setText(breakable(lines.join(QStringLiteral("\n\n"))));
+    m_coverage->setVisible(!lines.isEmpty());
 }
 
 void ClusterPanel::showCounts()

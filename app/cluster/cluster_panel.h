@@ -54,6 +54,7 @@ private:
     QWidget* makeTiles();
     QWidget* makeFoot();
     void showFindings();
+    void showCoverage();
     void showCounts();
     void addNotes();
     void lookSoon();
@@ -82,6 +83,7 @@ private:
     QList<FindingCard*> m_cards; ///< errors first
     QPushButton* m_hints = nullptr; ///< shows them: they are folded into one line
     WrapLabel* m_nothing = nullptr;
+    WrapLabel* m_coverage = nullptr; ///< what was checked together, and what not at all
     WrapLabel* m_notes = nullptr;
     WrapLabel* m_foot = nullptr;
     QPushButton* m_open = nullptr;

@@ -4,6 +4,7 @@
 // mended is mended here.
 
 #include "deploy/cluster/cluster.h"
+#include "deploy/rules/coverage.h"
 #include "deploy/rules/finding.h"
 #include "deploy/sources/source.h"
 
@@ -34,6 +35,7 @@ public:
 
     const deploy::Deployment& deployment() const { return m_reading.deployment; }
     const std::vector<deploy::lint::Finding>& findings() const { return m_findings; }
+    deploy::lint::Coverage coverage() const { return deploy::lint::coverageOf(m_reading); }
 
     /// Does a finding's repair to the text here, and looks at all again.
     Status mend(const deploy::lint::Finding& finding);

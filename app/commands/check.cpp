@@ -32,7 +32,8 @@ namespace check_command {
 constexpr char about[] =
     "Finds what keeps your Prometheus servers and Alertmanagers from being highly available. It reads compose files, "
     "scripts with docker run, systemd units, Kubernetes manifests, resources of prometheus-operator, values of "
-    "kube-prometheus-stack, and plain configuration files. It reports only what the files show. To accept a finding, "
+    "kube-prometheus-stack, and plain configuration files. It reports only what the files show, and ends with what it "
+    "could not check. To accept a finding, "
     "add the comment \"# halab: allow RULE\" to the line or above it, or list it in .halab.yaml. "
     "With addresses (http://prometheus-1:9090 http://alertmanager-1:9093) it asks running servers instead. It only "
     "reads "
@@ -135,6 +136,9 @@ int check(const std::vector<std::string>& names, const CheckOutput& output)
         std::ranges::none_of(deployment.servers, isOurs) && findings.empty() && accepted->empty();
     if (isNobodyThere && !reading.errors.empty())
         return 2;
+    for (const deploy::Gap& gap : deployment.gaps)
+        if (isNobodyThere && gap.why == deploy::Gap::Why::Unreadable)
+            terminal::error("halab check", deploy::asLine({.gap = gap, .servers = {}}));
     if (isNobodyThere)
         return complainOfCheck(deploy::whyNothingIsThere(reading));
 

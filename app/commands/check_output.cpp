@@ -111,10 +111,11 @@ int tellFindings(const deploy::Reading& reading, const std::vector<deploy::lint:
     const bool isText = output.format == "text";
     const auto& deployment = reading.deployment;
     const auto* const used = std::ranges::find(deploy::lint::formats, output.format, &deploy::lint::Format::name);
-    terminal::page(used->print(findings));
+    const auto coverage = deploy::lint::coverageOf(reading);
     if (findings.empty() && reading.errors.empty() && isText)
         terminal::line((told.accepted.empty() ? "No problems found in " : "No other problems found in ") +
-            subjectOf(deployment) + ".");
+            subjectOf(deployment) + (coverage.gaps.empty() ? "." : ", but not everything could be checked."));
+    terminal::page(used->print(findings, coverage));
     if (!told.accepted.empty() && isText)
         terminal::line("Accepted in " + std::string(deploy::lint::acceptedFile) + ": " + told.accepted + ".");
     if (!told.meant.empty() && isText)

@@ -26,7 +26,8 @@ struct PassedOver {
 Result<std::string> takeAccepted(const Disk& disk, const std::vector<std::string>& names,
     const deploy::Reading& reading, std::vector<deploy::lint::Finding>& findings);
 
-/// Prints all, and returns the exit code: 0, or 1 with the reason on standard error.
+/// Prints the findings and what was and was not checked, and returns the exit code: 0, or 1 with the reason on standard
+/// error.
 int tellFindings(const deploy::Reading& reading, const std::vector<deploy::lint::Finding>& findings,
     const PassedOver& told, const CheckOutput& output);
 

@@ -149,7 +149,7 @@ LintedFiles lint(
     LintedFiles out;
     for (const auto& finding : deploy::lint::check(readNodes(specs, nodes))) {
         const auto file = files.find(finding.place.file);
-        if (file != files.end() && isWished(finding, wishes))
+        if (file != files.end() && !deploy::lint::isOfLoader(finding) && isWished(finding, wishes))
             out[file->second] << shownFinding(finding, lines[finding.place.file]);
     }
     return out;

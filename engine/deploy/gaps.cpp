@@ -1,5 +1,6 @@
 #include "deploy/gaps.h"
 
+#include "base/words.h"
 #include "deploy/deployment.h"
 
 #include <algorithm>
@@ -22,20 +23,31 @@ public:
 
     void addUnless(bool isKnown, Aspect aspect, const Place& place, std::string text)
     {
-        if (!isKnown && std::ranges::find(m_server.gaps, aspect, &Gap::aspect) == m_server.gaps.end())
+        const auto saysMore = [&](const Gap& gap) { return gap.aspect == aspect && gap.key.empty(); };
+        if (!isKnown && std::ranges::none_of(m_server.gaps, saysMore))
             m_gaps.push_back({.why = Gap::Why::Unknown, .aspect = aspect, .place = place, .text = std::move(text)});
     }
 
-    void add(const Text& text, Aspect aspect, const std::string& what)
+    /// `what`: "--cluster.peer"
+    void add(const Text& text, Aspect aspect, const std::string& key, const std::string& what)
     {
-        const bool isSaid = std::ranges::any_of(
-            m_server.gaps, [&](const Gap& gap) { return gap.aspect == aspect && gap.place == text.place; });
-        if (text.origin() < Origin::Assumed || isSaid)
+        if (text.origin() < Origin::Assumed)
             return;
+        const auto said = std::ranges::find_if(m_gaps, [&](const Gap& gap) {
+            return gap.aspect == aspect && gap.place == text.place &&
+                (gap.key == key || (gap.key.empty() && m_server.areFlagsKnown));
+        });
+        if (said != m_gaps.end()) {
+            said->key = key;
+            return;
+        }
         m_gaps.push_back({.why = text.known ? Gap::Why::Assumed : Gap::Why::Unknown,
             .aspect = aspect,
             .place = text.place,
-            .text = what + (text.known ? " is assumed." : " is not known.")});
+            .text = filled(
+                text.known ? Words::tr("The value of %1 is assumed.") : Words::tr("The value of %1 is not known."),
+                {what}),
+            .key = key});
     }
 
     std::vector<Gap> gaps() && { return std::move(m_gaps); }
@@ -45,24 +57,34 @@ private:
     std::vector<Gap> m_gaps;
 };
 
+/// "$(POD_IP):9094": each start has another address, and all that matters is written.
+bool isOwnAddress(const Flag& flag)
+{
+    const std::string& value = flag.value.value;
+    return flag.name.ends_with("-address") && value.find("$(") != std::string::npos &&
+        value.rfind(':') != std::string::npos &&
+        value.find_first_not_of("0123456789", value.rfind(':') + 1) == std::string::npos;
+}
+
 } // namespace gaps_detail
 
 std::vector<Gap> gapsOf(const Deployment& deployment, const Server& server)
 {
     gaps_detail::Marks marks(server);
-    marks.addUnless(server.areFlagsKnown, Aspect::Flags, server.place, "Not all flags are known.");
+    marks.addUnless(server.areFlagsKnown, Aspect::Flags, server.place, Words::tr("Not all flags are known."));
     for (const Flag& flag : server.flags)
-        marks.add(flag.value, Aspect::Flags, "The value of --" + flag.name);
+        if (!gaps_detail::isOwnAddress(flag))
+            marks.add(flag.value, Aspect::Flags, flag.name, "--" + flag.name);
     marks.addUnless(server.prometheus.has_value() || server.alertmanager.has_value(), Aspect::Configuration,
-        server.place, "The configuration was not read.");
+        server.place, Words::tr("The configuration was not read."));
     if (const auto& setup = server.prometheus) {
-        marks.addUnless(setup->areRulesKnown, Aspect::Rules, setup->place, "Not all rule files were read.");
-        marks.addUnless(setup->areJobsKnown, Aspect::Jobs, setup->place, "Not all scrape jobs were read.");
+        marks.addUnless(setup->areRulesKnown, Aspect::Rules, setup->place, Words::tr("Not all rule files were read."));
+        marks.addUnless(setup->areJobsKnown, Aspect::Jobs, setup->place, Words::tr("Not all scrape jobs were read."));
     }
     for (const Resource& resource : deployment.resources)
         if (resource.name == server.resource && resource.site == server.site)
             marks.addUnless(resource.replicas.has_value(), Aspect::Replicas, resource.place,
-                "The number of replicas is not known.");
+                Words::tr("The number of replicas is not known."));
     return std::move(marks).gaps();
 }
 
@@ -105,8 +127,8 @@ std::string_view keywordOf(Gap::Why why)
 
 std::string_view keywordOf(Aspect aspect)
 {
-    constexpr std::array<std::string_view, 12> names{"release", "flags", "environment", "configuration", "rules",
-        "jobs", "replicas", "network", "storage", "placement", "state", "other"};
+    constexpr std::array<std::string_view, 13> names{"release", "flags", "environment", "configuration", "rules",
+        "jobs", "replicas", "network", "storage", "placement", "state", "other", "all"};
     return names.at(static_cast<std::size_t>(aspect));
 }
 

@@ -28,6 +28,7 @@ enum class Aspect {
     Placement, ///< on machines
     State, ///< of a running server: alerts, silences, peers, counters
     Other, ///< no rule depends on it
+    All, ///< a file that was not read may say anything
 };
 
 struct Gap {
@@ -45,6 +46,7 @@ struct Gap {
     /// Whole plain sentences, without the place and without the server's name, since replicas share them: "The number
     /// of replicas is ${REPLICAS}, which has no value here. HA Lab assumes 1." No secret.
     std::string text = {};
+    std::string key = {}; ///< the one flag or key that it is about: "cluster.peer"; empty = any of the aspect
 
     auto operator<=>(const Gap&) const = default;
 };

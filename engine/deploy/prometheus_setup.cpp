@@ -185,8 +185,11 @@ void addRules(const yaml::Node& root, const std::string& file, PrometheusSetup& 
 {
     for (const auto& group : itemsOf(memberOf(&root, "groups"))) {
         const std::string name = textOf(memberOf(&group, "name"), file).value;
+        const auto first = setup.alerts.size();
         for (const auto& rule : itemsOf(memberOf(&group, "rules")))
             prometheus_reader::addRule(rule, file, name, setup);
+        for (auto i = first; i < setup.alerts.size(); ++i)
+            setup.alerts[i].labels.merge(textsOf(memberOf(&group, "labels")));
     }
 }
 

@@ -72,6 +72,7 @@ struct PrometheusSetup {
     std::vector<ScrapeJob> jobs;
     bool areJobsKnown = true; ///< false: some stand in files that are not at hand
     std::vector<Place> sendsTo; ///< remote_write
+    std::vector<Document> ruleResources = {}; ///< of an operator: what stands for rule files
 };
 
 /// Of a prometheus.yml of any version. Rules and jobs in other files are added by the two below.

@@ -2,7 +2,9 @@
 
 #include "deploy/setups.h"
 
+#include "base/words.h"
 #include "deploy/paths.h"
+#include "deploy/placeholders.h"
 #include "deploy/sources/source.h"
 #include "deploy/yaml_values.h"
 
@@ -69,28 +71,59 @@ void readLists(const Server& server, const std::string& folder, Targets& targets
     }
 }
 
-void readOtherFiles(const Server& server, const File& configuration, PrometheusSetup& setup)
+/// Whether a file of a server can be read. What keeps it or a part of it from that becomes a gap. `named`: where the
+/// server is given `name`.
+bool isReadable(Server& server, const Document& document, FileRole role, const Text& named)
+{
+    const Aspect aspect = role == FileRole::Rules ? Aspect::Rules
+        : role == FileRole::Jobs                  ? Aspect::Jobs
+                                                  : Aspect::Configuration;
+    std::vector<Gap> gaps = placeholdersIn(document, role);
+    if (!document.known)
+        gaps.push_back({.why = Gap::Why::Unreadable,
+            .aspect = aspect,
+            .place = named.place,
+            .text = filled(Words::tr("%1 is not among the files that were read."), {named.value})});
+    else if (!document.root)
+        gaps.push_back({.why = Gap::Why::Unreadable,
+            .aspect = aspect,
+            .place = document.place,
+            .text = isTemplateFile(document) ? Words::tr("This file is a template. Check the file that is made of it.")
+                                             : Words::tr("This file is not valid YAML.")});
+    for (Gap& gap : gaps)
+        if (std::ranges::find(server.gaps, gap) == server.gaps.end())
+            server.gaps.push_back(std::move(gap));
+    return document.root != nullptr;
+}
+
+const Document& notAtHand()
+{
+    static const Document none{.text = {}, .place = {}, .root = nullptr, .known = false};
+    return none;
+}
+
+void readOtherFiles(Server& server, const File& configuration, PrometheusSetup& setup)
 {
     const std::string folder = folderOf(configuration.path);
     const auto pathOf = [&](const std::string& name) { return pathFrom(folder, name); };
     for (const Text& name : setup.ruleFiles) {
         const std::string pattern = pathOf(name.value);
         const int count = eachFile(server, pattern, [&](const Document& document) {
-            if (document.root)
+            if (isReadable(server, document, FileRole::Rules, name))
                 addRules(*document.root, document.place.file, setup);
             setup.areRulesKnown = setup.areRulesKnown && document.root;
         });
         if (count > 0)
             continue;
-        if (name.known && isAtHand(server, folderOf(pattern)))
+        if (!hasPlaceholder(name.value) && isAtHand(server, folderOf(pattern)))
             setup.missingRuleFiles.push_back(name);
         else
-            setup.areRulesKnown = false;
+            setup.areRulesKnown = isReadable(server, notAtHand(), FileRole::Rules, name);
     }
     for (const auto& name : itemsOf(memberOf(configuration.document.root.get(), "scrape_config_files"))) {
         const std::string pattern = pathOf(name.scalar);
         const int count = eachFile(server, pattern, [&](const Document& document) {
-            if (document.root)
+            if (isReadable(server, document, FileRole::Jobs, textOf(&name, setup.place.file)))
                 addJobs(*document.root, document.place.file, setup);
             setup.areJobsKnown = setup.areJobsKnown && document.root;
         });
@@ -128,19 +161,34 @@ const File* configurationFile(const Server& server)
     return only;
 }
 
+std::vector<const Document*> documentsNamed(const Server& server, const File& configuration, std::string_view key)
+{
+    std::vector<const Document*> out;
+    for (const auto& name : itemsOf(memberOf(configuration.document.root.get(), key)))
+        setups::eachFile(server, pathFrom(folderOf(configuration.path), name.scalar),
+            [&](const Document& document) { out.push_back(&document); });
+    return out;
+}
+
 void readSetups(Deployment& deployment)
 {
     for (Server& server : deployment.servers) {
-        if (server.kind == Kind::Other)
+        if (server.kind == Kind::Other || server.prometheus || server.alertmanager)
             continue;
         const bool isPrometheus = server.kind == Kind::Prometheus;
         const File* file = configurationFile(server);
-        if (file == nullptr || !file->document.root)
+        const Text* given = server.flag("config.file");
+        if (file == nullptr && (given == nullptr || !given->known))
             continue;
-        if (isPrometheus && !server.prometheus) {
+        const Text named = given != nullptr ? *given : Text{.value = file->path, .place = file->mount};
+        const auto role = isPrometheus ? FileRole::PrometheusConfiguration : FileRole::AlertmanagerConfiguration;
+        if (!setups::isReadable(server, file == nullptr ? setups::notAtHand() : file->document, role, named) ||
+            file == nullptr)
+            continue;
+        if (isPrometheus) {
             server.prometheus = readPrometheusSetup(file->document);
             setups::readOtherFiles(server, *file, *server.prometheus);
-        } else if (!isPrometheus && !server.alertmanager) {
+        } else {
             server.alertmanager = readAlertmanagerSetup(file->document);
         }
     }

@@ -25,7 +25,8 @@ private Q_SLOTS:
         QTest::newRow("a warning is no error") << dropped << "check %1" << 0 << "[nobody-is-told]";
         QTest::newRow("a comment allows it")
             << QByteArray("route: {receiver: pager} # halab: allow nobody-is-told\nreceivers: [{name: pager}]\n")
-            << "check %1" << 0 << "No problems found in 1 Alertmanager.";
+            << "check %1" << 0
+            << "No problems found in 1 Alertmanager, but not everything could be checked.\nNot checked:";
         QTest::newRow("junit") << dropped << "check --format=junit %1" << 0 << "<testsuite";
         QTest::newRow("github") << dropped << "check --format=github %1" << 0 << "::warning file=";
         QTest::newRow("nothing there") << QByteArray("a: b\n") << "check %1" << 2 << "";

@@ -33,14 +33,39 @@ class FormatsTest : public QObject {
 private Q_SLOTS:
     void textIsACompilers()
     {
-        QCOMPARE(deploy::lint::asText(findings()),
+        QCOMPARE(deploy::lint::asText(findings(), {}),
             std::string("a,b: c.yaml:3:5: warning: \\x1b[31mred\\n::error::gone <b> 100% [single]\n    Mend it.\n"
                         "d.yaml: error: m [same-node]\n    f\n"));
     }
 
+    void eachFormatSaysWhatWasNotChecked()
+    {
+        const deploy::Gap gap{.why = deploy::Gap::Why::PassedOver,
+            .aspect = deploy::Aspect::Flags,
+            .place = {.file = "start.sh", .line = 4},
+            .text = "The loop <a> was not followed.\n::error::\x1b"};
+        const deploy::lint::Coverage coverage{
+            .groups = {{.kind = deploy::Kind::Alertmanager, .servers = {"horn-1", "horn-2"}}},
+            .gaps = {{.listed = {.gap = gap, .servers = {"horn-1"}}, .rules = {"cluster-not-connected"}}}};
+        for (const auto& format : deploy::lint::formats) {
+            const auto text = QByteArray::fromStdString(format.print({}, coverage));
+            for (const char* part : {"horn-2", "start.sh", "was not followed", "cluster-not-connected"})
+                QVERIFY2(text.contains(part), text.constData());
+            QVERIFY2(
+                !text.contains('\x1b') && (format.name == "junit" || !text.contains("\n::error")), text.constData());
+        }
+        QVERIFY(json::parse(deploy::lint::asSarif({}, coverage)).has_value());
+        QVERIFY(deploy::lint::asJson({}, coverage).find("\"complete\":false") != std::string::npos);
+        QVERIFY(deploy::lint::asJson({}, {}).find("\"complete\":true") != std::string::npos);
+        QXmlStreamReader xml(QByteArray::fromStdString(deploy::lint::asJunit({}, coverage)));
+        while (!xml.atEnd())
+            xml.readNext();
+        QVERIFY2(!xml.hasError(), qPrintable(xml.errorString()));
+    }
+
     void githubGetsOneCommandAFinding()
     {
-        const auto text = deploy::lint::asGithub(findings());
+        const auto text = deploy::lint::asGithub(findings(), {});
         QCOMPARE(std::ranges::count(text, '\n'), 2);
         QVERIFY2(
             text.starts_with(
@@ -50,7 +75,7 @@ private Q_SLOTS:
 
     void jsonHasTheRepair()
     {
-        const auto all = json::parse(deploy::lint::asJson(findings()));
+        const auto all = json::parse(deploy::lint::asJson(findings(), {}));
         QVERIFY(all.has_value());
         const auto& first = (*all)["findings"].at(0);
         QCOMPARE(first["message"].text(), findings().front().message);
@@ -60,7 +85,7 @@ private Q_SLOTS:
 
     void sarifNamesItsRules()
     {
-        const auto all = json::parse(deploy::lint::asSarif(findings()));
+        const auto all = json::parse(deploy::lint::asSarif(findings(), {}));
         QVERIFY(all.has_value());
         const auto& run = (*all)["runs"].at(0);
         const auto& result = run["results"].at(0);
@@ -77,7 +102,7 @@ private Q_SLOTS:
 
     void junitFailsForErrorsAlone()
     {
-        QXmlStreamReader xml(QByteArray::fromStdString(deploy::lint::asJunit(findings())));
+        QXmlStreamReader xml(QByteArray::fromStdString(deploy::lint::asJunit(findings(), {})));
         int failures = 0;
         int skipped = 0;
         while (!xml.atEnd()) {

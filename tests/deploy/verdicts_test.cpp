@@ -202,7 +202,7 @@ const std::vector<Verdict>& verdicts()
                 "prom/prometheus:v2.53.3", "", "scrape_configs: [{job_name: a, scrape_classic_histograms: true}]\n"),
             "key-refused", false},
         {"a key of tomorrow", released("prom/prometheus:v3.13.2", "", "tomorrow: {}\nscrape_configs: []\n"),
-            "key-refused", false},
+            "key-refused", true},
         {"a discovery that some leave out",
             released("prom/prometheus:v2.53.3", "",
                 "scrape_configs: [{job_name: a, consul_sd_configs: [{server: 'c:8500'}], ec2_sd_configs: [{region: "

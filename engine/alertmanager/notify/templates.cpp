@@ -140,4 +140,11 @@ Result<std::shared_ptr<const Templates>> Templates::load(Disk& disk, const std::
     return std::make_shared<const LoadedTemplates>(std::move(set), parts);
 }
 
+Status Templates::check(const std::string& name, const std::string& text, const Traits& traits)
+{
+    using namespace template_loading;
+    TemplateSet set(defaultSet(traits));
+    return parseInto(set, name, text, notificationFunctions(traits, {}), traits);
+}
+
 } // namespace halab::alertmanager

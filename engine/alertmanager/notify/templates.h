@@ -38,6 +38,8 @@ public:
     /// the original's, with the file.
     static Result<std::shared_ptr<const Templates>> load(
         Disk& disk, const std::vector<std::string>& globs, const std::string& configFolder, const TemplateParts& parts);
+    /// Whether load() would take one file with this text.
+    static Status check(const std::string& name, const std::string& text, const Traits& traits);
 
     virtual ~Templates() = default;
 

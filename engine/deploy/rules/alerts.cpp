@@ -2,6 +2,7 @@
 
 #include "base/ascii.h"
 #include "base/durations.h"
+#include "base/regex.h"
 #include "base/words.h"
 #include "deploy/rules/expressions.h"
 #include "deploy/rules/families.h"
@@ -148,7 +149,7 @@ void lookForMissingFiles(const View& view, Report& report)
             continue;
         for (const Text& file : server.prometheus->missingRuleFiles) {
             if (file.value.find_first_of("*?[") == std::string::npos)
-                report.add(file.place,
+                report.add({&server}, file.place,
                     filled(Words::tr("The rule file %1 does not exist, so its alerts never fire."), {file.value}));
             else
                 report
@@ -158,6 +159,33 @@ void lookForMissingFiles(const View& view, Report& report)
                     .severity = Severity::Warning;
         }
     }
+}
+
+/// Whether a template writes the value out. One that only compares it has few results.
+bool writesValue(std::string_view text)
+{
+    static const Regex value = *Regex::compile(R"((\$value|\.Value)\b)");
+    static const Regex control = *Regex::compile(R"(^[-\s]*(if|else|with|range|/\*|\$\w+\s*:?=)\W)");
+    for (auto at = text.find("{{"); at != std::string_view::npos; at = text.find("{{")) {
+        text.remove_prefix(at + 2);
+        const auto action = text.substr(0, text.find("}}"));
+        if (value.matches(action) && !control.matches(action))
+            return true;
+        text.remove_prefix(action.size());
+    }
+    return false;
+}
+
+void lookForValuesInLabels(const View& view, Report& report)
+{
+    for (const Server* server : differentServers(view))
+        for (const AlertRule& alert : server->prometheus->alerts)
+            for (const auto& [name, text] : alert.labels)
+                if (writesValue(text))
+                    report.add(alert.place,
+                        filled(Words::tr("The label %1 of %2 contains the alert's value. Each new value is a new "
+                                         "alert, and replicas send different ones."),
+                            {name, alert.name.value}));
 }
 
 } // namespace alerts
@@ -186,6 +214,17 @@ const Rule forShorterThanAScrape{
         "Set `for` to at least two scrape intervals. If an alert keeps coming and going, add keep_firing_for."),
     .evidence = "AM#204 P#6816 https://github.com/m-lab/prometheus-support/issues/630",
     .look = alerts::lookForShortWaits,
+};
+
+const Rule valueInLabel{
+    .id = "value-in-label",
+    .severity = Severity::Warning,
+    .found = "A label of an alerting rule contains $value. Labels are the identity of an alert.",
+    .happens = "When the value changes, the alert resolves and a new one starts, so `for` may never be reached. Two "
+               "servers scrape at different moments and send different alerts, which Alertmanager cannot deduplicate.",
+    .fix = Words::marked("Move the value to an annotation."),
+    .evidence = "https://prometheus.io/docs/prometheus/latest/configuration/alerting_rules/",
+    .look = alerts::lookForValuesInLabels,
 };
 
 const Rule ruleFileMissing{

@@ -29,11 +29,11 @@ extern const Rule oneMachine, sameNode, single, drainedTogether, queriesTakeTurn
 // storage.cpp
 extern const Rule sharedDataFolder, forgetful, fileMountedAlone, networkFileSystem;
 // alerts.cpp: alerts that stay quiet, or cry for nothing
-extern const Rule goneTargetNotDown, forShorterThanAScrape, ruleFileMissing;
+extern const Rule goneTargetNotDown, forShorterThanAScrape, ruleFileMissing, valueInLabel;
 // pairs.cpp: servers that should do the same, and watch each other
 extern const Rule prometheusServersDiffer, nobodyWatches, downWithoutAlert;
 // refusals.cpp: what a release does not know
-extern const Rule flagRefused, keyRefused, alertApiRefused;
+extern const Rule flagRefused, keyRefused, fileRefused, alertApiRefused;
 // scrapes.cpp: the path at which a server of the deployment is scraped
 extern const Rule scrapePathWrong;
 // surroundings.cpp: what is around the servers

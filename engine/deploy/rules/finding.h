@@ -2,6 +2,7 @@
 
 // What the linter says about a deployment.
 
+#include "deploy/gaps.h"
 #include "deploy/place.h"
 
 #include <optional>
@@ -33,6 +34,8 @@ struct Finding {
     std::string message;
     std::string fix;
     std::optional<Edit> repair; ///< where it is certain; `before` was seen at its place
+    std::vector<std::string> servers = {}; ///< whose facts it rests on; empty = those of all
+    std::optional<Aspect> aspect = {}; ///< that it is about, where its rule compares several
 };
 
 } // namespace halab::deploy::lint

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 namespace halab::deploy::lint {
 
@@ -88,9 +89,126 @@ std::string escapeCommand(std::string_view text, bool isProperty)
     return out;
 }
 
+/// Lines of at most 100 columns, unless a word is longer.
+std::string wrapped(const std::string& indent, std::string_view text)
+{
+    constexpr std::size_t columns = 100;
+    std::string out, line;
+    while (!text.empty()) {
+        const auto word = text.substr(0, text.find(' '));
+        text.remove_prefix(std::min(word.size() + 1, text.size()));
+        if (!line.empty() && indent.size() + line.size() + word.size() >= columns)
+            out += indent + std::exchange(line, {}) + "\n";
+        line += (line.empty() ? "" : " ") + std::string(word);
+    }
+    return line.empty() ? out : out + indent + line + "\n";
+}
+
+/// Each sentence once, at its first place, with all servers that it is true of.
+std::vector<Coverage::Unchecked> merged(const Coverage& coverage)
+{
+    const auto addNew = [](std::vector<std::string>& all, const std::vector<std::string>& more) {
+        for (const std::string& one : more)
+            if (std::ranges::find(all, one) == all.end())
+                all.push_back(one);
+    };
+    std::vector<Coverage::Unchecked> out;
+    for (const auto& one : coverage.gaps) {
+        const auto same = std::ranges::find_if(out, [&](const Coverage::Unchecked& other) {
+            return one.listed.gap.why == Gap::Why::Unknown && other.listed.gap.text == one.listed.gap.text &&
+                !one.listed.servers.empty();
+        });
+        if (same == out.end()) {
+            out.push_back(one);
+            continue;
+        }
+        addNew(same->listed.servers, one.listed.servers);
+        addNew(same->rules, one.rules);
+        if (same->listed.gap.place.file != one.listed.gap.place.file)
+            same->listed.gap.place = {};
+    }
+    return out;
+}
+
+std::string coverageText(const Coverage& coverage)
+{
+    constexpr std::size_t shownMax = 30;
+    std::string out;
+    for (const std::string& sentence : groupSentences(coverage))
+        out += visibleLine(sentence) + "\n";
+    const auto gaps = merged(coverage);
+    if (!gaps.empty())
+        out += "Not checked:\n";
+    for (std::size_t i = 0; i < std::min(gaps.size(), shownMax); ++i)
+        out += "  - " + visibleLine(asLine(gaps[i].listed)) + "\n" + wrapped("    ", rulesSentence(gaps[i].rules));
+    if (gaps.size() > shownMax)
+        out += "  - and " + std::to_string(gaps.size() - shownMax) + " more. --format=json lists all of them.\n";
+    return out;
+}
+
+std::string sentencesOf(const Coverage::Unchecked& one)
+{
+    ListedGap listed = one.listed;
+    listed.gap.place = {};
+    return asLine(listed) + (one.rules.empty() ? "" : " " + rulesSentence(one.rules));
+}
+
+void writeTexts(json::Writer& out, std::string_view key, const std::vector<std::string>& texts)
+{
+    out.key(key).beginArray();
+    for (const std::string& text : texts)
+        out.string(text);
+    out.endArray();
+}
+
+void writeCoverage(json::Writer& out, const Coverage& coverage)
+{
+    out.field("complete", coverage.gaps.empty()).key("groups").beginArray();
+    for (const auto& group : coverage.groups) {
+        out.beginObject().field("kind", group.kind == Kind::Prometheus ? "prometheus" : "alertmanager");
+        writeTexts(out, "servers", group.servers);
+        out.endObject();
+    }
+    out.endArray().key("gaps").beginArray();
+    for (const auto& one : coverage.gaps) {
+        const Gap& gap = one.listed.gap;
+        out.beginObject().field("why", keywordOf(gap.why)).field("aspect", keywordOf(gap.aspect));
+        out.field("file", gap.place.file).field("line", gap.place.line).field("message", gap.text);
+        writeTexts(out, "servers", one.listed.servers);
+        writeTexts(out, "rules", one.rules);
+        out.endObject();
+    }
+    out.endArray();
+}
+
+/// What the tool says of its own run, which opens no alert in code scanning.
+void writeInvocation(json::Writer& out, const Coverage& coverage)
+{
+    out.key("invocations").beginArray().beginObject().field("executionSuccessful", true);
+    out.key("toolExecutionNotifications").beginArray();
+    const auto begin = [&](const char* level, const std::string& text) {
+        out.beginObject().field("level", level).key("message").beginObject().field("text", text).endObject();
+    };
+    for (const std::string& sentence : groupSentences(coverage)) {
+        begin("note", sentence);
+        out.endObject();
+    }
+    for (const auto& one : coverage.gaps) {
+        begin("warning", "Not checked: " + sentencesOf(one));
+        if (const Place& place = one.listed.gap.place; !place.file.empty()) {
+            out.key("locations").beginArray().beginObject().key("physicalLocation").beginObject();
+            writeLocation(out, place);
+            out.key("region").beginObject().field("startLine", std::max(place.line, 1)).endObject();
+            out.endObject().endObject().endArray();
+        }
+        out.endObject();
+    }
+    out.endArray().endObject().endArray();
+}
+
 } // namespace formats_detail
 
-std::string asText(const std::vector<Finding>& findings)
+std::string asText(const std::vector<Finding>& findings, const Coverage& coverage)
 {
     std::string out;
     for (const Finding& one : findings) {
@@ -98,10 +216,11 @@ std::string asText(const std::vector<Finding>& findings)
             ": " + visibleLine(one.message) + " [" + one.rule + "]\n";
         out += "    " + visibleLine(one.fix) + "\n";
     }
-    return out;
+    const std::string rest = formats_detail::coverageText(coverage);
+    return out + (out.empty() || rest.empty() ? "" : "\n") + rest;
 }
 
-std::string asJson(const std::vector<Finding>& findings)
+std::string asJson(const std::vector<Finding>& findings, const Coverage& coverage)
 {
     json::Writer out;
     out.beginObject().field("version", 1).key("findings").beginArray();
@@ -116,10 +235,11 @@ std::string asJson(const std::vector<Finding>& findings)
         }
         out.endObject();
     }
-    return out.endArray().endObject().take() + "\n";
+    formats_detail::writeCoverage(out.endArray(), coverage);
+    return out.endObject().take() + "\n";
 }
 
-std::string asSarif(const std::vector<Finding>& findings)
+std::string asSarif(const std::vector<Finding>& findings, const Coverage& coverage)
 {
     std::vector<const Rule*> used;
     for (const Finding& one : findings)
@@ -130,7 +250,8 @@ std::string asSarif(const std::vector<Finding>& findings)
     out.key("runs").beginArray().beginObject().key("tool").beginObject().key("driver").beginObject();
     out.field("name", "halab check").field("version", HALAB_VERSION);
     formats_detail::writeRules(out, used);
-    out.endObject().endObject().field("columnKind", "unicodeCodePoints").key("results").beginArray();
+    formats_detail::writeInvocation(out.endObject().endObject(), coverage);
+    out.field("columnKind", "unicodeCodePoints").key("results").beginArray();
     for (const Finding& one : findings) {
         const auto index = std::ranges::find(used, findRule(one.rule)) - used.begin();
         out.beginObject().field("ruleId", one.rule).field("ruleIndex", static_cast<std::int64_t>(index));
@@ -147,7 +268,7 @@ std::string asSarif(const std::vector<Finding>& findings)
     return out.endArray().endObject().endArray().endObject().take() + "\n";
 }
 
-std::string asGithub(const std::vector<Finding>& findings)
+std::string asGithub(const std::vector<Finding>& findings, const Coverage& coverage)
 {
     using formats_detail::escapeCommand;
     std::string out;
@@ -161,21 +282,26 @@ std::string asGithub(const std::vector<Finding>& findings)
         out += ",title=" + escapeCommand(one.rule, true) + "::" + escapeCommand(one.message + "\n" + one.fix, false) +
             "\n";
     }
+    // GitHub shows ten notices of a step, so all of this is one.
+    if (const std::string text = formats_detail::coverageText(coverage); !text.empty())
+        out += "::notice title=What halab check looked at::" + escapeCommand(text, false) + "\n";
     return out;
 }
 
-std::string asJunit(const std::vector<Finding>& findings)
+std::string asJunit(const std::vector<Finding>& findings, const Coverage& coverage)
 {
     const auto count = [&](bool areErrors) {
-        return std::to_string(std::ranges::count_if(
-            findings, [&](const Finding& one) { return (one.severity == Severity::Error) == areErrors; }));
+        const auto isOne = [&](const Finding& one) { return (one.severity == Severity::Error) == areErrors; };
+        return std::to_string(
+            static_cast<std::size_t>(std::ranges::count_if(findings, isOne)) + (areErrors ? 0 : coverage.gaps.size()));
     };
-    const std::string total = std::to_string(std::max(findings.size(), std::size_t{1}));
+    const std::string total = std::to_string(std::max(findings.size(), std::size_t{1}) + coverage.gaps.size());
     std::string out = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"halab check\">\n";
     out += R"(  <testsuite name="high availability" tests=")" + total + "\" failures=\"" + count(true) +
         "\" skipped=\"" + count(false) + "\">\n";
     if (findings.empty())
-        out += "    <testcase classname=\"halab check\" name=\"all rules\"/>\n";
+        out += R"(    <testcase classname="halab check" name=")" +
+            std::string(coverage.gaps.empty() ? "all rules" : "all rules that could be applied") + "\"/>\n";
     for (const Finding& one : findings) {
         const std::string place = formats_detail::placeText(one.place);
         const std::string_view element = one.severity == Severity::Error ? "failure" : "skipped";
@@ -184,6 +310,11 @@ std::string asJunit(const std::vector<Finding>& findings)
             escapeXml(one.message) + "\">" + escapeXml(place + ": " + one.message + "\n" + one.fix) + "</" +
             std::string(element) + "></testcase>\n";
     }
+    for (const auto& one : coverage.gaps)
+        out += R"(    <testcase classname="not checked" name=")" + escapeXml(asLine(one.listed)) +
+            "\"><skipped message=\"" + escapeXml(formats_detail::sentencesOf(one)) + "\"/></testcase>\n";
+    if (const std::string text = formats_detail::coverageText(coverage); !text.empty())
+        out += "    <system-out>" + escapeXml(text) + "</system-out>\n";
     return out + "  </testsuite>\n</testsuites>\n";
 }
 

@@ -46,7 +46,8 @@ void join(std::vector<std::set<const Server*>>& parts, const Server* a, const Se
     parts.erase(others);
 }
 
-Ways waysIn(const View& view, const Group& group)
+/// `areAllOpen`: as it would be without closed ports.
+Ways waysIn(const View& view, const Group& group, bool areAllOpen = false)
 {
     Ways out;
     for (const Server* member : group.servers)
@@ -60,7 +61,7 @@ Ways waysIn(const View& view, const Group& group)
             out.isKnown = out.isKnown && reach.isKnown && !mayLeadAnywhere;
             bool isFound = false;
             for (const Server* other : reach.servers) {
-                if ((reach.port != 0 && reach.port != gossipPortOf(*other)) || !isOpen(*member, *other))
+                if ((reach.port != 0 && reach.port != gossipPortOf(*other)) || !(areAllOpen || isOpen(*member, *other)))
                     continue;
                 isFound = true;
                 join(out.parts, member, other);
@@ -90,13 +91,25 @@ void lookForClosed(const View& view, Report& report)
             continue;
         const std::string port = std::to_string(gossipPortOf(server)), outside = gossipPortOutside(server);
         report
-            .add(server.flag("cluster.peer")->place,
+            .add({&server}, server.flag("cluster.peer")->place,
                 filled(Words::tr("Peers on other machines cannot reach %1, because its gossip port %2 is not "
                                  "published. Each side sends every notification."),
                     {server.name, port}))
             .fix =
             filled(Words::tr("Publish the port for TCP and UDP: %1:%2 and %3:%4/udp."), {outside, port, outside, port});
     }
+}
+
+/// A pod of the group whose gossip port lets no peer in; null if there is none.
+const Server* closedByPolicy(const View& view, const Group& group)
+{
+    const auto found = std::ranges::find_if(group.servers, [&](const Server* one) {
+        const Resource* resource = view.resourceOf(*one);
+        return resource != nullptr && resource->isKubernetes &&
+            std::ranges::any_of(
+                group.servers, [&](const Server* other) { return other != one && !isOpen(*other, *one); });
+    });
+    return found == group.servers.end() ? nullptr : *found;
 }
 
 void lookForParts(const View& view, Report& report)
@@ -118,13 +131,26 @@ void lookForParts(const View& view, Report& report)
             Words::tr(
                 "Give every Alertmanager the same list of peers, with one --cluster.peer=NAME:%1 for each of them."),
             {portInWords(group)});
+        if (const Server* closed = closedByPolicy(view, group)) {
+            const std::string port = std::to_string(gossipPortOf(*closed));
+            report
+                .add(group.servers, closed->gossipWays.front().place,
+                    filled(Words::tr("%1 This NetworkPolicy does not let them reach each other on port %2."),
+                        {message, port}))
+                .fix = filled(
+                Words::tr("In the policy, allow port %1 for TCP and UDP between the Alertmanager pods."), {port});
+            if (waysIn(view, group, true).parts.size() < 2)
+                continue; // their peers are right
+        }
         if (ways.lost.empty()) {
-            report.add(b->flagsNamed("cluster.peer").empty() ? b->place : b->flag("cluster.peer")->place, message).fix =
-                fix;
+            report
+                .add(group.servers, b->flagsNamed("cluster.peer").empty() ? b->place : b->flag("cluster.peer")->place,
+                    message)
+                .fix = fix;
             continue;
         }
         const Lost& lost = ways.lost.front();
-        Finding& finding = report.add(lost.peer->place,
+        Finding& finding = report.add(group.servers, lost.peer->place,
             filled(Words::tr("%1 %3 finds no peer at %2."), {message, lost.peer->value, lost.member->name}));
         finding.fix = fix;
         if (!lost.reach.servers.empty() && isOpen(*lost.member, *lost.reach.servers.front())) {
@@ -173,7 +199,7 @@ void lookForHalfOpen(const View& view, Report& report)
         if (tcp == udp || (tcp && server.flag("cluster.tls-config") != nullptr))
             continue;
         report
-            .add(ways.front().place,
+            .add({&server}, ways.front().place,
                 filled(Words::tr("The gossip port of %1 is open for %2 only. The cluster may look healthy, but "
                                  "notifications arrive twice."),
                     {server.name, (tcp ? "TCP" : "UDP")}))
@@ -192,7 +218,7 @@ void lookForSwitchedOff(const View& view, Report& report)
                 continue;
             const Place& place = member->flag("cluster.listen-address")->place;
             report
-                .add(place,
+                .add({member}, place,
                     filled(Words::tr("Gossip is switched off on %1, so notifications arrive twice."), {member->name}))
                 .repair = view.replace(place, "--cluster.listen-address=", "--cluster.listen-address=0.0.0.0:9094");
         }

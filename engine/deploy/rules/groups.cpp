@@ -160,18 +160,46 @@ struct Candidate {
     std::map<std::string, std::string> placeLabels;
 };
 
-/// Configurations without servers may be those of one pair, or of two places that have nothing to do with each other.
-bool mayBePair(const Candidate& a, const Candidate& b)
+/// "prometheus0_west" and "prometheus1_west".
+bool differInNumbers(std::string a, std::string b)
 {
-    const bool areNumbered = !a.stem.empty() && a.stem == b.stem;
-    return areNumbered || (a.server->areNamesKnown && b.server->areNamesKnown) || !a.server->machine.empty();
+    std::erase_if(a, [](char c) { return c >= '0' && c <= '9'; });
+    std::erase_if(b, [](char c) { return c >= '0' && c <= '9'; });
+    return a == b;
 }
 
-bool standInForEachOther(const Candidate& a, const Candidate& b)
+/// A label tells them apart, and they scrape the same machines: "app:80" is another one in each network.
+bool watchTheSameMachines(const Candidate& a, const Candidate& b)
+{
+    const auto hasWholeName = [](const std::string& target) { return target.find('.') != std::string::npos; };
+    const auto valuesOf = [](const Server& server) {
+        std::vector<std::string> out;
+        for (const auto& label : server.prometheus->externalLabels)
+            out.push_back(label.second.value);
+        return out;
+    };
+    return !a.scraped.named.empty() && a.scraped.named == b.scraped.named && a.placeLabels == b.placeLabels &&
+        std::ranges::all_of(a.scraped.named, hasWholeName) && valuesOf(*a.server) != valuesOf(*b.server);
+}
+
+/// Configurations without servers may be those of one pair, or variants that never run together. Their names or their
+/// labels have to say which.
+bool mayBePair(const Candidate& a, const Candidate& b)
+{
+    if ((a.server->areNamesKnown && b.server->areNamesKnown) || !a.server->machine.empty())
+        return true;
+    return a.server->prometheus && b.server->prometheus &&
+        (differInNumbers(a.server->name, b.server->name) || areReplicas(*a.server, *b.server) ||
+            watchTheSameMachines(a, b));
+}
+
+/// `areNamedTogether`: running servers that the user has named in one check.
+bool standInForEachOther(const Candidate& a, const Candidate& b, bool areNamedTogether)
 {
     if (!a.server->resource.empty() && a.server->resource == b.server->resource)
         return true;
-    if (!mayBePair(a, b))
+    const bool areNumbered = areNamedTogether || (!a.stem.empty() && a.stem == b.stem);
+    if (!areNumbered && !mayBePair(a, b))
         return false;
     const std::set<std::string>&its = a.scraped.all, &others = b.scraped.all;
     // Two places may have the same configuration, and even ask the same service for their targets.
@@ -182,7 +210,6 @@ bool standInForEachOther(const Candidate& a, const Candidate& b)
     const bool areKnown = a.scraped.isKnown && b.scraped.isKnown;
     if (isSameText && (!areKnown || its == others || scrapeMostlyTheSame(its, others, true)))
         return true;
-    const bool areNumbered = !a.stem.empty() && a.stem == b.stem;
     if (areNumbered && areKnown && scrapeMostlyTheSame(a.scraped.named, b.scraped.named, false))
         return true; // one of them may not know the Alertmanagers yet
     return scrapeMostlyTheSame(its, others, areNumbered && areReplicas(*a.server, *b.server)) ||
@@ -219,7 +246,8 @@ void View::findGroups()
     for (const auto& [place, all] : candidates)
         for (auto a = all.begin(); a != all.end(); ++a)
             for (auto b = a + 1; b != all.end(); ++b)
-                if (joined.rootOf(a->index) != joined.rootOf(b->index) && groups::standInForEachOther(*a, *b))
+                if (joined.rootOf(a->index) != joined.rootOf(b->index) &&
+                    groups::standInForEachOther(*a, *b, deployment().isRunning))
                     joined.join(a->index, b->index);
 
     const auto joinAll = [&](const std::vector<const Server*>& members) {

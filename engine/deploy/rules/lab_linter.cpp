@@ -60,7 +60,8 @@ lab::LintFinding told(const lint::Finding& finding, const std::vector<lab::NodeS
 std::vector<lab::LintFinding> check(const std::vector<lab::NodeSpec>& nodes)
 {
     std::vector<lab::LintFinding> out;
-    const auto findings = lint::check(readNodes(nodes));
+    auto findings = lint::check(readNodes(nodes));
+    std::erase_if(findings, lint::isOfLoader); // a node says so itself
     std::ranges::transform(
         findings, std::back_inserter(out), [&](const lint::Finding& finding) { return told(finding, nodes); });
     std::ranges::stable_sort(out, {}, &lab::LintFinding::weight);

@@ -1,6 +1,7 @@
 #include "deploy/rules/linter.h"
 
-#include "deploy/rules/rule.h"
+#include "deploy/rules/families.h"
+#include "deploy/rules/needs.h"
 
 #include <algorithm>
 
@@ -42,6 +43,8 @@ bool isAllowed(const Reading& reading, const Finding& finding)
 
 } // namespace linter
 
+bool isOfLoader(const Finding& finding) { return finding.rule == keyRefused.id || finding.rule == fileRefused.id; }
+
 bool allows(std::string_view line, std::string_view rule)
 {
     constexpr std::string_view words = "halab: allow ";
@@ -70,7 +73,12 @@ std::vector<Finding> check(const Reading& reading)
             rule.look(view, report);
     }
     std::erase_if(findings, [&](const Finding& finding) { return linter::isAllowed(reading, finding); });
+    weigh(reading.deployment, findings);
     std::ranges::stable_sort(findings, {}, &Finding::place);
+    std::ranges::stable_partition(findings, [](const Finding& finding) {
+        return finding.severity == Severity::Error &&
+            (isOfLoader(finding) || finding.rule == flagRefused.id || finding.rule == advertiseAddressIsAName.id);
+    });
     return findings;
 }
 

@@ -48,7 +48,7 @@ void lookForMissingAddress(const View& view, Report& report)
                 : Words::tr("Add --cluster.advertise-address=ADDRESS:%1, with an address that the peers can reach. In "
                             "Kubernetes, use $(POD_IP).");
             report
-                .add(member->place,
+                .add({member}, member->place,
                     filled(
                         Words::tr(
                             "%1 does not advertise an address that its peers can use, so they lose contact with it."),
@@ -67,7 +67,7 @@ void lookForNames(const View& view, Report& report)
         const auto [host, port] = hostAndPort(given->value);
         if (host.empty() || isAddress(host))
             continue;
-        Finding& finding = report.add(given->place,
+        Finding& finding = report.add({&server}, given->place,
             filled(Words::tr("%1 is a host name, but Alertmanager needs an IP address here. It will not start."),
                 {given->value}));
         const auto address =
@@ -154,7 +154,7 @@ void lookForUnreachable(const View& view, Report& report)
                 : fault == Unreachable::WebPort
                 ? filled(Words::tr("This is its web port. It gossips on port %1."), {port})
                 : filled(Words::tr("It gossips on port %1."), {port});
-            Finding& finding = report.add(told->place,
+            Finding& finding = report.add({member}, told->place,
                 filled(Words::tr("%1 advertises %2 to its peers, but they cannot reach it there. %3"),
                     {member->name, told->value, reason}));
             const auto colon = told->value.rfind(':');
@@ -211,7 +211,7 @@ void lookForOtherLabels(const View& view, Report& report)
         const Text* written = others != nullptr ? others : its;
         if (!areKnown || written == nullptr || valueOf(its) == valueOf(others))
             return false;
-        Finding& finding = report.add(written->place,
+        Finding& finding = report.add({&first, &other}, written->place,
             filled(Words::tr("%1 and %2 have different cluster labels, so they ignore each other and notifications "
                              "arrive twice."),
                 {first.name, other.name}));
@@ -230,7 +230,7 @@ void lookForEqualNames(const View& view, Report& report)
         if (its == nullptr || others == nullptr || !its->known || !others->known || its->value.empty() ||
             its->value != others->value || isOlder(first, namesSince) || isOlder(other, namesSince))
             return false;
-        report.add(others->place,
+        report.add({&first, &other}, others->place,
             filled(Words::tr(
                        "%1 and %2 have the same peer name %3, so they do not connect and notifications arrive twice."),
                 {first.name, other.name, its->value}));

@@ -119,7 +119,7 @@ void lookForDifferences(const View& view, Report& report)
                 break;
             if (place == nullptr || !isKnown)
                 continue;
-            report.add(*place,
+            report.add({*first, *other}, *place,
                 filled(Words::tr("%1 and %2 have different routes or receivers, so both send the same notifications."),
                     {(*first)->name, (*other)->name}));
             break;
@@ -142,7 +142,7 @@ void lookForLongRepeats(const View& view, Report& report)
         if (!server.alertmanager || !retention)
             continue;
         eachRoute(server.alertmanager->route, nullptr, [&](const Route& route, const Route* above) {
-            if (route.repeatInterval < *retention ||
+            if (route.repeatInterval <= *retention ||
                 (above != nullptr && above->repeatInterval == route.repeatInterval))
                 return;
             const auto retained = formatDuration(*retention);
@@ -233,7 +233,7 @@ const Rule alertmanagerConfigsDiffer{
 const Rule repeatBeyondRetention{
     .id = "repeat-beyond-retention",
     .severity = Severity::Warning,
-    .found = "A repeat_interval is at least as long as Alertmanager keeps its data. The default of --data.retention is "
+    .found = "A repeat_interval is longer than Alertmanager keeps its data. The default of --data.retention is "
              "120h.",
     .happens =
         "Alertmanager deletes the notification from its log first and then sends it again, by default every five days.",

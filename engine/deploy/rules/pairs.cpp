@@ -28,11 +28,11 @@ struct Work {
     std::set<std::string> ownJobs; ///< that have no other targets: "prom-a" with localhost:9090
 };
 
-std::string withoutNames(std::string text, const Server& server)
+std::string withoutNames(std::string text, const Server& a, const Server& b)
 {
-    auto names = server.names;
-    names.push_back(server.name);
-    names.push_back(server.machine);
+    auto names = a.names;
+    names.insert(names.end(), b.names.begin(), b.names.end());
+    names.insert(names.end(), {a.name, a.machine, b.name, b.machine});
     std::ranges::sort(names, [](const std::string& a, const std::string& b) { return a.size() > b.size(); });
     for (const std::string& name : names) {
         constexpr std::size_t shortest = 3; // of names that cannot be a part of something else
@@ -43,10 +43,10 @@ std::string withoutNames(std::string text, const Server& server)
     return text;
 }
 
-/// A text may name the server that says it: its address, its sidecar, its label.
+/// A text may name the server that says it, or the other one: its address, its sidecar, its label.
 bool areSame(const std::string& a, const Server& first, const std::string& b, const Server& other)
 {
-    return a == b || withoutNames(a, first) == withoutNames(b, other);
+    return a == b || withoutNames(a, first, other) == withoutNames(b, first, other);
 }
 
 bool areSame(const Work& a, const Work& b, const std::set<std::string>& its, const std::set<std::string>& others)
@@ -77,8 +77,11 @@ Work workOf(const View& view, const Group& group, const Server& server)
     }
     out.recordings = setup.recordings;
     const auto isOfThePair = [&](const Text& target) {
+        const Reach reach = view.reach(server, target, Kind::Prometheus);
+        const auto mayBeIt = [&](const Server* one) { return !one->areNamesKnown && reach.port == webPortOf(*one); };
         return isLoopback(hostAndPort(target.value).host) ||
-            std::ranges::any_of(view.reach(server, target, Kind::Prometheus).servers,
+            (!reach.isKnown && std::ranges::any_of(group.servers, mayBeIt)) ||
+            std::ranges::any_of(reach.servers,
                 [&](const Server* one) { return std::ranges::find(group.servers, one) != group.servers.end(); }) ||
             std::ranges::any_of(view.reach(server, target, Kind::Other).servers,
                 [](const Server* one) { return one->flag("prometheus.url") != nullptr; }); // its own sidecar
@@ -97,6 +100,7 @@ Work workOf(const View& view, const Group& group, const Server& server)
 struct Difference {
     Place place;
     std::string message;
+    Aspect aspect = Aspect::Rules;
 };
 
 std::optional<Difference> alertDifference(const Work& a, const Work& b)
@@ -128,7 +132,7 @@ const ScrapeJob* differentJob(const Work& a, const Work& b)
     const auto isTheSame = [&](const std::string& name) {
         const auto its = a.jobs.find(name);
         const auto others = b.jobs.find(name);
-        if ((its == a.jobs.end() && b.ownJobs.contains(name)) || (others == b.jobs.end() && a.ownJobs.contains(name)))
+        if ((its == a.jobs.end() || a.ownJobs.contains(name)) && (others == b.jobs.end() || b.ownJobs.contains(name)))
             return true; // who does not watch the other one is another matter
         if (its == a.jobs.end() || others == b.jobs.end() || !areSame(its->second, a.server, others->second, b.server))
             return false;
@@ -150,11 +154,15 @@ std::optional<Difference> otherDifference(const Work& a, const Work& b)
     const PrometheusSetup& its = *a.server.prometheus;
     const PrometheusSetup& others = *b.server.prometheus;
     const std::string both = filled(Words::tr("%1 and %2"), {a.server.name, b.server.name});
-    if (its.scrapeInterval != others.scrapeInterval || its.evaluationInterval != others.evaluationInterval)
+    const auto differ = [](Duration x, Duration y) {
+        return x != y && x != Duration{} && y != Duration{};
+    }; // 0 = not known
+    if (differ(its.scrapeInterval, others.scrapeInterval) || differ(its.evaluationInterval, others.evaluationInterval))
         return Difference{.place = others.place,
             .message = filled(
                 Words::tr("%1 have different scrape or evaluation intervals. Alerts may fire at different times."),
-                {both})};
+                {both}),
+            .aspect = Aspect::Jobs};
     if (areRulesAtHand(its) && areRulesAtHand(others) && !areSame(a, b, a.recordings, b.recordings))
         return Difference{.place = others.place,
             .message = filled(
@@ -165,7 +173,54 @@ std::optional<Difference> otherDifference(const Work& a, const Work& b)
         return std::nullopt;
     return Difference{.place = job->place,
         .message = filled(Words::tr("%1 differ in the scrape job %2. Some alerts may fire on only one server."),
-            {both, job->name.value})};
+            {both, job->name.value}),
+        .aspect = Aspect::Jobs};
+}
+
+/// Whether relabelling keeps an alert from all Alertmanagers, as far as its rule tells its labels.
+Answer isDropped(const Server& server, const AlertRule& alert)
+{
+    const PrometheusSetup& setup = *server.prometheus;
+    auto given = externalLabelsOf(server);
+    if (!given || !setup.isAlertRelabellingKnown ||
+        !std::ranges::all_of(setup.alertmanagers, &AlertmanagerTargets::isAlertRelabellingKnown))
+        return Answer::Unknown;
+    for (const auto& label : alert.labels)
+        (*given)[label.first] = label.second;
+    (*given)["alertname"] = alert.name.value;
+    auto labels = model::Labels::from({given->begin(), given->end()});
+    // A label of the series is not known, and a rule that keeps alerts by it would seem to drop them.
+    const auto asksSeries = [&](const prometheus::RelabelConfig& rule) {
+        return rule.action == prometheus::RelabelAction::Keep &&
+            std::ranges::any_of(rule.sourceLabels, [&](const std::string& name) { return !given->contains(name); });
+    };
+    if (std::ranges::any_of(setup.alertRelabelling, asksSeries))
+        return Answer::Unknown;
+    const auto dropsIt = [&](const AlertmanagerTargets& entry) {
+        auto its = labels;
+        return std::ranges::none_of(entry.alertRelabelling, asksSeries) &&
+            !prometheus::relabel(its, entry.alertRelabelling);
+    };
+    return !prometheus::relabel(labels, setup.alertRelabelling) ||
+            (!setup.alertmanagers.empty() && std::ranges::all_of(setup.alertmanagers, dropsIt))
+        ? Answer::Yes
+        : Answer::No;
+}
+
+std::optional<Difference> relabellingDifference(const Server& a, const Server& b)
+{
+    for (const AlertRule& alert : a.prometheus->alerts) {
+        const Answer its = isDropped(a, alert), others = isDropped(b, alert);
+        if (its == others || its == Answer::Unknown || others == Answer::Unknown)
+            continue;
+        const Server &drops = its == Answer::Yes ? a : b, &sends = its == Answer::Yes ? b : a;
+        return Difference{.place = drops.prometheus->place,
+            .message = filled(
+                Words::tr("%1 drops the alert %2 by alert_relabel_configs. If %3 fails, nobody is notified of it."),
+                {drops.name, alert.name.value, sends.name}),
+            .aspect = Aspect::Configuration};
+    }
+    return std::nullopt;
 }
 
 void lookForDifferences(const View& view, Report& report)
@@ -185,8 +240,10 @@ void lookForDifferences(const View& view, Report& report)
             if (!difference)
                 difference = otherDifference(work, others);
             if (!difference)
+                difference = relabellingDifference(first, *other);
+            if (!difference)
                 continue;
-            report.add(difference->place, difference->message);
+            report.add({&first, other}, difference->place, difference->message).aspect = difference->aspect;
             break;
         }
     }
@@ -413,7 +470,7 @@ const Rule prometheusServersDiffer{
     .id = "prometheus-servers-differ",
     .severity = Severity::Error,
     .found = "Redundant Prometheus servers have different rules, targets, relabelling or intervals. Their order does "
-             "not matter, and neither do texts that name the server itself.",
+             "not matter, and neither do texts that name a server of the pair.",
     .happens = "Some alerts depend on a single server, and nobody notices.",
     .fix = Words::marked("Use the same configuration and rule files on all of them."),
     .evidence = "https://prometheus.io/docs/introduction/faq/ "

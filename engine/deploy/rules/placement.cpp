@@ -103,6 +103,14 @@ bool hasOthersElsewhere(const View& view, const Server& server)
     });
 }
 
+/// Whether a pod gossips with an Alertmanager that is not among the files. Its own name may be unknown there, too.
+bool hasPeerElsewhere(const View& view, const Server& server)
+{
+    return !isGossipOff(server) && std::ranges::any_of(server.flagsNamed("cluster.peer"), [&](const Text* peer) {
+        return !view.reach(server, *peer, Kind::Alertmanager).isKnown && !peer->value.starts_with(server.name + ".");
+    });
+}
+
 /// Machines that are written down one by one: the files of each show one server, and not what it does.
 bool mayBeOneOfSeveral(const View& view, const Server& server)
 {
@@ -116,8 +124,9 @@ void lookForSingles(const View& view, Report& report)
             const Server& only = *servers.front();
             const Resource* resource = view.resourceOf(only);
             const bool isCounted = resource == nullptr || resource->replicas == 1;
-            const bool mayHaveOthers = (resource == nullptr || !resource->isKubernetes) &&
-                (hasOthersElsewhere(view, only) || mayBeOneOfSeveral(view, only));
+            const bool mayHaveOthers = resource != nullptr && resource->isKubernetes
+                ? hasPeerElsewhere(view, only)
+                : hasOthersElsewhere(view, only) || mayBeOneOfSeveral(view, only);
             if (servers.size() != 1 || !isCounted || mayHaveOthers || view.groupOf(only).servers.size() > 1)
                 continue;
             report.add(only.place,

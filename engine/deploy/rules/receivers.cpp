@@ -28,7 +28,7 @@ void lookForLabReceiver(const View& view, Report& report)
                 const Reach reach = view.reach(server, {.value = "webhook:8080", .place = {}}, Kind::Other);
                 if (!reach.servers.empty() || reach.front != nullptr)
                     continue;
-                report.add(one.url.place,
+                report.add({&server}, one.url.place,
                     Words::tr("Notifications still go to the lab's webhook, which does not exist here."));
                 return; // once it is known it is known
             }

@@ -5,7 +5,6 @@
 #include "deploy/rules/releases.h"
 #include "deploy/rules/server_facts.h"
 #include "deploy/setups.h"
-#include "deploy/yaml_values.h"
 
 #include <algorithm>
 
@@ -18,44 +17,66 @@ void lookForFlags(const View& view, Report& report)
     for (const Server& server : view.deployment().servers)
         for (const Flag& flag : server.flags)
             if (const auto reason = refusalOf(server, flag); !reason.empty())
-                report.add(flag.value.place,
+                report.add({&server}, flag.value.place,
                     filled(Words::tr("%1 does not start, because %2 refuses the flag %3. %4"),
                         {server.name, releaseName(server), (flag.hasOneDash ? "-" : "--") + flag.name, reason}));
 }
 
-/// Alertmanager changes Slack's messages only with a bot's token. No release loads anything else, whichever runs there.
-void lookForUpdates(const Server& server, const Document& configuration, Report& report)
+void tell(const Refusal& refusal, Report& report)
 {
-    constexpr std::string_view needed = "https://slack.com/api/chat.postMessage";
-    for (const auto& receiver : itemsOf(memberOf(configuration.root.get(), "receivers")))
-        for (const auto& slack : itemsOf(memberOf(&receiver, "slack_configs"))) {
-            const auto* updates = memberOf(&slack, "update_message");
-            const auto* url = memberOf(&slack, "api_url");
-            const bool isFilledIn = url != nullptr && !url->scalar.starts_with("https://"); // later, by somebody
-            if (updates == nullptr || updates->scalar != "true" || isFilledIn ||
-                (url != nullptr && url->scalar == needed))
-                continue;
-            report.add(placeOf(*updates, configuration.place.file),
-                filled(Words::tr("%1 does not start, because update_message needs api_url: %2."),
-                    {server.name, std::string(needed)}));
-        }
+    using Doubt = Refusal::Doubt;
+    const Server& server = *refusal.server;
+    const std::string release = releaseName(server), program = kindName(server.kind, 1);
+    const auto add = [&](const std::string& message) -> Finding& {
+        return report.add({&server}, refusal.place, message);
+    };
+    if (refusal.doubt == Doubt::Placeholder) {
+        Finding& finding =
+            add(filled(Words::tr("This looks like a placeholder. If nothing fills it in, %1 refuses it: %2"),
+                {program, refusal.words}));
+        finding.severity = Severity::Hint;
+        finding.fix = Words::tr("Check the file after it is filled in. For a secret, use the key that ends in _file.");
+    } else if (refusal.doubt == Doubt::LaterRelease) {
+        Finding& finding = add(filled(Words::tr("%1 %2, the newest release that HA Lab knows, refuses this: %3"),
+            {program, refusal.speaker, refusal.words}));
+        finding.severity = Severity::Hint;
+        finding.fix = Words::tr("Check the spelling. A later release may accept it.");
+    } else if (refusal.doubt == Doubt::AddedLater) {
+        add(filled(Words::tr("Unless a script or further values change this file, %1 refuses it: %2"),
+                {release, refusal.words}))
+            .severity = Severity::Warning;
+    } else if (refusal.isOfResource) {
+        add(filled(Words::tr("%1 gets none of the rules of this resource, because %2 refuses them: %3"),
+            {server.name, release, refusal.words}));
+    } else {
+        Finding& finding = add(filled(Words::tr("%1 does not start, because %2 refuses its configuration: %3"),
+            {server.name, release, refusal.words}));
+        if (server.isOperated && refusal.words.starts_with("undefined receiver \"null\""))
+            finding.fix = Words::tr("Add a receiver with name: \"null\". Helm replaces the chart's list of receivers, "
+                                    "but keeps its route for Watchdog.");
+    }
 }
 
 void lookForKeys(const View& view, Report& report)
 {
-    for (const Server& server : view.deployment().servers) {
-        const File* file = server.kind == Kind::Other ? nullptr : configurationFile(server);
-        if (file == nullptr)
-            continue;
-        const auto keys = refusedKeys(server, file->document);
-        if (keys.empty() && server.kind == Kind::Alertmanager)
-            lookForUpdates(server, file->document, report);
-        for (const RefusedKey& key : keys)
-            report.add(key.place,
-                key.name.empty() ? filled(Words::tr("%1 does not start, because %2 refuses its configuration: %3"),
-                                       {server.name, releaseName(server), key.reason})
-                                 : filled(Words::tr("%1 does not start, because %2 refuses the key %3. %4"),
-                                       {server.name, releaseName(server), key.name, key.reason}));
+    for (const Server& server : view.deployment().servers)
+        if (const File* file = server.kind == Kind::Other ? nullptr : configurationFile(server))
+            for (const LaterKey& later : laterReceivers(server, file->document))
+                report.add({&server}, later.key.place,
+                    filled(Words::tr("%1 does not start, because %2 refuses the key %3. %4"),
+                        {server.name, releaseName(server), later.key.value,
+                            filled(Words::tr("It was added in %1."), {later.since})}));
+    for (const Refusal& refusal : view.refusals())
+        if (refusal.isAboutKeys)
+            tell(refusal, report);
+}
+
+void lookForFiles(const View& view, Report& report)
+{
+    for (const Refusal& refusal : view.refusals()) {
+        const bool hasOwnRule = refusal.words.ends_with("but got v1") && releaseOf(*refusal.server);
+        if (!refusal.isAboutKeys && !hasOwnRule)
+            tell(refusal, report);
     }
 }
 
@@ -80,7 +101,7 @@ void lookForApi(const View& view, Report& report)
             if (!written.known || (written.value.empty() && !isThree))
                 continue;
             if (written.value == "v1" && isThree) {
-                report.add(written.place,
+                report.add({&server}, written.place,
                     filled(Words::tr("%1 does not start, because %2 no longer supports api_version: v1."),
                         {server.name, releaseName(server)}));
                 continue;
@@ -88,7 +109,7 @@ void lookForApi(const View& view, Report& report)
             for (const Text& target : entry.targets.fixed)
                 for (const Server* member : view.reach(server, target, Kind::Alertmanager).servers)
                     if (member->kind == Kind::Alertmanager && refusesApi(*member, written.value))
-                        report.add(written.value.empty() ? target.place : written.place,
+                        report.add({&server, member}, written.value.empty() ? target.place : written.place,
                             filled(Words::tr("%1 refuses every alert of %2, because %3 has no API %4."),
                                 {member->name, server.name, releaseName(*member),
                                     (written.value.empty() ? "v2" : written.value)}));
@@ -115,7 +136,7 @@ const Rule keyRefused{
     .id = "key-refused",
     .severity = Severity::Error,
     .found = "A configuration file has a key that the release of its server does not know, or keys that exclude each "
-             "other.",
+             "other. If the release may be newer than all that HA Lab knows, an unknown key is a hint.",
     .happens =
         "The server does not start, with the error \"field … not found in type\". A running server keeps its old "
         "configuration at a reload.",
@@ -124,6 +145,20 @@ const Rule keyRefused{
     .evidence = "https://prometheus.io/docs/prometheus/latest/configuration/configuration/ "
                 "https://prometheus.io/docs/alerting/latest/configuration/",
     .look = refusals::lookForKeys,
+};
+
+const Rule fileRefused{
+    .id = "file-refused",
+    .severity = Severity::Error,
+    .found = "A server refuses its configuration, a rule file or a template. HA Lab reads each file as the release of "
+             "the server does, and reports its words. A value that looks like a placeholder is a hint.",
+    .happens =
+        "The server does not start. A running server keeps its old files at a reload, and fails at its next restart.",
+    .isMeasured = true,
+    .fix = Words::marked("Correct the file. promtool check config and amtool check-config report the same."),
+    .evidence = "https://prometheus.io/docs/prometheus/latest/configuration/configuration/ "
+                "https://prometheus.io/docs/alerting/latest/configuration/",
+    .look = refusals::lookForFiles,
 };
 
 const Rule alertApiRefused{

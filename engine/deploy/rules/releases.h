@@ -19,13 +19,20 @@ std::string releaseName(const Server& server);
 /// Why a release does not start with a flag, in a sentence; empty if it takes it, or may take it.
 std::string refusalOf(const Server& server, const Flag& flag);
 
-struct RefusedKey {
-    std::string name;
-    Place place;
-    std::string reason; ///< in a sentence; the original's complaint where it is about more than one key
+/// Prometheus 1 and Alertmanager before 0.15, which have other flags and files.
+bool isAncient(const Server& server);
+
+/// A key that our loaders refuse, and the server's own build may know.
+bool mayBeKnownKey(const Server& server, std::string_view key);
+/// A key that no later release will know either. `isAtTop`: of the file.
+bool isNeverKey(Kind kind, std::string_view key, bool isAtTop);
+
+struct LaterKey {
+    Text key;
+    std::string since; ///< "0.26"
 };
 
-/// What a release refuses in its configuration.
-std::vector<RefusedKey> refusedKeys(const Server& server, const Document& configuration);
+/// Kinds of receivers that came after the server's very release.
+std::vector<LaterKey> laterReceivers(const Server& server, const Document& configuration);
 
 } // namespace halab::deploy::lint

@@ -83,7 +83,8 @@ void lookForReplicaLabel(const View& view, Report& report)
                 continue;
             const PrometheusSetup& setup = *sender->prometheus;
             const auto known = setup.externalLabels.find(label);
-            Finding& finding = report.add(known == setup.externalLabels.end() ? setup.place : known->second.place,
+            Finding& finding = report.add({&first, other},
+                known == setup.externalLabels.end() ? setup.place : known->second.place,
                 filled(Words::tr("The alerts of %1 and %2 differ in the label %3, so Alertmanager keeps both. Whether "
                                  "they share a notification depends on group_by."),
                     {first.name, other->name, label}));
@@ -195,7 +196,7 @@ void lookForUnset(const View& view, Report& report)
         if (fillsInVariables(server) == Answer::No || hasVariable(server, name) != Answer::No)
             return;
         report
-            .add(value.place,
+            .add({&server}, value.place,
                 filled(Words::tr("The variable %1 is not set for %2, so its label %3 is empty."),
                     {name, server.name, label}))
             .fix = filled(Words::tr("Set %1 to a different value on each server: in `environment` of the compose file, "
@@ -208,7 +209,7 @@ void lookForNotExpanded(const View& view, Report& report)
 {
     eachVariable(view, [&](const Server& server, const std::string&, const Text& value, const std::string& name) {
         if (fillsInVariables(server) == Answer::No)
-            report.add(value.place,
+            report.add({&server}, value.place,
                 filled(Words::tr("%1 runs a version that does not expand the variable %2. Every server gets the text "
                                  "%3 as its label."),
                     {server.name, name, value.value}));

@@ -1,7 +1,7 @@
 #pragma once
 
 // A rule of the linter: what it looks for, and all that there is to say about it. Rules ask the model alone, through a
-// View, and keep quiet where a fact is not known.
+// View, and keep quiet where a fact is not known. What each one has to know stands in needs.cpp.
 
 #include "deploy/rules/finding.h"
 #include "deploy/rules/view.h"
@@ -26,6 +26,8 @@ public:
 
     /// The fix is the rule's unless another one is given.
     Finding& add(const Place& place, std::string message);
+    /// The same, resting on the facts of these servers alone: gaps in those of others leave it certain (needs.h).
+    Finding& add(const std::vector<const Server*>& servers, const Place& place, std::string message);
 
 private:
     const Rule& m_rule;

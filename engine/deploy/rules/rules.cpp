@@ -32,6 +32,14 @@ Finding& Report::add(const Place& place, std::string message)
     return m_findings.back();
 }
 
+Finding& Report::add(const std::vector<const Server*>& servers, const Place& place, std::string message)
+{
+    Finding& finding = add(place, std::move(message));
+    for (const Server* server : servers)
+        finding.servers.push_back(server->name);
+    return finding;
+}
+
 namespace rules_detail {
 
 std::vector<Rule>& table()
@@ -65,6 +73,7 @@ std::vector<Rule>& table()
         downWithoutAlert,
         flagRefused,
         keyRefused,
+        fileRefused,
         alertApiRefused,
         clusterSwitchedOff,
         clusterPeerOnce,
@@ -77,6 +86,7 @@ std::vector<Rule>& table()
         peerNamesEqual,
         peerNotResolvable,
         forShorterThanAScrape,
+        valueInLabel,
         queriesTakeTurns,
         fileMountedAlone,
         namespaceMatcher,

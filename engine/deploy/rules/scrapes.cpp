@@ -41,7 +41,7 @@ void lookForPaths(const View& view, Report& report)
                     isToldElsewhere(view, server, scraped))
                     continue;
                 report
-                    .add(target.place,
+                    .add({&server, &scraped}, target.place,
                         filled(Words::tr("%1 scrapes %2 at %3, but its metrics are at %4. The target is always down."),
                             {server.name, scraped.name, job.path, path}))
                     .fix = filled(Words::tr("Give the job metrics_path: %1."), {path});

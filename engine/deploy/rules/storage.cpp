@@ -22,7 +22,7 @@ void lookForShared(const View& view, Report& report)
             continue;
         const auto [known, isNew] = owners.emplace(std::pair{server.kind, server.data.identity}, &server);
         if (!isNew)
-            report.add(server.data.place,
+            report.add({known->second, &server}, server.data.place,
                 filled(Words::tr(
                            "%1 and %2 use the same data folder. They damage each other's data, or one does not start."),
                     {known->second->name, server.name}));

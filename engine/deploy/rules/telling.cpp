@@ -43,7 +43,7 @@ void lookForLoadBalancer(const View& view, Report& report)
         const Front* front = told.reach.front;
         if (front != nullptr && told.reach.servers.size() > 1 &&
             (!told.isLookedUp || front->leads == Front::Leads::ToAnyOne))
-            report.add(told.target.place,
+            report.add({&told.prometheus, told.reach.servers.front()}, told.target.place,
                 filled(Words::tr("%1 sends each alert to only one Alertmanager. The others miss it, so notifications "
                                  "may be wrong or arrive twice."),
                     {told.target.value}));
@@ -102,7 +102,7 @@ void lookForNotTold(const View& view, Report& report)
                 continue;
             const AlertmanagerTargets& entry = server.prometheus->alertmanagers.front();
             const Text* last = entry.targets.fixed.empty() ? nullptr : &entry.targets.fixed.back();
-            Finding& finding = report.add(last == nullptr ? entry.place : last->place,
+            Finding& finding = report.add({&server, member}, last == nullptr ? entry.place : last->place,
                 filled(Words::tr("%1 sends no alerts to %2. If the other Alertmanagers fail, %3 cannot notify anyone."),
                     {server.name, member->name, member->name}));
             const std::string name = last == nullptr ? std::string() : nameLike(last->value, *member);
@@ -121,7 +121,7 @@ void lookForGossipPort(const View& view, Report& report)
             if (member->kind != Kind::Alertmanager || told.reach.port != gossip || gossip == web ||
                 isGossipOff(*member))
                 continue;
-            Finding& finding = report.add(told.target.place,
+            Finding& finding = report.add({&told.prometheus, member}, told.target.place,
                 filled(Words::tr("%1 is a gossip port, so alerts sent there are lost. The web port is %2."),
                     {told.target.value, std::to_string(web)}));
             const auto host = told.target.value.substr(0, told.target.value.rfind(':'));
@@ -151,7 +151,7 @@ void lookForPathPrefix(const View& view, Report& report)
                 member->kind == Kind::Alertmanager && member->areFlagsKnown && path.find('$') == std::string::npos;
             if (!isKnown || path == prefix || (told.reach.front != nullptr && !told.isLookedUp))
                 continue;
-            Finding& finding = report.add(told.target.place,
+            Finding& finding = report.add({&told.prometheus, member}, told.target.place,
                 filled(Words::tr("%1 expects alerts below %2, but %3 sends them to %4. They are lost."),
                     {member->name, (path.empty() ? "/" : path), told.prometheus.name,
                         (prefix.empty() ? "/" : prefix)}));
@@ -176,12 +176,12 @@ void lookForUnknown(const View& view, Report& report)
         if (!told.reach.isNobody())
             return;
         if (isLoopback(hostAndPort(told.target.value).host))
-            report.add(told.target.place,
+            report.add({&told.prometheus}, told.target.place,
                 filled(Words::tr("%1 points to the container of %2 itself, where no Alertmanager runs. Alerts sent "
                                  "there are lost."),
                     {told.target.value, told.prometheus.name}));
         else
-            report.add(told.target.place,
+            report.add({&told.prometheus}, told.target.place,
                 filled(Words::tr(
                            "These files contain no server for %1. If it does not exist, alerts sent there are lost."),
                     {told.target.value}));

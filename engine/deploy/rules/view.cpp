@@ -78,6 +78,13 @@ const promql::Expr* View::expressionOf(const AlertRule& alert) const
     return m_expressions.emplace(text, promql::parseOfAnyRelease(text)).first->second.get();
 }
 
+const std::vector<Refusal>& View::refusals() const
+{
+    if (!m_refusals)
+        m_refusals = refusalsIn(deployment());
+    return *m_refusals;
+}
+
 Reach View::reach(const Server& from, const Text& address, Kind wanted) const
 {
     const auto [host, port] = hostAndPort(address.value);

@@ -4,6 +4,7 @@
 
 #include "deploy/rules/address_book.h"
 #include "deploy/rules/finding.h"
+#include "deploy/rules/refused_files.h"
 #include "deploy/sources/source.h"
 #include "promql/ast.h"
 
@@ -47,6 +48,8 @@ public:
     const Resource* resourceOf(const Server& server) const;
     /// Null if it is not understood: a newer function, a template.
     const promql::Expr* expressionOf(const AlertRule& alert) const;
+    /// What the servers refuse in their files.
+    const std::vector<Refusal>& refusals() const;
 
     /// Who is meant by "alertmanager-1:9093" in the configuration or the flags of a server. Where several have the
     /// name, those of the wanted kind.
@@ -86,6 +89,7 @@ private:
     std::vector<Group> m_groups;
     std::map<const Server*, std::size_t> m_groupOf;
     mutable std::map<std::string, promql::ExprPtr, std::less<>> m_expressions; ///< each text is parsed once
+    mutable std::optional<std::vector<Refusal>> m_refusals; ///< each file is loaded once
 };
 
 } // namespace halab::deploy::lint

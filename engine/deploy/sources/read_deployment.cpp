@@ -95,6 +95,7 @@ Reading readDeployment(Files files)
     readSetups(reading.deployment);
     reportUnreadable(reading);
     noteOtherTools(reading);
+    noteUnread(reading);
     return reading;
 }
 

@@ -67,6 +67,9 @@ Reading readDeployment(std::map<std::string, std::string> texts);
 /// Fills in `Server::prometheus` and `Server::alertmanager` where their configuration is at hand.
 void readSetups(Deployment& deployment);
 
+/// Makes gaps of the files that are unread or broken. They count for the servers that are described beside them.
+void noteUnread(Reading& reading);
+
 /// Why a document is no YAML, with its line; nothing if it is some.
 std::optional<Error> faultIn(const Document& document);
 

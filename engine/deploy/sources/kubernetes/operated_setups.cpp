@@ -141,6 +141,8 @@ void setRules(const Site& site, const Manifest& manifest, PrometheusSetup& setup
         const Answer isPicked = picks(site.cluster, manifest, "rule", one);
         if (isPicked == Answer::Yes && memberOf(one.root.get(), "spec") != nullptr) {
             addRules(*memberOf(one.root.get(), "spec"), one.place.file, setup);
+            setup.ruleResources.push_back(
+                {.text = {}, .place = one.place, .root = {one.root, memberOf(one.root.get(), "spec")}});
             isAnyKnown = true;
         }
         setup.areRulesKnown = setup.areRulesKnown && isPicked != Answer::Unknown;

@@ -1,0 +1,127 @@
+#include "deploy/placeholders.h"
+
+#include "base/regex.h"
+#include "base/words.h"
+#include "deploy/yaml_values.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+
+namespace halab::deploy {
+
+namespace placeholders {
+
+/// Whether an action in double braces is none of an alert's or a notification's template.
+bool hasForeignAction(std::string_view text)
+{
+    constexpr std::size_t actionBytesMax = 1024;
+    static const Regex own = *Regex::compile(R"(\$[a-z]|(^|[\s(-])\.|template "|^\W*(end|else)\W*$)");
+    static const Regex foreign = *Regex::compile(R"((^|[^\w)])\.(Values|Release|Chart|Env)\b|\$\$|['"`]\{\{)");
+    for (auto at = text.find("{{"); at != std::string_view::npos; at = text.find("{{")) {
+        text.remove_prefix(at + 2);
+        const auto action = text.substr(0, std::min(text.find("}}"), actionBytesMax));
+        if (!own.matches(action) || foreign.matches(action))
+            return true;
+    }
+    return false;
+}
+
+using Path = std::vector<std::string_view>; ///< the keys above a value
+
+/// What a placeholder hides there; nothing where the server itself gives such texts a meaning.
+std::optional<Aspect> aspectAt(FileRole role, const Path& path, std::string_view text)
+{
+    const auto isBelow = [&](std::string_view key) { return std::ranges::find(path, key) != path.end(); };
+    const bool hasOwnTemplates = isBelow("receivers") ||
+        (role == FileRole::Rules && path.size() > 2 && !isBelow("expr")) ||
+        (role == FileRole::AlertmanagerConfiguration && isBelow("labels"));
+    const bool hasBraces = !hasOwnTemplates && text.find("{{") != std::string_view::npos;
+    if (!hasBraces &&
+        (!hasPlaceholder(text) || isBelow("annotations") || (isBelow("external_labels") && path.size() > 2)))
+        return std::nullopt;
+    if (role == FileRole::Rules || isBelow("rule_files"))
+        return Aspect::Rules;
+    if (path.empty() || (path.size() == 1 && path.front() == "global"))
+        return Aspect::All;
+    if (role == FileRole::AlertmanagerConfiguration) {
+        const bool isSetting = isBelow("receivers") && path.size() > 2; // of an integration
+        return isBelow("route") || (isBelow("receivers") && !isSetting) ? Aspect::Configuration : Aspect::Other;
+    }
+    const bool isLogin = isBelow("basic_auth") || isBelow("authorization") || isBelow("oauth2");
+    if (isLogin && isBelow("alerting"))
+        return Aspect::Other;
+    if (isBelow("alerting") || isBelow("external_labels"))
+        return Aspect::Configuration;
+    return path.front().starts_with("scrape_config") || isBelow("global") ? Aspect::Jobs : Aspect::Other;
+}
+
+struct Found {
+    Place place;
+    std::string key;
+    int count = 0;
+};
+
+void search(const yaml::Node& node, FileRole role, const std::string& file, Path& path, std::map<Aspect, Found>& all)
+{
+    if (node.kind == yaml::Node::Kind::Scalar)
+        if (const auto aspect = aspectAt(role, path, node.scalar))
+            if (Found& found = all[*aspect]; found.count++ == 0)
+                found = {.place = placeOf(node, file), .key = std::string(path.empty() ? "" : path.back()), .count = 1};
+    for (const auto& item : node.items)
+        search(item, role, file, path, all);
+    for (const auto& member : node.members) {
+        search(member.key, role, file, path, all);
+        path.push_back(member.key.text());
+        search(member.value, role, file, path, all);
+        path.pop_back();
+    }
+}
+
+} // namespace placeholders
+
+bool hasPlaceholder(std::string_view text)
+{
+    static const Regex form =
+        *Regex::compile(R"(\$[{(][A-Za-z_]|\$[A-Z][A-Z0-9_]|\{%|<%|#\{[A-Za-z]|__[A-Z][A-Z0-9_]*__|)"
+                        R"(%[A-Z][A-Z0-9_]{2,}%|@[A-Z][A-Z0-9_]+@|^ENC\[|<(path|secret):)");
+    return form.matches(text) || placeholders::hasForeignAction(text);
+}
+
+bool mayBePlaceholder(std::string_view text)
+{
+    static const Regex look = *Regex::compile(
+        R"(\{\{|^\$[a-z_]|<[A-Za-z][\w .:/#@-]*>|^[A-Z][A-Z0-9]*([_-][A-Z0-9]+)+$|^\(\(.*\)\)$|^(ref\+|vault:|op://)|)"
+        R"((?i:change.?me|replace.?me|your[-_ ]|xxx|placeholder|redacted))");
+    return look.matches(text) || hasPlaceholder(text);
+}
+
+bool isTemplateFile(const Document& document)
+{
+    static const Regex control = *Regex::compile(R"(\{%|<%|%\{[ ~]|[^\w)]\.(Values|Release)\.)");
+    // As a line of its own, or in brackets, a variable is no YAML.
+    static const Regex variable = *Regex::compile(R"((?m)^\s*\$[{A-Z]|^[^#'"\n]*[\[{,]\s*[^\s'"]*\$\{)");
+    static const Regex comment = *Regex::compile(R"((?m)^\s*#.*$)");
+    const std::string text = comment.replaceAll(document.text, "");
+    return control.matches(text) ||
+        (!document.root && (variable.matches(text) || placeholders::hasForeignAction(text)));
+}
+
+std::vector<Gap> placeholdersIn(const Document& document, FileRole role)
+{
+    std::map<Aspect, placeholders::Found> all;
+    placeholders::Path path;
+    if (document.root)
+        placeholders::search(*document.root, role, document.place.file, path, all);
+    std::vector<Gap> out;
+    for (const auto& [aspect, found] : all) {
+        std::string text = found.key.empty() ? Words::tr("This file has a placeholder.")
+                                             : filled(Words::tr("The value of %1 has a placeholder."), {found.key});
+        if (found.count > 1)
+            text += " " + filled(Words::tr("Further values with one: %1."), {std::to_string(found.count - 1)});
+        out.push_back({.why = Gap::Why::Unknown, .aspect = aspect, .place = found.place, .text = std::move(text)});
+    }
+    return out;
+}
+
+} // namespace halab::deploy
