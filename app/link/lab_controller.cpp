@@ -318,6 +318,7 @@ void LabController::setLabPauses(bool on)
 
 void LabController::setWaitsForReader(bool on)
 {
+    m_waitsForReader = on;
     callLater(m_worker, [this, on] { m_worker->ask([on](lab::Pilot& pilot) { pilot.setWaitsForReader(on); }); });
     if (!on)
         stopWaitingBeforeStep();

@@ -73,6 +73,7 @@ public:
     /// The guide keeps a finished step in sight until the student goes on. Time then waits before a step that depends
     /// on it, until that step is shown or the student acts.
     void setWaitsForReader(bool on);
+    bool waitsForReader() const { return m_waitsForReader; }
     bool waitsBeforeStep() const { return m_isPaused && m_pause.beforeStep >= 0; }
     void noteShown(int step); ///< by the guide, from 0
     /// The last message of weight travels once more, slowly.
@@ -160,6 +161,7 @@ private:
     bool m_isBack = false; ///< in a run that stood still before: that is no news
     bool m_isLanding = false; ///< the next event is what a message in the air brings
     bool m_hadMessages = false;
+    bool m_waitsForReader = false;
     quint64 m_lastRequest = 0;
     QSet<quint64> m_cancelled; ///< whose answers may be on their way already
     quint64 m_generation = 0; ///< answers of a lab that was left are dropped

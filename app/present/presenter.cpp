@@ -23,7 +23,9 @@ constexpr double hurriedSpeed = 10;
 Presenter::Presenter(LabController& controller, QObject* parent)
     : QObject(parent)
     , m_controller(controller)
+    , m_waitedForReader(controller.waitsForReader())
 {
+    controller.setWaitsForReader(false); // nobody reads the guide
     controller.setLabPauses(true); // the moments that matter are what one presents
     connect(&controller, &LabController::opened, this, &Presenter::beginLesson);
     connect(&controller, &LabController::restarting, this, &Presenter::noteRestart);
@@ -50,6 +52,7 @@ void Presenter::finish()
     m_isFinished = true;
     disconnect(&m_controller, nullptr, this, nullptr);
     m_controller.setLabPauses(TimeButtons::hasLabPauses());
+    m_controller.setWaitsForReader(m_waitedForReader);
     if (m_usualSpeed > 0)
         m_controller.setSpeed(m_usualSpeed);
 }

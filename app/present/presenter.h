@@ -104,6 +104,7 @@ private:
     void tellAll();
 
     LabController& m_controller;
+    bool m_waitedForReader; ///< before it began
     Votes m_votes;
     Lesson m_lesson;
     Moments m_moments;
