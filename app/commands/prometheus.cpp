@@ -33,8 +33,11 @@ int runPrometheus(const Arguments& arguments)
     }
     options.environment = ownEnvironment();
     options.fqdn = machineFullName();
+    std::string level = options.logLevel;
+    options.onLogLevel = [&level](const std::string& ofFile) { level = ofFile; };
     return runNode({.name = "halab prometheus",
         .logLevel = options.logLevel,
+        .levelNow = [&level] { return level; },
         .logFormat = options.logFormat,
         .logStyle = options.traits().logsAsSlog ? LogStyle::Slog : LogStyle::GoKit,
         .notices = {},

@@ -62,9 +62,9 @@ private:
 
 void printLog(Trace& trace, const NodeProgram& program)
 {
-    const auto print = [rank = logLevelRank(program.logLevel), json = program.logFormat == "json",
+    const auto print = [level = program.logLevel, levelNow = program.levelNow, json = program.logFormat == "json",
                            style = program.logStyle](const Event& event) {
-        if (logLevelRank(event.fieldText("level")) < rank)
+        if (logLevelRank(event.fieldText("level")) < logLevelRank(levelNow ? levelNow() : level))
             return;
         const auto line = logLine(event, json, style) + "\n";
         terminal::errorPage(line);

@@ -20,6 +20,7 @@ namespace halab::app {
 struct NodeProgram {
     std::string name; ///< "halab alertmanager"
     std::string logLevel = "info"; ///< debug | info | warn | error: the least that is printed
+    std::function<std::string()> levelNow{}; ///< instead, of a node whose file can change it
     std::string logFormat = "logfmt"; ///< logfmt | json
     LogStyle logStyle = LogStyle::GoKit;
     std::vector<std::string> notices; ///< printed as warnings before the node starts

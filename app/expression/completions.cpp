@@ -44,7 +44,7 @@ void addOperands(QList<Completion>& out, const CompletionContext& context, const
     addWords(out, aggregationWords(), Kind::Aggregation);
     for (const auto& function : functions()) {
         const auto* known = promql::findFunction(function.text.toStdString());
-        if (known->isKnown(semantics) && (!known->isExperimental || semantics.hasExperimentalFunctions))
+        if (known->isKnown(semantics) && (!known->needsSwitch(semantics) || semantics.hasExperimentalFunctions))
             out.append(function);
     }
     for (const auto& metric : node.metrics)

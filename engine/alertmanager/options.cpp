@@ -179,6 +179,30 @@ std::vector<std::string> namesIn(const std::vector<std::string>& flags)
     return names;
 }
 
+/// Since 0.34. --cluster.peers-resolve-timeout is not among them, because 0 stands for its default here.
+Status checkDurations(const Options& options)
+{
+    struct Span {
+        const char* name;
+        Duration value;
+        bool isOfCluster = false;
+    };
+    const auto& cluster = options.cluster;
+    for (const auto& [name, value, isOfCluster] : std::initializer_list<Span>{{"Retention", options.retention},
+             {"MaintenanceInterval", options.maintenanceInterval}, {"AlertGCInterval", options.alertGcInterval},
+             {"DispatchMaintenanceInterval", options.groupMaintenanceInterval},
+             {"PeerTimeout", cluster.peerTimeout, true}, {"GossipInterval", cluster.gossipInterval, true},
+             {"PushPullInterval", cluster.pushPullInterval, true}, {"TCPTimeout", cluster.tcpTimeout, true},
+             {"ProbeTimeout", cluster.probeTimeout, true}, {"ProbeInterval", cluster.probeInterval, true},
+             {"ReconnectInterval", cluster.reconnectInterval, true},
+             {"PeerReconnectTimeout", cluster.reconnectTimeout, true}})
+        if (value <= Duration{} && (!isOfCluster || options.clustered()))
+            return fail(ErrorKind::InvalidInput,
+                "alertmanager/app: Options." + std::string(name) + " must be positive" +
+                    (isOfCluster ? " when clustering is enabled" : ""));
+    return {};
+}
+
 } // namespace options_detail
 
 Result<Features> featuresOf(const std::vector<std::string>& flags, const Traits& traits)
@@ -222,7 +246,7 @@ Status checkRelease(const Options& options)
             return fail(
                 ErrorKind::InvalidInput, "unknown long flag '--" + given[i].first + "': " + knownSinceText(row->since));
     }
-    return {};
+    return options.traits().knows(34) ? checkDurations(options) : Status{};
 }
 
 std::optional<ReleaseFlag> releaseFlag(std::string_view name)

@@ -74,6 +74,7 @@ struct Features {
 Result<Features> featuresOf(const std::vector<std::string>& features, const Traits& traits);
 
 /// A flag that only a later release knows: `unknown long flag '--x': it is known since 0.30, start with --like=0.33`.
+/// Since 0.34 also an interval or a timeout that is not positive.
 Status checkRelease(const Options& options);
 /// What the releases know of a flag; nothing for one that none of them has, and our nodes neither.
 std::optional<ReleaseFlag> releaseFlag(std::string_view name);

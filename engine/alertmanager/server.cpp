@@ -49,6 +49,7 @@ public:
     Status reload() override;
 
 private:
+    Status startParts();
     Status checkFeatures();
     Status checkWeb();
     Status startGossip();
@@ -65,12 +66,14 @@ private:
     void declareMetrics();
     void replaceGeneration(Config config, std::shared_ptr<const Templates> templates);
     Status failed(std::string_view component, std::string_view what, const Error& error);
+    void logFailure(std::string_view component, std::string_view what, const Error& error);
 
     Host& m_host;
     Options m_options;
     const Traits& m_traits;
     Features m_features;
     Time m_started = zeroTime;
+    std::string m_failedStep; ///< of a start that fails, for releases that tell it in their last line
     Url m_externalUrl;
     exposition::Registry m_metrics;
     std::unique_ptr<NotifyMetrics> m_notifyMetrics;
@@ -98,8 +101,19 @@ private:
     Timer m_unwind; ///< lets the peer's last call return before the node may be destroyed
 };
 
-// The order of cmd/alertmanager/main.go: cluster, log, silences, join, store, API, configuration, HTTP.
 Status AlertmanagerNode::start()
+{
+    Status started = startParts();
+    if (!started && m_traits.endsAsApp) {
+        Error error = started.error();
+        error.message.insert(0, m_failedStep.empty() ? "" : m_failedStep + ": ");
+        logFailure("", "alertmanager exited with error", error);
+    }
+    return started;
+}
+
+// The order of cmd/alertmanager/main.go: cluster, log, silences, join, store, API, configuration, HTTP.
+Status AlertmanagerNode::startParts()
 {
     m_started = m_host.clock().now();
     m_host.trace().log("info", "", "Starting Alertmanager", {{"version", api::versionInfoText(m_traits.version)}});
@@ -124,7 +138,17 @@ Status AlertmanagerNode::start()
     return {};
 }
 
+/// Without a component it is a step of the start.
 Status AlertmanagerNode::failed(std::string_view component, std::string_view what, const Error& error)
+{
+    if (component.empty() && m_traits.endsAsApp)
+        m_failedStep = what;
+    else
+        logFailure(component, what, error);
+    return tl::unexpected(error);
+}
+
+void AlertmanagerNode::logFailure(std::string_view component, std::string_view what, const Error& error)
 {
     Fields fields;
     if (!error.file.empty())
@@ -135,7 +159,6 @@ Status AlertmanagerNode::failed(std::string_view component, std::string_view wha
         fields.emplace_back("column", static_cast<std::int64_t>(error.column));
     }
     m_host.trace().log("error", component, what, std::move(fields));
-    return tl::unexpected(error);
 }
 
 Status AlertmanagerNode::checkFeatures()
@@ -146,6 +169,9 @@ Status AlertmanagerNode::checkFeatures()
     if (!features)
         return failed("", "error parsing the feature flag list", features.error());
     m_features = std::move(*features);
+    if (m_traits.isLater)
+        m_host.trace().log("warn", "", "This release is newer than all that are known here. It runs as the newest one",
+            {{"like", m_options.like}, {"runs_as", std::string(m_traits.name)}});
     for (const auto& notice : m_features.notices)
         m_host.trace().log("warn", "", notice);
     m_notifyMetrics = std::make_unique<NotifyMetrics>(m_metrics, m_traits, m_features.receiverNames);
@@ -456,18 +482,22 @@ void AlertmanagerNode::scheduleMaintenance()
     });
 }
 
-// HTTP, dispatcher, cluster, then the last snapshots.
+// HTTP, dispatcher, cluster, then the last snapshots. Since 0.34 the cluster comes last.
 void AlertmanagerNode::stop(std::function<void()> done)
 {
-    m_host.trace().log("info", "", "Received SIGTERM, exiting gracefully...");
+    m_host.trace().log("info", "", m_traits.endsAsApp ? "Shutting down gracefully" : "Received SIGTERM, exiting gracefully...");
     m_maintenance.stop();
     for (const auto& server : m_servers)
         server->finish();
     if (m_generation)
         m_generation->dispatcher.stop();
+    if (m_traits.endsAsApp && m_silences && m_log)
+        maintain(true);
     auto finish = [this, done = std::move(done)] {
         m_unwind = m_host.clock().after({}, [this, done] {
-            if (m_silences && m_log)
+            if (m_traits.endsAsApp)
+                m_host.trace().log("info", "", "Received shutdown signal, exiting gracefully...");
+            else if (m_silences && m_log)
                 maintain(true);
             m_servers.clear();
             const auto last = done; // the call may destroy this node and with it the lambda

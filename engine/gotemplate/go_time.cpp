@@ -1,5 +1,6 @@
 #include "gotemplate/go_time.h"
 
+#include <algorithm>
 #include <array>
 #include <cstdio>
 
@@ -121,29 +122,26 @@ std::size_t decimalsLength(std::string_view layout)
     return end < layout.size() && layout[end] >= '0' && layout[end] <= '9' ? 0 : end;
 }
 
+const Chunk* chunkAt(std::string_view layout)
+{
+    const auto* found = std::ranges::find_if(chunks, [layout](const Chunk& chunk) {
+        const auto next = chunk.layout.size() < layout.size() ? layout[chunk.layout.size()] : ' ';
+        return layout.starts_with(chunk.layout) && !(chunk.notBeforeLower && next >= 'a' && next <= 'z');
+    });
+    return found == chunks.end() ? nullptr : found;
+}
+
 /// Takes the next piece off the layout.
 std::string piece(const Moment& moment, std::string_view& layout)
 {
-    const auto take = [&layout](std::size_t size) {
-        const auto taken = layout.substr(0, size);
-        layout.remove_prefix(size);
-        return taken;
-    };
-    if (const auto length = decimalsLength(layout))
-        return decimals(moment.nanosecond, take(length));
-    for (const auto& form : offsetForms)
-        if (layout.starts_with(form))
-            return offsetText(moment.offset, take(form.size()));
-    for (const auto& chunk : chunks) {
-        if (!layout.starts_with(chunk.layout))
-            continue;
-        const auto next = chunk.layout.size() < layout.size() ? layout[chunk.layout.size()] : ' ';
-        if (chunk.notBeforeLower && next >= 'a' && next <= 'z')
-            continue;
-        take(chunk.layout.size());
-        return chunk.text(moment);
-    }
-    return std::string(take(1));
+    const auto taken = layout.substr(0, layoutPieceLength(layout));
+    layout.remove_prefix(taken.size());
+    if (decimalsLength(taken) > 0)
+        return decimals(moment.nanosecond, taken);
+    if (std::ranges::find(offsetForms, taken) != offsetForms.end())
+        return offsetText(moment.offset, taken);
+    const Chunk* chunk = chunkAt(taken);
+    return chunk != nullptr ? chunk->text(moment) : std::string(taken);
 }
 
 } // namespace timing
@@ -197,6 +195,17 @@ CivilTime::CivilTime(const GoTime& time) : nanosecond(time.nanoseconds)
     month = static_cast<int>(shifted < 10 ? shifted + 3 : shifted - 9);
     year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0);
     yearDay = static_cast<int>(days - daysOf(year, 1, 1) + 1);
+}
+
+std::size_t layoutPieceLength(std::string_view layout)
+{
+    if (const auto length = timing::decimalsLength(layout))
+        return length;
+    for (const auto& form : timing::offsetForms)
+        if (layout.starts_with(form))
+            return form.size();
+    const auto* chunk = timing::chunkAt(layout);
+    return chunk != nullptr ? chunk->layout.size() : 1;
 }
 
 std::string formatTime(const GoTime& time, std::string_view layout)

@@ -2,6 +2,7 @@
 
 // Go's time.Time and time.Duration as templates see them. Source: Go 1.19 time/format.go, time/time.go.
 
+#include "base/result.h"
 #include "base/time.h"
 
 #include <array>
@@ -44,6 +45,10 @@ const char* weekdayName(std::int64_t weekday);
 std::string timeText(const GoTime& time);
 /// Time.Format with the reference layout (Mon Jan 2 15:04:05 MST 2006 and its variants).
 std::string formatTime(const GoTime& time, std::string_view layout);
+/// How long the first piece of a layout is: 4 for `2006-01`, 1 for a character that stands for itself.
+std::size_t layoutPieceLength(std::string_view layout);
+/// time.ParseInLocation with UTC, and its errors. A zone's name is kept, with the offset 0.
+Result<GoTime> parseTime(std::string_view layout, std::string_view text);
 /// Time.MarshalJSON without quotes: RFC 3339 with as many decimals as needed.
 std::string rfc3339Text(const GoTime& time);
 /// Duration.String: `1h2m3.5s`.

@@ -1,5 +1,6 @@
 #include "prometheus/server.h"
 
+#include "base/byte_units.h"
 #include "base/durations.h"
 #include "base/gotext.h"
 #include "base/hash.h"
@@ -70,6 +71,8 @@ private:
     void declareMetrics();
     void becomeAgent();
     void tellOfRetention();
+    void takeRetention(const Config& config);
+    void applyOwnKeys(Config& config);
     void tellOfFeatures();
     void tellOfIdleKeys(const std::vector<std::string>& places);
     Status startServing();
@@ -78,7 +81,7 @@ private:
     std::string externalUrl(const SocketAddress& address) const;
     Status failed(std::string_view what, const Error& error);
     void notify(std::string_view text, bool holds) const;
-    void sendAlerts(const std::string& query, const std::vector<ActiveAlert>& alerts);
+    bool sendAlerts(const std::string& query, const std::vector<ActiveAlert>& alerts);
 
     Host& m_host;
     Options m_options;
@@ -103,7 +106,8 @@ private:
     std::unique_ptr<Api> m_api;
     std::unique_ptr<web::Access> m_access; ///< of --web.config.file
     std::vector<std::unique_ptr<http::Server>> m_servers; ///< one an address
-    Ticker m_autoReload; ///< of the feature auto-reload-config
+    Ticker m_autoReload;
+    std::optional<Retention> m_toldRetention;
     struct {
         std::vector<std::string> rules, scrapes;
     } m_configPatterns; ///< of the configuration that is in force
@@ -134,9 +138,9 @@ PrometheusNode::PrometheusNode(Host& host, Options options)
           "Whether the last configuration reload attempt was successful."))
     , m_reloadTime(m_metrics.gauge("prometheus_config_last_reload_success_timestamp_seconds",
           "Timestamp of the last successful configuration reload."))
-    , m_notifier(m_services), m_scrapes(m_services, m_options.fqdn.empty() ? host.name() : m_options.fqdn)
+    , m_notifier(m_services, [this] { m_rules.goOn(); }), m_scrapes(m_services, m_options.fqdn.empty() ? host.name() : m_options.fqdn)
     , m_remoteWriter(m_services, m_storage, [this] { return metadataOf(m_scrapes); })
-    , m_rules(m_services, [this](const std::string& query, const auto& alerts) { sendAlerts(query, alerts); })
+    , m_rules(m_services, [this](const std::string& query, const auto& alerts) { return sendAlerts(query, alerts); })
     , m_scrapeDiscovery(m_services, "scrape", [this](const TargetGroups& groups) { m_scrapes.sync(groups); })
     , m_notifyDiscovery(m_services, "notify", [this](const TargetGroups& groups) { m_notifier.sync(groups); })
     , m_autoReload(host)
@@ -187,9 +191,42 @@ void PrometheusNode::tellOfRetention()
             {{"deprecation_notice",
                 std::string("'storage.tsdb.retention' flag is deprecated use 'storage.tsdb.retention.time' instead.")}});
     if (storage.retentionOld == Duration::zero() && storage.retentionTime == Duration::zero()
-        && storage.retentionSizeBytes == 0)
+        && storage.retentionSizeBytes == 0 && !m_options.traits().knows(308))
         trace.log("info", "", "No time or size retention was set so using the default time retention",
             {{"duration", formatDuration(retentionDefault)}});
+}
+
+void PrometheusNode::takeRetention(const Config& config)
+{
+    auto& retention = m_options.storage.retentionOfFile;
+    retention.reset();
+    if (config.retention && !m_options.agent.isOn)
+        retention = Retention{.time = config.retention->time,
+            .sizeBytes = static_cast<std::int64_t>(config.retention->sizeBytes),
+            .percentage = config.retention->percentage};
+}
+
+/// Keys that have taken the place of flags. `config` gets what is in force, as the status shows it.
+void PrometheusNode::applyOwnKeys(Config& config)
+{
+    const bool hasExtraMetrics = m_options.hasFeature("extra-scrape-metrics");
+    config.global.extraScrapeMetrics = config.global.extraScrapeMetrics.value_or(hasExtraMetrics);
+    for (ScrapeConfig& job : config.scrapeConfigs)
+        job.extraScrapeMetrics = job.extraScrapeMetrics.value_or(hasExtraMetrics);
+    if (m_options.onLogLevel)
+        m_options.onLogLevel(config.runtime.logLevel.empty() ? m_options.logLevel : config.runtime.logLevel);
+    if (!m_options.traits().knows(308) || m_options.agent.isOn)
+        return;
+    takeRetention(config);
+    const Retention retention = m_storage.retention();
+    config.namesTsdb = true;
+    config.retention = RetentionConfig{.time = retention.time,
+        .sizeBytes = static_cast<std::uint64_t>(retention.sizeBytes),
+        .percentage = retention.percentage};
+    if (std::exchange(m_toldRetention, retention) != retention)
+        m_host.trace().log("info", "", "TSDB retention updated",
+            {{"duration", formatDuration(retention.time)}, {"size", formatByteUnits(retention.sizeBytes)},
+                {"percentage", goFormatG(retention.percentage)}});
 }
 
 /// What the log says of a name of --enable-feature; null = nothing.
@@ -210,9 +247,15 @@ const char* remarkOn(FeatureKind kind)
 
 void PrometheusNode::tellOfFeatures()
 {
-    for (const auto& name : m_options.featureNames())
-        if (const auto* said = remarkOn(kindOf(name, m_options.traits())))
+    const Traits& traits = m_options.traits();
+    if (traits.isLater)
+        m_host.trace().log("warn", "", "This release is newer than all that are known here. It runs as the newest one",
+            {{"like", m_options.like}, {"runs_as", std::string(traits.name)}});
+    for (const auto& name : m_options.featureNames()) {
+        const char* const replaced = replacedFeatureWarning(name, traits);
+        if (const auto* said = replaced != nullptr ? replaced : remarkOn(kindOf(name, traits)))
             m_host.trace().log("warn", "", said, {{"option", name}});
+    }
 }
 
 // The order of cmd/prometheus/main.go: the listener, then the storage, then the configuration, then ready.
@@ -224,8 +267,10 @@ Status PrometheusNode::start()
         {{"version", "(version=" + std::string(m_options.traits().version) + ", program=halab " + HALAB_VERSION + ")"}});
     // Nothing starts with a configuration that is wrong: not even the listener, whose address
     // another node may want.
-    if (auto loaded = load({}); !loaded)
+    const auto loaded = load({});
+    if (!loaded)
         return failed("Error loading config (--config.file=" + m_options.configFile + ")", loaded.error());
+    takeRetention(loaded->config);
     HALAB_TRY(listen());
     declareMetrics();
     tellOfFeatures();
@@ -246,7 +291,7 @@ Status PrometheusNode::startServing()
     const Duration interval = std::max(discoveryInterval, m_options.discoveryReloadInterval);
     m_notifyDiscovery.start(interval);
     m_scrapeDiscovery.start(interval);
-    if (m_options.hasFeature("auto-reload-config")) {
+    if (m_options.reloadsByItself()) {
         m_configContent = configContent();
         m_autoReload.start(std::max<Duration>(m_options.autoReloadInterval, std::chrono::seconds{1}),
             [this] { reloadWhereChanged(); });
@@ -396,8 +441,11 @@ Result<LoadedConfig> PrometheusNode::load(const std::string& prefix)
     if (m_options.agent.isOn)
         HALAB_TRY(checkAgentConfig(*config));
     m_configPatterns = {config->ruleFiles, config->scrapeConfigFiles}; // also where a file that they name is wrong
-    auto groups = loadRuleFiles(m_host.disk(), *config, m_options.traits(), m_services.semantics());
+    std::vector<UnknownKey> unknownKeys;
+    auto groups = loadRuleFiles(m_host.disk(), *config, m_options.traits(), m_services.semantics(), &unknownKeys);
     HALAB_TRY(groups);
+    for (const UnknownKey& key : unknownKeys)
+        withoutEffect.push_back(key.toString());
     return LoadedConfig{std::move(*config), std::move(*groups), std::move(withoutEffect)};
 }
 
@@ -417,6 +465,7 @@ void PrometheusNode::tellOfIdleKeys(const std::vector<std::string>& places)
 Status PrometheusNode::apply(LoadedConfig loaded)
 {
     Config& config = loaded.config;
+    applyOwnKeys(config);
     if (m_options.hasFeature("exemplar-storage")) {
         if (!config.maxExemplars)
             config.maxExemplars = exemplarsMaxDefault;
@@ -471,7 +520,7 @@ Status PrometheusNode::loadAndApply()
 Status PrometheusNode::reload()
 {
     const Status reloaded = loadAndApply();
-    if (m_options.hasFeature("auto-reload-config"))
+    if (m_options.reloadsByItself())
         m_configContent = configContent();
     if (reloaded) {
         m_host.trace().record(kind::configReloaded, {{"ok", true}});
@@ -481,7 +530,7 @@ Status PrometheusNode::reload()
     return failed("Error reloading config", reloaded.error());
 }
 
-void PrometheusNode::sendAlerts(const std::string& query, const std::vector<ActiveAlert>& alerts)
+bool PrometheusNode::sendAlerts(const std::string& query, const std::vector<ActiveAlert>& alerts)
 {
     const std::string generatorUrl = m_state.externalUrl + "/graph?g0.expr=" + queryEscape(query) + "&g0.tab=1";
     std::vector<OutgoingAlert> outgoing;
@@ -490,7 +539,7 @@ void PrometheusNode::sendAlerts(const std::string& query, const std::vector<Acti
         outgoing.push_back({alert.labels, alert.annotations, alert.firedAt,
             isResolved ? alert.resolvedAt : alert.validUntil, generatorUrl, isResolved, alert.lastEvent});
     }
-    m_notifier.send(std::move(outgoing));
+    return m_notifier.send(std::move(outgoing));
 }
 
 // No staleness markers are written. What waits for the Alertmanagers is sent first by releases that do so.
@@ -504,6 +553,7 @@ void PrometheusNode::stop(std::function<void()> done)
     else
         m_host.trace().log("warn", "", "Received SIGTERM, exiting gracefully...");
     m_state.isReady = false;
+    m_state.isStopping = true;
     notify(shuttingDown, true);
     if (auto* const notifications = m_api->notifications())
         notifications->end();

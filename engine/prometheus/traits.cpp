@@ -38,7 +38,7 @@ constexpr Traits v2_42{
     .hashesByLength = false,
     .namesWrongUnits = false,
     .passesOverOldKeys = true,
-    .restoresTemplatedLabels = false,
+    .restoresTemplatedLabels = true,
     .holdsAgain = false,
     .readsRulesFirst = false,
     .forbidsBlindRemoteWrite = false,
@@ -63,6 +63,7 @@ constexpr Traits since253()
     traits.passesOverOldKeys = false;
     traits.blamesRangeQueries = true;
     traits.sortsSeries = false;
+    traits.restoresTemplatedLabels = false;
     traits.namesSignals = true;
     traits.retriesAsAsked = true;
     traits.explainsDuplicates = true;

@@ -54,7 +54,7 @@ struct Traits {
     bool hashesByLength; ///< 3.0 (Debian's builds): phases come from labels with their lengths before them
     bool namesWrongUnits; ///< 2.53: unknown unit "x" in duration "5x"
     bool passesOverOldKeys; ///< 2.42 alone: pass-over-unsupported leaves out what the first nodes did not have, too
-    bool restoresTemplatedLabels; ///< 3.11: `for` outlives a restart also where a label of the rule is a template
+    bool restoresTemplatedLabels; ///< not from 2.53 to 3.10: `for` outlives a restart also where a label is a template
     bool holdsAgain; ///< 3.11: a firing alert that is younger than a new, longer `for` becomes pending
     bool readsRulesFirst; ///< 3.5: a wrong rule file ends the start before anything listens, with exit code 2
 

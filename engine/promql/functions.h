@@ -67,8 +67,10 @@ struct Function {
     int since = 0; ///< the version that brought it, 305 for 3.5
     int until = 1000; ///< the first version without it
     bool isExperimental = false; ///< to be switched on
+    int stableSince = 1000; ///< the first version in which an experimental one needs no switch
 
     bool isKnown(const Semantics& semantics) const { return since <= semantics.number && semantics.number < until; }
+    bool needsSwitch(const Semantics& semantics) const { return isExperimental && semantics.number < stableSince; }
 };
 
 /// Null if no version has one of this name (names are case-sensitive).

@@ -107,6 +107,8 @@ Item Lexer::outside()
         return string(c);
     if (c == '`')
         return rawString();
+    if (isAlpha(c) && m_bracketOpen && m_semantics.callsInDurations)
+        return word(true);
     if (isAlpha(c) || c == ':')
         return c != ':' && !m_bracketOpen ? word(false) : bracket(c);
     if (c == '(' || c == ')')
@@ -389,6 +391,11 @@ Item Lexer::calculationInBracket()
         m_durationNext = false;
         m_gotDuration = true;
         return numberOrDuration();
+    }
+    if (isAlpha(c) && m_semantics.callsInDurations) {
+        m_durationNext = false;
+        m_gotDuration = true;
+        return word(true);
     }
     switch (c) {
     case endOfInput:

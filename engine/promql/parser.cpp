@@ -319,7 +319,7 @@ Parser::Node Parser::call(const Item& name)
         failAt(name, "unknown function with name " + goQuote(name.text));
         return nullptr;
     }
-    if (node.function->isExperimental && !m_semantics.hasExperimentalFunctions) {
+    if (node.function->needsSwitch(m_semantics) && !m_semantics.hasExperimentalFunctions) {
         failAt(name, "function " + goQuote(name.text) + " is not enabled");
         return nullptr;
     }

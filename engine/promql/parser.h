@@ -139,6 +139,7 @@ private:
     bool offsetLength(const Wanted& wanted, Length& out);
     bool durationSeconds(const Item& item, double& seconds);
     bool lengthLiteral(const Wanted& wanted, Length& out);
+    bool lengthCall(const Wanted& wanted, Length& out);
     bool lengthInParentheses(const Wanted& wanted, Length& out);
     bool lengthOperand(const Wanted& wanted, Length& out);
     bool calculation(const Wanted& wanted, int minimumPrecedence, Length& out);

@@ -163,6 +163,9 @@ bool Parser::offsetLength(const Wanted& wanted, Length& out)
 bool Parser::lengthLiteral(const Wanted& wanted, Length& out)
 {
     const auto item = peek();
+    constexpr std::array<std::string_view, 4> called{"step", "range", "min_of", "max_of"};
+    if (m_semantics.callsInDurations && std::ranges::find(called, item.text) != called.end())
+        return lengthCall(wanted, out);
     const bool isDuration = item.token == Token::Duration;
     if (!isDuration && !(item.token == Token::Number && m_semantics.mixesNumbersAndDurations)) {
         unexpected(wanted.context, wanted.what);
@@ -179,6 +182,36 @@ bool Parser::lengthLiteral(const Wanted& wanted, Length& out)
     out.text = isDuration ? formatDuration(Duration{static_cast<std::int64_t>(std::round(out.seconds * 1e9))})
                           : goFormatF(out.seconds);
     return true;
+}
+
+bool Parser::lengthCall(const Wanted& wanted, Length& out)
+{
+    const auto name = take();
+    const auto expect = [&](Token token) {
+        if (!accept(token))
+            unexpected(wanted.context, wanted.what);
+        return !failed();
+    };
+    if (!expect(Token::LeftParen))
+        return false;
+    out.text = std::string(name.text) + "(";
+    if (name.text.ends_with("_of")) {
+        Length first, second;
+        if (!calculation(wanted, 1, first) || !expect(Token::Comma) || !calculation(wanted, 1, second))
+            return false;
+        out.seconds =
+            name.text == "min_of" ? std::min(first.seconds, second.seconds) : std::max(first.seconds, second.seconds);
+        out.text += first.text + ", " + second.text;
+    } else {
+        out.seconds = name.text == "step" ? m_semantics.queryStep : m_semantics.queryRange;
+    }
+    if (!expect(Token::RightParen))
+        return false;
+    out.text += ")";
+    out.isCalculated = true;
+    out.position = name.position;
+    out.end = m_end;
+    return mayCalculate(out);
 }
 
 bool Parser::mayCalculate(const Length& with)

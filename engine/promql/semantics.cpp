@@ -75,6 +75,7 @@ struct Semantics::Table {
     {
         auto s = ahead(since305());
         s.number = 313;
+        s.callsInDurations = true;
         s.asksLimitsLate = false;
         return s;
     }

@@ -57,12 +57,16 @@ struct Semantics {
     bool settlesParameters = false; ///< start(), end() and what never changes are found in an aggregation's parameter
     bool unwrapsStrings = false; ///< ("a") is "a"
     bool countsLostMatches = false; ///< a second match is an error even where a comparison leaves it out
+    bool callsInDurations = false; ///< x[max_of(step(), 5m)], x[range()], where durations are calculated
     bool annotatesAnew = false; ///< warns of sort in a range query, and knows where a subquery stands
 
     static const Semantics v2_42, v2_53, v3_5, v3_13, v3_14;
     static const Semantics& newest();
     /// --enable-feature=promql-3: the grammar and the functions of 2.42, evaluated as the newest versions do.
     static const Semantics v3;
+
+    // Of a range query, in seconds: what step() and range() are in a duration
+    double queryStep = 0, queryRange = 0;
 
     // Of a unit test of rules
     native::Store* histograms = nullptr; ///< there may be native histograms, and they are here

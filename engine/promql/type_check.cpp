@@ -277,6 +277,7 @@ ExprPtr parseOfAnyRelease(std::string_view text)
         auto semantics = Semantics::newest();
         semantics.hasExperimentalFunctions = true;
         semantics.calculatesDurations = true;
+        semantics.queryStep = semantics.queryRange = 60; // any that is not 0
         return semantics;
     }();
     for (const auto& semantics : {everything, Semantics::v2_42})

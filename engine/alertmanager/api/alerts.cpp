@@ -158,6 +158,11 @@ namespace {
 /// Writes groups, each with its alerts; one without any is left out.
 class GroupWriter {
 public:
+    explicit GroupWriter(bool hasRouteLabels)
+        : m_hasRouteLabels(hasRouteLabels)
+    {
+    }
+
     void alert(json::Writer& writer, const AggregationGroup& group, const Alert& alert, std::uint64_t fingerprint,
         const AlertStatus& status, const std::vector<std::string>& receivers, const std::vector<std::string>* mutedBy)
     {
@@ -168,6 +173,7 @@ public:
             m_route = group.route().index();
             m_labels = group.labels();
             m_receiver = receiver;
+            m_routeLabels = group.routeLabels(false);
             writer.beginObject().key("alerts").beginArray();
         }
         writeAlert(writer, alert, fingerprint, status, receivers, mutedBy);
@@ -183,12 +189,18 @@ public:
             .key("labels")
             .raw(api::htmlAsWritten(labels.text()))
             .key("receiver")
-            .raw(api::htmlAsWritten(receiver.text()))
-            .endObject();
+            .raw(api::htmlAsWritten(receiver.text()));
+        if (m_hasRouteLabels) {
+            json::Writer routeLabels;
+            writeMap(routeLabels, m_routeLabels);
+            writer.key("routeLabels").raw(api::htmlAsWritten(routeLabels.text()));
+        }
+        writer.endObject();
     }
 
 private:
-    bool m_isOpen = false;
+    bool m_hasRouteLabels, m_isOpen = false;
+    Annotations m_routeLabels;
     int m_route = -1;
     model::Labels m_labels;
     std::string m_receiver;
@@ -232,7 +244,7 @@ api::Answer ApiV2::getGroups(const http::Request& request, const std::string&)
             const auto& options = group.route().options();
             return intervalsThatMute(m_running->config, options.muteTimeIntervals, options.activeTimeIntervals, now);
         };
-        return [=, this, groups = GroupWriter(), place = Dispatcher::Place()](json::Writer& writer) mutable {
+        return [=, this, groups = GroupWriter(m_parts.traits.hasRouteLabels), place = Dispatcher::Place()](json::Writer& writer) mutable {
             const auto visit = [&](const AggregationGroup& group, const Alert& alert) {
                 if (alert.isResolvedAt(now))
                     return;

@@ -201,12 +201,21 @@ api::Checked<std::string> checkId(const std::string& id)
 
 api::Answer ApiV2::getSilences(const http::Request& request, const std::string&)
 {
-    const auto filter = readFilter(api::Query(request.query));
+    const api::Query query(request.query);
+    const auto filter = readFilter(query);
     if (!filter)
         return filter.error();
+    std::vector<SilenceState> leftOut;
+    for (const auto state : {SilenceState::Active, SilenceState::Pending, SilenceState::Expired})
+        if (m_parts.traits.knows(34) && !query.boolean(silenceStateName(state), true))
+            leftOut.push_back(state);
+    const Time asked = m_parts.host.clock().now();
     return api::listSilences(
-        *this, m_parts.silences, m_parts.host.clock().now(),
-        [filter = *filter](const SilenceRecord& record) { return holdsAll(record.silence, filter); },
+        *this, m_parts.silences, asked,
+        [filter = *filter, leftOut, asked](const SilenceRecord& record) {
+            return holdsAll(record.silence, filter) &&
+                std::ranges::find(leftOut, api::silenceState(record.silence, asked)) == leftOut.end();
+        },
         [&traits = m_parts.traits](json::Writer& writer, const Silence& silence, const pb::Silence& stored, Time now) {
             writeSilence(writer, silence, stored, now, traits);
         },

@@ -145,6 +145,7 @@ std::string printRoute(const RouteConfig& route, int indent)
     span("group_wait", route.groupWait);
     span("group_interval", route.groupInterval);
     span("repeat_interval", route.repeatInterval);
+    printMap(out, "labels", route.labels, indent);
     return out;
 }
 

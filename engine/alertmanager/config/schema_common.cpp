@@ -42,14 +42,25 @@ const Schema& webhookOutputSchema()
     static const Schema schema{"eventrecorder.plain", "[]eventrecorder.WebhookOutputConfig",
         {{"url", FieldType::SecretUrl, {}, false}, {"http_config", FieldType::Block, {}, true, httpSchema},
             {"timeout", FieldType::Duration}, {"workers", FieldType::Int}, {"max_retries", FieldType::Int},
-            {"retry_backoff", FieldType::Duration}},
+            {"retry_backoff", FieldType::Duration}, since(34, {"batch", FieldType::Bool, false}),
+            since(34, {"batch_max_events", FieldType::Int}), since(34, {"batch_max_bytes", FieldType::Int}),
+            since(34, {"batch_flush_interval", FieldType::Duration})},
         [](Settings& s, const Traits&) -> Complaint {
             if (!s.isSet("url"))
                 return "event_recorder webhook output requires a url";
             if (s.text("url") == "<secret>")
                 return "event_recorder webhook output requires an absolute http(s) url";
+            for (const char* key : {"batch_max_events", "batch_max_bytes", "batch_flush_interval"})
+                if (s.isSet(key) && !s.boolean("batch"))
+                    return "event_recorder webhook output requires batch: true for " + std::string(key);
             return {};
         }};
+    return schema;
+}
+
+const Schema& stdoutOutputSchema()
+{
+    static const Schema schema{"eventrecorder.StdoutOutputConfig", "[]eventrecorder.StdoutOutputConfig", {}};
     return schema;
 }
 
@@ -82,7 +93,8 @@ const Schema& eventRecorderSchema()
     static const Schema schema{"eventrecorder.Config", "",
         {{"file_outputs", FieldType::BlockList, {}, true, fileOutputSchema},
             {"webhook_outputs", FieldType::BlockList, {}, true, webhookOutputSchema},
-            {"kafka_outputs", FieldType::BlockList, {}, true, kafkaOutputSchema}}};
+            {"kafka_outputs", FieldType::BlockList, {}, true, kafkaOutputSchema},
+            since(34, {"stdout_outputs", FieldType::BlockList, {}, true, stdoutOutputSchema})}};
     return schema;
 }
 

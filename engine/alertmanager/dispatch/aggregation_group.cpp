@@ -77,6 +77,23 @@ void AggregationGroup::insert(const AlertPtr& alert)
         arm(Duration{});
 }
 
+Annotations AggregationGroup::routeLabels(bool logsFailures) const
+{
+    const auto& options = m_route.options();
+    if (options.labels.empty())
+        return {};
+    Alerts all;
+    all.reserve(m_alerts.size());
+    for (const auto& [labels, alert] : m_alerts)
+        all.push_back(alert);
+    return m_parts.pipeline.routeLabels({.receiver = options.receiver,
+                                            .groupKey = m_key,
+                                            .groupLabels = m_labels,
+                                            .externalUrl = {},
+                                            .routeLabels = {options.labels.begin(), options.labels.end()}},
+        all, logsFailures);
+}
+
 void AggregationGroup::arm(Duration delay)
 {
     if (m_parts.flushesFrom)
@@ -131,7 +148,8 @@ void AggregationGroup::flush(Time now, Duration timeLimit)
         .activeTimeIntervals = options.activeTimeIntervals,
         .now = now,
         .timeLimit = timeLimit,
-        .flush = event};
+        .flush = event,
+        .routeLabels = routeLabels(true)};
     m_run = m_parts.pipeline.run(std::move(context), alerts, [this, alerts, begun](Pipeline::Finished result) {
         m_lastDecisions = result.decisions;
         // The run is still on the stack (and perhaps not even in m_run yet).

@@ -62,6 +62,8 @@ public:
     using OrderedAlerts = std::map<AlertKey, AlertPtr>;
     const OrderedAlerts& alerts() const { return m_alerts; }
     const std::vector<Decision>& lastDecisions() const { return m_lastDecisions; }
+    /// The labels of its route, rendered over all of its alerts, muted ones too.
+    Annotations routeLabels(bool logsFailures) const;
 
 private:
     void arm(Duration delay);

@@ -33,6 +33,8 @@ Route::Route(const RouteConfig& config, const Route* parent, int& counter)
     m_options.repeatInterval = config.repeatInterval.value_or(m_options.repeatInterval);
     m_options.muteTimeIntervals = config.muteTimeIntervals;
     m_options.activeTimeIntervals = config.activeTimeIntervals;
+    for (const auto& [name, text] : config.labels)
+        m_options.labels[name] = text;
     m_key = (parent ? parent->m_key + "/" : std::string{}) + matchersText(m_matchers);
     for (const auto& child : config.routes)
         m_children.push_back(std::unique_ptr<Route>(new Route(child, this, counter)));

@@ -9,6 +9,7 @@
 #include "model/matcher.h"
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -23,6 +24,7 @@ struct RouteOptions {
     Duration groupInterval = std::chrono::minutes{5};
     Duration repeatInterval = std::chrono::hours{4};
     std::vector<std::string> muteTimeIntervals, activeTimeIntervals; ///< not inherited
+    std::map<std::string, std::string> labels; ///< templates; inherited one by one
 };
 
 /// Immutable; parents outlive children.

@@ -88,6 +88,8 @@ std::string webhookBody(const MessageContext& context, const Alerts& all, const 
     message_data::writeMap(json, "groupLabels", context.groupLabels);
     message_data::writeMap(json, "commonLabels", commonLabels(alerts));
     message_data::writeMap(json, "commonAnnotations", commonAnnotations(alerts));
+    if (form.traits.hasRouteLabels)
+        message_data::writeMap(json, "routeLabels", context.routeLabels);
     json.field("externalURL", std::string_view(context.externalUrl));
     json.field("version", form.version);
     json.field("groupKey", std::string_view(context.groupKey));

@@ -18,7 +18,7 @@ constexpr const char* failureReasons[] = {
 
 /// Only an attempt without any answer before it ends with nothing but the context's error. Answers are told by their
 /// status in the text, as HttpNotifier::check() writes it; some integrations do not tell them apart.
-const char* reasonOf(const std::string& integration, const std::string& error)
+const char* reasonOf(const std::string& integration, const std::string& error, const Traits& traits)
 {
     if (error == "context canceled")
         return "contextCanceled";
@@ -26,9 +26,13 @@ const char* reasonOf(const std::string& integration, const std::string& error)
         return "contextDeadlineExceeded";
     constexpr std::string_view said = "unexpected status code ";
     const auto at = error.find(said);
-    if (at == std::string::npos || integration == "discord" || integration == "webex")
+    if (at == std::string::npos || (!traits.namesRefusals && (integration == "discord" || integration == "webex")))
         return "other";
     const auto status = std::string_view(error).substr(at + said.size());
+    if (traits.namesRefusals && (status.starts_with("401") || status.starts_with("403")))
+        return "authError";
+    if (traits.namesRefusals && status.starts_with("429"))
+        return "rateLimited";
     return status.starts_with('4') ? "clientError" : status.starts_with('5') ? "serverError" : "other";
 }
 
@@ -55,6 +59,9 @@ void NotifyMetrics::declare(const Sender& sender)
         failed(sender, "");
     else
         for (const auto* reason : notify_metrics::failureReasons)
+            failed(sender, reason);
+    if (m_traits.namesRefusals)
+        for (const auto* reason : {"authError", "rateLimited"})
             failed(sender, reason);
 }
 
@@ -94,7 +101,7 @@ exposition::Scalar& NotifyMetrics::failed(const Sender& sender, const char* reas
 
 void NotifyMetrics::countFailure(const Sender& sender, const std::string& error)
 {
-    failed(sender, notify_metrics::reasonOf(sender.integration, error)).add();
+    failed(sender, notify_metrics::reasonOf(sender.integration, error, m_traits)).add();
 }
 
 void NotifyMetrics::suppressed(const char* reason, std::size_t alerts)

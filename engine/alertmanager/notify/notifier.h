@@ -28,6 +28,7 @@ struct MessageContext {
     std::string externalUrl;
     std::string reason = "unknown"; ///< why it is sent, as messages say it since 0.32
     ReceiverData known = {}; ///< what the integration noted with the group's last message
+    Annotations routeLabels = {}; ///< since 0.34
 };
 
 class Notifier {

@@ -2,6 +2,7 @@
 
 #include "alertmanager/notify/integration.h"
 #include "alertmanager/notify/pipeline_run.h"
+#include "alertmanager/notify/route_labels.h"
 #include "alertmanager/notify/stages/dedup_stage.h"
 #include "alertmanager/notify/stages/freeze_stage.h"
 #include "alertmanager/notify/stages/gossip_settle_stage.h"
@@ -50,6 +51,13 @@ Pipeline::Pipeline(PipelineParts parts)
 }
 
 Pipeline::~Pipeline() = default;
+
+Annotations Pipeline::routeLabels(MessageContext written, const Alerts& alerts, bool logsFailures) const
+{
+    written.externalUrl = m_parts.externalUrl;
+    return renderRouteLabels(*m_parts.templates, written, alerts, m_parts.host.clock().now(),
+        logsFailures ? &m_parts.host.trace() : nullptr);
+}
 
 std::unique_ptr<PipelineRun> Pipeline::run(FlushContext context, Alerts alerts, Done done)
 {

@@ -12,6 +12,7 @@
 #include "alertmanager/notify/decision.h"
 #include "alertmanager/notify/metrics.h"
 #include "alertmanager/provider/marker.h"
+#include "alertmanager/notify/notifier.h"
 #include "base/result.h"
 #include "host/host.h"
 #include "host/http/client.h"
@@ -35,6 +36,7 @@ struct FlushContext {
     Time now = zeroTime; ///< of the tick
     Duration timeLimit{}; ///< of the whole run; the deadline counts from its start
     EventId flush = 0; ///< the trace's group.flush event
+    Annotations routeLabels = {}; ///< rendered
 };
 
 /// Ids of the silences that mute an alert, sorted; empty = not silenced.
@@ -78,6 +80,9 @@ public:
     /// without integrations ends at once, with one decision that says so.
     /// Destroying the run forgets it without a trace (SIGKILL); see PipelineRun::cancel().
     std::unique_ptr<PipelineRun> run(FlushContext context, Alerts alerts, Done done);
+
+    /// The labels of a route as they are for these alerts of a group. `written` holds their templates.
+    Annotations routeLabels(MessageContext written, const Alerts& alerts, bool logsFailures) const;
 
 private:
     friend class PipelineRun;

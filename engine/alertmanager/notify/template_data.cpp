@@ -121,8 +121,8 @@ const Type alertsType{.name = "template.Alerts", .kind = Kind::List, .element = 
         {"Resolved", {[](const Value& alerts, const ValueList&) -> Answer { return withStatus(alerts, "resolved"); }, {}}},
     }};
 
-/// template.Data; since 0.32 it says why the message is sent.
-Type makeDataType(bool tellsReason)
+/// template.Data; since 0.32 it says why the message is sent, and since 0.34 it has the route's labels.
+Type makeDataType(bool tellsReason, bool hasRouteLabels = false)
 {
     Type type{.name = "template.Data", .kind = Kind::Struct,
         .fields = {"Receiver", "Status", "Alerts", "GroupLabels", "CommonLabels", "CommonAnnotations", "ExternalURL"},
@@ -132,13 +132,19 @@ Type makeDataType(bool tellsReason)
         type.fields.insert(type.fields.begin() + reasonPlace, "NotificationReason");
         type.jsonNames.insert(type.jsonNames.begin() + reasonPlace, "notification_reason");
     }
+    if (hasRouteLabels) {
+        type.fields.insert(type.fields.end() - 1, "RouteLabels");
+        type.jsonNames.insert(type.jsonNames.end() - 1, "routeLabels");
+    }
     return type;
 }
 
-const Type dataType = makeDataType(false), reasonedDataType = makeDataType(true);
+const Type dataType = makeDataType(false), reasonedDataType = makeDataType(true), routedDataType = makeDataType(true, true);
 const Type dataPointer{.name = "*template.Data", .kind = Kind::Struct, .element = &dataType, .isPointer = true};
 const Type reasonedDataPointer{
     .name = "*template.Data", .kind = Kind::Struct, .element = &reasonedDataType, .isPointer = true};
+const Type routedDataPointer{
+    .name = "*template.Data", .kind = Kind::Struct, .element = &routedDataType, .isPointer = true};
 
 template <class Pairs>
 Value keyValues(const Pairs& pairs, const Traits& traits)
@@ -178,6 +184,10 @@ gotemplate::Value templateData(const MessageContext& context, const Alerts& aler
         text(context.externalUrl)};
     if (traits.tellsReason)
         fields.insert(fields.begin() + reasonPlace, text(context.reason));
+    if (traits.hasRouteLabels) {
+        fields.insert(fields.end() - 1, keyValues(context.routeLabels, traits));
+        return Value::structure(routedDataPointer, std::move(fields));
+    }
     return Value::structure(traits.tellsReason ? reasonedDataPointer : dataPointer, std::move(fields));
 }
 

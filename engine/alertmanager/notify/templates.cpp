@@ -60,6 +60,11 @@ public:
     {
         return render(m_texts, text, data, &LoadedTemplates::parse);
     }
+    Result<std::string> routeLabel(
+        std::string_view text, const gotemplate::Value& data, const RouteLabel& other) const override
+    {
+        return render(m_texts, text, data, &LoadedTemplates::parse, other);
+    }
     Result<std::string> html(std::string_view text, const gotemplate::Value& data) const override
     {
         return render(m_pages, text, data, &LoadedTemplates::parseHtml);
@@ -71,18 +76,35 @@ private:
     static constexpr std::size_t cacheMax = 1'000;
 
     Result<std::string> render(Cache& cache, std::string_view text, const gotemplate::Value& data,
-        Result<SetPtr> (LoadedTemplates::*parse)(std::string_view) const) const
+        Result<SetPtr> (LoadedTemplates::*parse)(std::string_view) const, const RouteLabel& other = {}) const
     {
         if (text.empty())
             return std::string();
-        if (const auto known = cache.find(text); known != cache.end())
-            return known->second->execute(data, m_functions, words());
-        auto parsed = (this->*parse)(text);
+        const auto known = cache.find(text);
+        const auto parsed = known != cache.end() ? Result<SetPtr>(known->second) : (this->*parse)(text);
         HALAB_TRY(parsed);
-        if (cache.size() >= cacheMax)
-            cache.clear();
-        cache.emplace(text, *parsed);
-        return (*parsed)->execute(data, m_functions, words());
+        if (known == cache.end()) {
+            if (cache.size() >= cacheMax)
+                cache.clear();
+            cache.emplace(text, *parsed);
+        }
+        if (!m_traits.hasRouteLabels)
+            return (*parsed)->execute(data, m_functions, words());
+        return (*parsed)->execute(data, withRouteLabels(data, other), words());
+    }
+
+    gotemplate::FunctionMap withRouteLabels(const gotemplate::Value& data, const RouteLabel& other) const
+    {
+        auto functions = m_functions;
+        functions.at("routeLabels").call = [&](const gotemplate::ValueList& arguments) -> Result<gotemplate::Value> {
+            const auto& name = *arguments.front().as<std::string>();
+            if (other)
+                return other(name).map([](std::string value) { return gotemplate::Value(std::move(value)); });
+            const auto* labels = data.field("RouteLabels");
+            const bool isThere = labels != nullptr && labels->mapping()->entries.contains(name);
+            return isThere ? labels->mapping()->entries.at(name) : gotemplate::Value("");
+        };
+        return functions;
     }
 
     gotemplate::ExecuteOptions words() const

@@ -47,6 +47,10 @@ public:
     virtual const Traits& traits() const = 0;
     /// Expands `text` as a text/template that may name every loaded template. An empty text gives an empty text.
     virtual Result<std::string> text(std::string_view text, const gotemplate::Value& data) const = 0;
+    /// The same for the value of a route label, in which the function `routeLabels` asks `other` and not the data.
+    using RouteLabel = std::function<Result<std::string>(const std::string& name)>;
+    virtual Result<std::string> routeLabel(
+        std::string_view text, const gotemplate::Value& data, const RouteLabel& other) const = 0;
     /// The same with html/template: what is inserted is escaped for the place where it stands.
     virtual Result<std::string> html(std::string_view text, const gotemplate::Value& data) const = 0;
 };

@@ -1,5 +1,6 @@
 #include "alertmanager/template/functions.h"
 
+#include "base/base64.h"
 #include "base/gotext.h"
 #include "base/letters.h"
 #include "base/text.h"
@@ -170,6 +171,34 @@ Result<Value> dict(const ValueList& arguments)
     return Value::map(std::move(map));
 }
 
+template <bool mustSucceed> Result<Value> toDate(const ValueList& arguments)
+{
+    const auto parsed = gotemplate::parseTime(text(arguments, 0), text(arguments, 1));
+    if (mustSucceed && !parsed)
+        return tl::unexpected(parsed.error());
+    return Value(gotemplate::types::time, parsed.value_or(gotemplate::GoTime()));
+}
+
+/// Between the usual alphabet of base64 and that for URLs.
+std::string withOtherAlphabet(std::string text)
+{
+    constexpr std::string_view from = "+/-_", to = "-_+/";
+    for (char& c : text)
+        if (const auto at = from.find(c); at != std::string_view::npos)
+            c = to[at];
+    return text;
+}
+
+std::string toUrlBase64(std::string_view bytes) { return withOtherAlphabet(base64Encode(bytes)); }
+
+Result<Value> fromUrlBase64(const ValueList& arguments)
+{
+    auto bytes = base64Decode(withOtherAlphabet(text(arguments, 0)));
+    if (!bytes)
+        return fail(ErrorKind::InvalidInput, "illegal base64 data");
+    return Value(std::move(*bytes));
+}
+
 /// A function with the version that brought it; 0 = all have it.
 struct Known {
     const char* name;
@@ -205,6 +234,12 @@ std::vector<Known> allFunctions(const std::function<Time()>& now)
                  return Value(gotemplate::types::time, gotemplate::GoTime::from({now(), 0}));
              },
                 {}}},
+        {"toDate", 34, {toDate<false>, {string, string}}},
+        {"mustToDate", 34, {toDate<true>, {string, string}}},
+        {"base64encode", 34, {change<toUrlBase64>, {string}}},
+        {"base64decode", 34, {fromUrlBase64, {string}}},
+        // Templates puts the labels of the group behind it.
+        {"routeLabels", 34, {[](const ValueList&) -> Result<Value> { return Value(""); }, {string}}},
     };
 }
 

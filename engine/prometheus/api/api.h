@@ -27,7 +27,7 @@ namespace halab::prometheus {
 /// What the server says about itself.
 struct ServerState {
     Time startedAt = zeroTime;
-    bool isReady = false;
+    bool isReady = false, isStopping = false;
     bool reloadSucceeded = false;
     Time lastReload = zeroTime; ///< the last that succeeded
     std::string configYaml;     ///< effective
@@ -97,6 +97,7 @@ private:
     exposition::Scalar& requests(const std::string& handler, int status) const;
     /// Of an answer that was sent, for /metrics. `asked` in elapsed time.
     void count(const std::string& handler, Duration asked, int status, std::size_t bytes) const;
+    http::Response notReady() const;
     void answerOptions(const http::Request& request, const http::Responder& responder) const;
     bool redirect(const http::Request& request, const http::Responder& responder) const;
     /// Sends it, and counts it.

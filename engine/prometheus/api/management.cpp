@@ -21,6 +21,14 @@ http::Response text(int status, std::string body)
 
 } // namespace
 
+http::Response Api::notReady() const
+{
+    http::Response response = plainError(503, "Service Unavailable");
+    if (m_sources.services.options.traits().knows(313))
+        response.headers.set("X-Prometheus-Stopping", m_sources.state.isStopping ? "true" : "false");
+    return response;
+}
+
 void Api::installPages()
 {
     page("POST", "/api/v1/write", [this](const http::Request& request) { return writePage(request); });
@@ -28,12 +36,10 @@ void Api::installPages()
     page("GET", "/-/healthy", [](const http::Request&) { return text(200, "Prometheus Server is Healthy.\n"); });
     page("HEAD", "/-/healthy", [](const http::Request&) { return http::Response(); });
     page("GET", "/-/ready", [this](const http::Request&) {
-        return m_sources.state.isReady ? text(200, "Prometheus Server is Ready.\n")
-                                       : plainError(503, "Service Unavailable");
+        return m_sources.state.isReady ? text(200, "Prometheus Server is Ready.\n") : notReady();
     });
-    page("HEAD", "/-/ready", [this](const http::Request&) {
-        return m_sources.state.isReady ? http::Response() : plainError(503, "Service Unavailable");
-    });
+    page("HEAD", "/-/ready",
+        [this](const http::Request&) { return m_sources.state.isReady ? http::Response() : notReady(); });
     for (const char* method : {"POST", "PUT"}) {
         page(method, "/-/reload", [this](const http::Request& request) { return reloadPage(request); });
         page(method, "/-/quit", [this](const http::Request& request) { return quitPage(request); });
@@ -100,7 +106,7 @@ http::Response Api::writePage(const http::Request& request)
 {
     const Options& options = m_sources.services.options;
     if (!m_sources.state.isReady)
-        return plainError(503, "Service Unavailable");
+        return notReady();
     if (!options.takesRemoteWrite())
         return plainError(404,
             options.traits().knows(300)

@@ -160,7 +160,10 @@ tl::expected<QueryPlan, ApiError> Api::planRange(const ApiParameters& parameters
     HALAB_TRY(limit);
     const auto lookback = lookbackOf(parameters, m_sources.services.options.traits());
     HALAB_TRY(lookback);
-    const auto expr = promql::parseExpr(parameters.get("query"), m_sources.services.semantics());
+    auto semantics = m_sources.services.semantics();
+    semantics.queryStep = seconds(*step);
+    semantics.queryRange = seconds(end->since(*start));
+    const auto expr = promql::parseExpr(parameters.get("query"), semantics);
     const auto wrong = [this](std::string message) {
         const bool namesParameter = m_sources.services.options.traits().blamesRangeQueries;
         return namesParameter ? invalidParameter("query", message) : badData(std::move(message));

@@ -112,7 +112,7 @@ void Api::api(const char* method, const char* path, Method handler)
             const http::Request& request, const http::PathParameters& path, const http::Responder& responder) {
             const Duration asked = m_sources.services.host.clock().elapsed();
             if (!m_sources.state.isReady)
-                return send(route, asked, responder, plainError(503, "Service Unavailable"));
+                return send(route, asked, responder, notReady());
             http::Response response = apiResponse((this->*handler)(parametersOf(request), path));
             compress(response, acceptedCoding(request.headers.value("Accept-Encoding")));
             m_origins.allow(request, response);
@@ -129,7 +129,7 @@ void Api::queries(const char* method, const char* path, Plan plan)
             const http::Request& request, const http::PathParameters&, const http::Responder& responder) {
             const Duration asked = m_sources.services.host.clock().elapsed();
             if (!m_sources.state.isReady)
-                return send(route, asked, responder, plainError(503, "Service Unavailable"));
+                return send(route, asked, responder, notReady());
             http::Response form; // the headers that the question decides
             m_origins.allow(request, form);
             const auto done = [this, route, asked, responder, headers = form.headers](http::Response response) {
@@ -159,7 +159,7 @@ void Api::longs(const char* method, const char* path, Long handler)
             const http::Request& request, const http::PathParameters&, const http::Responder& responder) {
             const Duration asked = m_sources.services.host.clock().elapsed();
             if (!m_sources.state.isReady)
-                return send(route, asked, responder, plainError(503, "Service Unavailable"));
+                return send(route, asked, responder, notReady());
             http::Response form; // the headers that the question decides
             m_origins.allow(request, form);
             const auto done = [this, route, asked, responder, headers = form.headers](http::Response response) {
@@ -200,7 +200,7 @@ void Api::installFederation()
             const auto done = [this, path, asked, responder](
                                   http::Response response) { send(path, asked, responder, std::move(response)); };
             if (!m_sources.state.isReady)
-                return done(plainError(503, "Service Unavailable"));
+                return done(notReady());
             federatePage(request, done, [responder] { return responder.isOpen(); });
         });
 }
@@ -217,7 +217,7 @@ void Api::installRead()
                 send(route, asked, responder, std::move(response));
             };
             if (!m_sources.state.isReady)
-                return done(plainError(503, "Service Unavailable"));
+                return done(notReady());
             m_reads->handle(request, m_sources.state.externalLabels, done);
         });
 }
@@ -300,7 +300,7 @@ void Api::answerOptions(const http::Request& request, const http::Responder& res
     const Duration asked = m_sources.services.host.clock().elapsed();
     http::Response response;
     if (!m_sources.state.isReady) {
-        response = plainError(503, "Service Unavailable");
+        response = notReady();
     } else {
         response.status = 204;
         compress(response, acceptedCoding(request.headers.value("Accept-Encoding")));

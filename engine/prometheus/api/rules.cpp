@@ -50,10 +50,11 @@ void writeHealth(json::Writer& out, const Rule& rule)
     out.field("lastEvaluation", formatRfc3339Nano(rule.lastEvaluation));
 }
 
-void writeAlertingRule(json::Writer& out, const AlertingRule& rule, bool withAlerts)
+void writeAlertingRule(json::Writer& out, const AlertingRule& rule, bool withAlerts, const Traits& traits)
 {
     out.beginObject();
-    out.field("state", alertStateName(rule.state()));
+    const bool isUnknown = traits.knows(308) && isZero(rule.lastEvaluation);
+    out.field("state", isUnknown ? "unknown" : alertStateName(rule.state()));
     out.field("name", rule.config().alert);
     out.field("query", rule.query());
     out.field("duration", seconds(rule.config().holdDuration));
@@ -181,7 +182,7 @@ tl::expected<GroupPage, ApiError> pageOf(const ApiParameters& parameters, const 
 /// What a next page begins with.
 std::string tokenOf(const RuleGroupConfig& group) { return sha1Hex(group.file + ";" + group.name); }
 
-void writeGroup(json::Writer& out, const RuleGroup& group, const RuleFilter& filter)
+void writeGroup(json::Writer& out, const RuleGroup& group, const RuleFilter& filter, const Traits& traits)
 {
     out.beginObject();
     out.field("name", group.config().name);
@@ -191,7 +192,7 @@ void writeGroup(json::Writer& out, const RuleGroup& group, const RuleFilter& fil
         if (!filter.takes(*rule))
             continue;
         if (const auto* alert = dynamic_cast<const AlertingRule*>(rule.get()))
-            writeAlertingRule(out, *alert, filter.withAlerts);
+            writeAlertingRule(out, *alert, filter.withAlerts, traits);
         else
             writeRecordingRule(out, *rule);
     }
@@ -228,7 +229,7 @@ ApiResult Api::rules(const ApiParameters& parameters, const http::PathParameters
             next = tokenOf(group->config());
             break;
         }
-        writeGroup(out, *group, *filter);
+        writeGroup(out, *group, *filter, m_sources.services.options.traits());
         ++written;
     }
     if (!isBegun)

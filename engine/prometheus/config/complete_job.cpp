@@ -53,6 +53,17 @@ void takeLimits(ScrapeConfig& job, const GlobalConfig& global)
         job.scrapeFailureLogFile = global.scrapeFailureLogFile;
 }
 
+/// Of a job that names none.
+std::vector<std::string> usualProtocols(const ScrapeConfig& job, const GlobalConfig& global, const Traits& traits)
+{
+    if (!global.formats.protocols.empty())
+        return global.formats.protocols;
+    auto usual = defaultProtocols(traits);
+    if (job.nativeHistograms.scrapeNative.value_or(false))
+        usual.insert(usual.begin(), "PrometheusProto");
+    return usual;
+}
+
 /// Which names are valid, and how others are spelt by who cannot say them.
 Complaint completeNames(ScrapeFormats& job, const ScrapeFormats& global)
 {
@@ -127,8 +138,12 @@ Complaint completeJob(ScrapeConfig& job, const GlobalConfig& global, const Trait
     if (job.scrapeTimeout == Duration{})
         job.scrapeTimeout = std::min(global.scrapeTimeout, job.scrapeInterval);
     takeLimits(job, global);
+    if (!job.extraScrapeMetrics)
+        job.extraScrapeMetrics = global.extraScrapeMetrics;
+    if (!job.nativeHistograms.scrapeNative)
+        job.nativeHistograms.scrapeNative = global.scrapeNativeHistograms;
     if (job.formats.protocols == unsetProtocols())
-        job.formats.protocols = global.formats.protocols;
+        job.formats.protocols = usualProtocols(job, global, traits);
     if (auto complaint = checkProtocols(job.formats.protocols, traits, where); !complaint.text.empty())
         return complaint;
     if (!traits.readsUtf8)
@@ -141,6 +156,8 @@ Complaint completeJob(ScrapeConfig& job, const GlobalConfig& global, const Trait
         histograms.convertClassic = global.convertClassicHistograms.value_or(false);
     if (!histograms.alwaysScrapeClassic)
         histograms.alwaysScrapeClassic = global.alwaysScrapeClassicHistograms.value_or(false);
+    if (traits.knows(307) && job.formats.readsLegacyNames() && job.formats.escapingScheme.empty())
+        job.formats.escapingScheme = "underscores";
     return completeNames(job.formats, global.formats);
 }
 

@@ -47,6 +47,7 @@ struct GlobalConfig {
     std::uint64_t labelLimit = 0, labelNameLengthLimit = 0, labelValueLengthLimit = 0;
     std::uint64_t keepDroppedTargets = 0;
     std::optional<bool> convertClassicHistograms, alwaysScrapeClassicHistograms;
+    std::optional<bool> scrapeNativeHistograms, extraScrapeMetrics;
 
     bool operator==(const GlobalConfig&) const = default;
 };
@@ -71,6 +72,7 @@ struct ScrapeConfig {
     std::uint64_t keepDroppedTargets = 0; ///< how many of them the API lists; 0 = all
     ScrapeFormats formats;
     bool enableCompression = true;
+    std::optional<bool> extraScrapeMetrics; ///< unsaid, also by `global`: as the feature extra-scrape-metrics says
     bool trackTimestampsStaleness = false;
     std::string scrapeFailureLogFile;
     NativeHistogramConfig nativeHistograms;
@@ -98,6 +100,15 @@ struct AlertmanagerConfig {
     bool operator==(const AlertmanagerConfig&) const = default;
 };
 
+/// storage.tsdb.retention, since 3.8. It replaces both flags, also for what it does not say.
+struct RetentionConfig {
+    Duration time{};
+    std::uint64_t sizeBytes = 0;
+    double percentage = 0; ///< of the disk
+
+    bool operator==(const RetentionConfig&) const = default;
+};
+
 /// How many exemplars are kept where the configuration does not say (and the feature exemplar-storage is on).
 inline constexpr long long exemplarsMaxDefault = 100'000;
 
@@ -111,6 +122,8 @@ struct Config {
     std::vector<ScrapeConfig> scrapeConfigs;
     std::optional<long long> maxExemplars; ///< storage.exemplars; less than 1 = none are kept
     Duration outOfOrderTimeWindow{}; ///< storage.tsdb.out_of_order_time_window
+    std::optional<RetentionConfig> retention;
+    double staleSeriesThreshold = 0; ///< storage.tsdb.stale_series_compaction_threshold, without effect
     bool namesTsdb = false; ///< storage.tsdb is there, which the printed form shows
     std::optional<TracingConfig> tracing;
     std::vector<RemoteWriteConfig> remoteWrites;

@@ -24,6 +24,12 @@ Complaint completeGlobal(GlobalConfig& global, const Traits& traits)
         global.scrapeTimeout = std::min(defaults.scrapeTimeout, global.scrapeInterval);
     if (global.evaluationInterval == Duration{})
         global.evaluationInterval = defaults.evaluationInterval;
+    if (traits.knows(308) && global.formats.validationScheme.empty())
+        global.formats.validationScheme = "utf8";
+    if (global.formats.protocols == unsetProtocols() && traits.knows(308)) {
+        global.formats.protocols.clear(); // each job chooses
+        return {};
+    }
     return checkProtocols(global.formats.protocols, traits, "global config");
 }
 
@@ -62,6 +68,22 @@ void keysOf(Keys& keys, AlertingBlock& alerting)
         config.alertmanagers);
 }
 
+struct ChunkEncodingBlock {
+    Config& config;
+};
+
+void keysOf(Keys& keys, ChunkEncodingBlock&)
+{
+    std::string& floats = keys.note();
+    keys.text("floats", floats);
+    keys.check([&floats] {
+        return floats.empty() || floats == "xor" || floats == "xor2"
+            ? Complaint()
+            : Complaint(
+                  "'storage.tsdb.chunk_encoding.floats' must be 'xor' or 'xor2', got " + goQuote(floats), "floats");
+    });
+}
+
 void keysOf(Keys& keys, TsdbBlock& tsdb)
 {
     // The original prints the same in milliseconds, too.
@@ -69,6 +91,11 @@ void keysOf(Keys& keys, TsdbBlock& tsdb)
     const auto milliseconds = std::chrono::duration_cast<std::chrono::milliseconds>(window).count();
     keys.integer(Key("outofordertimewindow").always(), keys.note(milliseconds));
     keys.duration("out_of_order_time_window", window);
+    // Two keys for how samples are stored, which is our own way here.
+    keys.number(Key("stale_series_compaction_threshold").from(310).idle(), tsdb.config.staleSeriesThreshold);
+    keys.visitBlock(Key("chunk_encoding").from(313).idle(),
+        partOf<ChunkEncodingBlock>(tsdb.config, "config.ChunkEncodingConfig", false, [] {}));
+    keys.block(Key("retention").from(308), "config.plain", tsdb.config.retention);
 }
 
 void keysOf(Keys& keys, ExemplarsBlock& exemplars) { keys.integer("max_exemplars", *exemplars.config.maxExemplars); }
@@ -79,6 +106,7 @@ void keysOf(Keys& keys, StorageBlock& storage)
     auto& exemplars = config.maxExemplars;
     const auto nameTsdb = [&config](bool isNamed) {
         config.outOfOrderTimeWindow = {};
+        config.retention.reset();
         return config.namesTsdb = isNamed;
     };
     const auto makeExemplars = [&exemplars](bool) {
@@ -127,7 +155,8 @@ Complaint checkTranslation(const Config& config)
 GlobalConfig defaultGlobal(const Traits& traits)
 {
     GlobalConfig global;
-    global.formats.protocols = defaultProtocols(traits);
+    if (!traits.knows(308))
+        global.formats.protocols = defaultProtocols(traits);
     if (traits.readsUtf8) {
         global.formats.validationScheme = "utf8";
         global.formats.escapingScheme = "allow-utf-8";
@@ -141,7 +170,7 @@ void keysOf(Keys& keys, GlobalConfig& global)
 {
     if (keys.isNew()) {
         global.scrapeInterval = global.scrapeTimeout = global.evaluationInterval = {}; // until all is read
-        global.formats.protocols = defaultProtocols(keys.traits());
+        global.formats.protocols = keys.traits().knows(308) ? unsetProtocols() : defaultProtocols(keys.traits());
     }
     keys.duration("scrape_interval", global.scrapeInterval);
     keys.duration("scrape_timeout", global.scrapeTimeout);
@@ -160,10 +189,25 @@ void keysOf(Keys& keys, GlobalConfig& global)
     keys.count(Key("keep_dropped_targets").from(247), global.keepDroppedTargets);
     keys.text(Key("metric_name_validation_scheme").from(255), global.formats.validationScheme);
     keys.text(Key("metric_name_escaping_scheme").from(304), global.formats.escapingScheme);
+    keys.choice(Key("scrape_native_histograms").from(308).always().idle(), global.scrapeNativeHistograms);
     keys.choice(Key("convert_classic_histograms_to_nhcb").from(304).idle(), global.convertClassicHistograms);
     keys.choice(Key("always_scrape_classic_histograms").from(305).idle(), global.alwaysScrapeClassicHistograms);
-    keys.opaque(Key("scrape_native_histograms").from(laterVersion));
+    keys.choice(Key("extra_scrape_metrics").from(310).always(), global.extraScrapeMetrics);
     keys.check([&global, &keys] { return completeGlobal(global, keys.traits()); });
+}
+
+void keysOf(Keys& keys, RetentionConfig& retention)
+{
+    keys.duration("time", retention.time);
+    keys.byteSize("size", retention.sizeBytes);
+    keys.number(Key("percentage").from(311).idle(), retention.percentage);
+    keys.check([&retention] {
+        return retention.percentage >= 0 && retention.percentage <= 100
+            ? Complaint()
+            : Complaint("'storage.tsdb.retention.percentage' must be in the range [0, 100], got " +
+                      goFormatG(retention.percentage),
+                  "percentage");
+    });
 }
 
 void scrapeConfigsKey(Keys& keys, std::vector<ScrapeConfig>& jobs)
@@ -177,7 +221,8 @@ void keysOf(Keys& keys, Config& config)
     if (keys.isNew())
         config.global = defaultGlobal(keys.traits());
     keys.block("global", "config.plain", config.global, defaultGlobal(keys.traits()));
-    keys.block(Key("runtime").from(253).idle(), "config.RuntimeConfig", config.runtime);
+    keys.block(keys.traits().knows(315) ? Key("runtime") : Key("runtime").from(253).idle(), "config.RuntimeConfig",
+        config.runtime);
     const auto clearAlerting = [&config] {
         config.alertRelabelConfigs.clear();
         config.alertmanagers.clear();
@@ -194,6 +239,7 @@ void keysOf(Keys& keys, Config& config)
     const auto clearStorage = [&config] {
         config.namesTsdb = false;
         config.outOfOrderTimeWindow = {};
+        config.retention.reset();
         config.maxExemplars.reset();
     };
     keys.visitBlock("storage",

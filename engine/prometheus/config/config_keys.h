@@ -8,6 +8,7 @@
 namespace halab::prometheus {
 
 void keysOf(Keys& keys, GlobalConfig& global);
+void keysOf(Keys& keys, RetentionConfig& retention);
 void keysOf(Keys& keys, ScrapeConfig& job);
 void keysOf(Keys& keys, AlertmanagerConfig& block);
 void keysOf(Keys& keys, Config& config);

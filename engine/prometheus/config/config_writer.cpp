@@ -200,7 +200,7 @@ void KeyPrinter::relabel(const RelabelConfig& config)
     const std::string regex = config.pattern();
     if (!config.sourceLabels.empty())
         line("source_labels: [" + joined(config.sourceLabels, ", ", yaml::quoteScalar) + "]");
-    if (!config.separator.empty())
+    if (!config.separator.empty() || traits().knows(314))
         pair("separator", config.separator);
     if (regex.empty())
         line("regex: null"); // as Go's reader of expressions writes none
@@ -210,7 +210,7 @@ void KeyPrinter::relabel(const RelabelConfig& config)
         line("modulus: " + std::to_string(config.modulus));
     if (!config.targetLabel.empty())
         pair("target_label", config.targetLabel);
-    if (!config.replacement.empty())
+    if (!config.replacement.empty() || traits().knows(314))
         pair("replacement", config.replacement);
     pair("action", relabelActionName(config.action));
 }

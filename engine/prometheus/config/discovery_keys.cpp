@@ -21,13 +21,13 @@ struct AbsentDiscovery {
 };
 
 // Upstream's. Debian's builds leave some of them out: azure, consul, kuma, linode, nomad, openstack and stackit.
-constexpr std::array<AbsentDiscovery, 25> absentDiscoveries{{{"aws_sd_configs", laterVersion}, {"azure_sd_configs"},
+constexpr std::array<AbsentDiscovery, 27> absentDiscoveries{{{"aws_sd_configs", 308}, {"azure_sd_configs"},
     {"consul_sd_configs"}, {"digitalocean_sd_configs"}, {"dockerswarm_sd_configs"}, {"ec2_sd_configs"},
     {"eureka_sd_configs"}, {"gce_sd_configs"}, {"hetzner_sd_configs"}, {"ionos_sd_configs"}, {"kuma_sd_configs"},
     {"lightsail_sd_configs"}, {"linode_sd_configs"}, {"marathon_sd_configs"}, {"nerve_sd_configs"},
-    {"nomad_sd_configs"}, {"openstack_sd_configs"}, {"ovhcloud_sd_configs"}, {"puppetdb_sd_configs"},
-    {"scaleway_sd_configs"}, {"serverset_sd_configs"}, {"stackit_sd_configs", 305}, {"triton_sd_configs"},
-    {"uyuni_sd_configs"}, {"vultr_sd_configs"}}};
+    {"nomad_sd_configs"}, {"oci_sd_configs", 314}, {"openstack_sd_configs"}, {"outscale_sd_configs", 312},
+    {"ovhcloud_sd_configs"}, {"puppetdb_sd_configs"}, {"scaleway_sd_configs"}, {"serverset_sd_configs"},
+    {"stackit_sd_configs", 305}, {"triton_sd_configs"}, {"uyuni_sd_configs"}, {"vultr_sd_configs"}}};
 
 constexpr char ofNull[] = "empty or null section in ";
 
@@ -142,7 +142,9 @@ void keysOf(Keys& keys, Namespaces& namespaces)
 void keysOf(Keys& keys, AttachedMetadata& attached)
 {
     keys.boolean(Key("node").always(), attached.discovery.attachNode);
-    keys.boolean(Key("namespace").from(laterVersion).always(), attached.discovery.attachNamespace);
+    keys.boolean(Key("namespace").from(306).always(), attached.discovery.attachNamespace);
+    for (const char* name : {"deployment", "job", "cronjob"})
+        keys.idleSwitch(Key(name).from(311));
 }
 
 /// A block that the file has and the value has not: its keys stand in the value itself.

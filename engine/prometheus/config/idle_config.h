@@ -16,6 +16,7 @@ namespace halab::prometheus {
 
 struct RuntimeConfig {
     long long gogc = 75;
+    std::string logLevel; ///< since 3.15, and with an effect: instead of --log.level
 
     bool operator==(const RuntimeConfig&) const = default;
 };
@@ -25,6 +26,7 @@ struct OtlpConfig {
     std::vector<std::string> promoteResourceAttributes, ignoreResourceAttributes;
     std::string translationStrategy = "UnderscoreEscapingWithSuffixes";
     bool keepIdentifyingResourceAttributes = false, convertHistogramsToNhcb = false;
+    bool promoteScopeMetadata = false, sanitizesUnderscores = true, keepsUnderscores = true;
 
     bool operator==(const OtlpConfig&) const = default;
 };
@@ -67,7 +69,7 @@ struct NativeHistogramConfig {
     std::uint64_t bucketLimit = 0;
     double minBucketFactor = 0;
     bool scrapeClassic = false; ///< scrape_classic_histograms, 2.45 to 2.55
-    std::optional<bool> alwaysScrapeClassic, convertClassic;
+    std::optional<bool> alwaysScrapeClassic, convertClassic, scrapeNative;
 
     bool operator==(const NativeHistogramConfig&) const = default;
 };

@@ -1,5 +1,6 @@
 #include "prometheus/config/idle_keys.h"
 
+#include "base/ascii.h"
 #include "base/gotext.h"
 #include "prometheus/config/client_keys.h"
 #include "prometheus/config/remote_keys.h"
@@ -12,11 +13,12 @@ namespace halab::prometheus {
 
 namespace {
 
-Complaint checkOtlp(const OtlpConfig& otlp)
+Complaint checkOtlp(const OtlpConfig& otlp, const Traits& traits)
 {
     static constexpr std::array<std::string_view, 4> strategies{
         "", "UnderscoreEscapingWithSuffixes", "NoUTF8EscapingWithSuffixes", "NoTranslation"};
-    if (std::ranges::find(strategies, otlp.translationStrategy) == strategies.end())
+    const bool isLater = otlp.translationStrategy == "UnderscoreEscapingWithoutSuffixes" && traits.knows(306);
+    if (!isLater && std::ranges::find(strategies, otlp.translationStrategy) == strategies.end())
         return {"unsupported OTLP translation strategy " + goQuote(otlp.translationStrategy)};
     if (otlp.promoteAllResourceAttributes && !otlp.promoteResourceAttributes.empty())
         return {"'promote_all_resource_attributes' and 'promote_resource_attributes' cannot be configured "
@@ -49,7 +51,19 @@ Complaint checkTracing(const TracingConfig& tracing)
 
 } // namespace
 
-void keysOf(Keys& keys, RuntimeConfig& runtime) { keys.integer("gogc", runtime.gogc); }
+void keysOf(Keys& keys, RuntimeConfig& runtime)
+{
+    // Until 3.15 the whole block is idle.
+    keys.integer(keys.traits().knows(315) ? Key("gogc").idle() : Key("gogc"), runtime.gogc);
+    keys.text(Key("log_level").from(315), runtime.logLevel);
+    keys.check([&level = runtime.logLevel] {
+        static constexpr std::array<std::string_view, 5> levels{"", "debug", "info", "warn", "error"};
+        level = lowerAscii(level);
+        return std::ranges::find(levels, level) != levels.end()
+            ? Complaint()
+            : Complaint("unrecognized log level " + goQuote(level), "log_level");
+    });
+}
 
 void keysOf(Keys& keys, OtlpConfig& otlp)
 {
@@ -59,7 +73,10 @@ void keysOf(Keys& keys, OtlpConfig& otlp)
     keys.text("translation_strategy", otlp.translationStrategy);
     keys.boolean("keep_identifying_resource_attributes", otlp.keepIdentifyingResourceAttributes);
     keys.boolean("convert_histograms_to_nhcb", otlp.convertHistogramsToNhcb);
-    keys.check([&otlp] { return checkOtlp(otlp); });
+    keys.boolean(Key("promote_scope_metadata").from(306), otlp.promoteScopeMetadata);
+    keys.boolean(Key("label_name_underscore_sanitization").from(308), otlp.sanitizesUnderscores);
+    keys.boolean(Key("label_name_preserve_multiple_underscores").from(308), otlp.keepsUnderscores);
+    keys.check([&otlp, &keys] { return checkOtlp(otlp, keys.traits()); });
 }
 
 void keysOf(Keys& keys, TracingConfig& tracing)
@@ -82,6 +99,8 @@ void keysOf(Keys& keys, Sigv4Config& sigv4)
     keys.secret("secret_key", sigv4.secretKey);
     keys.text("profile", sigv4.profile);
     keys.text("role_arn", sigv4.roleArn);
+    keys.text(Key("external_id").from(313).idle(), keys.note());
+    keys.idleSwitch(Key("use_fips_sts_endpoint").from(313));
 }
 
 void keysOf(Keys& keys, RemoteReadConfig& config)

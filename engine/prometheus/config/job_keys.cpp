@@ -17,6 +17,7 @@ namespace {
 void histogramKeys(Keys& keys, NativeHistogramConfig& histograms)
 {
     keys.boolean(Key("scrape_classic_histograms").from(245).before(300).idle(), histograms.scrapeClassic);
+    keys.choice(Key("scrape_native_histograms").from(308).always().idle(), histograms.scrapeNative);
     keys.choice(Key("always_scrape_classic_histograms").from(300).idle(), histograms.alwaysScrapeClassic);
     keys.choice(Key("convert_classic_histograms_to_nhcb").from(300).idle(), histograms.convertClassic);
 }
@@ -70,7 +71,7 @@ void keysOf(Keys& keys, ScrapeConfig& job)
     limitKeys(keys, job);
     keys.text(Key("metric_name_validation_scheme").from(255), job.formats.validationScheme);
     keys.text(Key("metric_name_escaping_scheme").from(304), job.formats.escapingScheme);
-    keys.opaque(Key("scrape_native_histograms").from(laterVersion));
+    keys.choice(Key("extra_scrape_metrics").from(310).always(), job.extraScrapeMetrics);
     clientKeys(keys, job.client);
     keys.relabels("relabel_configs", job.relabelConfigs, "empty or null target relabeling rule in scrape config");
     keys.relabels(

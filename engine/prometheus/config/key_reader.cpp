@@ -61,7 +61,7 @@ void KeyReader::read(const Key& key, yaml::Map::Use use)
 /// A key that only a later release has.
 void KeyReader::refuseLater(const Key& key)
 {
-    if (m_known.contains(key.name) || (key.since == laterVersion && !m_reading.passesOver()))
+    if (m_known.contains(key.name))
         return;
     m_map.read(key.name, [this, key](const yaml::Node& value) {
         if (m_reading.passesOver()) {

@@ -125,6 +125,8 @@ public:
     /// A text that only the description needs, to check it or to put it elsewhere.
     std::string& note() { return m_notes.emplace_back(); }
     long long& note(long long number) { return m_numbers.emplace_back(number); }
+    /// A switch that is read, and is not kept.
+    void idleSwitch(const Key& key) { boolean(key.idle(), m_switches.emplace_back()); }
 
     /// A block that may be missing. Go's type, for complaints; one of its own reader is called `plain`.
     template <class T> void block(const Key& key, const char* type, std::optional<T>& value)
@@ -202,6 +204,7 @@ private:
     const Traits& m_traits;
     std::deque<std::string> m_notes;
     std::deque<long long> m_numbers;
+    std::deque<bool> m_switches;
 };
 
 } // namespace halab::prometheus

@@ -43,6 +43,20 @@ Complaint checkSigner(const RemoteWriteConfig& config, const Traits& traits)
         : Complaint("at most one of basic_auth, authorization, oauth2, & sigv4 must be configured");
 }
 
+Complaint checkQueue(const QueueConfig& queue)
+{
+    const auto wrong = [](const char* key, const char* must) {
+        return Complaint(std::string("remote write queue ") + key + " must " + must, key);
+    };
+    for (const auto& [key, value] : {std::pair{"max_shards", queue.maxShards}, {"min_shards", queue.minShards},
+             {"max_samples_per_send", queue.maxSamplesPerSend}, {"capacity", queue.capacity}})
+        if (value <= 0)
+            return wrong(key, "be positive");
+    if (queue.minShards > queue.maxShards)
+        return wrong("min_shards", "not be greater than max_shards");
+    return queue.maxBackoff < queue.minBackoff ? wrong("max_backoff", "not be less than min_backoff") : Complaint();
+}
+
 void setDefaults(RemoteWriteConfig& config, const Traits& traits)
 {
     config.client.enableHttp2 = !traits.knows(300);
@@ -85,6 +99,8 @@ void keysOf(Keys& keys, QueueConfig& queue)
     keys.duration("max_backoff", queue.maxBackoff);
     keys.boolean("retry_on_http_429", queue.retryOnRateLimit);
     keys.duration(Key("sample_age_limit").from(250), queue.sampleAgeLimit);
+    if (keys.traits().knows(312))
+        keys.check([&queue] { return checkQueue(queue); });
 }
 
 void keysOf(Keys& keys, MetadataConfig& metadata)
@@ -108,6 +124,7 @@ void keysOf(Keys& keys, RemoteWriteConfig& config)
     keys.boolean("send_native_histograms", config.sendNativeHistograms);
     keys.boolean(Key("round_robin_dns").from(301), config.roundRobinDns);
     keys.text(Key("protobuf_message").from(254), config.protobufMessage);
+    keys.idleSwitch(Key("failed_request_logging").from(315));
     keys.check([&config, &keys] { return checkRemoteWrite(config, keys.traits()); });
     clientKeys(keys, config.client);
     keys.block("queue_config", "config.QueueConfig", config.queue);

@@ -115,7 +115,7 @@ void RuleChecks::checkTemplates(const yaml::Node& node, const RuleConfig& rule)
     const std::string prefix = "error parsing template " + templateName + ": ";
     const auto checkAll = [&](const char* key, const char* what, const Texts& texts) {
         for (const auto& [name, text] : texts) {
-            const Status parsed = checkTemplate(templateName, text);
+            const Status parsed = checkTemplate(templateName, text, m_traits);
             if (parsed)
                 continue;
             std::string message = parsed.error().message;

@@ -76,13 +76,33 @@ Discovery::Discovery(Services& services, const std::string& name, Forward forwar
 
 void Discovery::start(Duration interval)
 {
-    m_ticker.start(interval, [this] { forward(); });
+    m_interval = interval;
+    m_ticker.start(interval, [this] {
+        for (const auto& provider : m_providers)
+            provider->source->lookAgain();
+        if (!m_soon.isRunning())
+            forward();
+    });
+    forwardSoon();
+}
+
+/// After a pause that grows by half while changes keep coming, and is short again after a quiet interval.
+void Discovery::forwardSoon()
+{
+    const bool isSooner = m_name == "notify" && m_services.options.traits().discoversAtOnce;
+    if (!isSooner || !m_changed || m_interval == Duration{} || m_soon.isRunning())
+        return;
+    constexpr Duration shortest = std::chrono::milliseconds{100};
+    const bool wasQuiet = m_services.host.clock().elapsed() - m_forwardedAt > m_interval;
+    m_pause = wasQuiet ? shortest : std::clamp(m_pause * 3 / 2, shortest, m_interval);
+    m_soon = afterWithoutCause(m_services.host, m_pause, [this] {
+        m_forwardedAt = m_services.host.clock().elapsed();
+        forward();
+    });
 }
 
 void Discovery::forward()
 {
-    for (const auto& provider : m_providers)
-        provider->source->lookAgain();
     if (!std::exchange(m_changed, false))
         return;
     const TargetGroups groups = all();
@@ -132,6 +152,7 @@ void Discovery::apply(const std::map<std::string, WantedTargets>& jobs)
     for (const auto& provider : m_providers)
         if (!provider->source)
             begin(*provider);
+    forwardSoon();
 }
 
 void Discovery::want(const SourceConfig& config, const std::string& job, std::vector<std::unique_ptr<Provider>>& before)
@@ -168,7 +189,7 @@ void Discovery::found(Provider& provider, const std::string& place, std::vector<
     m_changed |= !std::exchange(provider.hasSpoken, true);
     auto& known = provider.places[place];
     if (known == groups)
-        return;
+        return forwardSoon();
     const auto before = addressesIn(known), now = addressesIn(groups);
     const auto tell = [&](const char* kind, const std::vector<std::string>& targets) {
         if (!targets.empty())
@@ -182,6 +203,7 @@ void Discovery::found(Provider& provider, const std::string& place, std::vector<
     else
         known = std::move(groups);
     m_changed = true;
+    forwardSoon();
 }
 
 void Discovery::failed(const Provider& provider, const std::string& place, const std::string& error) const
@@ -200,6 +222,7 @@ void Discovery::record(const char* kind, const Provider& provider, const std::st
 void Discovery::stop()
 {
     m_ticker.stop();
+    m_soon.stop();
     m_providers.clear();
 }
 

@@ -1,7 +1,8 @@
 #pragma once
 
 // Joins all that find targets for the jobs of a server, or for its alertmanagers blocks. What changed is handed on at
-// most every five seconds, so the first scrape comes five seconds after the start (discovery/manager).
+// most every five seconds, so the first scrape comes five seconds after the start (discovery/manager). Since 3.12
+// Alertmanagers are handed on sooner; scraping keeps a tick of its own.
 
 #include "prometheus/config/config.h"
 #include "prometheus/discovery/metrics.h"
@@ -53,6 +54,7 @@ private:
     void failed(const Provider& provider, const std::string& place, const std::string& error) const;
     void record(const char* kind, const Provider& provider, const std::string& place, Fields more) const;
     void forward();
+    void forwardSoon();
     TargetGroups all() const;
 
     Services& m_services;
@@ -63,6 +65,9 @@ private:
     TargetGroups m_lists;
     std::vector<std::unique_ptr<Provider>> m_providers;
     bool m_changed = false;
+    Duration m_interval{}; ///< 0 until the start
+    Timer m_soon;
+    Duration m_pause{}, m_forwardedAt{}; ///< of the last time that it was handed on sooner
 };
 
 } // namespace halab::prometheus

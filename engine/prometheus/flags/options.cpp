@@ -56,7 +56,8 @@ void bindRuleFlags(Flags& flags, Options& options)
     flags.prometheusDuration("rules.alert.resend-delay", options.resendDelay,
         "Minimum amount of time to wait before resending an alert to Alertmanager.");
     flags.integer("alertmanager.notification-queue-capacity", options.notificationQueueCapacity,
-        "The capacity of the queue for pending Alertmanager notifications.");
+        "The capacity of the queue for pending Alertmanager notifications. Since 3.10 each Alertmanager has a queue of "
+        "this size.");
     flags.integer("alertmanager.notification-batch-size", options.notificationBatchSize,
         "The maximum number of notifications per batch to send to the Alertmanager. 0: the default of the release, "
         "which is 64 before 3.4 and 256 since then.");
@@ -130,9 +131,11 @@ void bindFlags(Flags& flags, Options& options)
             "3.17, runs as the newest one and ignores keys that it does not know.",
         namesLaterRelease);
     flags.string("config.file", options.configFile, "Prometheus configuration file path.");
+    flags.boolean("config.auto-reload", options.autoReload,
+        "Reload the configuration when one of its files has changed. Since 3.12.");
     flags.prometheusDuration("config.auto-reload-interval", options.autoReloadInterval,
         "Specifies the interval for checking and automatically reloading the Prometheus configuration file upon "
-        "detecting changes; at least 1s. With --enable-feature=auto-reload-config.");
+        "detecting changes; at least 1s. With --config.auto-reload or --enable-feature=auto-reload-config.");
     bindWebFlags(flags, options);
     bindStorageFlags(flags, options.storage);
     bindRemoteFlags(flags, options);

@@ -8,6 +8,7 @@
 #include "prometheus/storage/options.h"
 #include "prometheus/traits.h"
 
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -68,12 +69,15 @@ struct Options {
     Duration remoteFlushDeadline = std::chrono::minutes{1};
     ReplicaOptions replicas;
     AgentOptions agent;
-    Duration autoReloadInterval = std::chrono::seconds{30}; ///< of the feature auto-reload-config
+    bool autoReload = false; ///< since 3.12
+    bool reloadsByItself() const { return autoReload || hasFeature("auto-reload-config"); }
+    Duration autoReloadInterval = std::chrono::seconds{30};
     std::string role = "prometheus"; ///< in the event that says that it is ready
     Duration discoveryReloadInterval = std::chrono::seconds{5};
     /// Seed of the scrape phase; a lab gives each node its host's name.
     std::string fqdn;
     std::string logLevel = "info", logFormat = "logfmt";
+    std::function<void(const std::string&)> onLogLevel; ///< hears the level in force after each load of the file
     std::string pageTitle; ///< empty = our own
     std::map<std::string, bool> idleSwitches; ///< flags that are taken and do nothing (release_flags.h)
     std::map<std::string, std::string> idleValues;

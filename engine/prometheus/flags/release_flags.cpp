@@ -29,12 +29,16 @@ constexpr auto flagRows = std::to_array<FlagRow>({
     {{"auto-gomaxprocs", 300}, "true"},
     {{"auto-gomemlimit", 300}, "true"},
     {about("auto-gomemlimit.ratio", 253), "0.9"},
+    {about("auto-gomemlimit.refresh-interval", 315), "0s"},
+    {{"config.auto-reload", 312}},
     {about("config.auto-reload-interval", 300)},
     {{"like", ReleaseFlag::never}},
     {about("rules.max-concurrent-evals", 251), "4"},
     {{"scrape.adjust-timestamps"}, "true"},
     {about("scrape.name-escaping-scheme", 300)},
     {{"scrape.timestamp-tolerance"}, "2ms"},
+    {{"storage.agent.checkpoint-batch-size", 312}, "1000"},
+    {{"storage.agent.checkpoint-from-in-memory-series", 312}, "false"},
     {{"storage.agent.no-lockfile"}, "false"},
     {{"storage.agent.use-lockfile", 0, 300, {}, ReleaseFlag::Note::Debian}, "false"},
     {{"storage.agent.wal-compression"}, "true"},
@@ -45,6 +49,8 @@ constexpr auto flagRows = std::to_array<FlagRow>({
     {{"storage.remote.read-sample-limit"}, "50000000"},
     {{"storage.tsdb.allow-overlapping-blocks", 0, 300}},
     {about("storage.tsdb.allow-overlapping-compaction", 255), "true"},
+    {{"storage.tsdb.block-reload-interval", 309}, "1m"},
+    {{"storage.tsdb.delay-compact-file.path", 309}, ""},
     {about("storage.tsdb.delayed-compaction.max-percent", 300), "10"},
     {{"storage.tsdb.no-lockfile"}, "false"},
     {{"storage.tsdb.retention", 0, 300, "storage.tsdb.retention.time"}},
@@ -57,6 +63,7 @@ constexpr auto flagRows = std::to_array<FlagRow>({
     {{"web.local-assets"}, "/usr/share/prometheus/web/"},
     {about("web.max-notifications-subscribers", 300), "16"},
     {about("web.remote-write-receiver.accepted-protobuf-messages", 254)},
+    {{"web.search.max-limit", 313}, "10000"},
     {about("web.systemd-socket", 300)},
     {{"web.user-assets"}, ""},
 });
@@ -127,6 +134,16 @@ constexpr auto featureRows = std::to_array<FeatureRow>({
     {{"otlp-write-receiver", 247, 253, "web.enable-otlp-receiver"}},
     {{"type-and-unit-labels", 304}},
     {{"use-uncached-io", 305}},
+    // After 3.5; the first release that has each may be a later one.
+    {about("fast-startup", 306)},
+    {about("histograms-st-encoding", 314)},
+    {about("promql-binop-fill-modifiers", 306)},
+    {about("promql-extended-range-selectors", 306)},
+    {about("search-api", 306)},
+    {about("st-storage", 306)},
+    {about("st-synthesis", 306)},
+    {about("use-start-timestamps", 306)},
+    {about("xor2-encoding", 306)},
 });
 
 } // namespace
@@ -164,6 +181,11 @@ Status checkRelease(const Options& options)
 std::vector<std::pair<std::string, std::string>> flagsOfRelease(Options options)
 {
     const Traits& traits = options.traits();
+    if (traits.knows(308)) { // they show what is in force
+        const Retention retention = retentionOf(options.storage);
+        options.storage.retentionTime = retention.time;
+        options.storage.retentionSizeBytes = retention.sizeBytes;
+    }
     auto flags = valuesOf(std::move(options));
     std::erase_if(flags, [&traits](const auto& flag) {
         const FlagRow* row = rowOf(flag.first);
@@ -185,6 +207,18 @@ const ReleaseFlag* releaseFeature(std::string_view name)
 {
     const auto* found = std::ranges::find(featureRows, name, &FeatureRow::name);
     return found == featureRows.end() ? nullptr : found;
+}
+
+const char* replacedFeatureWarning(std::string_view feature, const Traits& traits)
+{
+    if (feature == "native-histograms" && traits.knows(309))
+        return "This option for --enable-feature is a no-op. To scrape native histograms, set the "
+               "scrape_native_histograms scrape config setting to true.";
+    if (feature == "extra-scrape-metrics" && traits.knows(310))
+        return "This option for --enable-feature is being phased out. Set extra_scrape_metrics in the config instead.";
+    if (feature == "auto-reload-config" && traits.knows(312))
+        return "This option for --enable-feature is deprecated. Use --config.auto-reload instead.";
+    return nullptr;
 }
 
 FeatureKind kindOf(std::string_view feature, const Traits& traits)

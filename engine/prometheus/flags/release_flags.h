@@ -36,5 +36,7 @@ enum class FeatureKind {
     Unknown,
 };
 FeatureKind kindOf(std::string_view feature, const Traits& traits);
+/// The release's warning about a feature that a key or a flag has replaced; null for others.
+const char* replacedFeatureWarning(std::string_view feature, const Traits& traits);
 
 } // namespace halab::prometheus

@@ -1,27 +1,39 @@
 #pragma once
 
-// Counters about the way of alerts, by the URL of an Alertmanager. References into the server's registry.
+// Figures about the way of alerts, by the URL of an Alertmanager. They are in the server's registry.
 
+#include "base/time.h"
 #include "exposition/registry.h"
+#include "prometheus/traits.h"
 
+#include <functional>
 #include <string>
 
 namespace halab::prometheus {
 
 struct NotifierMetrics {
-    /// `countsAlerts`: errors are those of alerts, not of requests.
-    NotifierMetrics(exposition::Registry& registry, bool countsAlerts);
+    NotifierMetrics(exposition::Registry& all, const Traits& release)
+        : registry(all)
+        , traits(release)
+    {
+    }
 
     exposition::Scalar& sent(const std::string& url) const;
     exposition::Scalar& errors(const std::string& url) const;
-    exposition::Summary& latency(const std::string& url) const;
-    /// Both counters are there from now on; how long it takes, from the first request on.
+    /// How long a request took.
+    void took(const std::string& url, Duration time) const;
+    // Of the shared queue, and of a queue of one Alertmanager.
+    exposition::Scalar& dropped() const;
+    exposition::Scalar& dropped(const std::string& url) const;
+    void queueLengthBy(std::function<std::size_t()> length) const;
+    exposition::Scalar& queueLength(const std::string& url) const;
+
+    /// Its counters are there from now on; how long it takes, from the first request on.
     void declare(const std::string& url) const;
     void forget(const std::string& url) const;
 
     exposition::Registry& registry;
-    exposition::Scalar& dropped;
-    const char* errorsHelp;
+    const Traits& traits;
 };
 
 } // namespace halab::prometheus

@@ -74,6 +74,10 @@ WriteMetrics::WriteMetrics(exposition::Registry& registry, const Traits& traits,
     declareHistograms();
     if (traits.knows(305))
         declareSent();
+    if (traits.knows(307))
+        m_highestQueued = &scalar(false, "queue_highest_timestamp_seconds",
+            "Highest timestamp that was enqueued, in seconds since epoch. Initialized to 0 when no data has been "
+            "received yet.");
     ofReader(true, "samples_sent_pre_tailing_total",
         "Number of sample records read by the WAL watcher and sent to remote write during replay of existing WAL.");
     if (traits.knows(253))
@@ -125,6 +129,13 @@ void WriteMetrics::declareSent()
         std::string("Timestamp from a WAL sample, the highest timestamp successfully sent by this queue, in seconds "
                     "since epoch.") +
             (m_traits.quotesRefusals ? " Initialized to 0 when no data has been sent yet." : ""));
+}
+
+void WriteMetrics::queued(std::int64_t milliseconds)
+{
+    const std::int64_t wholeSeconds = milliseconds / 1000;
+    if (m_highestQueued != nullptr)
+        m_highestQueued->set(std::max(m_highestQueued->value(), static_cast<double>(wholeSeconds)));
 }
 
 void WriteMetrics::sent(double newest)

@@ -41,6 +41,8 @@ public:
     /// The newest sample that was sent, in seconds since 1970; 0 for none. Until 3.5 only then on the page.
     double highestSent() const { return m_highestSent == nullptr ? 0 : m_highestSent->value(); }
     void sent(double newest);
+    /// A sample of this time was put into a shard. On the page since 3.7.
+    void queued(std::int64_t milliseconds);
     /// A record of the log, of this type and in this segment.
     void read(tsdb::wal::RecordType type, tsdb::wal::SegmentIndex segment);
     void failedToRead();
@@ -56,7 +58,7 @@ private:
     exposition::Registry& m_registry;
     const Traits& m_traits;
     exposition::LabelValues m_labels; ///< remote_name, url
-    exposition::Scalar* m_highestSent = nullptr;
+    exposition::Scalar *m_highestSent = nullptr, *m_highestQueued = nullptr;
     std::vector<std::pair<std::string, exposition::LabelValues>> m_series; ///< to be removed
 
 public:

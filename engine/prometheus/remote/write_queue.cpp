@@ -176,6 +176,7 @@ bool WriteQueue::take(tsdb::SeriesRef ref, OutgoingSample sample)
         m_metrics.enqueueRetries.add();
         return false;
     }
+    m_metrics.queued(sample.t);
     sample.series = found->second.labels;
     shard.add(std::move(sample), m_services.host.trace().currentCause());
     return true;

@@ -159,6 +159,12 @@ void AlertingRule::update(const EvaluationContext& context, std::map<std::uint64
             alert.state = AlertState::Firing;
             alert.firedAt = context.at;
             tell(context, kind::alertFiring, alert, alert.lastEvent);
+        } else if (alert.state == AlertState::Firing && context.at - alert.activeAt < config().holdDuration &&
+            context.services.options.traits().holdsAgain) {
+            // No resolution is sent: it times out in the Alertmanagers.
+            alert.state = AlertState::Pending;
+            alert.firedAt = alert.lastSentAt = alert.keepFiringSince = zeroTime;
+            tell(context, kind::alertPending, alert, alert.lastEvent);
         }
         ++it;
     }
@@ -237,8 +243,12 @@ AlertState AlertingRule::state() const
 
 void AlertingRule::restore(const Services& services, Time now)
 {
+    // Some releases look for a series with the template's own text, and find none.
+    const bool isFound = services.options.traits().restoresTemplatedLabels ||
+        std::ranges::none_of(
+            config().labelTexts, [](const auto& label) { return label.second.find("{{") != std::string::npos; });
     // A short `for` is over before the grace period would be: it begins again.
-    if (config().holdDuration >= services.options.forGracePeriod)
+    if (isFound && config().holdDuration >= services.options.forGracePeriod)
         for (auto& [hash, alert] : m_active)
             restoreOne(services, now, alert);
     m_isRestored = true;

@@ -39,10 +39,21 @@ void RuleGroup::stop()
 {
     m_first.stop();
     m_ticker.stop();
+    m_isTickDue = false;
+}
+
+void RuleGroup::goOn()
+{
+    m_isStalled = false;
+    if (m_isTickDue)
+        tick();
 }
 
 void RuleGroup::tick()
 {
+    m_isTickDue = m_isStalled;
+    if (m_isStalled)
+        return;
     // The slots follow the date, also back where it was set back; a tick that comes a little early is the next one.
     const std::int64_t passed = (m_services.host.clock().now() - m_slot) / m_interval;
     const auto missed = std::max<std::int64_t>(0, passed - 1);
@@ -117,8 +128,8 @@ void RuleGroup::evaluate(std::size_t index, std::size_t& samples)
     // Handed over even if storing fails below.
     if (auto* alerting = dynamic_cast<AlertingRule*>(&rule)) {
         const auto due = alerting->takeDue(m_slot, m_services.options.resendDelay, m_interval);
-        if (!due.empty())
-            m_notify(rule.query(), due);
+        if (!due.empty() && !m_notify(rule.query(), due))
+            m_isStalled = true;
     }
     store(index, *vector);
 }
@@ -251,6 +262,12 @@ void RuleManager::stop()
     for (const auto& [key, group] : m_groups)
         group->stop();
     m_retired.clear();
+}
+
+void RuleManager::goOn()
+{
+    for (const auto& [key, group] : m_groups)
+        group->goOn();
 }
 
 Status RuleManager::apply(

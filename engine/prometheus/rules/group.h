@@ -17,8 +17,8 @@
 
 namespace halab::prometheus {
 
-/// Alerts that are due, with the expression they come from.
-using NotifyAlerts = std::function<void(const std::string& query, const std::vector<ActiveAlert>&)>;
+/// Alerts that are due, with the expression they come from. False: the group evaluates nothing until goOn().
+using NotifyAlerts = std::function<bool(const std::string& query, const std::vector<ActiveAlert>&)>;
 
 class RuleGroup {
 public:
@@ -31,6 +31,8 @@ public:
     /// One evaluation as of `at`, for who keeps the time himself (rule unit tests).
     void evaluateAt(Time at);
     void stop();
+    /// The notifier takes alerts again: a tick that came meanwhile is taken now.
+    void goOn();
     /// What a group of the same name knew, before run().
     void takeState(RuleGroup& from);
     /// It was removed: two intervals from now its series end. `done` may destroy the group.
@@ -60,6 +62,7 @@ private:
     std::vector<std::set<model::Labels>> m_previous; ///< series that each rule returned last time
     std::vector<model::Labels> m_stale;              ///< series of rules that are gone
     bool m_shouldRestore;
+    bool m_isStalled = false, m_isTickDue = false;
     int m_iterations = 0;
     Time m_slot = zeroTime;
     Time m_lastEvaluation = zeroTime;
@@ -80,6 +83,8 @@ public:
     Status apply(const std::vector<RuleGroupConfig>& groups, Duration defaultInterval, RuleSettings settings);
     /// The server ends: nothing is evaluated any more, and no series is marked as ended.
     void stop();
+    /// The notifier takes alerts again.
+    void goOn();
 
     /// Sorted by file, then name.
     std::vector<const RuleGroup*> groups() const;

@@ -51,6 +51,7 @@ Result<LazyInput> LazyInput::read(const RuleTestGroup& group, const promql::Sema
     out.m_histograms = semantics.histograms;
     std::map<std::string, std::size_t> places;
     const auto gap = std::chrono::duration_cast<std::chrono::milliseconds>(group.interval).count();
+    const auto start = std::chrono::duration_cast<std::chrono::milliseconds>(group.start).count();
     int number = 1;
     for (const auto& line : scriptLines(group)) {
         ++number;
@@ -64,7 +65,7 @@ Result<LazyInput> LazyInput::read(const RuleTestGroup& group, const promql::Sema
         Pending series{std::move(parsed->labels), std::move(parsed->duplicate), {}};
         for (std::size_t i = 0; i < parsed->values.size(); ++i)
             if (parsed->values[i])
-                series.samples.push_back({static_cast<std::int64_t>(i) * gap, *parsed->values[i]});
+                series.samples.push_back({start + static_cast<std::int64_t>(i) * gap, *parsed->values[i]});
         if (semantics.histograms != nullptr)
             promql::native::settleHints(*semantics.histograms, series.samples);
         // Of a metric that is there twice the later line counts.

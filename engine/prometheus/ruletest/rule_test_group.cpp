@@ -67,6 +67,11 @@ std::string samplesText(const std::vector<SampleTexts>& samples, const Traits& t
     return out;
 }
 
+const auto& debugOutput(const RuleTestContext& context)
+{
+    return context.traits.knows(309) ? context.output.error : context.output.out;
+}
+
 class GroupTest {
 public:
     GroupTest(const RuleTestContext& context, const RuleTestGroup& group)
@@ -155,7 +160,7 @@ private:
             rules.push_back(std::move(*made));
         }
         const auto interval = config.interval != Duration{} ? config.interval : m_group.interval;
-        return std::make_unique<RuleGroup>(m_services, m_settings, [](const auto&, const auto&) {}, config, interval,
+        return std::make_unique<RuleGroup>(m_services, m_settings, [](const auto&, const auto&) { return true; }, config, interval,
             std::move(rules), false);
     }
 
@@ -170,6 +175,12 @@ private:
         }
         m_errors.push_back(message.substr(begin));
         return false;
+    }
+
+    /// Milliseconds since 1970 of a time of the test.
+    std::int64_t timeAt(Duration time) const
+    {
+        return std::chrono::duration_cast<std::chrono::milliseconds>(m_group.start + time).count();
     }
 
     Duration lastTime() const
@@ -191,7 +202,7 @@ private:
         auto next = times.begin();
         const auto last = lastTime();
         for (Duration now{}; now <= last; now += m_context.evaluationInterval) {
-            const auto appended = m_input.appendTill(m_head, std::chrono::duration_cast<std::chrono::milliseconds>(now).count());
+            const auto appended = m_input.appendTill(m_head, timeAt(now));
             if (!appended)
                 m_errors.push_back(appended.error().message);
             else if (!evaluateGroups(now))
@@ -212,7 +223,7 @@ private:
     {
         bool good = true;
         for (const auto& group : m_groups) {
-            group->evaluateAt(epoch + now);
+            group->evaluateAt(epoch + m_group.start + now);
             for (const auto& rule : group->rules()) {
                 if (rule->lastError.empty())
                     continue;
@@ -273,7 +284,7 @@ private:
     {
         const auto expr = promql::parseExpr(test.expr, m_services.semantics());
         HALAB_TRY(expr);
-        const auto t = std::chrono::duration_cast<std::chrono::milliseconds>(test.evalTime).count();
+        const auto t = timeAt(test.evalTime);
         const auto value = m_engine.instant(m_head, **expr, t);
         HALAB_TRY(value);
         std::vector<SampleTexts> out;
@@ -343,12 +354,12 @@ private:
     void printSeries()
     {
         const auto last = std::chrono::floor<std::chrono::seconds>(lastTime()) + std::chrono::seconds{1};
-        const auto& print = m_context.output.out;
+        const auto& print = debugOutput(m_context);
         const auto text = "{__name__=~\".+\"}[" + formatGoDuration(last) + "]";
         const auto expr = promql::parseExpr(text, m_services.semantics());
         if (!expr)
             return print("DEBUG: Failed querying, expr: " + goQuote(text) + ", err: " + expr.error().message + "\n");
-        const auto value = m_engine.instant(m_head, **expr, std::chrono::milliseconds{last}.count());
+        const auto value = m_engine.instant(m_head, **expr, timeAt(last));
         if (!value)
             return print("DEBUG: Failed query exec, expr: " + goQuote(text) + ", err: " + value.error().message + "\n");
         std::string dump = "DEBUG: Dump of all data (input_series and rules) at " + formatGoDuration(last) + ":";
@@ -387,9 +398,9 @@ std::vector<std::string> runRuleTestGroup(
     if (!context.choices.isDebugging)
         return GroupTest(context, group).run();
     const auto start = context.host.clock().elapsed();
-    context.output.out("DEBUG: Starting test " + visibleLine(name) + "\n");
+    debugOutput(context)("DEBUG: Starting test " + visibleLine(name) + "\n");
     auto errors = GroupTest(context, group).run();
-    context.output.out("DEBUG: Test " + visibleLine(name) + " finished, took " +
+    debugOutput(context)("DEBUG: Test " + visibleLine(name) + " finished, took " +
         formatGoDuration(context.host.clock().elapsed() - start) + "\n");
     return errors;
 }

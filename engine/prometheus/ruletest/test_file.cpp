@@ -1,7 +1,10 @@
 #include "prometheus/ruletest/test_file.h"
 
+#include "base/gotext.h"
+#include "base/rfc3339.h"
 #include "prometheus/config/reading.h"
 
+#include <cmath>
 #include <map>
 
 namespace halab::prometheus {
@@ -57,8 +60,30 @@ private:
         });
         map.string("external_url", out.externalUrl);
         map.string("name", out.name);
+        map.read("start_timestamp", [&](const yaml::Node& item) { readStart(item, out.start); });
         map.finish();
         return out;
+    }
+
+    /// RFC 3339, or seconds since 1970.
+    void readStart(const yaml::Node& node, Duration& out)
+    {
+        constexpr double secondsMax = 8e9; // and the test's own times still fit
+        if (!m_reading.traits().knows(309))
+            return m_reading.complaints().add(
+                node, "field start_timestamp not found in type main.testGroup: " + knownSinceText(309));
+        const auto text = yaml::toString(node, m_reading.complaints());
+        if (!text)
+            return;
+        double number = secondsMax;
+        if (const auto time = parseRfc3339(*text))
+            number = static_cast<double>(unixMilliseconds(time->instant)) / 1000;
+        else if (!goParseFloat(*text, number))
+            number = secondsMax;
+        if (std::abs(number) < secondsMax)
+            out = std::chrono::milliseconds{std::llround(number * 1000)};
+        else
+            m_reading.refuse(node, "cannot parse " + goQuote(*text) + " to a valid timestamp");
     }
 
     InputSeries series(const yaml::Node& node)

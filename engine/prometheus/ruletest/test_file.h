@@ -45,6 +45,7 @@ struct ExprTest {
 struct RuleTestGroup {
     std::string name;
     Duration interval{}; ///< between the values of the input
+    Duration start{}; ///< start_timestamp, since 1970: all other times count from it
     std::vector<InputSeries> input;
     std::vector<AlertTest> alertTests;
     std::vector<ExprTest> exprTests;

@@ -19,7 +19,7 @@ constexpr std::int64_t futureToleranceMs = 10 * 60 * 1000;
 constexpr std::array<const char*, 8> reportNames{"up", "scrape_duration_seconds", "scrape_samples_scraped",
     "scrape_samples_post_metric_relabeling", "scrape_series_added", "scrape_timeout_seconds", "scrape_sample_limit",
     "scrape_body_size_bytes"};
-constexpr std::size_t plainReports = 5; ///< the others only with the feature extra-scrape-metrics
+constexpr std::size_t plainReports = 5; ///< the others only with extra_scrape_metrics
 
 /// printf's %.50s, which counts code points.
 std::string beginning(std::string_view text)
@@ -74,7 +74,7 @@ Ingestion::Ingestion(Services& services, ScrapeMetrics& metrics, std::shared_ptr
     TargetPtr target, std::shared_ptr<ScrapeCache> cache)
     : m_services(services), m_metrics(metrics), m_config(std::move(config)), m_target(std::move(target))
     , m_cache(std::move(cache))
-    , m_reports(services.options.hasFeature("extra-scrape-metrics") ? reportNames.size() : plainReports)
+    , m_reports(m_config->extraScrapeMetrics.value_or(false) ? reportNames.size() : plainReports)
     , m_rules(pageRules(services.options.traits()))
     , m_readsAnyName(readsAnyName(m_config->formats, services.options.traits()))
     , m_countsRepeated(services.options.traits().countsRepeatedSeries)

@@ -36,6 +36,11 @@ model::Labels discover(
     setIfMissing(timeoutLabel, formatDuration(config.scrapeTimeout));
     setIfMissing(pathLabel, config.metricsPath);
     setIfMissing(schemeLabel, config.scheme);
+    if (const auto& histograms = config.nativeHistograms; traits.knows(313))
+        for (const auto& [name, isOn] : {std::pair{"__scrape_native_histograms__", histograms.scrapeNative},
+                 {"__always_scrape_classic_histograms__", histograms.alwaysScrapeClassic},
+                 {"__convert_classic_histograms_to_nhcb__", histograms.convertClassic}})
+            setIfMissing(name, isOn.value_or(false) ? "true" : "false");
     for (const auto& [key, values] : config.params)
         if (const std::string label = std::string(paramPrefix) + key;
             !values.empty() && !(traits.prefersParamLabels && labels.has(label)))

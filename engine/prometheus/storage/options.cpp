@@ -2,6 +2,7 @@
 
 #include "base/byte_units.h"
 #include "base/durations.h"
+#include "base/gotext.h"
 
 #include <algorithm>
 
@@ -55,15 +56,16 @@ std::string Retention::toString() const
     std::string out = time > Duration::zero() ? formatDuration(time) : std::string();
     if (sizeBytes > 0)
         out += (out.empty() ? "" : " or ") + formatByteUnits(sizeBytes);
+    if (percentage > 0)
+        out += (out.empty() ? "" : " or ") + goFormatG(percentage) + "%";
     return out;
 }
 
 Retention retentionOf(const StorageOptions& options)
 {
-    Retention out{options.retentionTime, options.retentionSizeBytes};
-    if (out.time == Duration::zero())
-        out.time = options.retentionOld;
-    if (out.time == Duration::zero() && out.sizeBytes == 0)
+    const auto time = options.retentionTime == Duration::zero() ? options.retentionOld : options.retentionTime;
+    Retention out = options.retentionOfFile.value_or(Retention{.time = time, .sizeBytes = options.retentionSizeBytes});
+    if (out == Retention())
         out.time = retentionDefault;
     return out;
 }

@@ -6,14 +6,26 @@
 #include "base/time.h"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 namespace halab::prometheus {
+
+struct Retention {
+    Duration time{};             ///< 0 = none
+    std::int64_t sizeBytes = 0;  ///< 0 = none
+    double percentage = 0; ///< of the disk; only shown
+    /// "15d", "2d or 1GiB512MiB": /api/v1/status/runtimeinfo
+    std::string toString() const;
+
+    bool operator==(const Retention&) const = default;
+};
 
 struct StorageOptions {
     std::string path = "data/";
     Duration retentionTime{}, retentionOld{}; ///< 0 = not given; the old flag is --storage.tsdb.retention
     long long retentionSizeBytes = 0;         ///< 0 = not given
+    std::optional<Retention> retentionOfFile; ///< no flag: of the configuration that is in force
     bool walCompression = true;
     std::string walCompressionType = "snappy"; ///< or zstd, since 2.46
     long long walSegmentSizeBytes = 0; ///< 0 = 128 MiB
@@ -32,13 +44,7 @@ struct StorageOptions {
 
 void bindStorageFlags(Flags& flags, StorageOptions& options);
 
-struct Retention {
-    Duration time{};             ///< 0 = none
-    std::int64_t sizeBytes = 0;  ///< 0 = none
-    /// "15d", "2d or 1GiB512MiB": /api/v1/status/runtimeinfo
-    std::string toString() const;
-};
-/// The new flag wins over the old one; without any it is 15 days.
+/// The file wins over the flags, and the new flag over the old one; without any it is 15 days.
 Retention retentionOf(const StorageOptions& options);
 inline constexpr Duration retentionDefault = std::chrono::hours{15 * 24};
 

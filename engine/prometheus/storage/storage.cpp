@@ -187,7 +187,7 @@ std::int64_t Storage::retentionLimit()
         limit = timeRetentionLimit(blockEndOf(m_head.newestBefore(blockEnd), range), range, retention.time);
     if (limit > stats.minTime)
         ++m_timeRetentions;
-    if (blockEnd == nothingToDrop || retention.sizeBytes == 0
+    if (blockEnd == nothingToDrop || retention.sizeBytes == 0 || retention.percentage > 0
         || m_log->bytes() <= static_cast<std::uint64_t>(retention.sizeBytes))
         return limit;
     const auto oldest = m_log->oldestSegmentTime();

@@ -88,9 +88,10 @@ std::string expandOrError(const std::string& name, std::string_view text, const 
     return message;
 }
 
-Status checkTemplate(const std::string& name, std::string_view text)
+Status checkTemplate(const std::string& name, std::string_view text, const Traits& release)
 {
-    const TemplateData none;
+    TemplateData none;
+    none.release = &release;
     const auto parsed = gotemplate::Template::parse(name, withPrelude(text), templateFunctions(none));
     HALAB_TRY(parsed);
     return {};

@@ -41,7 +41,7 @@ std::string expandOrError(const std::string& name, std::string_view text, const 
     Error* failure = nullptr);
 
 /// Only the parsing, as a configuration check makes it. Error: `template: NAME:1: …`.
-Status checkTemplate(const std::string& name, std::string_view text);
+Status checkTemplate(const std::string& name, std::string_view text, const Traits& release = usualRelease());
 
 /// An engine's instant result as `query` needs it: a vector, or a scalar as a vector of one.
 Result<promql::Vector> asVector(promql::QueryValue value);

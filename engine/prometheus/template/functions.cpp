@@ -148,7 +148,7 @@ Result<Value> expressionLink(const Values& arguments)
 gotemplate::FunctionMap templateFunctions(const TemplateData& data)
 {
     using namespace template_functions;
-    auto table = humanizeFunctions();
+    auto table = humanizeFunctions(*data.release);
     const auto add = [&](const char* name, gotemplate::Callable call, std::vector<std::string> parameters) {
         table[name] = {std::move(call), std::move(parameters)};
     };
@@ -178,6 +178,11 @@ gotemplate::FunctionMap templateFunctions(const TemplateData& data)
             return Value(url ? url->path : std::string());
         },
         {});
+    if (data.release->knows(306))
+        add("now", [&data](const Values&) -> Result<Value> { return Value(static_cast<double>(data.time) / 1000); }, {});
+    if (data.release->knows(308))
+        add("urlQueryEscape",
+            [](const Values& arguments) -> Result<Value> { return Value(queryEscape(text(arguments, 0))); }, {"string"});
     return table;
 }
 

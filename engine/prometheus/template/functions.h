@@ -10,8 +10,8 @@ namespace halab::prometheus {
 /// All of them, for one expansion. `data` must outlive the table.
 gotemplate::FunctionMap templateFunctions(const TemplateData& data);
 
-/// The part that is about numbers and times: humanize…, toTime, parseDuration.
-gotemplate::FunctionMap humanizeFunctions();
+/// The part that is about numbers and times: humanize…, toTime, toDuration, parseDuration.
+gotemplate::FunctionMap humanizeFunctions(const Traits& release);
 
 /// Expands with any data: what tests and consoles need. Errors as expandTemplate.
 Result<std::string> expandWith(const std::string& name, std::string_view text, const gotemplate::Value& data,

@@ -107,21 +107,39 @@ Result<Value> durationSeconds(const Values& arguments)
     return Value(seconds(*duration));
 }
 
+Result<Value> signedDurationSeconds(const Values& arguments)
+{
+    const std::string_view text = *arguments[0].as<std::string>();
+    const auto duration = parseDuration(text.substr(text.starts_with('-') ? 1 : 0));
+    HALAB_TRY(duration);
+    return Value(seconds(text.starts_with('-') ? -*duration : *duration));
+}
+
+Result<Value> toDuration(const Values& arguments)
+{
+    const auto number = toFloat(arguments[0]);
+    HALAB_TRY(number);
+    return Value(gotemplate::types::duration, gotemplate::toGoInteger(*number * 1e9));
+}
+
 } // namespace humanizing
 
-gotemplate::FunctionMap humanizeFunctions()
+gotemplate::FunctionMap humanizeFunctions(const Traits& release)
 {
     using namespace humanizing;
     const std::vector<std::string> anything{"interface {}"};
-    return {
+    gotemplate::FunctionMap table{
         {"humanize", {ofNumber<humanize>, anything}},
         {"humanize1024", {ofNumber<humanize1024>, anything}},
         {"humanizeDuration", {ofNumber<gotemplate::humanizeDuration>, anything}},
         {"humanizePercentage", {ofNumber<humanizePercentage>, anything}},
         {"humanizeTimestamp", {humanizeTimestamp, anything}},
         {"toTime", {toTime, anything}},
-        {"parseDuration", {durationSeconds, {"string"}}},
+        {"parseDuration", {release.knows(306) ? signedDurationSeconds : durationSeconds, {"string"}}},
     };
+    if (release.knows(306))
+        table["toDuration"] = {toDuration, anything};
+    return table;
 }
 
 } // namespace halab::prometheus

@@ -163,7 +163,7 @@ Result<Block> Evaluator::callWithWindows(const Call& call, std::size_t argument,
         annotateWindows(call, argument, windows, *block);
     if (call.function->name == "absent_over_time")
         return absentWindows(call, argument, *block, grid);
-    if (call.function->name != "last_over_time") // which acts like an offset
+    if (call.function->name != "last_over_time" && call.function->name != "first_over_time") // which act like an offset
         block->dropNames();
     HALAB_TRY(requireDistinct(*block));
     return block;

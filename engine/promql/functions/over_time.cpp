@@ -57,6 +57,7 @@ double sum(Points points)
 }
 
 double count(Points points) { return static_cast<double>(points.size()); }
+double first(Points points) { return points.front().v; }
 double last(Points points) { return points.back().v; }
 double present(Points) { return 1; }
 
@@ -132,6 +133,7 @@ double medianDeviation(Points points)
 }
 
 double secondsOf(const model::Sample& sample) { return static_cast<double>(sample.t) / 1000; }
+double firstTime(Points points) { return secondsOf(points.front()); }
 double lastTime(Points points) { return secondsOf(points.back()); }
 
 /// Of equal ones the last.
@@ -167,6 +169,8 @@ std::vector<Function> overTimeFunctions()
         {"absent_over_time", {Matrix}, 0, Vector, overTime<present>},
         {"quantile_over_time", {Scalar, Matrix}, 0, Vector, quantileOverTime},
         {"mad_over_time", {Matrix}, 0, Vector, overTime<medianDeviation>, 249, 1000, true},
+        {"first_over_time", {Matrix}, 0, Vector, overTime<first>, 307, 1000, true, 314},
+        {"ts_of_first_over_time", {Matrix}, 0, Vector, overTime<firstTime>, 307, 1000, true},
         {"ts_of_last_over_time", {Matrix}, 0, Vector, overTime<lastTime>, 305, 1000, true},
         {"ts_of_max_over_time", {Matrix}, 0, Vector, overTime<maximumTime>, 305, 1000, true},
         {"ts_of_min_over_time", {Matrix}, 0, Vector, overTime<minimumTime>, 305, 1000, true},

@@ -257,8 +257,8 @@ bool callWindow(const Function& function, const Window& window, double& result)
     if (name == "resets" || name == "changes")
         return true;
     // Numbers and histograms are alike to these, and to the others there are only numbers.
-    const std::array<std::string_view, 4> alike{
-        "absent_over_time", "count_over_time", "last_over_time", "present_over_time"};
+    const std::array<std::string_view, 5> alike{
+        "absent_over_time", "count_over_time", "first_over_time", "last_over_time", "present_over_time"};
     if (std::ranges::find(alike, name) != alike.end())
         return function.body.window(window, result);
     std::vector<model::Sample> numbers;

@@ -80,7 +80,8 @@ void RetryRun::attempt()
         .groupLabels = flush.groupLabels,
         .externalUrl = m_stage.m_externalUrl,
         .reason = m_notification.messageReason,
-        .known = m_notification.receiverData};
+        .known = m_notification.receiverData,
+        .routeLabels = flush.routeLabels};
     m_call = m_notification.notifier->send(
         context, m_toSend, limit, [this](Notifier::Answer result) { answered(std::move(result)); });
 }
