@@ -1,6 +1,7 @@
 #include "commands/asking.h"
 
 #include "base/visible.h"
+#include "host/world.h"
 #include "program/rehearse.h"
 #include "program/terminal.h"
 
@@ -45,9 +46,14 @@ std::string listOf(const std::vector<running::Further>& servers)
     return out;
 }
 
+bool isMeantAsAddress(const std::string& word)
+{
+    return running::isAddress(word) || (running::lacksScheme(word) && !makeMachineHost()->host().disk().exists(word));
+}
+
 Result<SeenCluster> askServers(const std::vector<std::string>& addresses, const AskingOptions& options)
 {
-    const auto file = std::ranges::find_if_not(addresses, running::isAddress);
+    const auto file = std::ranges::find_if_not(addresses, isMeantAsAddress);
     if (file != addresses.end())
         return fail(ErrorKind::InvalidInput, "name files or addresses, not both: " + *file + " is no address");
     LookOptions look{.clientFile = options.clientFile, .confirm = {}, .progress = {}};

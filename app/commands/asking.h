@@ -19,6 +19,9 @@ struct AskingOptions {
     void bindTo(Flags& flags);
 };
 
+/// An address, or HOST:PORT where no file is called so. askServers() says what the second one lacks.
+bool isMeantAsAddress(const std::string& word);
+
 /// Looks at the cluster. On a terminal the user is asked about further servers; who is not asked is in `unasked`.
 Result<SeenCluster> askServers(const std::vector<std::string>& addresses, const AskingOptions& options);
 

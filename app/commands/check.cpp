@@ -206,7 +206,7 @@ int checkDeployment(const Arguments& arguments)
     if (isExplaining)
         return check_command::explain(names);
     const CheckOutput output{.format = format, .failOn = severity};
-    const bool isRunning = std::ranges::any_of(names, running::isAddress);
+    const bool isRunning = std::ranges::any_of(names, isMeantAsAddress);
     return isRunning ? checkRunning(names, asking, output) : check_command::check(names, output);
 }
 

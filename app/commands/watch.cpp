@@ -30,7 +30,7 @@ constexpr char about[] =
     "is only concluded. It sends GET requests only, a few a second, and changes nothing. Add the Alertmanagers' logs "
     "to "
     "learn why each notification was sent or not. Logs at the level debug explain the most. Exit code with --once: 0 "
-    "all servers answer, 1 some do not, 2 none does.";
+    "all servers answer, 1 some do not or their alerts or targets cannot be read, 2 none answers.";
 
 /// The name of standard input.
 constexpr char input[] = "-";
@@ -65,11 +65,9 @@ Result<running::WatchOptions> optionsOf(const Wish& wish, const Disk& disk)
     auto asker = askerOptions(wish.clientFile);
     HALAB_TRY(asker);
     out.asker = std::move(*asker);
-    for (const auto& word : wish.addresses) {
-        auto address = running::readAddress(word);
-        HALAB_TRY(address);
-        out.servers.push_back(std::move(*address));
-    }
+    auto servers = running::readAddresses(wish.addresses);
+    HALAB_TRY(servers);
+    out.servers = std::move(*servers);
     for (const auto& word : wish.logs) {
         auto log = logOf(word);
         if (log.path != input && !disk.exists(log.path))
@@ -89,8 +87,12 @@ public:
 
     void show(running::Watch& watch)
     {
+        const auto unread = running::unreadText(watch.watcher().look());
         if (std::exchange(m_isFirst, false))
             showState(watch.watcher());
+        else
+            showUnread(unread);
+        m_unread = unread;
         const auto columns = running::nameColumns(watch.watcher());
         for (const auto& event : watch.takeEvents()) {
             if (m_wish.isJson)
@@ -114,6 +116,14 @@ private:
             terminal::line(line);
         if (!m_wish.isOnce)
             terminal::line("");
+    }
+
+    /// Otherwise no news would look like good news.
+    void showUnread(const std::vector<std::string>& unread) const
+    {
+        for (const auto& line : unread)
+            if (std::ranges::find(m_unread, line) == m_unread.end())
+                terminal::error("halab watch", line + ". Changes there do not show until it can be read again");
     }
 
     /// With --once the whole story of the logs; else why each further notification came, as soon as it is known.
@@ -146,6 +156,7 @@ private:
     const Wish& m_wish;
     bool m_isFirst = true;
     std::set<std::string> m_told, m_troubles;
+    std::vector<std::string> m_unread; ///< at the last look
 };
 
 /// Standard input, as it comes.
@@ -182,7 +193,10 @@ int exitCode(const running::Watcher& watcher)
 {
     const auto& servers = watcher.look().servers;
     const auto up = std::ranges::count_if(servers, [](const auto& one) { return one.second.isUp; });
-    return up == 0 ? 2 : up == std::ssize(servers) ? 0 : 1;
+    const auto isRead = [](const auto& one) {
+        return one.second.knows(running::Topic::Alerts) && one.second.knows(running::Topic::Targets);
+    };
+    return up == 0 ? 2 : std::ranges::all_of(servers, isRead) ? 0 : 1;
 }
 
 int watch(const Wish& wish)

@@ -35,7 +35,8 @@ void DecisionsPage::show(const Inspected& what)
             .tip = positionTold(node.position)};
     if (isUp) {
         row(tr("Alertmanagers that it sees"), tr("%1 of %2").arg(node.members).arg(node.membersExpected));
-        row(tr("Notifications sent"), QString::number(node.notificationsSent));
+        row(tr("Notifications sent"),
+            node.notificationsSent == lab::NodeView::unknown ? tr("unknown") : QString::number(node.notificationsSent));
     }
     if (cards.isEmpty())
         place.note = tr("%1 has not received an alert yet. This page will explain each of its decisions, including the "

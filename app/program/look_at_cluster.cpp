@@ -57,11 +57,10 @@ Result<SeenCluster> lookAtCluster(const std::vector<std::string>& addresses, con
     running::Asker asker(host, *asking);
     running::Observer observer(host, asker);
     std::size_t count = addresses.size();
-    for (const auto& text : addresses) {
-        const auto address = running::readAddress(text);
-        HALAB_TRY(address);
-        observer.add(*address);
-    }
+    const auto named = running::readAddresses(addresses);
+    HALAB_TRY(named);
+    for (const running::Address& address : *named)
+        observer.add(address);
     SeenCluster out;
     for (int round = 1;; ++round) {
         if (options.progress)

@@ -162,7 +162,7 @@ StoredRecords GossipHistory::silences(const lab::NodeView& node, Time moment) co
     const auto all = member == m_members.end() ? std::vector<const Change*>()
                                                : held(member->second, member->second.silences, moment);
     if (all.empty())
-        return {.more = node.silencesActive, .isWhole = answers};
+        return {.more = std::max(node.silencesActive, 0), .isWhole = answers && node.silencesActive >= 0};
     const auto isActive = [&](const Change* silence) { return silence->starts <= moment && moment < silence->ends; };
     const auto active = std::ranges::find_if(all, isActive);
     const Change& shown = active == all.end() ? *all.front() : **active;

@@ -76,12 +76,18 @@ QString NodeModel::text(const lab::NodeView& node, int column) const
     case Position:
         return alertmanager && node.position >= 0 ? QString::number(node.position) : none;
     case Peers:
+        if (node.members == lab::NodeView::unknown)
+            return tr("unknown");
         return alertmanager ? QStringLiteral("%1/%2").arg(node.members).arg(node.membersExpected) : none;
     case Alerts:
+        if (node.alertsFiring == lab::NodeView::unknown)
+            return tr("unknown");
         if (prometheus)
             return tr("%1 firing, %2 pending").arg(node.alertsFiring).arg(node.alertsPending);
         return alertmanager ? QString::number(node.alertsFiring) : none;
     case Silences:
+        if (node.silencesActive == lab::NodeView::unknown)
+            return tr("unknown");
         return alertmanager ? tr("%1 active, %2 expired").arg(node.silencesActive).arg(node.silencesExpired) : none;
     case Note: {
         QStringList notes{shownText(node.stateText)};

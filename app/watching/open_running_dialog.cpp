@@ -80,11 +80,12 @@ Status OpenRunningDialog::read()
     running::WatchOptions out;
     out.follows = m_follow->isChecked();
     static const QRegularExpression blanks(QStringLiteral("[\\s,]+"));
-    for (const auto& word : m_addresses->toPlainText().split(blanks, Qt::SkipEmptyParts)) {
-        auto address = running::readAddress(word.toStdString());
-        HALAB_TRY(address);
-        out.servers.push_back(std::move(*address));
-    }
+    std::vector<std::string> words;
+    for (const auto& word : m_addresses->toPlainText().split(blanks, Qt::SkipEmptyParts))
+        words.push_back(word.toStdString());
+    auto servers = running::readAddresses(words);
+    HALAB_TRY(servers);
+    out.servers = std::move(*servers);
     if (out.servers.empty())
         return fail(ErrorKind::InvalidInput, tr("Enter at least one address.").toStdString());
     auto asker = askerOptions(m_client->text().trimmed().toStdString());

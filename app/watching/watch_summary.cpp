@@ -143,8 +143,9 @@ void WatchSummary::show(const lab::Snapshot& snapshot)
     const auto text = lines.join(u'\n');
     if (text != m_servers->text())
         m_servers->setText(text);
-    m_hasAnswers = std::ranges::any_of(
-        snapshot.nodes, [](const auto& node) { return !node.isGuest && node.state != lab::NodeState::Stopped; });
+    m_hasAnswers = std::ranges::any_of(snapshot.nodes, [](const auto& node) {
+        return !node.isGuest && node.state != lab::NodeState::Stopped && node.state != lab::NodeState::Starting;
+    });
     m_copy->setEnabled(m_hasAnswers && !m_isCopying);
 }
 

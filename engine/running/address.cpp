@@ -30,6 +30,12 @@ bool isAddress(std::string_view word)
     return lower.starts_with("http://") || lower.starts_with("https://");
 }
 
+bool lacksScheme(std::string_view word)
+{
+    const auto url = parseUrl("http://" + std::string(word));
+    return !isAddress(word) && url && !url->host.empty() && url->port != 0;
+}
+
 Result<Address> readAddress(std::string_view text)
 {
     const auto refuse = [&](const std::string& why) {

@@ -25,6 +25,9 @@ struct Address {
 /// Whether a word of a command line is meant as an address, and not as a file.
 bool isAddress(std::string_view word);
 
+/// "prometheus-1:9090", "10.0.0.5:9093/alertmanager": an address that lacks its scheme, unless a file is called so.
+bool lacksScheme(std::string_view word);
+
 /// Takes what people copy from a browser, too: "http://alertmanager-1:9093/#/alerts". Errors say nothing of a password.
 Result<Address> readAddress(std::string_view text);
 

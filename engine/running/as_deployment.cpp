@@ -2,9 +2,11 @@
 
 #include "base/file_path.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "deploy/rules/server_facts.h"
 #include "deploy/sources/programs.h"
 #include "deploy/sources/source.h"
+#include "running/gaps.h"
 
 #include <algorithm>
 
@@ -33,15 +35,18 @@ std::string configurationPath(const PrometheusFacts& facts)
     return path.starts_with('/') ? path : joinPath(facts.folder, std::string(fileNameOf(path)));
 }
 
-void describe(const SeenServer& seen, const PrometheusFacts& facts, Server& server)
+void describe(const SeenServer& seen, const PrometheusFacts& facts, bool areFlagsRead, Server& server)
 {
     const auto path = configurationPath(facts);
     for (const auto& [name, value] : facts.flags)
         if (name != "config.file")
             server.flags.push_back({.name = name, .value = {.value = value, .place = pageOf(seen, "/flags")}});
-    server.flags.push_back({.name = "config.file", .value = {.value = path, .place = pageOf(seen, "/flags")}});
-    server.areFlagsKnown =
-        seen.answer("/api/v1/status/flags") != nullptr && seen.answer("/api/v1/status/flags")->isGood();
+    const auto origin = facts.flags.contains("config.file") ? deploy::Origin::Read
+        : areFlagsRead                                      ? deploy::Origin::Default
+                                                            : deploy::Origin::Assumed;
+    server.flags.push_back(
+        {.name = "config.file", .value = {.value = path, .place = pageOf(seen, "/flags"), .from = origin}});
+    server.areFlagsKnown = areFlagsRead;
     if (facts.configuration.empty())
         return;
     server.files.push_back(fileAt(path, facts.configuration, pageOf(seen, "/config")));
@@ -81,12 +86,14 @@ void leavePortOpen(const SeenServer& seen, Server& server)
 }
 
 /// Who is named together is one cluster, whatever its configurations say. Its members are counted by their peers.
-void joinAlertmanagers(const Observation& observation, deploy::Deployment& deployment)
+/// `mayHaveOthers`: one has lost peers or is a part of another program, or a Prometheus sends to several.
+void joinAlertmanagers(const Observation& observation, bool mayHaveOthers, deploy::Deployment& deployment)
 {
-    std::size_t count = 0;
+    std::size_t count = deployment.ofKind(Kind::Alertmanager).size();
     for (const SeenServer& seen : observation.servers)
         if (seen.answered() && seen.kind == Kind::Alertmanager)
             count = std::max(count, seen.value("/api/v2/status")["cluster"]["peers"].size());
+    const bool isCounted = count > 1 || (!mayHaveOthers && silentAlertmanagers(observation).empty());
     const std::string name = "alertmanagers";
     const Server* first = nullptr;
     for (Server& server : deployment.servers)
@@ -99,7 +106,7 @@ void joinAlertmanagers(const Observation& observation, deploy::Deployment& deplo
             .site = {},
             .kind = Kind::Alertmanager,
             .place = first->place,
-            .replicas = static_cast<int>(std::max(count, deployment.ofKind(Kind::Alertmanager).size()))});
+            .replicas = isCounted ? std::optional(static_cast<int>(count)) : std::nullopt});
 }
 
 /// Nobody says whether a Prometheus has another one beside it.
@@ -110,6 +117,9 @@ void leaveUncounted(deploy::Deployment& deployment)
     if (std::ranges::count_if(deployment.servers, isPrometheus) != 1)
         return;
     only->resource = "prometheus";
+    only->gaps.push_back({.why = deploy::Gap::Why::Unknown,
+        .aspect = deploy::Aspect::Replicas,
+        .text = Words::tr("No server reports whether this Prometheus has a replica. If it has one, name both.")});
     deployment.resources.push_back(
         {.name = only->resource, .site = {}, .kind = Kind::Prometheus, .place = only->place, .replicas = {}});
 }
@@ -129,21 +139,32 @@ deploy::Server serverOf(const SeenServer& seen, const Facts& facts)
     server.areNamesKnown = false;
     server.names = {seen.address.host()};
     if (facts.prometheus)
-        describe(seen, *facts.prometheus, server);
+        describe(seen, *facts.prometheus, !facts.unread.contains("/api/v1/status/flags"), server);
     if (facts.alertmanager)
         describe(seen, *facts.alertmanager, server);
     server.machine = machineOf(seen, server);
+    server.gaps = gapsOfServer(seen, facts);
     return server;
 }
 
-deploy::Deployment asDeployment(const Observation& observation)
+deploy::Deployment asDeployment(const Observation& observation, const std::vector<Further>& unasked)
 {
+    using namespace as_deployment_detail;
     deploy::Deployment out;
-    for (const SeenServer& seen : observation.servers)
-        if (seen.answered())
-            as_deployment_detail::leavePortOpen(seen, out.servers.emplace_back(serverOf(seen, factsOf(seen))));
-    as_deployment_detail::joinAlertmanagers(observation, out);
-    as_deployment_detail::leaveUncounted(out);
+    out.isRunning = true;
+    bool mayHaveOthers = false;
+    for (const SeenServer& seen : observation.servers) {
+        if (!seen.answered())
+            continue;
+        const Facts facts = factsOf(seen);
+        leavePortOpen(seen, out.servers.emplace_back(serverOf(seen, facts)));
+        const auto gossip = facts.alertmanager ? facts.alertmanager->gossip : std::nullopt;
+        mayHaveOthers = mayHaveOthers || !seen.program.empty() || (gossip && gossip->failedPeers > 0) ||
+            (facts.prometheus && facts.prometheus->alertmanagers.size() > 1);
+    }
+    joinAlertmanagers(observation, mayHaveOthers, out);
+    leaveUncounted(out);
+    out.gaps = gapsOfCluster(observation, unasked);
     return out;
 }
 

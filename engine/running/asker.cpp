@@ -46,6 +46,12 @@ std::string reasonOf(std::string message)
     return withoutPasswords(std::move(message));
 }
 
+std::string sizeText(std::size_t bytes)
+{
+    constexpr std::size_t mebibyte = 1024 * 1024;
+    return bytes % mebibyte == 0 ? std::to_string(bytes / mebibyte) + " MiB" : std::to_string(bytes) + " B";
+}
+
 /// A redirect would lead to an address that nobody has named.
 outbound::ClientConfig withoutRedirects(outbound::ClientConfig client)
 {
@@ -113,7 +119,13 @@ void Asker::next(Line& line)
 void Asker::answered(Line& line, Time asked, Duration began, Result<http::Response> response)
 {
     Answer answer{.asked = asked, .took = m_host.clock().elapsed() - began};
-    if (!response) {
+    const Error* error = !response ? &response.error() : response->bodyError ? &*response->bodyError : nullptr;
+    answer.isCutOff = error != nullptr && error->kind == ErrorKind::Limit;
+    if (answer.isCutOff) {
+        answer.status = response ? response->status : 0;
+        answer.trouble =
+            filled(Words::tr("the answer is larger than %1"), {asker_detail::sizeText(m_options.answerBytesMax)});
+    } else if (!response) {
         answer.trouble = response.error().kind == ErrorKind::Timeout
             ? filled(Words::tr("no answer within %1"), {formatDuration(m_options.timeout)})
             : asker_detail::reasonOf(response.error().message);

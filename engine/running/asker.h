@@ -21,7 +21,8 @@ namespace halab::running {
 /// Without a file amtool and promtool go through the proxies of the environment.
 outbound::ClientConfig usualClient();
 
-/// Reads the file of `--http.config.file` as amtool and promtool do, with their errors.
+/// Reads the file of `--http.config.file` as amtool and promtool do, with their errors. The files that it names lie
+/// beside it, or else in the folder above, where releases before promtool 3.13 and amtool 0.34 look.
 Result<outbound::ClientConfig> readClientFile(const Disk& disk, const std::string& path);
 
 struct AskerOptions {

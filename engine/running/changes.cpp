@@ -30,6 +30,9 @@ struct Pair {
     const std::string& name;
     const WatchedServer& before;
     const WatchedServer& now;
+
+    /// What is read for the first time is new to whoever watches, and not to the server.
+    bool hadRead(Topic topic) const { return before.everRead.contains(topic); }
 };
 
 class Writer {
@@ -76,9 +79,10 @@ private:
 
     void addLife(const Pair& one)
     {
-        if (one.before.isUp && !one.now.isUp)
+        if (!one.now.isUp && (one.before.isUp || one.before.absence != one.now.absence))
             add(one, kind::nodeSilent, "GET", zeroTime, {{"error", one.now.trouble}});
-        if (isComparable(one.before, one.now) && one.now.startedAt - one.before.startedAt > std::chrono::seconds{1})
+        if (isComparable(one.before, one.now) && one.hadRead(Topic::Start) &&
+            one.now.startedAt - one.before.startedAt > std::chrono::seconds{1})
             add(one, kind::nodeStarted, "its start time", one.now.startedAt, {{"node_kind", kindWord(one.now.kind)}});
         if (!one.before.isUp && one.now.isUp)
             add(one, kind::nodeAnswers, "GET", zeroTime, {});
@@ -93,12 +97,16 @@ private:
     void addPrometheus(const Pair& one)
     {
         const auto &before = one.before.prometheus, &now = one.now.prometheus;
-        if (before.isConfigured != now.isConfigured ||
-            (now.configuredAt > before.configuredAt && now.configuredAt > one.now.startedAt + std::chrono::seconds{5}))
+        const bool isReloaded = before.isConfigured != now.isConfigured ||
+            (now.configuredAt > before.configuredAt && now.configuredAt > one.now.startedAt + std::chrono::seconds{5});
+        if (isReloaded && one.hadRead(Topic::Start))
             add(one, kind::configReloaded, "/api/v1/status/runtimeinfo", now.configuredAt, {{"ok", now.isConfigured}});
-        addTargets(one);
-        addRuleAlerts(one);
-        addLostPosts(one);
+        if (one.hadRead(Topic::Targets))
+            addTargets(one);
+        if (one.hadRead(Topic::Alerts))
+            addRuleAlerts(one);
+        if (one.hadRead(Topic::Counters))
+            addLostPosts(one);
     }
 
     void addTargets(const Pair& one)
@@ -156,14 +164,18 @@ private:
     /// What arrives is told by the Alertmanager that has it.
     void addLostPosts(const Pair& one)
     {
-        const bool isRestarted = one.now.startedAt > one.before.startedAt;
+        const bool isRestarted = one.hadRead(Topic::Start) && one.now.startedAt > one.before.startedAt;
         const auto since = [isRestarted](double before, double now) {
             return std::int64_t(std::max(isRestarted ? now : now - before, 0.0));
         };
-        for (const auto& [url, posts] : one.now.prometheus.posts) {
-            const auto known = one.before.prometheus.posts.find(url);
-            const auto last = known == one.before.prometheus.posts.end() ? posts : known->second;
+        const Sent &before = one.before.prometheus.sent, &now = one.now.prometheus.sent;
+        std::int64_t most = 0, taken = 0; // of those for one Alertmanager; by all of them together
+        for (const auto& [url, posts] : now.alerts) {
+            const auto known = before.alerts.find(url);
+            const auto last = known == before.alerts.end() ? Count() : known->second;
             const auto failed = since(last.failed, posts.failed);
+            most = std::max(most, since(last.all, posts.all));
+            taken += since(last.all - last.failed, posts.all - posts.failed);
             if (failed == 0)
                 continue;
             const auto name = m_who.at(url);
@@ -172,11 +184,22 @@ private:
             const auto sent = add(one, kind::alertPost, "/metrics", zeroTime, fields).id;
             add(one, kind::alertPostFailed, "/metrics", zeroTime, fields).cause = sent;
         }
-        if (const auto lost = since(one.before.prometheus.dropped, one.now.prometheus.dropped); lost > 0)
+        // With a queue for each, one Alertmanager may be a request behind the other: they count only if none took any.
+        const auto lostForAll = taken == 0 ? most : 0;
+        if (const auto lost = now.isCountedForEach ? lostForAll : since(before.dropped, now.dropped); lost > 0)
             add(one, kind::alertLost, "/metrics", zeroTime, {{"alerts", lost}});
     }
 
     void addAlertmanager(const Pair& one)
+    {
+        if (one.hadRead(Topic::Alerts))
+            addArrivals(one);
+        if (one.hadRead(Topic::Silences))
+            addSilences(one);
+        addCluster(one);
+    }
+
+    void addArrivals(const Pair& one)
     {
         for (const auto& [fingerprint, alert] : one.now.alerts)
             if (!one.before.alerts.contains(fingerprint))
@@ -185,8 +208,6 @@ private:
         for (const auto& [fingerprint, alert] : one.before.alerts)
             if (!isRestarted && !one.now.alerts.contains(fingerprint))
                 addArrival(one, fingerprint, alert, false);
-        addSilences(one);
-        addCluster(one);
     }
 
     /// Whether this Prometheus sends to an Alertmanager, and has or had an alert that became this one: its own labels

@@ -1,6 +1,5 @@
 #include "running/check.h"
 
-#include "base/words.h"
 #include "deploy/rules/further_rules.h"
 #include "deploy/rules/linter.h"
 #include "running/as_deployment.h"
@@ -50,16 +49,16 @@ void addLiveRules()
     deploy::lint::addRules(all);
 }
 
-deploy::Reading readingOf(const Observation& observation)
+deploy::Reading readingOf(const Observation& observation, const std::vector<Further>& unasked)
 {
     deploy::Reading out;
-    out.deployment = asDeployment(observation);
+    out.deployment = asDeployment(observation, unasked);
     return out;
 }
 
 std::vector<deploy::lint::Finding> check(const Observation& observation, const deploy::Reading& reading)
 {
-    const Cluster cluster(observation);
+    const Cluster cluster(observation, reading);
     std::vector<deploy::lint::Finding> findings;
     for (const LiveRule& rule : liveRules()) {
         deploy::lint::Report report(rule.texts, findings);
@@ -70,26 +69,6 @@ std::vector<deploy::lint::Finding> check(const Observation& observation, const d
     check_detail::dropRepeated(findings);
     std::ranges::stable_sort(findings, {}, &deploy::lint::Finding::severity);
     return findings;
-}
-
-std::vector<std::string> blindSpots(const Observation& observation)
-{
-    std::vector<std::string> out;
-    for (const SeenServer& server : observation.servers) {
-        std::string paths;
-        for (const auto& [path, answer] : server.answers)
-            if (server.answered() && !answer.isGood() && path != "/api/v1/status/buildinfo")
-                paths += (paths.empty() ? "" : ", ") + path;
-        if (!paths.empty())
-            out.push_back(
-                filled(Words::tr("%1 did not answer to %2. Rules that need it stayed silent."), {server.name, paths}));
-    }
-    const auto isAlertmanager = [](const SeenServer& one) { return one.kind == deploy::Kind::Alertmanager; };
-    if (std::ranges::any_of(observation.servers, isAlertmanager))
-        out.push_back(
-            Words::tr("Alertmanager does not tell its flags, so rules about them stayed silent. To check them, too, "
-                      "run halab check on your files."));
-    return out;
 }
 
 } // namespace halab::running

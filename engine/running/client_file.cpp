@@ -12,24 +12,32 @@ namespace client_file {
 
 using prometheus::Key;
 
-/// Files are seen from the folder above that of the file itself, as the originals do it.
+/// Files lie beside the file itself. Before common 0.69 the originals looked in the folder above.
 class Paths final : public prometheus::Keys {
 public:
-    explicit Paths(const std::string& file)
+    Paths(const Disk& disk, const std::string& file)
         : Keys(prometheus::newestRelease())
-        , m_folder(folderOf(folderOf(file)))
+        , m_disk(disk)
+        , m_folder(folderOf(file))
     {
     }
 
-    void path(const Key& /*key*/, std::string& path) override { path = joinPath(m_folder, path); }
+    void path(const Key& /*key*/, std::string& path) override { path = find(path); }
     void headers(const Key& /*key*/, std::map<std::string, outbound::HeaderValues>& headers) override
     {
         for (auto& [name, values] : headers)
             for (std::string& file : values.files)
-                file = joinPath(m_folder, file);
+                file = find(file);
     }
 
 private:
+    std::string find(const std::string& path) const
+    {
+        const auto beside = joinPath(m_folder, path), above = joinPath(folderOf(m_folder), path);
+        return !m_disk.exists(beside) && m_disk.exists(above) ? above : beside;
+    }
+
+    const Disk& m_disk;
     std::string m_folder;
 };
 
@@ -54,7 +62,7 @@ Result<outbound::ClientConfig> readClientFile(const Disk& disk, const std::strin
     clientKeys(reader, out);
     reader.finish();
     HALAB_TRY(reading.outcome());
-    client_file::Paths paths(path);
+    client_file::Paths paths(disk, path);
     clientKeys(paths, out);
     return out;
 }

@@ -1,6 +1,7 @@
 #include "running/discovery.h"
 
 #include "host/address.h"
+#include "running/identity.h"
 
 #include <algorithm>
 #include <set>
@@ -91,19 +92,29 @@ Result<Address> alertmanagerAddress(const std::string& url)
 
 Observation withoutDoubles(Observation observation)
 {
-    using discovery_detail::memberName;
-    std::set<std::string> named;
-    for (const SeenServer& server : observation.servers)
-        if (server.namedBy.empty())
-            named.insert(memberName(server));
-    named.erase(std::string());
-    std::erase_if(observation.servers, [&](const SeenServer& server) {
-        const auto name = memberName(server);
-        const bool isDouble = !name.empty() && !named.insert(name).second;
-        return !server.namedBy.empty() && (isDouble || (server.isGuessed && !server.answered()));
-    });
+    std::vector<SeenServer> kept; // those that the user has named come first
+    for (SeenServer& server : observation.servers) {
+        const auto first = std::ranges::find_if(kept, [&](const auto& one) { return areOneServer(one, server); });
+        if (first != kept.end() && server.namedBy.empty())
+            first->alsoAt.push_back(server.address);
+        else if (first == kept.end() && (!server.isGuessed || server.answered()))
+            kept.push_back(std::move(server));
+    }
+    observation.servers = std::move(kept);
     nameServers(observation.servers);
     return observation;
+}
+
+std::vector<std::string> silentAlertmanagers(const Observation& observation)
+{
+    constexpr std::uint16_t prometheusPort = 9090;
+    std::vector<std::string> out;
+    for (const SeenServer& server : observation.servers) {
+        const bool mayBe = server.absence == Absence::Down || server.absence == Absence::Refuses;
+        if (!server.answered() && mayBe && server.address.url.port != prometheusPort)
+            out.push_back(server.name);
+    }
+    return out;
 }
 
 std::vector<std::string> unknownPeers(const Observation& observation)
@@ -124,12 +135,13 @@ std::vector<Further> furtherServers(const Observation& observation)
     using namespace discovery_detail;
     Found found(observation);
     const auto known = memberNames(observation);
+    const bool arePeersNamed = unknownPeers(observation).size() <= silentAlertmanagers(observation).size();
     for (const SeenServer& server : observation.servers) {
         const auto told = server.value("/api/v1/alertmanagers")["activeAlertmanagers"];
         for (std::size_t i = 0; i < told.size() && !wereAllAsked(observation, known, told.size()); ++i)
             if (auto address = alertmanagerAddress(told.at(i)["url"].text()))
                 found.add({.address = std::move(*address), .kind = Kind::Alertmanager, .namedBy = server.name});
-        if (server.kind == Kind::Alertmanager)
+        if (server.kind == Kind::Alertmanager && !arePeersNamed)
             addPeers(server, known, found);
     }
     return found.take();

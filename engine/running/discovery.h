@@ -26,8 +26,11 @@ std::vector<Further> furtherServers(const Observation& observation);
 /// Gossip addresses of peers that were not asked: the port of their web pages may be any.
 std::vector<std::string> unknownPeers(const Observation& observation);
 
-/// A server that was found by itself may be one that the user had named otherwise: an Alertmanager with the same name
-/// in its cluster. The one that was named stays. One whose address was a guess, and that does not answer, goes as well.
+/// The names of servers that gave no answer and may be Alertmanagers: each may be one of those peers.
+std::vector<std::string> silentAlertmanagers(const Observation& observation);
+
+/// Two addresses may lead to one server. The first one stays, and has the other one as `alsoAt` if the user has named
+/// it. A server whose address was a guess, and that does not answer, goes as well.
 Observation withoutDoubles(Observation observation);
 
 /// The address to which a Prometheus sends alerts, without the path of the API. Nothing for a text that is no address.

@@ -29,6 +29,28 @@ std::optional<ClockRange> clockOf(const SeenServer& server)
 
 } // namespace facts_detail
 
+std::optional<double> Notifications::delivered() const
+{
+    return attempts ? std::optional(attempts->all - attempts->failed) : std::nullopt;
+}
+
+std::optional<Metrics> metricsOf(
+    const SeenServer& server, const std::set<std::string_view>& wanted, std::string_view path)
+{
+    const Answer* page = server.answer(path);
+    if (page == nullptr || !page->isGood())
+        return std::nullopt;
+    Metrics out(page->body, wanted);
+    return out.isWhole() ? std::optional(std::move(out)) : std::nullopt;
+}
+
+bool noteRead(bool isRead, const std::string& path, Facts& out)
+{
+    if (!isRead)
+        out.unread.insert(path);
+    return isRead;
+}
+
 std::optional<Time> readTime(const json::Value& value)
 {
     const auto time = parseRfc3339(value.text());

@@ -18,7 +18,20 @@ constexpr Duration usualTurn = std::chrono::seconds{15}, later = std::chrono::se
 
 int since(double before, double now, bool isRestarted)
 {
-    return int(std::clamp(isRestarted ? now : now - before, 0.0, double(eventsMax)));
+    constexpr double countMax = 1e9;
+    const double more = isRestarted ? now : now - before;
+    return more > 0 ? int(std::min(more, countMax)) : 0;
+}
+
+/// Each attempt, or where these are not counted each notification that was given up.
+double failuresOf(const Notifications& figures) { return figures.attempts ? figures.attempts->failed : figures.failed; }
+
+/// Whether a receiver may get a notification of this kind. Without a configuration each may.
+bool mayGet(const WatchedAlertmanager& facts, const std::string& receiver, std::string_view kind, bool isResolved)
+{
+    return facts.integrations.empty() || std::ranges::any_of(facts.integrations, [&](const IntegrationFact& one) {
+        return one.receiver == receiver && (kind.empty() || one.kind == kind) && (one.sendsResolved || !isResolved);
+    });
 }
 
 /// As an Alertmanager's log names it, but for its route.
@@ -44,7 +57,11 @@ void Notified::hold(Member& member, const WatchedAlertmanager& now)
         alerts.clear();
     for (const auto& group : now.groups)
         member.held[{group.labels, group.receiver}] = group.alerts;
-    std::erase_if(member.told, [](const auto& one) { return one.second.empty(); });
+    std::erase_if(member.told, [&](const auto& one) {
+        const auto held = member.held.find(one.first);
+        const bool isOver = held == member.held.end() || held->second.empty();
+        return one.second.empty() || (isOver && !notified_detail::mayGet(now, one.first.second, {}, true));
+    });
     std::erase_if(member.held, [&](const auto& one) { return one.second.empty() && !member.told.contains(one.first); });
 }
 
@@ -54,8 +71,7 @@ std::vector<Notified::Group> Notified::candidates(
 {
     std::vector<Group> all, news;
     for (const auto& [group, alerts] : member.held) {
-        const auto kinds = now.integrations.find(group.second);
-        if (!now.integrations.empty() && (kinds == now.integrations.end() || !kinds->second.contains(integration)))
+        if (!notified_detail::mayGet(now, group.second, integration, alerts.empty()))
             continue;
         all.push_back(group);
         if (const auto last = member.told.find(group); last == member.told.end() || last->second != alerts)
@@ -94,19 +110,32 @@ void Notified::addFailure(const std::string& name, const std::string& integratio
     add(name, kind::notificationFailed, fields);
 }
 
+/// The last event of that kind stands for those beyond the bound, too.
+void Notified::addRest(std::string_view kind, int count)
+{
+    if (count > notified_detail::eventsMax)
+        std::ranges::find(m_events.rbegin(), m_events.rend(), kind, &Event::kind)
+            ->fields.emplace_back(othersField, std::int64_t{count - notified_detail::eventsMax});
+}
+
 void Notified::addSent(const std::string& name, const WatchedServer& before, const WatchedServer& now)
 {
+    using namespace notified_detail;
     const auto& its = now.alertmanager;
     const bool isRestarted = now.startedAt > before.startedAt;
     for (const auto& [integration, figures] : its.notifications) {
         const auto known = before.alertmanager.notifications.find(integration);
-        const auto last = known == before.alertmanager.notifications.end() ? Count() : known->second;
-        const int sent = notified_detail::since(last.all - last.failed, figures.all - figures.failed, isRestarted);
-        const auto groups = sent > 0 ? candidates(m_members[name], its, integration, sent) : std::vector<Group>();
-        for (std::size_t i = 0; i < std::size_t(sent); ++i)
+        const auto last = known == before.alertmanager.notifications.end() ? Notifications() : known->second;
+        const int sent = since(last.delivered().value_or(0), figures.delivered().value_or(0), isRestarted);
+        const bool mayConclude = sent > 0 && now.knows(Topic::Groups);
+        const auto groups = mayConclude ? candidates(m_members[name], its, integration, sent) : std::vector<Group>();
+        for (std::size_t i = 0; i < std::size_t(std::min(sent, eventsMax)); ++i)
             addAttempt(name, integration, groups.empty() ? nullptr : &groups[i]);
-        for (int i = notified_detail::since(last.failed, figures.failed, isRestarted); i > 0; --i)
+        addRest(kind::notificationSent, sent);
+        const int failed = since(failuresOf(last), failuresOf(figures), isRestarted);
+        for (int i = 0; i < std::min(failed, eventsMax); ++i)
             addFailure(name, integration);
+        addRest(kind::notificationFailed, failed);
     }
 }
 
@@ -156,7 +185,7 @@ std::vector<Event> Notified::take(
         auto& member = m_members[name];
         hold(member, facts.alertmanager);
         const auto known = before.servers.find(name);
-        if (known == before.servers.end() || known->second.kind == deploy::Kind::Other)
+        if (known == before.servers.end() || !known->second.everRead.contains(Topic::Counters))
             member.told = member.held; // of these somebody was notified before anybody watched
         else if (!isLogged(name))
             addSent(name, known->second, facts);
@@ -165,8 +194,10 @@ std::vector<Event> Notified::take(
         if (event.kind == kind::notificationSent && event.field("group") != nullptr)
             expectPeers(event.node, {event.fieldText("group").substr(3), event.fieldText("receiver")}, now);
     for (auto& [name, member] : m_members)
-        if (!isLogged(name))
+        if (!isLogged(name) && now.servers.contains(name) && now.servers.at(name).knows(Topic::Counters))
             addKeptSilent(name);
+        else // nobody knows whether it has sent
+            member.turns.clear();
     return std::move(m_events);
 }
 

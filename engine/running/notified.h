@@ -16,6 +16,9 @@
 
 namespace halab::running {
 
+/// Of an event that stands for so many more of its kind.
+inline constexpr char othersField[] = "others";
+
 class Notified {
 public:
     /// What the Alertmanagers sent between two looks. Those whose logs tell of it are passed over.
@@ -36,6 +39,7 @@ private:
     void addSent(const std::string& name, const WatchedServer& before, const WatchedServer& now);
     void addAttempt(const std::string& name, const std::string& integration, const Group* group);
     void addFailure(const std::string& name, const std::string& integration);
+    void addRest(std::string_view kind, int count);
     void expectPeers(const std::string& sender, const Group& group, const Look& now);
     void addKeptSilent(const std::string& name);
     void add(const std::string& name, std::string_view kind, Fields fields);

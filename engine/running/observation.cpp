@@ -1,5 +1,6 @@
 #include "running/observation.h"
 
+#include "base/words.h"
 #include "deploy/rules/server_facts.h"
 
 #include <algorithm>
@@ -23,6 +24,18 @@ json::Value SeenServer::value(std::string_view path) const
     if (path.starts_with("/api/v1/"))
         return (*value)["data"];
     return std::move(*value);
+}
+
+std::string SeenServer::whyUnread(std::string_view path) const
+{
+    const Answer* given = answer(path);
+    const auto page = path.substr(0, path.find('?'));
+    if (given == nullptr)
+        return filled(Words::tr("%1 was not asked"), {page});
+    if (!given->trouble.empty())
+        return std::string(page) + ": " + given->trouble;
+    return given->isGood() ? filled(Words::tr("the answer of %1 has an unknown form"), {page})
+                           : filled(Words::tr("%1 answers with status %2"), {page, std::to_string(given->status)});
 }
 
 const SeenServer* Observation::server(std::string_view name) const

@@ -1,6 +1,7 @@
 #include "running/observer.h"
 
 #include "base/words.h"
+#include "running/signs.h"
 
 #include <algorithm>
 #include <utility>
@@ -9,39 +10,7 @@ namespace halab::running {
 
 namespace observer_detail {
 
-constexpr char buildPath[] = "/api/v1/status/buildinfo"; ///< only a Prometheus has it
-constexpr char statusPath[] = "/api/v2/status"; ///< only an Alertmanager has it
-
-/// Why neither of the two answers is one of ours, and what may help.
-std::string strangerText(const Answer& answer)
-{
-    if (!answer.trouble.empty())
-        return answer.trouble;
-    const auto status = std::to_string(answer.status);
-    switch (answer.status) {
-    case 401:
-    case 403:
-        return filled(Words::tr("it wants a password or a token, or does not accept yours (status %1). Name a file "
-                                "that has it: --http.config.file"),
-            {status});
-    case 502:
-    case 503:
-    case 504:
-        return filled(Words::tr("a proxy answers that it cannot reach the server (status %1)"), {status});
-    case 400:
-        if (answer.body.find("HTTPS server") != std::string::npos)
-            return Words::tr("it answers over TLS alone. Write https:// in place of http://");
-        break;
-    case 200:
-        return Words::tr("a web page answers, and neither a Prometheus nor an Alertmanager. It may be a proxy that "
-                         "wants you to log in");
-    default:
-        break;
-    }
-    return filled(Words::tr("neither a Prometheus nor an Alertmanager answers below this address (status %1). If it "
-                            "has a path, name it, too: http://HOST/PATH"),
-        {status});
-}
+constexpr Duration betweenPings = std::chrono::milliseconds{500};
 
 /// For what people meet most when they first name a server.
 std::string withAdvice(std::string trouble)
@@ -58,8 +27,23 @@ std::vector<std::string> allPathsOf(deploy::Kind kind)
 {
     if (kind == deploy::Kind::Prometheus)
         return {"/api/v1/status/config", "/api/v1/status/flags", "/api/v1/status/runtimeinfo", "/api/v1/alertmanagers",
-            "/api/v1/rules", "/api/v1/targets?state=active", "/metrics"};
-    return {observer_detail::statusPath, "/api/v2/alerts", "/api/v2/silences", "/metrics"};
+            "/api/v1/rules", "/api/v1/targets?state=active", "/metrics", recentFailuresPath};
+    return {statusPath, "/metrics", "/api/v2/alerts", "/api/v2/silences", laterMetricsPath};
+}
+
+Result<std::vector<Address>> readAddresses(const std::vector<std::string>& texts)
+{
+    if (texts.size() > Observer::serversMax)
+        return fail(ErrorKind::Limit,
+            filled(Words::tr("these are %1 addresses, and HA Lab asks at most %2 servers at once"),
+                {std::to_string(texts.size()), std::to_string(Observer::serversMax)}));
+    std::vector<Address> out;
+    for (const std::string& text : texts) {
+        auto address = readAddress(text);
+        HALAB_TRY(address);
+        out.push_back(std::move(*address));
+    }
+    return out;
 }
 
 Observer::Observer(Host& host, Asker& asker)
@@ -70,11 +54,11 @@ Observer::Observer(Host& host, Asker& asker)
 
 Observer::~Observer() = default;
 
-void Observer::add(const Address& address, const std::string& namedBy, bool isGuessed)
+bool Observer::add(const Address& address, const std::string& namedBy, bool isGuessed)
 {
     const bool isThere = std::ranges::find(m_seen.servers, address, &SeenServer::address) != m_seen.servers.end();
     if (isThere || m_seen.servers.size() >= serversMax)
-        return;
+        return false;
     m_asker.allow(address);
     SeenServer server;
     server.address = address;
@@ -82,6 +66,7 @@ void Observer::add(const Address& address, const std::string& namedBy, bool isGu
     server.isGuessed = isGuessed;
     m_seen.servers.push_back(std::move(server));
     nameServers(m_seen.servers);
+    return true;
 }
 
 void Observer::look(Callback done, Paths paths)
@@ -110,34 +95,56 @@ void Observer::ask(std::size_t index, const std::string& path, std::function<voi
             return;
         SeenServer& server = m_seen.servers[index];
         const auto& kept = server.answers[path] = std::move(answer);
-        const auto isAnswer = [](const auto& one) { return one.second.status != 0; };
+        const auto isAnswer = [](const auto& one) { return one.second.status != 0 || one.second.isCutOff; };
         if (std::ranges::any_of(server.answers, isAnswer))
             return then(kept); // it may only be slow with this one
-        server.trouble = observer_detail::withAdvice(kept.trouble);
-        finishOne();
+        giveUp(index, {.absence = Absence::Down, .trouble = observer_detail::withAdvice(kept.trouble)});
     };
     m_asker.get(m_seen.servers[index].address, path, use);
 }
 
+void Observer::giveUp(std::size_t index, Verdict verdict)
+{
+    m_seen.servers[index].absence = verdict.absence;
+    m_seen.servers[index].trouble = std::move(verdict.trouble);
+    finishOne();
+}
+
 void Observer::identify(std::size_t index)
 {
-    using namespace observer_detail;
-    const auto isIt = [this, index](deploy::Kind kind, const std::string& release) {
+    ask(index, buildPath, [this, index](const Answer&) {
         SeenServer& server = m_seen.servers[index];
-        server.kind = release.empty() ? deploy::Kind::Other : kind;
-        server.release = release;
-        return !release.empty();
-    };
-    ask(index, buildPath, [this, index, isIt](const Answer&) {
-        if (isIt(deploy::Kind::Prometheus, m_seen.servers[index].value(buildPath)["version"].text()))
+        server.kind = deploy::Kind::Other;
+        server.release = server.value(buildPath)["version"].text();
+        server.program = otherProgramOf(server);
+        server.release.empty() || !server.program.empty() ? identifyOther(index) : identifyPrometheus(index);
+    });
+}
+
+/// Programs that only answer its queries do not say how they run.
+void Observer::identifyPrometheus(std::size_t index)
+{
+    ask(index, runtimePath, [this, index](const Answer& answer) {
+        SeenServer& server = m_seen.servers[index];
+        if (answer.status == 404)
+            return giveUp(index, whyItIsNone(server));
+        server.kind = deploy::Kind::Prometheus;
+        read(index);
+    });
+}
+
+void Observer::identifyOther(std::size_t index)
+{
+    ask(index, statusPath, [this, index](const Answer&) {
+        SeenServer& server = m_seen.servers[index];
+        server.release = server.value(statusPath)["versionInfo"]["version"].text();
+        if (!server.release.empty()) {
+            server.kind = deploy::Kind::Alertmanager;
             return read(index);
-        ask(index, statusPath, [this, index, isIt](const Answer& answer) {
-            SeenServer& server = m_seen.servers[index];
-            if (isIt(deploy::Kind::Alertmanager, server.value(statusPath)["versionInfo"]["version"].text()))
-                return read(index);
-            server.trouble = strangerText(answer);
-            finishOne();
-        });
+        }
+        if (!mayBeStarting(server))
+            return giveUp(index, whyItIsNone(server));
+        ask(index, healthPath, [this, index](const Answer&) { giveUp(index, whyItIsNone(m_seen.servers[index])); });
     });
 }
 
@@ -145,11 +152,30 @@ void Observer::identify(std::size_t index)
 void Observer::read(std::size_t index)
 {
     const SeenServer& server = m_seen.servers[index];
+    // Behind a proxy somebody answers in any case, so the first page has to show that it is still the server.
+    if (server.answers.size() == 1 && server.value(server.answers.begin()->first).isNull())
+        return identify(index);
     const auto paths = m_paths(server.kind);
     const auto next = std::ranges::find_if(paths, [&](const auto& path) { return server.answer(path) == nullptr; });
     if (next == paths.end())
         return finishOne();
+    if (*next == laterMetricsPath)
+        return awaitPing(index, static_cast<int>(pingPatience / observer_detail::betweenPings));
     ask(index, *next, [this, index](const Answer&) { read(index); });
+}
+
+/// Counters say what has ever happened. Whether UDP arrives now shows only when they rise.
+void Observer::awaitPing(std::size_t index, int triesLeft)
+{
+    const SeenServer& server = m_seen.servers[index];
+    const auto gossip = gossipOf(server);
+    const bool isOpen = gossip && mayLackUdp(*gossip) && gossip->unanswered < pingPatience &&
+        (server.answer(laterMetricsPath) == nullptr || gossip->unanswered > Duration{});
+    if (!isOpen || triesLeft == 0)
+        return finishOne();
+    m_pauses[index] = m_host.clock().after(observer_detail::betweenPings, [this, index, triesLeft] {
+        ask(index, laterMetricsPath, [this, index, triesLeft](const Answer&) { awaitPing(index, triesLeft - 1); });
+    });
 }
 
 void Observer::finishOne()

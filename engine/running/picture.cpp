@@ -24,10 +24,44 @@ NodeKind kindOf(const SeenServer& server, const WatchedServer& facts)
     return isAlertmanager ? NodeKind::Alertmanager : NodeKind::Prometheus;
 }
 
-Count deliveriesTo(const std::map<std::string, Count>& all, const std::string& whom)
+template <class Figures> Figures figuresOf(const std::map<std::string, Figures>& all, const std::string& whom)
 {
     const auto found = all.find(whom);
-    return found == all.end() ? Count() : found->second;
+    return found == all.end() ? Figures() : found->second;
+}
+
+Count attemptsOf(const Notifications& figures)
+{
+    return figures.attempts.value_or(Count{.all = figures.begun, .failed = figures.failed});
+}
+
+NodeState stateOf(const WatchedServer& facts)
+{
+    return facts.isUp                        ? NodeState::Running
+        : facts.absence == Absence::Starting ? NodeState::Starting
+                                             : NodeState::Stopped;
+}
+
+/// What was not read this time has no number.
+void markUnknown(const WatchedServer& facts, lab::NodeView& out)
+{
+    constexpr int unknown = lab::NodeView::unknown;
+    const bool isPrometheus = out.kind == NodeKind::Prometheus;
+    if (!facts.knows(Topic::Alerts)) {
+        out.alertsFiring = out.alertsPending = unknown;
+        out.badge = facts.isUp ? Words::tr("alerts unknown") : std::string();
+        out.badgeKind.clear();
+    }
+    if (isPrometheus && !facts.knows(Topic::Targets)) {
+        out.targetsUp = out.targetsTotal = unknown;
+        out.stateText = facts.isUp ? Words::tr("targets unknown") : out.stateText;
+    }
+    if (!isPrometheus && !facts.knows(Topic::Silences))
+        out.silencesActive = out.silencesExpired = unknown;
+    if (!isPrometheus && !(facts.knows(Topic::Counters) && facts.alertmanager.delivered()))
+        out.notificationsSent = unknown;
+    if (!isPrometheus && !facts.isUp)
+        out.members = out.membersExpected = unknown;
 }
 
 void viewPrometheus(const WatchedServer& facts, lab::NodeView& out)
@@ -58,8 +92,7 @@ void viewAlertmanager(const WatchedServer& facts, std::size_t expected, lab::Nod
         out.silencesActive += silence.state == "active" ? 1 : 0;
         out.silencesExpired += silence.state == "expired" ? 1 : 0;
     }
-    for (const auto& [integration, figures] : its.notifications)
-        out.notificationsSent += int(figures.all - figures.failed);
+    out.notificationsSent = int(its.delivered().value_or(0));
     if (its.clusterStatus == "disabled")
         out.stateText = Words::tr("runs alone, without a cluster");
     else
@@ -70,9 +103,9 @@ void viewAlertmanager(const WatchedServer& facts, std::size_t expected, lab::Nod
     out.state = its.clusterStatus == "settling" ? NodeState::Settling : NodeState::Running;
     if (out.alertsFiring > 0)
         out.badge = Words::tr("%n alert|%n alerts", nullptr, out.alertsFiring);
-    else if (out.silencesActive > 0)
+    else if (out.silencesActive > 0 && facts.knows(Topic::Silences))
         out.badge = Words::tr("%n silence|%n silences", nullptr, out.silencesActive);
-    out.badgeKind = out.alertsFiring > 0 ? "alert" : out.silencesActive > 0 ? "gossip" : "";
+    out.badgeKind = out.alertsFiring > 0 ? "alert" : out.badge.empty() ? "" : "gossip";
 }
 
 } // namespace picture_detail
@@ -92,7 +125,8 @@ lab::Snapshot Picture::show(const Observation& seen, const Look& before, const L
             continue;
         const auto known = before.servers.find(server.name);
         const auto& last = known == before.servers.end() ? facts : known->second;
-        addScrapes(server.name, facts, who);
+        if (facts.knows(Topic::Targets))
+            addScrapes(server.name, facts, who);
         addPosts(server.name, last, facts, who);
         addPeers(server.name, facts, who);
         addNotified(server.name, last, facts);
@@ -108,13 +142,14 @@ lab::NodeView Picture::viewOf(const SeenServer& server, const WatchedServer& fac
     out.name = server.name;
     out.kind = picture_detail::kindOf(server, facts);
     out.address = server.address.text();
-    out.state = facts.isUp ? NodeState::Running : NodeState::Stopped;
+    out.state = stateOf(facts);
     if (!facts.isUp)
         out.stateText = facts.troubleText();
     else if (out.kind == NodeKind::Alertmanager)
         viewAlertmanager(facts, alertmanagers, out);
     else
         viewPrometheus(facts, out);
+    markUnknown(facts, out);
     auto& [state, since] = m_states[server.name];
     if (since == Time() || state != out.state)
         since = m_out.now;
@@ -173,6 +208,7 @@ void Picture::noteFailure(lab::LinkLayer layer, const Count& before, const Count
         isFailing = true;
     else if (now.all > before.all)
         isFailing = false;
+    isFailing = isFailing || (now.failed > 0 && now.failed >= now.all); // nothing has ever gone through
     link.cut = isFailing;
     if (isFailing)
         link.fault =
@@ -181,7 +217,7 @@ void Picture::noteFailure(lab::LinkLayer layer, const Count& before, const Count
 
 void Picture::addPosts(const std::string& name, const WatchedServer& before, const WatchedServer& facts, const Who& who)
 {
-    for (const auto& [url, posts] : facts.prometheus.posts) {
+    for (const auto& [url, posts] : facts.prometheus.sent.alerts) {
         if (posts.all <= 0)
             continue;
         auto to = who.at(url);
@@ -191,7 +227,7 @@ void Picture::addPosts(const std::string& name, const WatchedServer& before, con
             addGuest(to, lab::NodeKind::Alertmanager, Words::tr("not watched, gets alerts"));
         }
         addLink(name, to, lab::LinkLayer::Alert);
-        noteFailure(lab::LinkLayer::Alert, picture_detail::deliveriesTo(before.prometheus.posts, url), posts);
+        noteFailure(lab::LinkLayer::Alert, picture_detail::figuresOf(before.prometheus.sent.alerts, url), posts);
     }
 }
 
@@ -210,15 +246,16 @@ void Picture::addPeers(const std::string& name, const WatchedServer& facts, cons
 
 void Picture::addNotified(const std::string& name, const WatchedServer& before, const WatchedServer& facts)
 {
+    using namespace picture_detail;
     for (const auto& [integration, figures] : facts.alertmanager.notifications) {
-        if (figures.all <= 0)
+        if (attemptsOf(figures).all <= 0)
             continue;
         addGuest(integration, lab::NodeKind::Receiver, Words::tr("gets notifications"));
         const auto node = std::ranges::find(m_out.nodes, integration, &lab::NodeView::name);
-        node->notificationsSent += int(figures.all - figures.failed);
+        node->notificationsSent += int(figures.delivered().value_or(0));
         addLink(name, integration, lab::LinkLayer::Notification);
-        noteFailure(lab::LinkLayer::Notification,
-            picture_detail::deliveriesTo(before.alertmanager.notifications, integration), figures);
+        noteFailure(lab::LinkLayer::Notification, attemptsOf(figuresOf(before.alertmanager.notifications, integration)),
+            attemptsOf(figures));
     }
 }
 

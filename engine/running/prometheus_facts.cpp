@@ -4,22 +4,28 @@
 #include "prometheus/flags/release_flags.h"
 #include "running/discovery.h"
 #include "running/facts_reading.h"
-#include "running/metrics.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <set>
 
 namespace halab::running {
 
 namespace prometheus_facts {
 
+/// 253 for "2.53.3+ds1"; the newest for what has no number.
+int numberOf(const std::string& release)
+{
+    const auto version = deploy::versionOfImage(":" + release).value_or(deploy::Version{.major = 99});
+    return version.major * 100 + version.minor;
+}
+
 /// Of the release next below; the flags that a program has by itself hardly change.
 const prometheus::Traits& traitsOf(const std::string& release)
 {
-    const auto version = deploy::versionOfImage(":" + release).value_or(deploy::Version{.major = 999});
     const prometheus::Traits* out = &prometheus::releases().front();
     for (const auto& one : prometheus::releases())
-        if (one.number <= version.major * 100 + version.minor)
+        if (one.number <= numberOf(release))
             out = &one;
     return *out;
 }
@@ -115,48 +121,104 @@ std::string shortAddress(const std::string& url)
     return address ? address->text() : withoutPasswords(url);
 }
 
-void readMetrics(const SeenServer& server, PrometheusFacts& facts)
+void readTargets(const SeenServer& server, PrometheusFacts& facts)
 {
-    const Answer* page = server.answer("/metrics");
-    if (page == nullptr || !page->isGood())
+    const auto data = server.value("/api/v1/targets?state=active");
+    facts.areTargetsKnown = data["activeTargets"].array() != nullptr;
+    eachOf(data["activeTargets"], [&](const json::Value& target) {
+        auto labels = readTexts(target["labels"]);
+        labels.erase("instance");
+        labels.erase("job");
+        facts.targets[target["scrapePool"].text()].push_back(
+            {.address = target["discoveredLabels"]["__address__"].text(),
+                .labels = std::move(labels),
+                .job = target["labels"]["job"].text(),
+                .instance = target["labels"]["instance"].text(),
+                .url = target["scrapeUrl"].text(),
+                .health = target["health"].text(),
+                .error = target["lastError"].text()});
+    });
+}
+
+void readSending(const SeenServer& server, PrometheusFacts& facts, Facts& out)
+{
+    const auto told = server.value("/api/v1/alertmanagers")["activeAlertmanagers"];
+    facts.areAlertmanagersKnown = noteRead(told.array() != nullptr, "/api/v1/alertmanagers", out);
+    eachOf(told, [&](const json::Value& one) { facts.alertmanagers.push_back(shortAddress(one["url"].text())); });
+    eachOf(server.value(recentFailuresPath)["result"], [&](const json::Value& one) {
+        facts.recentFailures.push_back({.instance = one["metric"]["instance"].text(),
+            .integration = one["metric"]["integration"].text(),
+            .count = std::strtod(one["value"].at(1).text().c_str(), nullptr)});
+    });
+    const auto sent = sentOf(server);
+    if (!noteRead(sent.has_value(), "/metrics", out))
         return;
-    const Metrics metrics(page->body,
-        {"prometheus_notifications_sent_total", "prometheus_notifications_errors_total",
-            "prometheus_notifications_latency_seconds_count", "prometheus_notifications_dropped_total"});
-    // Until 3.1 an error is a request that failed, later an alert in it.
-    const char* all = traitsOf(server.release).countsFailedAlerts ? "prometheus_notifications_sent_total"
-                                                                  : "prometheus_notifications_latency_seconds_count";
-    for (const auto& [url, count] : metrics.by("alertmanager", all))
-        facts.requests[shortAddress(url)].all = count;
-    for (const auto& [url, count] : metrics.by("alertmanager", "prometheus_notifications_errors_total"))
-        facts.requests[shortAddress(url)].failed = count;
-    facts.dropped = metrics.one("prometheus_notifications_dropped_total").value_or(0);
+    for (const auto& [url, count] : sent->requests)
+        facts.requests[shortAddress(url)] = count;
+    facts.dropped = sent->dropped;
+    facts.isCountedForEach = sent->isCountedForEach;
+}
+
+/// Each alert is put into every queue. Those that all others together have not taken, the one with most has lost, too.
+double droppedByAll(const std::map<std::string, Count>& alerts)
+{
+    double most = 0, taken = 0;
+    for (const auto& [url, count] : alerts) {
+        most = std::max(most, count.all);
+        taken += count.all - count.failed;
+    }
+    return std::max(most - taken, 0.0);
 }
 
 } // namespace prometheus_facts
+
+std::optional<Sent> sentOf(const SeenServer& prometheus)
+{
+    constexpr int countsAlerts = 301, hasQueues = 310; // the releases from which on
+    const std::string sent = "prometheus_notifications_sent_total", errors = "prometheus_notifications_errors_total",
+                      dropped = "prometheus_notifications_dropped_total",
+                      requests = "prometheus_notifications_latency_seconds_count";
+    const auto metrics = metricsOf(prometheus, {sent, errors, dropped, requests});
+    if (!metrics)
+        return std::nullopt;
+    const int release = prometheus_facts::numberOf(prometheus.release);
+    Sent out;
+    auto drops = metrics->by("alertmanager", dropped), failures = metrics->by("alertmanager", errors);
+    out.isCountedForEach = drops.empty() ? release >= hasQueues : !drops.contains("");
+    for (const auto& [url, count] : metrics->by("alertmanager", sent)) {
+        // With queues of their own only successes are counted as sent, and the drops include the errors.
+        const double failed = std::max(failures[url], drops[url]);
+        out.alerts[url] = {.all = count + (out.isCountedForEach ? failed : 0), .failed = failed};
+    }
+    out.dropped = out.isCountedForEach ? prometheus_facts::droppedByAll(out.alerts) : drops[""];
+    if (release >= countsAlerts) {
+        out.requests = out.alerts;
+        return out;
+    }
+    for (const auto& [url, count] : metrics->by("alertmanager", requests))
+        out.requests[url] = {.all = count, .failed = failures[url]};
+    return out;
+}
 
 void readPrometheus(const SeenServer& server, Facts& out)
 {
     using namespace prometheus_facts;
     PrometheusFacts facts;
-    facts.configuration = server.value("/api/v1/status/config")["yaml"].text();
+    facts.configuration = withEmptyValues(server.value("/api/v1/status/config")["yaml"].text());
+    noteRead(!facts.configuration.empty(), "/api/v1/status/config", out);
     facts.flags = givenFlags(server);
+    noteRead(server.value("/api/v1/status/flags").object() != nullptr, "/api/v1/status/flags", out);
     const auto runtime = server.value("/api/v1/status/runtimeinfo");
+    noteRead(runtime.object() != nullptr, "/api/v1/status/runtimeinfo", out);
     facts.folder = runtime["CWD"].text();
     out.startedAt = readTime(runtime["startTime"]);
     if (const auto* isGood = runtime["reloadConfigSuccess"].boolean())
         out.isReloaded = *isGood;
     readRules(server, facts);
-    eachOf(server.value("/api/v1/alertmanagers")["activeAlertmanagers"],
-        [&](const json::Value& one) { facts.alertmanagers.push_back(shortAddress(one["url"].text())); });
-    eachOf(server.value("/api/v1/targets?state=active")["activeTargets"], [&](const json::Value& target) {
-        auto labels = readTexts(target["labels"]);
-        labels.erase("instance");
-        labels.erase("job");
-        facts.targets[target["scrapePool"].text()].push_back(
-            {.address = target["discoveredLabels"]["__address__"].text(), .labels = std::move(labels)});
-    });
-    readMetrics(server, facts);
+    noteRead(facts.areRulesKnown, "/api/v1/rules", out);
+    readTargets(server, facts);
+    noteRead(facts.areTargetsKnown, "/api/v1/targets?state=active", out);
+    readSending(server, facts, out);
     out.prometheus = std::move(facts);
 }
 

@@ -42,9 +42,10 @@ void Watch::look()
 bool Watch::follow()
 {
     const auto further = m_options.follows ? furtherServers(m_seen) : std::vector<Further>();
+    bool areMore = false;
     for (const auto& one : further)
-        m_observer.add(one.address, one.namedBy);
-    return !further.empty();
+        areMore = m_observer.add(one.address, one.namedBy) || areMore;
+    return areMore;
 }
 
 void Watch::take(Observation seen)

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/rfc3339.h"
+#include "base/text.h"
 #include "base/words.h"
 #include "explain/evidence.h"
 #include "explain/words.h"
@@ -29,30 +30,54 @@ std::string padded(const std::string& text, std::size_t columns)
 /// "14:03:12"
 std::string clock(Time at) { return explain::clockWords(at).substr(0, 8); }
 
-/// "1 alert firing, 2 pending"
+/// "2 alerts", "alerts unknown"
+std::string counted(int count, const std::string& thing, const std::string& state = {})
+{
+    return count == lab::NodeView::unknown ? thing + "s" + state + " unknown"
+                                           : countWords(std::size_t(count), thing) + state;
+}
+
+/// "3 of 4 targets up, 1 alert firing, 2 alerts pending"
 std::string prometheusText(const lab::NodeView& node)
 {
-    auto out = std::to_string(node.targetsUp) + " of " + countWords(std::size_t(node.targetsTotal), "target") + " up";
+    auto out = node.targetsTotal == lab::NodeView::unknown
+        ? counted(node.targetsTotal, "target")
+        : std::to_string(node.targetsUp) + " of " + counted(node.targetsTotal, "target", " up");
+    if (node.alertsFiring == lab::NodeView::unknown)
+        return out + ", " + counted(node.alertsFiring, "alert");
     if (node.alertsFiring > 0)
-        out += ", " + countWords(std::size_t(node.alertsFiring), "alert") + " firing";
+        out += ", " + counted(node.alertsFiring, "alert", " firing");
     if (node.alertsPending > 0)
-        out += ", " + countWords(std::size_t(node.alertsPending), "alert") + " pending";
+        out += ", " + counted(node.alertsPending, "alert", " pending");
     return out;
 }
 
-std::string alertmanagerText(const lab::NodeView& node, const WatchedAlertmanager& facts)
+std::string alertmanagerText(const lab::NodeView& node, const WatchedServer& server)
 {
+    const auto& facts = server.alertmanager;
     auto out = facts.clusterStatus == "disabled" ? std::string("runs alone")
                                                  : facts.clusterStatus + ", position " + std::to_string(node.position) +
-            ", sees " + std::to_string(node.members) + " of " + countWords(std::size_t(node.membersExpected), "peer");
-    double failed = 0;
-    for (const auto& [integration, figures] : facts.notifications)
+            ", sees " + std::to_string(node.members) + " of " + counted(node.membersExpected, "peer");
+    out += ", " + counted(node.alertsFiring, "alert");
+    if (node.silencesActive != 0)
+        out += ", " + counted(node.silencesActive, "silence");
+    out += ", " + counted(node.notificationsSent, "notification", " sent");
+    if (!server.knows(Topic::Counters))
+        return out;
+    double failed = 0, attempts = 0;
+    for (const auto& [integration, figures] : facts.notifications) {
         failed += figures.failed;
-    out += ", " + countWords(std::size_t(node.alertsFiring), "alert");
-    if (node.silencesActive > 0)
-        out += ", " + countWords(std::size_t(node.silencesActive), "silence");
-    out += ", " + countWords(std::size_t(std::max(node.notificationsSent, 0)), "notification") + " sent";
-    return failed > 0 ? out + ", " + std::to_string(int(failed)) + " failed" : out;
+        attempts += figures.attempts.value_or(Count()).failed;
+    }
+    if (failed > 0)
+        out += ", " + std::to_string(int(failed)) + " failed";
+    return attempts > failed ? out + ", " + counted(int(attempts), "attempt", " failed") : out;
+}
+
+std::string_view topicWord(Topic topic)
+{
+    constexpr std::array<std::string_view, 6> words{"start", "alerts", "targets", "silences", "groups", "counters"};
+    return words.at(static_cast<std::size_t>(topic));
 }
 
 const lab::NodeView* viewOf(const lab::Snapshot& snapshot, const std::string& name)
@@ -73,7 +98,7 @@ void addServers(const Watcher& watcher, std::vector<std::string>& out)
             continue; // a guest
         const auto& facts = server->second;
         const auto text = !facts.isUp                  ? facts.troubleText()
-            : facts.kind == deploy::Kind::Alertmanager ? alertmanagerText(node, facts.alertmanager)
+            : facts.kind == deploy::Kind::Alertmanager ? alertmanagerText(node, facts)
                                                        : prometheusText(node);
         out.push_back("  " + padded(node.name, columns) + padded(facts.release, releases) + text);
     }
@@ -83,7 +108,19 @@ void addServers(const Watcher& watcher, std::vector<std::string>& out)
 struct Spread {
     Time since{};
     std::vector<std::pair<std::string, std::string>> states;
+    std::set<std::string> silences, inhibitors, receivers; ///< in words
 };
+
+/// {job="app"} (by anna, until 2026-01-01T14:00:00Z)
+std::string silenceText(const WatchedServer& facts, const std::string& id)
+{
+    const auto silence = facts.alertmanager.silences.find(id);
+    if (silence == facts.alertmanager.silences.end())
+        return id;
+    const auto end = std::chrono::floor<std::chrono::seconds>(silence->second.endsAt);
+    return silence->second.matchers + " (by " + silence->second.createdBy + ", until " + formatRfc3339Nano(Time(end)) +
+        ")";
+}
 
 std::string stateOf(const WatchedServer& facts, const HeldAlert& alert)
 {
@@ -104,7 +141,7 @@ std::map<std::string, Spread> spreadOf(const Watcher& watcher)
 {
     std::map<std::string, Spread> out;
     for (const auto& [name, facts] : watcher.look().servers) {
-        if (!facts.isUp)
+        if (!facts.knows(Topic::Alerts))
             continue;
         for (const auto& [fingerprint, alert] : facts.alerts) {
             auto& one = out[subjectOf(alert)];
@@ -112,6 +149,11 @@ std::map<std::string, Spread> spreadOf(const Watcher& watcher)
             const std::pair state{name, stateOf(facts, alert)};
             if (std::ranges::find(one.states, state) == one.states.end())
                 one.states.push_back(state);
+            for (const auto& id : alert.silencedBy)
+                one.silences.insert(silenceText(facts, id));
+            for (const auto& other : alert.inhibitedBy)
+                one.inhibitors.insert(facts.alerts.contains(other) ? subjectOf(facts.alerts.at(other)) : other);
+            one.receivers.insert(alert.receivers.begin(), alert.receivers.end());
         }
     }
     return out;
@@ -127,13 +169,17 @@ void addAlerts(const Watcher& watcher, std::vector<std::string>& out)
     std::size_t shown = 0;
     for (const auto& [subject, spread] : all) {
         if (++shown > shownMax) {
-            out.push_back("  and " + std::to_string(all.size() - shownMax) + " more");
+            out.push_back("  and " + std::to_string(all.size() - shownMax) + " more. --format json lists all.");
             return;
         }
         std::string states;
         for (const auto& [server, state] : spread.states)
             states += (states.empty() ? "" : ", ") + server + " " + state;
         out.push_back("  " + subject + ", since " + clock(spread.since) + ": " + states);
+        for (const auto& [head, items] : {std::pair("silenced by ", &spread.silences),
+                 std::pair("inhibited by ", &spread.inhibitors), std::pair("routed to ", &spread.receivers)})
+            if (!items->empty())
+                out.push_back(std::string("    ") + head + joined(*items));
     }
 }
 
@@ -164,6 +210,31 @@ void addLinks(const Watcher& watcher, std::vector<std::string>& out)
     out.insert(out.end(), lines.begin(), lines.end());
 }
 
+void writeCount(std::string_view name, int count, json::Writer& out)
+{
+    count == lab::NodeView::unknown ? out.key(name).null() : out.field(name, count);
+}
+
+void writeNotifications(const WatchedServer& facts, json::Writer& out)
+{
+    out.key("notifications");
+    if (!facts.knows(Topic::Counters)) {
+        out.null();
+        return;
+    }
+    out.beginObject();
+    for (const auto& [integration, figures] : facts.alertmanager.notifications) {
+        if (figures.begun <= 0)
+            continue;
+        out.key(integration).beginObject();
+        writeCount("sent", int(figures.delivered().value_or(lab::NodeView::unknown)), out);
+        out.field("failed", figures.failed);
+        writeCount("attempts_failed", figures.attempts ? int(figures.attempts->failed) : lab::NodeView::unknown, out);
+        out.endObject();
+    }
+    out.endObject();
+}
+
 void writeServer(const std::string& name, const WatchedServer& facts, const lab::NodeView& node, json::Writer& out)
 {
     out.beginObject().field("name", name).field("address", node.address);
@@ -172,24 +243,36 @@ void writeServer(const std::string& name, const WatchedServer& facts, const lab:
         out.field("trouble", facts.trouble);
     if (facts.startedAt != Time())
         out.field("started", formatRfc3339Milli(facts.startedAt));
-    out.field("alerts_firing", node.alertsFiring);
+    writeCount("alerts_firing", node.alertsFiring, out);
     if (facts.kind == deploy::Kind::Prometheus) {
-        out.field("alerts_pending", node.alertsPending).field("targets_up", node.targetsUp);
-        out.field("targets", node.targetsTotal);
+        writeCount("alerts_pending", node.alertsPending, out);
+        writeCount("targets_up", node.targetsUp, out);
+        writeCount("targets", node.targetsTotal, out);
     } else if (facts.kind == deploy::Kind::Alertmanager) {
         out.field("cluster", facts.alertmanager.clusterStatus).field("position", node.position);
-        out.field("peers", node.members)
-            .field("silences_active", node.silencesActive)
-            .key("notifications")
-            .beginObject();
-        for (const auto& [integration, figures] : facts.alertmanager.notifications)
-            if (figures.all > 0)
-                out.key(integration)
-                    .beginObject()
-                    .field("sent", figures.all - figures.failed)
-                    .field("failed", figures.failed)
-                    .endObject();
-        out.endObject();
+        writeCount("peers", node.members, out);
+        writeCount("silences_active", node.silencesActive, out);
+        writeNotifications(facts, out);
+    }
+    out.key("unknown").beginObject();
+    for (const auto& [topic, why] : facts.unread)
+        out.field(topicWord(topic), why);
+    out.endObject().endObject();
+}
+
+void writeAlert(const std::string& subject, const Spread& spread, json::Writer& out)
+{
+    out.beginObject().field("alert", subject).field("since", formatRfc3339Milli(spread.since));
+    out.key("servers").beginObject();
+    for (const auto& [server, state] : spread.states)
+        out.field(server, state);
+    out.endObject();
+    for (const auto& [key, items] : {std::pair("silenced_by", &spread.silences),
+             std::pair("inhibited_by", &spread.inhibitors), std::pair("receivers", &spread.receivers)}) {
+        out.key(key).beginArray();
+        for (const std::string& item : *items)
+            out.string(item);
+        out.endArray();
     }
     out.endObject();
 }
@@ -213,6 +296,15 @@ std::size_t nameColumns(const Watcher& watcher)
     return out;
 }
 
+std::vector<std::string> unreadText(const Look& look)
+{
+    std::vector<std::string> out;
+    for (const auto& [name, facts] : look.servers)
+        for (const auto& [topic, why] : facts.unread)
+            out.push_back(name + ": " + why);
+    return out;
+}
+
 std::vector<std::string> stateText(const Watcher& watcher)
 {
     using namespace watch_text_detail;
@@ -220,6 +312,11 @@ std::vector<std::string> stateText(const Watcher& watcher)
     addServers(watcher, out);
     addAlerts(watcher, out);
     addLinks(watcher, out);
+    if (const auto unread = unreadText(watcher.look()); !unread.empty()) {
+        out.insert(out.end(), {"", "Could not be read"});
+        for (const std::string& line : unread)
+            out.push_back("  " + line);
+    }
     return out;
 }
 
@@ -231,13 +328,8 @@ std::string stateJson(const Watcher& watcher)
     for (const auto& [name, facts] : watcher.look().servers)
         writeServer(name, facts, *viewOf(*watcher.snapshot(), name), out);
     out.endArray().key("alerts").beginArray();
-    for (const auto& [subject, spread] : spreadOf(watcher)) {
-        out.beginObject().field("alert", subject).field("since", formatRfc3339Milli(spread.since));
-        out.key("servers").beginObject();
-        for (const auto& [server, state] : spread.states)
-            out.field(server, state);
-        out.endObject().endObject();
-    }
+    for (const auto& [subject, spread] : spreadOf(watcher))
+        writeAlert(subject, spread, out);
     out.endArray().key("connections").beginArray();
     for (const auto& link : watcher.snapshot()->links)
         out.beginObject()
@@ -259,8 +351,9 @@ std::optional<std::string> eventText(const Event& event, std::size_t columns)
     const auto how = event.fieldText(explain::concludedField) == "all"
         ? words
         : "observed in " + event.fieldText(explain::sourceField) + (words.empty() ? "" : ", " + words);
-    return explain::clockWords(event.at) + "  " + padded(event.node, columns) + lab::eventInWords(event) + "  (" + how +
-        ")";
+    const auto others = event.field(othersField) == nullptr ? "" : ", and " + event.fieldText(othersField) + " more";
+    return explain::clockWords(event.at) + "  " + padded(event.node, columns) + lab::eventInWords(event) + others +
+        "  (" + how + ")";
 }
 
 std::string eventJson(const Event& event)

@@ -13,6 +13,8 @@ namespace halab::running {
 /// How the cluster is: its servers, their alerts, and who reaches whom.
 std::vector<std::string> stateText(const Watcher& watcher);
 std::string stateJson(const Watcher& watcher);
+/// "alertmanager-1: /api/v2/alerts answers with status 429", for each page that a server has not given at this look.
+std::vector<std::string> unreadText(const Look& look);
 
 /// One thing that happened, with where it was observed, or that it was concluded. Nothing for what only fills a table.
 std::optional<std::string> eventText(const Event& event, std::size_t nameColumns);

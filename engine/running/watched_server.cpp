@@ -1,9 +1,7 @@
 #include "running/watched_server.h"
 
 #include "base/words.h"
-#include "base/yaml.h"
 #include "running/facts_reading.h"
-#include "running/metrics.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -26,12 +24,6 @@ constexpr char starts[] = "/api/v1/query?query=process_start_time_seconds%20and%
                           "alertmanager_build_info%20or%20prometheus_build_info%29";
 constexpr char ownStart[] = "process_start_time_seconds";
 
-constexpr char postsSent[] = "prometheus_notifications_sent_total",
-               postsFailed[] = "prometheus_notifications_errors_total",
-               postsDropped[] = "prometheus_notifications_dropped_total",
-               notified[] = "alertmanager_notifications_total",
-               notNotified[] = "alertmanager_notifications_failed_total";
-
 Time timeOf(const json::Value& text) { return readTime(text).value_or(Time{}); }
 
 /// Gives `use` what a server has said this time; does nothing where it has not.
@@ -41,20 +33,23 @@ void read(const SeenServer& server, std::string_view path, const std::function<v
         use(value);
 }
 
-/// By a label; nothing where the server did not show its metrics.
-std::optional<std::map<std::string, Count>> countsOf(
-    const SeenServer& server, const std::string& label, const std::string& all, const std::string& failed)
+/// Returns `isRead`.
+bool note(bool isRead, Topic topic, const SeenServer& server, std::string_view path, WatchedServer& out)
 {
-    const auto* page = server.answer(metrics);
-    if (page == nullptr || !page->isGood())
-        return std::nullopt;
-    const Metrics its(page->body, {all, failed});
-    std::map<std::string, Count> out;
-    for (const auto& [name, value] : its.by(label, all))
-        out[name].all = value;
-    for (const auto& [name, value] : its.by(label, failed))
-        out[name].failed = value;
-    return out;
+    if (isRead)
+        out.everRead.insert(topic);
+    else
+        out.unread[topic] = server.whyUnread(path);
+    return isRead;
+}
+
+/// The counters of a new process begin at 0, also where they cannot be read this time.
+void setStart(Time start, WatchedServer& out)
+{
+    if (std::exchange(out.startedAt, start) >= start)
+        return;
+    out.prometheus.sent = {};
+    out.alertmanager.notifications.clear();
 }
 
 void readRuleAlerts(const json::Value& data, WatchedServer& out)
@@ -92,49 +87,36 @@ void readStarts(const json::Value& data, WatchedPrometheus& out)
 void readPrometheus(const SeenServer& server, WatchedServer& out)
 {
     auto& its = out.prometheus;
-    read(server, runtime, [&](const json::Value& data) {
-        out.startedAt = timeOf(data["startTime"]);
+    if (const auto data = server.value(runtime); note(!data.isNull(), Topic::Start, server, runtime, out)) {
+        setStart(timeOf(data["startTime"]), out);
         its.configuredAt = timeOf(data["lastConfigTime"]);
         its.isConfigured = data["reloadConfigSuccess"].boolOr(true);
-    });
-    read(server, alertsOfRules, [&](const json::Value& data) { readRuleAlerts(data, out); });
-    read(server, targets, [&](const json::Value& data) { readTargets(data, its); });
+    }
+    if (const auto data = server.value(alertsOfRules); note(!data.isNull(), Topic::Alerts, server, alertsOfRules, out))
+        readRuleAlerts(data, out);
+    if (const auto data = server.value(targets); note(!data.isNull(), Topic::Targets, server, targets, out))
+        readTargets(data, its);
     read(server, alertmanagers, [&](const json::Value& data) {
         its.alertmanagers.clear();
         eachOf(
             data["activeAlertmanagers"], [&](const json::Value& one) { its.alertmanagers.insert(one["url"].text()); });
     });
     read(server, starts, [&](const json::Value& data) { readStarts(data, its); });
-    its.posts = countsOf(server, "alertmanager", postsSent, postsFailed).value_or(its.posts);
-    if (const auto* page = server.answer(metrics); page != nullptr && page->isGood())
-        its.dropped = Metrics(page->body, {postsDropped}).one(postsDropped).value_or(its.dropped);
+    if (auto sent = sentOf(server); note(sent.has_value(), Topic::Counters, server, metrics, out))
+        its.sent = std::move(*sent);
 }
 
-/// Of its configuration only the kinds of integrations, as its metrics name them.
 void readReceivers(const std::string& text, WatchedAlertmanager& out)
 {
     const auto hash = std::hash<std::string>{}(text);
-    if (std::exchange(out.configuration, hash) == hash)
-        return;
-    out.integrations.clear();
-    const auto root = yaml::load(text, "alertmanager.yml", yaml::Dialect::GoV2);
-    const auto* receivers = root ? root->find("receivers") : nullptr;
-    if (receivers == nullptr)
-        return;
-    constexpr std::string_view ending = "_configs";
-    for (const auto& receiver : receivers->items) {
-        const auto* name = receiver.find("name");
-        for (const auto& member : receiver.members)
-            if (const auto key = member.key.text();
-                name != nullptr && key.ends_with(ending) && !member.value.items.empty())
-                out.integrations[name->scalar].emplace(key.substr(0, key.size() - ending.size()));
-    }
+    if (std::exchange(out.configuration, hash) != hash)
+        out.integrations = integrationsOf(text);
 }
 
 void readStatus(const json::Value& data, WatchedServer& out)
 {
     auto& its = out.alertmanager;
-    out.startedAt = timeOf(data["uptime"]);
+    setStart(timeOf(data["uptime"]), out);
     its.ownName = data["cluster"]["name"].text();
     its.clusterStatus = data["cluster"]["status"].text();
     its.peers.clear();
@@ -160,27 +142,35 @@ void readGroups(const json::Value& list, WatchedAlertmanager& out)
 void readAlertmanager(const SeenServer& server, WatchedServer& out)
 {
     auto& its = out.alertmanager;
-    read(server, status, [&](const json::Value& data) { readStatus(data, out); });
-    read(server, groups, [&](const json::Value& list) { readGroups(list, its); });
-    const auto said = factsOf(server).alertmanager.value_or(AlertmanagerFacts());
-    if (said.alerts) {
+    if (const auto data = server.value(status); note(!data.isNull(), Topic::Start, server, status, out))
+        readStatus(data, out);
+    if (const auto list = server.value(groups); note(list.array() != nullptr, Topic::Groups, server, groups, out))
+        readGroups(list, its);
+    const Facts facts = factsOf(server);
+    const AlertmanagerFacts& said = *facts.alertmanager;
+    if (note(said.alerts.has_value(), Topic::Alerts, server, alerts, out)) {
         out.alerts.clear();
         for (const auto& [fingerprint, alert] : *said.alerts)
             out.alerts[fingerprint] = {.labels = alert.labels,
                 .isMuted = alert.state == "suppressed",
                 .since = alert.startsAt,
-                .updatedAt = alert.updatedAt};
+                .updatedAt = alert.updatedAt,
+                .silencedBy = alert.silencedBy,
+                .inhibitedBy = alert.inhibitedBy,
+                .receivers = alert.receivers};
     }
-    if (said.silences) {
+    if (note(said.silences.has_value(), Topic::Silences, server, silences, out)) {
         its.silences.clear();
         for (const auto& [id, silence] : *said.silences)
             its.silences[id] = {.matchers = silence.matchers,
                 .state = silence.state,
                 .createdBy = silence.createdBy,
                 .comment = silence.comment,
-                .updatedAt = silence.updatedAt};
+                .updatedAt = silence.updatedAt,
+                .endsAt = silence.endsAt};
     }
-    its.notifications = countsOf(server, "integration", notified, notNotified).value_or(its.notifications);
+    if (note(!facts.unread.contains(metrics), Topic::Counters, server, metrics, out))
+        its.notifications = said.notifications;
 }
 
 } // namespace watched_server_detail
@@ -189,6 +179,17 @@ int WatchedAlertmanager::position() const
 {
     const auto own = peers.find(ownName);
     return own == peers.end() ? -1 : static_cast<int>(std::distance(peers.begin(), own));
+}
+
+std::optional<double> WatchedAlertmanager::delivered() const
+{
+    std::optional<double> out;
+    for (const auto& [integration, figures] : notifications) {
+        if (!figures.attempts && figures.begun > 0)
+            return std::nullopt;
+        out = out.value_or(0) + figures.delivered().value_or(0);
+    }
+    return out;
 }
 
 std::size_t WatchedServer::firing() const
@@ -201,7 +202,7 @@ std::string WatchedServer::troubleText() const
     // "dial tcp 10.0.0.5:9090: connect: connection refused"; other sentences need their beginning.
     const auto last = trouble.starts_with("dial ") ? trouble.rfind(": ") : std::string::npos;
     const auto why = last == std::string::npos ? trouble : trouble.substr(last + 2);
-    return isStranger ? trouble : filled(Words::tr("does not answer: %1"), {why});
+    return absence != Absence::Down ? trouble : filled(Words::tr("does not answer: %1"), {why});
 }
 
 std::vector<std::string> watchedPaths(deploy::Kind kind)
@@ -217,15 +218,14 @@ WatchedServer readServer(const SeenServer& server, WatchedServer before)
     auto out = std::move(before);
     out.isUp = server.answered();
     out.trouble = server.trouble;
-    out.isStranger = !out.isUp && out.kind == deploy::Kind::Other &&
-        std::ranges::any_of(server.answers, [](const auto& one) { return one.second.status != 0; });
+    out.absence = server.absence;
+    out.unread.clear();
     if (!out.isUp)
         return out;
     out.kind = server.kind;
     out.release = server.release;
-    if (const auto* page = server.answer(watched_server_detail::metrics); page != nullptr && page->isGood())
-        out.start =
-            Metrics(page->body, {watched_server_detail::ownStart}).one(watched_server_detail::ownStart).value_or(0);
+    if (const auto metrics = metricsOf(server, {watched_server_detail::ownStart}))
+        out.start = metrics->sum(watched_server_detail::ownStart);
     if (out.kind == deploy::Kind::Prometheus)
         watched_server_detail::readPrometheus(server, out);
     else

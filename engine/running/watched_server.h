@@ -1,7 +1,8 @@
 #pragma once
 
 // What a server says again and again while it is watched. `facts.h` has all that one look at it finds, for who judges
-// or copies it; here is what changes, and what a server did not say this time stays as it was.
+// or copies it; here is what changes. What a server did not say this time stays as it was, so that the next answer
+// can be compared with it, and is marked as unknown.
 
 #include "base/time.h"
 #include "model/labels.h"
@@ -9,6 +10,7 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -22,6 +24,7 @@ struct HeldAlert {
     bool isMuted = false; ///< silenced or inhibited
     Time since{}; ///< active since then
     Time updatedAt{}; ///< by an Alertmanager
+    std::vector<std::string> silencedBy{}, inhibitedBy{}, receivers{}; ///< ids, fingerprints, names
 
     std::string name() const { return std::string(labels.get(model::alertNameLabel)); }
 };
@@ -35,7 +38,7 @@ struct ScrapeTarget {
 
 struct HeldSilence {
     std::string matchers, state, createdBy, comment; ///< {alertname="InstanceDown"}, active
-    Time updatedAt{};
+    Time updatedAt{}, endsAt{};
 };
 
 /// Alerts of which a receiver gets one notification.
@@ -49,9 +52,7 @@ struct WatchedPrometheus {
     bool isConfigured = true; ///< the last reload was accepted
     std::set<std::string> alertmanagers; ///< to which it sends alerts: URLs
     std::map<std::string, ScrapeTarget> targets; ///< by URL
-    std::map<std::string, Count>
-        posts; ///< by the Alertmanager's URL. All: alerts; failed: alerts, or requests until 3.1
-    double dropped = 0; ///< alerts that no Alertmanager got
+    Sent sent;
     std::map<std::string, double> starts; ///< of the servers that it scrapes, by host and port: as they say it
 };
 
@@ -61,26 +62,34 @@ struct WatchedAlertmanager {
     std::map<std::string, std::string> peers; ///< itself, too: gossip addresses by names, in the order of their turns
     std::map<std::string, HeldSilence> silences; ///< by id
     std::vector<HeldGroup> groups;
-    std::map<std::string, Count> notifications; ///< by the kind of integration: "webhook"
-    std::map<std::string, std::set<std::string>> integrations; ///< of receivers, by their names
+    std::map<std::string, Notifications> notifications; ///< by the kind of integration: "webhook"
+    std::vector<IntegrationFact> integrations;
     std::size_t configuration = 0; ///< a hash of it
 
     /// In the order of turns, from 0; -1 = not known.
     int position() const;
+    /// Notifications that receivers have accepted; nothing where the metrics do not tell.
+    std::optional<double> delivered() const;
 };
+
+/// What a server tells on a page of its own.
+enum class Topic { Start, Alerts, Targets, Silences, Groups, Counters };
 
 struct WatchedServer {
     deploy::Kind kind = deploy::Kind::Other; ///< as it was found out last
     bool isUp = false;
     std::string trouble; ///< why it does not answer, or what is wrong with who does
-    bool isStranger = false; ///< somebody answers there, who is no server of these kinds
+    Absence absence = Absence::Down; ///< of one that is not up
     std::string release;
     Time startedAt{};
     double start = 0; ///< of its process, as its metrics say it: hardly two servers have the same
     std::map<std::string, HeldAlert> alerts; ///< by fingerprint
     WatchedPrometheus prometheus;
     WatchedAlertmanager alertmanager;
+    std::map<Topic, std::string> unread; ///< at the last look, with the reason
+    std::set<Topic> everRead; ///< at any look: only these can be compared with the next one
 
+    bool knows(Topic topic) const { return isUp && !unread.contains(topic); }
     std::size_t firing() const;
     std::string troubleText() const; ///< "does not answer: connection refused"
 };

@@ -49,19 +49,31 @@ function canRun() {
     WebAssembly.validate(new Uint8Array([0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 0, 3, 2, 1, 0, 10, 8, 1, 6, 0, 6, 64, 25, 11, 11]));
 }
 
-/** A file of the program, sent compressed by servers of any kind. Some also say so, and then the browser has unpacked it. */
+/** Whether a stream begins as gzip does (RFC 1952). It is used up. */
+async function isGzip(stream) {
+  const reader = stream.getReader(), first = [];
+  for (let piece; first.length < 2 && !(piece = await reader.read()).done;)
+    first.push(...piece.value.subarray(0, 2));
+  reader.cancel().catch(() => {});
+  return first[0] === 0x1f && first[1] === 0x8b;
+}
+
+/**
+ * A file of the program, sent compressed by servers of any kind. Content-Encoding does not say whether the browser has
+ * unpacked the file itself, or only a second layer that the server added. Its first two bytes do.
+ */
 async function fetchPacked(name, type) {
   const response = await fetch(name + '.gz');
   if (!response.ok)
     throw new Error(`${name}.gz: ${response.status}`);
-  const isUnpacked = response.headers.has('Content-Encoding');
-  const counted = response.body.pipeThrough(new TransformStream({
+  const [beginning, whole] = response.body.tee();
+  const counted = whole.pipeThrough(new TransformStream({
     transform(chunk, out) {
       bar.value += chunk.length;
       out.enqueue(chunk);
     },
   }));
-  const stream = isUnpacked ? counted : counted.pipeThrough(new DecompressionStream('gzip'));
+  const stream = await isGzip(beginning) ? counted.pipeThrough(new DecompressionStream('gzip')) : counted;
   return new Response(stream, {headers: {'Content-Type': type}});
 }
 

@@ -22,6 +22,8 @@ enum class NodeState { Starting, Settling, Running, Stopping, Stopped, Killed, P
 std::string_view nodeStateName(NodeState state); ///< "settling"
 
 struct NodeView {
+    static constexpr int unknown = -1; ///< a count that a watched server did not tell
+
     std::string name;
     NodeKind kind = NodeKind::Target;
     NodeState state = NodeState::Stopped;

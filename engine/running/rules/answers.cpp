@@ -14,8 +14,34 @@ void lookForSilentServers(const Cluster& cluster, Report& report)
     for (const SeenServer& server : cluster.observation.servers)
         if (!server.trouble.empty())
             report.add({.file = server.address.text()},
-                filled(Words::tr("%1 could not be asked: %2. If it is down, you have one server less."),
+                filled(server.absence == Absence::Down
+                        ? Words::tr("%1 could not be asked: %2. If it is down, you have one server less.")
+                        : Words::tr("%1 could not be asked: %2."),
                     {server.name, server.trouble}));
+}
+
+void lookForDoubles(const Cluster& cluster, Report& report)
+{
+    for (const SeenServer& server : cluster.observation.servers)
+        for (const Address& other : server.alsoAt)
+            report.add({.file = other.text()},
+                filled(Words::tr("%1 and %2 lead to the same server, so it counts once."),
+                    {server.address.text(), other.text()}));
+}
+
+void lookForFailedSaves(const Cluster& cluster, Report& report)
+{
+    for (const Member& member : cluster.alertmanagers) {
+        const auto& saves = member.facts.alertmanager->saves;
+        if (!saves || saves->failed == 0)
+            continue;
+        auto& finding = report.add(member.page(),
+            filled(Words::tr("%1 could not save its silences or its notification log: %2 attempts failed since it "
+                             "started."),
+                {member.name(), shareText(*saves)}));
+        if (saves->failed < saves->all) // it may be over
+            finding.severity = Severity::Warning;
+    }
 }
 
 void lookForFailedReloads(const Cluster& cluster, Report& report)
@@ -41,12 +67,33 @@ void lookForFailingRules(const Cluster& cluster, Report& report)
 const Rule cannotBeAsked{
     .id = "cannot-be-asked",
     .severity = Severity::Error,
-    .found = "A server that you named does not answer, wants a password, or is no Prometheus and no Alertmanager.",
+    .found = "A server that you named does not answer, is still starting, wants a password, or is no Prometheus and no "
+             "Alertmanager.",
     .happens = "If the server is down, the others work without a replacement. Rules that compare it with the others "
                "stay silent.",
     .fix =
         Words::marked("Start the server, or correct its address. If it wants a password or a token, name a file with "
                       "--http.config.file."),
+    .evidence = "",
+};
+
+const Rule serverNamedTwice{
+    .id = "server-named-twice",
+    .severity = Severity::Warning,
+    .found = "Two addresses lead to one process: it started at the same instant, and has the same settings.",
+    .happens = "What looks like a pair is one server. If there is a second one, it was not checked.",
+    .fix = Words::marked("Name each server by an address of its own, and not by that of a load balancer or a Service."),
+    .evidence = "",
+};
+
+const Rule cannotSave{
+    .id = "cannot-save",
+    .severity = Severity::Error,
+    .found = "An Alertmanager failed to write its silences or its notification log. It tries every 15 minutes. If some "
+             "attempts have succeeded, this is a warning.",
+    .happens = "If all Alertmanagers restart together, silences are lost and notifications are sent again.",
+    .fix =
+        Words::marked("Check that the folder of --storage.path has free space, and that Alertmanager may write to it."),
     .evidence = "",
 };
 

@@ -3,6 +3,7 @@
 #include "base/words.h"
 #include "deploy/rules/families.h"
 #include "running/rules/live_rule.h"
+#include "running/signs.h"
 
 #include <algorithm>
 
@@ -15,42 +16,69 @@ using deploy::lint::Severity;
 namespace delivery_detail {
 
 /// One failure in a long time is no fault; of few notifications each counts.
-bool areLost(const Count& notifications)
+bool areLost(const Notifications& notifications)
 {
     constexpr double share = 0.01;
-    return notifications.failed > 0 && notifications.failed >= notifications.all * share;
-}
-
-/// What fails while an Alertmanager starts is sent again.
-bool doFail(const Count& requests)
-{
-    constexpr double share = 0.05, few = 3;
-    return requests.failed >= few && requests.failed >= requests.all * share;
+    return notifications.failed > 0 && notifications.failed >= notifications.begun * share;
 }
 
 /// A starting Prometheus drops what fires before it has found its Alertmanagers: each alert once.
-bool dropsMoreThanAtItsStart(const PrometheusFacts& facts)
+bool isMoreThanAtItsStart(const PrometheusFacts& facts, double dropped)
 {
     constexpr double share = 0.01;
     double sent = 0;
     for (const auto& [address, count] : facts.requests)
         sent += count.all;
-    return facts.dropped > 2.0 * static_cast<double>(facts.alerts.size()) + 2 && facts.dropped >= sent * share;
+    return dropped > 2.0 * static_cast<double>(facts.alerts.size()) + 2 && dropped >= sent * share;
 }
 
-bool isAlwaysFiring(const AlertFact& alert)
+/// Of the Alertmanager that has missed the fewest.
+double droppedForEach(const PrometheusFacts& facts)
 {
-    const auto name = alert.labels.get("alertname");
-    return name == "Watchdog" || name == "DeadMansSwitch";
+    const auto fewest = std::ranges::min_element(facts.requests, {}, [](const auto& one) { return one.second.failed; });
+    return facts.isCountedForEach && fewest != facts.requests.end() ? fewest->second.failed : 0;
+}
+
+/// Its discovery finds nobody. Since 3.10 it does not count what it drops then.
+bool hasFoundNobody(const Member& member)
+{
+    constexpr Duration discoveryTime = std::chrono::seconds{15};
+    const auto& facts = *member.facts.prometheus;
+    const auto& setup = member.server->prometheus;
+    const auto asksSomebody = [](const deploy::AlertmanagerTargets& one) { return !one.targets.discovered.empty(); };
+    return facts.areAlertmanagersKnown && facts.alertmanagers.empty() && member.facts.startedAt &&
+        !isFresh(member, discoveryTime) && setup && std::ranges::any_of(setup->alertmanagers, asksSomebody);
+}
+
+/// Whether the Alertmanagers' own counters are a finding.
+bool isReported(const Cluster& cluster, const std::string& integration)
+{
+    return std::ranges::any_of(cluster.alertmanagers, [&](const Member& member) {
+        const auto& facts = *member.facts.alertmanager;
+        const auto its = facts.notifications.find(integration);
+        return its != facts.notifications.end() &&
+            (areLost(its->second) || failingOf(facts, integration) != Failing::No);
+    });
+}
+
+/// Counters since a start long ago hide what a Prometheus has recorded of the last minutes.
+void lookForRecentFailures(const Cluster& cluster, Report& report)
+{
+    constexpr double few = 1.5; // increase() extrapolates: more than one
+    for (const Member& member : cluster.prometheus)
+        for (const RecentFailures& one : member.facts.prometheus->recentFailures)
+            if (one.count > few && !isReported(cluster, one.integration)) {
+                report
+                    .add(member.page(),
+                        filled(Words::tr("About %1 attempts of %2 to notify by %3 failed in the last 10 minutes, as %4 "
+                                         "has recorded."),
+                            {countText(one.count), one.instance, one.integration, member.name()}))
+                    .severity = Severity::Warning;
+                return;
+            }
 }
 
 } // namespace delivery_detail
-
-std::string shareText(const Count& count)
-{
-    const auto text = [](double value) { return std::to_string(static_cast<long long>(value)); };
-    return filled(Words::tr("%1 of %2"), {text(count.failed), text(std::max(count.all, count.failed))});
-}
 
 void lookForFailedNotifications(const Cluster& cluster, Report& report)
 {
@@ -59,33 +87,65 @@ void lookForFailedNotifications(const Cluster& cluster, Report& report)
             if (delivery_detail::areLost(count)) {
                 report.add(member.page(),
                     filled(Words::tr("%1 could not deliver %2 notifications by %3 since it started."),
-                        {member.name(), shareText(count), integration}));
+                        {member.name(), shareText({.all = count.begun, .failed = count.failed}), integration}));
                 break;
             }
+}
+
+void lookForFailingReceivers(const Cluster& cluster, Report& report)
+{
+    for (const Failing wanted : {Failing::Yes, Failing::Perhaps}) // the first finding at a server stays
+        for (const Member& member : cluster.alertmanagers)
+            for (const auto& [integration, count] : member.facts.alertmanager->notifications) {
+                if (failingOf(*member.facts.alertmanager, integration) != wanted)
+                    continue;
+                const bool isSure = wanted == Failing::Yes;
+                const auto text = isSure
+                    ? Words::tr(
+                          "%1 has a notification by %2 that it cannot deliver. %3 attempts failed since it started.")
+                    : Words::tr("%1 may have a notification by %2 that it cannot deliver. %3 attempts failed since it "
+                                "started.");
+                report.add(member.page(), filled(text, {member.name(), integration, shareText(*count.attempts)}))
+                    .severity = isSure ? Severity::Error : Severity::Warning;
+            }
+    delivery_detail::lookForRecentFailures(cluster, report);
 }
 
 void lookForUnreached(const Cluster& cluster, Report& report)
 {
     for (const Member& member : cluster.prometheus)
-        for (const auto& [address, count] : member.facts.prometheus->requests) {
-            const auto& told = member.facts.prometheus->alertmanagers;
-            if (!delivery_detail::doFail(count) || std::ranges::find(told, address) == told.end())
-                continue; // of one that it no longer tells
-            report.add(member.page("/status"),
-                filled(Words::tr("%1 could not send its alerts to %2: %3 attempts failed since it started."),
-                    {member.name(), address, shareText(count)}));
-            break;
-        }
+        for (const auto& [address, count] : member.facts.prometheus->requests)
+            if (doRequestsFail(*member.facts.prometheus, address)) {
+                report.add(member.page("/status"),
+                    filled(Words::tr("%1 could not send its alerts to %2: %3 attempts failed since it started."),
+                        {member.name(), address, shareText(count)}));
+                break;
+            }
 }
 
 void lookForDroppedAlerts(const Cluster& cluster, Report& report)
 {
+    using namespace delivery_detail;
     for (const Member& member : cluster.prometheus) {
         const auto& facts = *member.facts.prometheus;
-        if (delivery_detail::dropsMoreThanAtItsStart(facts))
+        if (hasFoundNobody(member))
             report.add(member.page(),
-                filled(Words::tr("%1 dropped alerts %2 times since it started, because no Alertmanager took them."),
-                    {member.name(), std::to_string(static_cast<long long>(facts.dropped))}));
+                filled(Words::tr("The service discovery of %1 finds no Alertmanager, so it drops every alert."),
+                    {member.name()}));
+        else if (isMoreThanAtItsStart(facts, facts.dropped)) // how many it had at its start shows in its rules
+            report
+                .add(member.page(),
+                    filled(Words::tr("%1 dropped alerts %2 times since it started, because no Alertmanager took them."),
+                        {member.name(), countText(facts.dropped)}))
+                .severity = facts.areRulesKnown ? Severity::Error : Severity::Warning;
+        else if (isMoreThanAtItsStart(facts, droppedForEach(facts)))
+            report
+                .add(member.page(),
+                    filled(
+                        Words::tr("%1 dropped at least %2 alerts for each of its Alertmanagers since it started. The "
+                                  "counters do not say whether these were the same alerts."),
+                        {member.name(), countText(droppedForEach(facts))}))
+                .severity = Severity::Warning;
     }
 }
 
@@ -94,8 +154,7 @@ void lookForNotTold(const Cluster& cluster, Report& report)
     const auto members = cluster.alertmanagers.size();
     for (const Member& member : cluster.prometheus) {
         const auto& told = member.facts.prometheus->alertmanagers;
-        const Answer* answer = member.seen->answer("/api/v1/alertmanagers");
-        if (answer == nullptr || !answer->isGood() || told.size() >= members)
+        if (!member.facts.prometheus->areAlertmanagersKnown || told.size() >= members)
             continue;
         const auto isMissing = [&](const Member& one) {
             return std::ranges::find(told, one.seen->address.text()) == told.end();
@@ -119,7 +178,7 @@ void lookForLostHeartbeat(const Cluster& cluster, Report& report)
     for (const Member& member : cluster.prometheus)
         for (const AlertFact& alert : member.facts.prometheus->alerts) {
             const bool isNew = nowOf(member) - alert.startsAt < patience;
-            if (alert.state != "firing" || isNew || !delivery_detail::isAlwaysFiring(alert))
+            if (alert.state != "firing" || isNew || !isHeartbeat(alert.labels.get("alertname")))
                 continue;
             const auto has = [&](const Member& one) {
                 const auto& alerts = one.facts.alertmanager->alerts;
@@ -145,6 +204,19 @@ const Rule notificationsFail{
         Words::marked("Look for \"Notify for alerts failed\" in the log of the Alertmanager. Usual causes are a wrong "
                       "address, an expired token, and a firewall."),
     .evidence = "https://github.com/prometheus/alertmanager/tree/main/doc/alertmanager-mixin",
+};
+
+const Rule receiverFails{
+    .id = "receiver-fails",
+    .severity = Severity::Error,
+    .found = "An Alertmanager has a notification that is neither delivered nor given up, and at least 5% of its "
+             "attempts have failed. If the counters leave a doubt, this is a warning. So are several failed attempts "
+             "that a Prometheus has recorded in the last 10 minutes.",
+    .happens = "Nobody is notified until the receiver answers again. Alertmanager counts the notification as failed "
+               "only when group_interval is over.",
+    .fix = Words::marked("Look for \"Notify attempt failed\" in the log of the Alertmanager. It names the receiver and "
+                         "the error."),
+    .evidence = "",
 };
 
 const Rule alertmanagerNotReached{

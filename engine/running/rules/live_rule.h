@@ -16,6 +16,7 @@ namespace halab::running {
 struct Member {
     const SeenServer* seen;
     Facts facts;
+    const deploy::Server* server; ///< the same in the deployment
 
     const std::string& name() const { return seen->name; }
     /// A page of it, for people: "/rules"; empty = the server itself.
@@ -24,9 +25,11 @@ struct Member {
 
 /// All that were asked, those that answered with what they said.
 struct Cluster {
-    explicit Cluster(const Observation& seen);
+    /// `reading` is that of `seen`.
+    Cluster(const Observation& seen, const deploy::Reading& reading);
 
     const Observation& observation;
+    deploy::lint::View view;
     std::vector<Member> prometheus, alertmanagers; ///< that answered
 };
 
@@ -45,17 +48,25 @@ Time nowOf(const Member& member);
 /// Whether it was started so recently that alerts may still be missing.
 bool isFresh(const Member& member, Duration patience);
 
+/// By its name: Watchdog.
+bool isHeartbeat(std::string_view alertName);
+
+/// "17"
+std::string countText(double count);
 /// "3 of 17"
 std::string shareText(const Count& count);
 
 // answers.cpp: who cannot be asked, and who runs on with an old configuration
-extern const deploy::lint::Rule cannotBeAsked, reloadFailed, ruleFails;
+extern const deploy::lint::Rule cannotBeAsked, serverNamedTwice, reloadFailed, ruleFails, cannotSave;
+void lookForDoubles(const Cluster& cluster, deploy::lint::Report& report);
+void lookForFailedSaves(const Cluster& cluster, deploy::lint::Report& report);
 void lookForSilentServers(const Cluster& cluster, deploy::lint::Report& report);
 void lookForFailedReloads(const Cluster& cluster, deploy::lint::Report& report);
 void lookForFailingRules(const Cluster& cluster, deploy::lint::Report& report);
 // members.cpp: Alertmanagers that should know the same
 extern const deploy::lint::Rule silencesDiffer, notificationLogsDiffer, alertOnOneAlertmanager;
 void lookForMembersApart(const Cluster& cluster, deploy::lint::Report& report);
+void lookForGossipWithoutUdp(const Cluster& cluster, deploy::lint::Report& report);
 void lookForOtherSilences(const Cluster& cluster, deploy::lint::Report& report);
 void lookForOtherLogs(const Cluster& cluster, deploy::lint::Report& report);
 void lookForLoneAlerts(const Cluster& cluster, deploy::lint::Report& report);
@@ -64,11 +75,18 @@ extern const deploy::lint::Rule releasesDiffer, clocksDiffer;
 void lookForOtherReleases(const Cluster& cluster, deploy::lint::Report& report);
 void lookForOtherClocks(const Cluster& cluster, deploy::lint::Report& report);
 // delivery.cpp: the way of an alert to a person
-extern const deploy::lint::Rule notificationsFail, alertmanagerNotReached, alertsDropped, heartbeatLost;
+extern const deploy::lint::Rule notificationsFail, receiverFails, alertmanagerNotReached, alertsDropped, heartbeatLost;
+void lookForFailingReceivers(const Cluster& cluster, deploy::lint::Report& report);
 void lookForFailedNotifications(const Cluster& cluster, deploy::lint::Report& report);
 void lookForUnreached(const Cluster& cluster, deploy::lint::Report& report);
 void lookForDroppedAlerts(const Cluster& cluster, deploy::lint::Report& report);
 void lookForNotTold(const Cluster& cluster, deploy::lint::Report& report);
 void lookForLostHeartbeat(const Cluster& cluster, deploy::lint::Report& report);
+// muting.cpp: silences and inhibitions that leave nothing to notify
+extern const deploy::lint::Rule everythingMuted;
+void lookForEverythingMuted(const Cluster& cluster, deploy::lint::Report& report);
+// scraping.cpp: what the servers of a pair find
+extern const deploy::lint::Rule targetsDiffer;
+void lookForOtherTargets(const Cluster& cluster, deploy::lint::Report& report);
 
 } // namespace halab::running

@@ -1,4 +1,5 @@
 #include "base/durations.h"
+#include "base/words.h"
 #include "deploy/rules/families.h"
 #include "running/rules/live_rule.h"
 
@@ -7,13 +8,15 @@
 
 namespace halab::running {
 
-Cluster::Cluster(const Observation& seen)
+Cluster::Cluster(const Observation& seen, const deploy::Reading& reading)
     : observation(seen)
+    , view(reading)
 {
     for (const SeenServer& server : seen.servers)
         if (server.answered())
             (server.kind == deploy::Kind::Prometheus ? prometheus : alertmanagers)
-                .push_back({.seen = &server, .facts = factsOf(server)});
+                .push_back(
+                    {.seen = &server, .facts = factsOf(server), .server = reading.deployment.server(server.name)});
 }
 
 std::span<const LiveRule> liveRules()
@@ -21,17 +24,23 @@ std::span<const LiveRule> liveRules()
     using namespace deploy::lint;
     static const auto all = std::to_array<LiveRule>({
         {cannotBeAsked, lookForSilentServers},
+        {serverNamedTwice, lookForDoubles},
         {clusterNotConnected, lookForMembersApart},
+        {gossipHalfOpen, lookForGossipWithoutUdp},
         {alertmanagerNotTold, lookForNotTold},
         {alertmanagerNotReached, lookForUnreached},
         {alertsDropped, lookForDroppedAlerts},
         {notificationsFail, lookForFailedNotifications},
+        {receiverFails, lookForFailingReceivers},
+        {everythingMuted, lookForEverythingMuted},
+        {targetsDiffer, lookForOtherTargets},
         {alertOnOneAlertmanager, lookForLoneAlerts},
         {silencesDiffer, lookForOtherSilences},
         {notificationLogsDiffer, lookForOtherLogs},
         {heartbeatLost, lookForLostHeartbeat},
         {reloadFailed, lookForFailedReloads},
         {ruleFails, lookForFailingRules},
+        {cannotSave, lookForFailedSaves},
         {releasesDiffer, lookForOtherReleases},
         {clocksDiffer, lookForOtherClocks},
     });
@@ -60,6 +69,15 @@ Time nowOf(const Member& member)
 bool isFresh(const Member& member, Duration patience)
 {
     return member.facts.startedAt && nowOf(member) - *member.facts.startedAt < patience;
+}
+
+bool isHeartbeat(std::string_view alertName) { return alertName == "Watchdog" || alertName == "DeadMansSwitch"; }
+
+std::string countText(double count) { return Words::number(count, 0); }
+
+std::string shareText(const Count& count)
+{
+    return filled(Words::tr("%1 of %2"), {countText(count.failed), countText(std::max(count.all, count.failed))});
 }
 
 } // namespace halab::running

@@ -2,7 +2,9 @@
 
 #include "base/words.h"
 #include "deploy/rules/families.h"
+#include "running/discovery.h"
 #include "running/rules/live_rule.h"
+#include "running/signs.h"
 
 #include <algorithm>
 
@@ -26,7 +28,40 @@ template <class Use> void eachTwo(const Cluster& cluster, Use use)
 bool sees(const Member& a, const Member& b)
 {
     const auto& peers = a.facts.alertmanager->peers;
-    return std::ranges::find(peers, b.facts.alertmanager->peerName, &PeerFact::name) != peers.end();
+    const auto& name = b.facts.alertmanager->peerName;
+    return name != a.facts.alertmanager->peerName && std::ranges::find(peers, name, &PeerFact::name) != peers.end();
+}
+
+bool missesPeers(const Member& member)
+{
+    const auto& gossip = member.facts.alertmanager->gossip;
+    return gossip && gossip->failedPeers > 0;
+}
+
+/// Where it has peers already, the list of them is not the cure.
+void adviseOnPeers(const Member& member, deploy::lint::Finding& finding)
+{
+    if (missesPeers(member))
+        finding.fix = Words::tr("It has peers that it cannot join. Check their addresses in --cluster.peer, that the "
+                                "gossip port is open for TCP and UDP, and that all have the same --cluster.label. Its "
+                                "log says why a join fails.");
+}
+
+/// The only one that was asked has no other to be compared with.
+void lookForLoneMember(const Cluster& cluster, Report& report)
+{
+    if (cluster.alertmanagers.size() != 1 || !silentAlertmanagers(cluster.observation).empty())
+        return;
+    const Member& only = cluster.alertmanagers.front();
+    const auto& facts = *only.facts.alertmanager;
+    if (facts.clusterStatus != "ready" || facts.peers.size() > 1 || !missesPeers(only))
+        return;
+    auto& finding = report.add(only.page("/#/status"),
+        filled(Words::tr("%1 is alone in its cluster, although it tries to join other addresses. If an Alertmanager "
+                         "runs there, each of them sends every notification."),
+            {only.name()}));
+    finding.severity = Severity::Warning;
+    adviseOnPeers(only, finding);
 }
 
 } // namespace members_detail
@@ -36,14 +71,34 @@ void lookForMembersApart(const Cluster& cluster, Report& report)
     using namespace members_detail;
     eachTwo(cluster, [&](const Member& a, const Member& b) {
         const auto& status = a.facts.alertmanager->clusterStatus;
+        if (!a.seen->program.empty() || !b.seen->program.empty())
+            return; // its replicas do not gossip as Alertmanagers do
         if (status == "disabled")
             report.add(a.page("/#/status"),
                 filled(Words::tr("Gossip is switched off on %1, so notifications arrive twice."), {a.name()}));
         else if (status != "settling" && !sees(a, b))
-            report.add(a.page("/#/status"),
-                filled(Words::tr("%1 does not see %2 in its cluster, so each of them sends every notification."),
-                    {a.name(), b.name()}));
+            adviseOnPeers(a,
+                report.add(a.page("/#/status"),
+                    filled(Words::tr("%1 does not see %2 in its cluster, so each of them sends every notification."),
+                        {a.name(), b.name()})));
     });
+    lookForLoneMember(cluster, report);
+}
+
+void lookForGossipWithoutUdp(const Cluster& cluster, Report& report)
+{
+    for (const Member& member : cluster.alertmanagers) {
+        if (!hearsNoUdp(*member.facts.alertmanager))
+            continue;
+        const GossipFacts& gossip = *member.facts.alertmanager->gossip;
+        auto& finding = report.add(member.page("/#/status"),
+            filled(Words::tr("%1 sees its peers, but got no answer to a ping over UDP in %2 seconds. It has sent %3 "
+                             "updates and received %4. Without UDP, notifications arrive twice."),
+                {member.name(), countText(std::chrono::duration<double>(gossip.unanswered).count()),
+                    countText(gossip.updatesSent), countText(gossip.updatesReceived)}));
+        if (gossip.pings > 0) // some seconds may be a short trouble of the network
+            finding.severity = Severity::Warning;
+    }
 }
 
 void lookForOtherSilences(const Cluster& cluster, Report& report)

@@ -18,9 +18,17 @@ namespace {
 
 /// What a system says that keeps its users from making namespaces.
 constexpr char notAllowed[] =
-    "this system does not let you run programs in namespaces of their own (%1). Allow it with "
-    "“sudo sysctl kernel.unprivileged_userns_clone=1” on Debian or "
-    "“sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0” on Ubuntu, or use --runtime=loopback";
+    "this system does not let you run programs in namespaces of their own (%1). On Debian, allow it with "
+    "“sudo sysctl kernel.unprivileged_userns_clone=1”. On Ubuntu, give HA Lab an AppArmor profile with the rule "
+    "“userns,”, as docs/real-programs.md shows; “sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0” works, "
+    "too, "
+    "but turns this protection off for all programs. Or use --runtime=loopback";
+
+/// namespaces(7): each kind has a limit for each user, and 0 forbids it.
+constexpr char noMore[] =
+    "this system allows you no more namespaces (%1). “sysctl user” shows the limits. If user.max_user_namespaces is 0, "
+    "raise it with “sudo sysctl user.max_user_namespaces=10000”, and likewise the limit of any other kind. Or use "
+    "--runtime=loopback";
 
 constexpr char noCards[] =
     "cannot %1. Real programs need it for their network: allow it with “sudo modprobe tun && sudo chmod "
@@ -31,10 +39,9 @@ Error refusal(const Report& report)
     const auto why = std::string(report.step) + ": " + errnoText(report.error);
     if (std::string_view(report.step) == "open /dev/net/tun")
         return {.kind = ErrorKind::Unsupported, .message = filled(noCards, {why}), .file = {}};
-    const bool isForbidden = report.error == EPERM || report.error == EACCES || report.error == ENOSPC;
-    return {.kind = ErrorKind::Unsupported,
-        .message = isForbidden ? filled(notAllowed, {why}) : "cannot " + why,
-        .file = {}};
+    const bool isForbidden = report.error == EPERM || report.error == EACCES;
+    const char* text = report.error == ENOSPC ? noMore : isForbidden ? notAllowed : "cannot %1";
+    return {.kind = ErrorKind::Unsupported, .message = filled(text, {why}), .file = {}};
 }
 
 /// The child of a child belongs to nobody here: it is not ours to wait for.

@@ -1,0 +1,59 @@
+// Before 3.14, /api/v1/status/config leaves an empty `replacement` or `separator` out, and always shows the defaults
+// (prometheus#18653). Read as a file, it would mean "$1" and ";" there.
+
+#include "base/edit/line.h"
+#include "base/yaml.h"
+#include "running/facts_reading.h"
+
+namespace halab::running {
+
+namespace empty_values {
+
+/// Adds to the line of its `action`, so that all lines keep their numbers meanwhile.
+void complete(const yaml::Node& rule, std::vector<std::string>& lines)
+{
+    const yaml::Node* action = rule.find("action");
+    if (action == nullptr || action->line < 1 || action->line > std::ssize(lines))
+        return;
+    std::string& line = lines[static_cast<std::size_t>(action->line) - 1];
+    const std::string last = "action: " + action->scalar;
+    if (!line.ends_with(last))
+        return;
+    const std::string next = "\n" + std::string(line.size() - last.size(), ' ');
+    const yaml::Node* sources = rule.find("source_labels");
+    if (sources != nullptr && sources->items.size() > 1 && rule.find("separator") == nullptr)
+        line += next + "separator: \"\"";
+    if (action->scalar == "replace" && rule.find("replacement") == nullptr)
+        line += next + "replacement: \"\"";
+}
+
+void completeBelow(const yaml::Node& node, std::vector<std::string>& lines)
+{
+    for (const yaml::Node& item : node.items)
+        completeBelow(item, lines);
+    for (const auto& [key, value] : node.members) {
+        if (!key.text().ends_with("relabel_configs")) {
+            completeBelow(value, lines);
+            continue;
+        }
+        for (const yaml::Node& rule : value.items)
+            complete(rule, lines);
+    }
+}
+
+} // namespace empty_values
+
+std::string withEmptyValues(const std::string& configuration)
+{
+    const auto root = yaml::load(configuration, "prometheus.yml", yaml::Dialect::GoV2);
+    if (!root)
+        return configuration;
+    auto lines = edit::splitLines(configuration);
+    empty_values::completeBelow(*root, lines);
+    std::string out;
+    for (const std::string& line : lines)
+        out += line + "\n";
+    return out;
+}
+
+} // namespace halab::running
