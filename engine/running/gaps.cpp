@@ -16,21 +16,23 @@ using deploy::Aspect, deploy::Gap;
 struct Page {
     const char* path;
     Aspect aspect;
+    const char* key; ///< by which rules ask for it, see deploy/rules/needs.cpp
     const char* text; ///< %1 is the reason
 };
 
 constexpr auto pages = std::to_array<Page>({
-    {"/api/v1/status/config", Aspect::Configuration, Words::marked("The configuration could not be read: %1.")},
-    {"/api/v2/status", Aspect::Configuration, Words::marked("The configuration could not be read: %1.")},
-    {"/api/v1/status/flags", Aspect::Flags, Words::marked("The flags could not be read: %1.")},
-    {"/api/v1/rules", Aspect::Rules, Words::marked("The rules could not be read: %1.")},
-    {"/api/v1/status/runtimeinfo", Aspect::State,
+    {"/api/v1/status/config", Aspect::Configuration, "", Words::marked("The configuration could not be read: %1.")},
+    {"/api/v2/status", Aspect::Configuration, "", Words::marked("The configuration could not be read: %1.")},
+    {"/api/v1/status/flags", Aspect::Flags, "", Words::marked("The flags could not be read: %1.")},
+    {"/api/v1/rules", Aspect::Rules, "", Words::marked("The rules could not be read: %1.")},
+    {"/api/v1/status/runtimeinfo", Aspect::State, "start",
         Words::marked("The result of the last reload could not be read: %1.")},
-    {"/api/v1/alertmanagers", Aspect::State, Words::marked("The list of its Alertmanagers could not be read: %1.")},
-    {"/api/v1/targets?state=active", Aspect::State, Words::marked("The targets could not be read: %1.")},
-    {"/api/v2/alerts", Aspect::State, Words::marked("The alerts could not be read: %1.")},
-    {"/api/v2/silences", Aspect::State, Words::marked("The silences could not be read: %1.")},
-    {"/metrics", Aspect::State, Words::marked("The counters could not be read: %1.")},
+    {"/api/v1/alertmanagers", Aspect::State, "alertmanagers",
+        Words::marked("The list of its Alertmanagers could not be read: %1.")},
+    {"/api/v1/targets?state=active", Aspect::State, "targets", Words::marked("The targets could not be read: %1.")},
+    {"/api/v2/alerts", Aspect::State, "alerts", Words::marked("The alerts could not be read: %1.")},
+    {"/api/v2/silences", Aspect::State, "silences", Words::marked("The silences could not be read: %1.")},
+    {"/metrics", Aspect::State, "counters", Words::marked("The counters could not be read: %1.")},
 });
 
 /// Without a place, so that servers share it.
@@ -39,19 +41,24 @@ Gap unknown(Aspect aspect, std::string text)
     return {.why = Gap::Why::Unknown, .aspect = aspect, .text = std::move(text)};
 }
 
+Gap unknownState(const char* key, std::string text)
+{
+    return {.why = Gap::Why::Unknown, .aspect = Aspect::State, .text = std::move(text), .key = key};
+}
+
 void addCounters(const AlertmanagerFacts& facts, std::vector<Gap>& out)
 {
     const auto countsAttempts = [](const auto& one) { return one.second.attempts.has_value(); };
     if (std::ranges::none_of(facts.notifications, countsAttempts))
-        out.push_back(unknown(Aspect::Other,
+        out.push_back(unknownState("attempts",
             Words::tr("The metrics do not count attempts to notify, so a receiver that fails now would not show.")));
     if (!facts.saves)
-        out.push_back(unknown(
-            Aspect::Other, Words::tr("The metrics do not count failures to save silences and the notification log.")));
+        out.push_back(unknownState(
+            "saves", Words::tr("The metrics do not count failures to save silences and the notification log.")));
     const auto& gossip = facts.gossip;
     const bool isUdpSeen = gossip && (gossip->pings > 0 || gossip->updatesReceived > 0 || mayLackUdp(*gossip));
     if (facts.peers.size() > 1 && !isUdpSeen)
-        out.push_back(unknown(Aspect::Other,
+        out.push_back(unknownState("udp",
             Words::tr("The metrics show no gossip over UDP yet. Check that the gossip port is open for UDP, too.")));
 }
 
@@ -64,7 +71,7 @@ void addAlertmanager(const SeenServer& seen, const Facts& facts, std::vector<Gap
             filled(
                 Words::tr("This Alertmanager is a part of %1, which does not report its replicas."), {seen.program})));
     if (facts.alertmanager->clusterStatus == "settling")
-        out.push_back(unknown(Aspect::State, Words::tr("Gossip is still settling, so peers may be missing.")));
+        out.push_back(unknownState("peers", Words::tr("Gossip is still settling, so peers may be missing.")));
     if (!facts.unread.contains("/metrics"))
         addCounters(*facts.alertmanager, out);
 }
@@ -82,7 +89,8 @@ std::vector<deploy::Gap> gapsOfServer(const SeenServer& seen, const Facts& facts
         out.push_back({.why = answer != nullptr && answer->isCutOff ? Gap::Why::CutOff : Gap::Why::Unreadable,
             .aspect = page.aspect,
             .place = {.file = seen.address.text()},
-            .text = filled(Words::tr(page.text), {seen.whyUnread(page.path)})});
+            .text = filled(Words::tr(page.text), {seen.whyUnread(page.path)}),
+            .key = page.key});
     }
     out.push_back(unknown(Aspect::Storage, Words::tr("No server reports whether its data outlives a restart.")));
     if (facts.alertmanager)

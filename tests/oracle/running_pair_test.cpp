@@ -167,7 +167,7 @@ private Q_SLOTS:
     void theOthersAreFound()
     {
         const auto first = run(ourProgram(), {"check", "--fail-on=hint", address(m_p1)});
-        QVERIFY2(first.err.contains("http://" + local(m_am2).toLatin1() + ", named by"), first.err.constData());
+        QVERIFY2(first.out.contains("http://" + local(m_am2).toLatin1() + ", named by"), first.out.constData());
         const auto all = run(ourProgram(), {"check", "--fail-on=hint", "--follow", address(m_p1)});
         QVERIFY2(all.out.contains("1 Prometheus and 2 Alertmanagers") ||
                 all.err.contains("1 Prometheus and 2 Alertmanagers"),

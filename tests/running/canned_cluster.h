@@ -28,18 +28,25 @@ public:
         std::vector<Alert> alerts = {};
         std::string silence = {}; ///< its state
         std::vector<std::string> peers = {"01A", "01B"};
-        int notified = 3, failed = 0;
+        int notified = 3, failed = 0; ///< attempts
+        int unsent = 0; ///< notifications that have begun, and wait or were kept back
+        bool sendsResolved = true;
+        std::string status = R"({"state":"active"})"; ///< of its alerts
         std::string started = "2026-12-18T08:00:00Z";
     };
 
     Prometheus p1{.name = "prometheus-1"}, p2{.name = "prometheus-2"};
     Alertmanager a1{.name = "alertmanager-1", .id = "01A"}, a2{.name = "alertmanager-2", .id = "01B"};
+    std::string refused = {}; ///< the path that all servers answer with status 429
 
     /// Looks `seconds` after 10:00.
     void look(running::Watcher& watcher, int seconds) const
     {
         const Time at = Time(std::chrono::seconds(1797588000 + seconds));
         running::Observation seen{.begun = at, .servers = {of(p1), of(p2), of(a1), of(a2)}};
+        for (auto& server : seen.servers)
+            if (server.answers.contains(refused))
+                server.answers[refused] = {.status = 429};
         watcher.take(seen, at);
     }
 
@@ -96,18 +103,23 @@ private:
 
     static running::SeenServer of(const Alertmanager& its)
     {
-        const auto alerts = listed(its.alerts, [](const Alert& alert) {
-            return R"({"labels":)" + labels(alert) + R"(,"fingerprint":")" + alert.name +
-                R"(","status":{"state":"active"},"startsAt":"2026-12-18T10:00:00Z","updatedAt":"2026-12-18T10:00:00Z"})";
+        const auto alerts = listed(its.alerts, [&](const Alert& alert) {
+            return R"({"labels":)" + labels(alert) + R"(,"fingerprint":")" + alert.name + R"(","status":)" +
+                its.status +
+                R"(,"receivers":[{"name":"team"}],"startsAt":"2026-12-18T10:00:00Z","updatedAt":"2026-12-18T10:00:00Z"})";
         });
+        const auto counter = [](const std::string& name, int value) {
+            return "alertmanager_" + name + "_total{integration=\"webhook\"} " + std::to_string(value) + "\n";
+        };
         std::string peers;
         for (const auto& peer : its.peers)
             peers += (peers.empty() ? "" : ",") +
                 (R"({"name":")" + peer + R"(","address":"10.0.0.)" + peer.back() + R"(:9094"})");
-        const std::string config = R"(receivers:\n- name: team\n  webhook_configs:\n  - url: http://pager/\n)";
+        const std::string config = R"(receivers:\n- name: team\n  webhook_configs:\n  - url: http://pager/\n)" +
+            std::string(its.sendsResolved ? "" : R"(    send_resolved: false\n)");
         const auto silences = its.silence.empty() ? std::string("[]")
                                                   : R"([{"id":"s1","status":{"state":")" + its.silence +
-                R"("},"matchers":[{"name":"job","value":"app","isRegex":false,"isEqual":true}],"updatedAt":"2026-12-18T10:00:00Z"}])";
+                R"("},"matchers":[{"name":"job","value":"app","isRegex":false,"isEqual":true}],"createdBy":"me","endsAt":"2026-12-18T12:00:00Z","updatedAt":"2026-12-18T10:00:00Z"}])";
         const auto groups = its.alerts.empty()
             ? std::string("[]")
             : R"([{"labels":{"job":"app"},"receiver":{"name":"team"},"alerts":)" + alerts + "}]";
@@ -117,10 +129,9 @@ private:
                      its.started + R"(","config":{"original":")" + config + R"("}})"},
                 {"/api/v2/alerts", alerts}, {"/api/v2/alerts/groups", groups}, {"/api/v2/silences", silences},
                 {"/metrics",
-                    "alertmanager_notifications_total{integration=\"webhook\"} " +
-                        std::to_string(its.notified + its.failed) +
-                        "\nalertmanager_notifications_failed_total{integration=\"webhook\"} " +
-                        std::to_string(its.failed) + "\n"}});
+                    counter("notifications", its.notified + its.unsent) + counter("notifications_failed", 0) +
+                        counter("notification_requests", its.notified + its.failed) +
+                        counter("notification_requests_failed", its.failed)}});
     }
 };
 

@@ -3,7 +3,7 @@
 #include "deploy/rules/linter.h"
 #include "running/as_deployment.h"
 #include "running/discovery.h"
-#include "running/facts.h"
+#include "running/facts_reading.h"
 #include "running_cluster.h"
 #include "support/registry.h"
 
@@ -85,7 +85,7 @@ private Q_SLOTS:
             QVERIFY2(answer.body.find("hunter2") == std::string::npos, path.c_str());
     }
 
-    /// As amtool and promtool, which look for its files in the folder above.
+    /// Its files lie beside it, or in the folder above as for older releases of amtool and promtool.
     void whoWeAreStandsInAFile()
     {
         RunningCluster cluster;
@@ -99,6 +99,11 @@ private Q_SLOTS:
         options.client = *client;
         QVERIFY(cluster.look({"http://prometheus-1:9090"}, options).servers.at(0).answered());
         QCOMPARE(cluster.credentials.front(), std::string("Basic bWU6c2VjcmV0"));
+
+        QVERIFY(disk.replace("/etc/me/password", "beside\n").has_value());
+        options.client = readClientFile(disk, "/etc/me/http.yml").value();
+        QVERIFY(cluster.look({"http://prometheus-1:9090"}, options).servers.at(0).answered());
+        QCOMPARE(cluster.credentials.back(), std::string("Basic bWU6YmVzaWRl"));
 
         QVERIFY(disk.replace("/etc/me/http.yml", "basic: {}\n").has_value());
         QVERIFY(readClientFile(disk, "/etc/me/http.yml").error().message.find("field basic not found") !=
@@ -183,6 +188,8 @@ private Q_SLOTS:
                                       << "log in";
         QTest::newRow("a proxy") << 502 << "<html>Bad gateway</html>"
                                  << "cannot reach the server (status 502)";
+        QTest::newRow("a rate limit") << 429 << QString() << "no more requests at the moment (status 429)";
+        QTest::newRow("no server behind an ingress") << 503 << QString() << "cannot reach the server (status 503)";
         QTest::newRow("TLS") << 400 << "Client sent an HTTP request to an HTTPS server.\n"
                              << "Write https://";
         QTest::newRow("a redirect") << 302 << QString() << "it redirects to https://sso.example.org/login";
@@ -204,6 +211,91 @@ private Q_SLOTS:
         const auto& trouble = seen.servers.at(0).trouble;
         QVERIFY2(trouble.find(says.toStdString()) != std::string::npos, trouble.c_str());
         QVERIFY(trouble.find("hunter2") == std::string::npos && trouble.find("s3cret") == std::string::npos);
+    }
+
+    void programsWithTheSameApi_data()
+    {
+        QTest::addColumn<QString>("build");
+        QTest::addColumn<QString>("says");
+        QTest::newRow("VictoriaMetrics") << "\"version\":\"2.24.0\""
+                                         << "VictoriaMetrics answers here";
+        QTest::newRow("Thanos") << "\"version\":\"0.39.2\",\"goVersion\":\"go1.24\""
+                                << "such as Thanos";
+        QTest::newRow("Mimir") << "\"application\":\"Grafana Mimir\",\"version\":\"2.16.0\""
+                               << "Grafana Mimir answers";
+        QTest::newRow("another one") << "\"version\":\"3.1.0\""
+                                     << "a program with the same API";
+    }
+    void programsWithTheSameApi()
+    {
+        QFETCH(const QString, build);
+        QFETCH(const QString, says);
+        RunningCluster cluster;
+        cluster.serve("store", 80, {{buildPath, "{\"data\":{" + build.toStdString() + "}}"}});
+        const auto server = cluster.look({"http://store"}).servers.at(0);
+        QVERIFY(!server.answered() && server.absence == Absence::Stranger);
+        QVERIFY2(server.trouble.find(says.toStdString()) != std::string::npos, server.trouble.c_str());
+    }
+
+    void mimirsAlertmanagerIsOne()
+    {
+        RunningCluster cluster;
+        auto pages = alertmanagerPages("", "");
+        pages[buildPath] = "{\"data\":{\"application\":\"Grafana Mimir\",\"version\":\"2.16.0\"}}";
+        cluster.serve("mimir", 80, pages, "/alertmanager");
+        const auto deployment = asDeployment(cluster.look({"http://mimir/alertmanager"}));
+        QVERIFY(deployment.servers.at(0).kind == deploy::Kind::Alertmanager);
+        QVERIFY(!deployment.resources.at(0).replicas.has_value());
+    }
+
+    /// Behind a proxy somebody answers all the time.
+    void aServerGoesAndComesBack()
+    {
+        RunningCluster cluster;
+        auto pages = prometheusPages();
+        pages[healthPath] = "Prometheus Server is Healthy.";
+        cluster.serve("p", 80, pages);
+        Asker asker(cluster.desk);
+        Observer observer(cluster.desk, asker);
+        observer.add(readAddress("http://p").value());
+        const auto absence = [&](const std::map<std::string, int>& statuses) {
+            cluster.statuses = statuses;
+            std::optional<SeenServer> seen;
+            observer.look([&](Observation all) { seen = std::move(all.servers.at(0)); });
+            cluster.world->runUntil([&] { return seen.has_value(); }, std::chrono::minutes{5});
+            return seen.value().answered() ? std::nullopt : std::optional(seen->absence);
+        };
+        QVERIFY(!absence({}));
+        QVERIFY(!absence({{"p/api/v1/status/config", 403}}));
+        QVERIFY(absence({{"p", 502}}) == Absence::Down);
+        QVERIFY(absence({{"p/api/v1/status/buildinfo", 503}}) == Absence::Starting);
+        QVERIFY(!absence({}));
+        QVERIFY(absence({{"p", 401}}) == Absence::Refuses);
+    }
+
+    void tooManyAddressesAreRefused()
+    {
+        std::vector<std::string> texts(Observer::serversMax, "http://a");
+        QVERIFY(readAddresses(texts).has_value());
+        texts.emplace_back("http://b");
+        QCOMPARE(readAddresses(texts).error().message,
+            std::string("these are 101 addresses, and HA Lab asks at most 100 servers at once"));
+    }
+
+    void anAddressWithoutItsScheme()
+    {
+        for (const char* word : {"prometheus-1:9090", "10.0.0.5:9093/alertmanager", "[::1]:9090"})
+            QVERIFY2(lacksScheme(word), word);
+        for (const char* word : {"compose.yaml", "conf/a:1", "http://a:9090", "a:b"})
+            QVERIFY2(!lacksScheme(word), word);
+    }
+
+    void emptyValuesOfRelabellingComeBack()
+    {
+        const std::string job = "scrape_configs:\n- job_name: a\n  relabel_configs:\n  - source_labels: [a, b]\n"
+                                "    target_label: c\n    action: replace\n";
+        const std::string rest = "  - regex: d\n    action: labeldrop\n";
+        QCOMPARE(withEmptyValues(job + rest), job + "    separator: \"\"\n    replacement: \"\"\n" + rest);
     }
 
     /// Through forwarded ports all servers are 127.0.0.1.

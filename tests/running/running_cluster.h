@@ -83,6 +83,9 @@ public:
             const auto path = request.path + (request.query.empty() ? "" : "?" + request.query);
             asked.push_back(request.method + " " + name + path);
             credentials.push_back(request.headers.value("Authorization"));
+            for (const auto& key : {name + path, name})
+                if (statuses.contains(key))
+                    return responder.send({.status = statuses.at(key), .headers = {}, .body = "no"});
             const auto found = path.starts_with(prefix) ? pages.find(path.substr(prefix.size())) : pages.end();
             responder.send(found == pages.end() ? http::Response{.status = 404, .headers = {}, .body = {}}
                                                 : http::Response{.status = 200, .headers = {}, .body = found->second});
@@ -106,6 +109,7 @@ public:
     Host& desk;
     std::vector<std::string> asked; ///< "GET prometheus-1/metrics"
     std::vector<std::string> credentials;
+    std::map<std::string, int> statuses; ///< in place of a page, or of all: by "prometheus-1/metrics", "prometheus-1"
 
 private:
     std::vector<std::unique_ptr<http::Server>> m_servers;

@@ -73,7 +73,8 @@ private Q_SLOTS:
         row("a notification of nobody knows what", asItIs, [](CannedCluster& all) { all.a1.notified = 4; },
             {"alertmanager-1 notifies webhook", "webhook receives a notification from alertmanager-1 [all concluded]",
                 "alertmanager-1: webhook accepted the notification", "alertmanager-1 sends"});
-        row("one that fails", asItIs, [](CannedCluster& all) { all.a1.failed = 1; },
+        row("one that has only begun", asItIs, [](CannedCluster& all) { all.a1.unsent = 1; }, {});
+        row("one that fails", asItIs, [](CannedCluster& all) { all.a1.unsent = all.a1.failed = 1; },
             {"alertmanager-1 notifies webhook", "alertmanager-1 could not send: its log says why"});
     }
 

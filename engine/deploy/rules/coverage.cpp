@@ -73,7 +73,7 @@ private:
 
     void askSurroundings()
     {
-        if (m_server.data.outlivesServer == Answer::Unknown)
+        if (m_server.data.outlivesServer == Answer::Unknown && !m_view.deployment().isRunning) // which says so once
             add(Aspect::Storage, {}, m_server.place, Words::tr("It is not known where the data is kept."));
         const Resource* resource = m_view.resourceOf(m_server);
         if (resource != nullptr && resource->isKubernetes && resource->replicas.value_or(1) > 1 &&

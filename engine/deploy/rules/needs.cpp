@@ -57,14 +57,16 @@ const std::map<std::string_view, std::vector<Need>>& table()
         {"scrape-path-wrong", {prometheusYml, whole(jobs), whole(ofBoth(Flags, path))}},
 
         {"alerts-through-load-balancer", {alerting, network, ofAlertmanager(Replicas)}},
-        {"alertmanager-not-told", {whole(alerting), cluster, whole(network)}},
+        {"alertmanager-not-told", {whole(alerting), cluster, whole(network), ofPrometheus(State, "alertmanagers")}},
         {"gossip-port-as-target",
             {alerting, whole(ofAlertmanager(Flags, "web.listen-address cluster.listen-address"))}},
         {"path-prefix-missing", {whole(alerting), whole(ofAlertmanager(Flags, path))}},
         {"alertmanager-unknown", {alerting, whole(ofPrometheus(Network))}},
 
-        {"cluster-not-connected", {cluster, whole(peers), whole(network)}},
-        {"gossip-half-open", {whole(ofAlertmanager(Flags, "cluster.listen-address")), whole(network)}},
+        {"cluster-not-connected", {cluster, whole(peers), whole(network), ofAlertmanager(State, "peers")}},
+        {"gossip-half-open",
+            {whole(ofAlertmanager(Flags, "cluster.listen-address")), whole(network),
+                ofAlertmanager(State, "counters udp")}},
         {"cluster-switched-off", {cluster, ofAlertmanager(Flags, "cluster.listen-address")}},
         {"cluster-peer-once", {}},
         {"peer-not-resolvable", {peers, network}},
@@ -96,6 +98,25 @@ const std::map<std::string_view, std::vector<Need>>& table()
         {"namespace-matcher", {alertmanagerYml}},
         {"chart-ignores-it", {}},
         {"open-to-be-stopped", {ofPrometheus(Flags, "web.listen-address"), ofPrometheus(Network)}},
+
+        // Of running servers alone. The keys are those of running/gaps.cpp.
+        {"cannot-be-asked", {}},
+        {"server-named-twice", {ofPrometheus(State, "start")}},
+        {"alertmanager-not-reached", {ofPrometheus(State, "counters alertmanagers")}},
+        {"alerts-dropped", {ofPrometheus(State, "counters alertmanagers start")}},
+        {"notifications-fail", {ofAlertmanager(State, "counters")}},
+        {"receiver-fails", {ofAlertmanager(State, "counters attempts")}},
+        {"everything-muted", {ofAlertmanager(State, "silences alerts"), rules}},
+        {"targets-differ", {pair, prometheusYml, ofPrometheus(State, "targets")}},
+        {"alert-on-one-alertmanager", {ofAlertmanager(State, "alerts")}},
+        {"silences-differ", {ofAlertmanager(State, "silences")}},
+        {"notification-logs-differ", {ofAlertmanager(State, "counters")}},
+        {"heartbeat-lost", {ofAlertmanager(State, "alerts"), rules}},
+        {"reload-failed", {ofPrometheus(State, "start"), ofAlertmanager(State, "counters")}},
+        {"rule-fails", {rules}},
+        {"cannot-save", {ofAlertmanager(State, "counters saves")}},
+        {"releases-differ", {}},
+        {"clocks-differ", {}},
     };
     return all;
 }
@@ -109,8 +130,6 @@ bool hasWord(std::string_view words, const std::string& word)
 template <class Test> bool isAnyOpen(const Rule& rule, Kind kind, const Gap& gap, Test test)
 {
     const auto known = table().find(rule.id);
-    if (rule.look == nullptr && known == table().end()) // of running servers, which tell what it reports
-        return gap.aspect == Aspect::State && test(ofBoth(Aspect::State));
     if (known == table().end())
         return gap.aspect != Aspect::Other && test(whole(ofBoth(gap.aspect)));
     return std::ranges::any_of(known->second, [&](const Need& need) {

@@ -1,0 +1,157 @@
+#pragma once
+
+// A sound running pair, and changes to what its servers answer.
+
+#include "base/json.h"
+#include "base/text.h"
+#include "running/check.h"
+#include "running_cluster.h"
+
+#include <string>
+#include <vector>
+
+namespace halab::test {
+
+/// The simulated world begins at 2026-01-01, and these servers have run for a day.
+class ChangedPair {
+public:
+    ChangedPair()
+    {
+        const auto peers = peer("one", "10.0.0.1:9094") + "," + peer("two", "10.0.0.2:9094");
+        for (const char* name : {"prometheus-1", "prometheus-2"}) {
+            servers[name] = prometheusPages();
+            servers[name]["/metrics"] = "prometheus_notifications_dropped_total 0\n";
+            targets(name, {{"db:9100", "up"}, {"web:9100", "up"}});
+        }
+        servers["alertmanager-1"] = alertmanagerPages("one", peers);
+        servers["alertmanager-2"] = alertmanagerPages("two", peers);
+        alertmanagers("/metrics", "");
+        alertmanagers("/api/v2/silences", "[]");
+        change("prometheus", "/api/v1/status/config",
+            "rule_files:", R"(scrape_configs:\n- job_name: node\n  file_sd_configs:\n  - files: [t.yml]\nrule_files:)");
+        change("prometheus", "/api/v1/rules", R"({"type":"recording")",
+            rule("DiskFull", R"("severity":"critical","team":"ops")") + rule("Slow", R"("severity":"warning")") +
+                R"({"type":"recording")");
+    }
+
+    /// On all servers whose names begin with `who`.
+    void change(const std::string& who, const std::string& path, const std::string& before, const std::string& after)
+    {
+        for (auto& [name, pages] : servers)
+            if (name.starts_with(who)) {
+                isChanged = isChanged && pages[path].find(before) != std::string::npos;
+                replaceAll(pages[path], before, after);
+            }
+    }
+    void alertmanagers(const std::string& path, const std::string& body)
+    {
+        servers["alertmanager-1"][path] = servers["alertmanager-2"][path] = body;
+    }
+
+    /// Addresses with their health.
+    void targets(const std::string& server, const std::map<std::string, std::string>& all)
+    {
+        const auto text = [](const auto& one) {
+            return R"({"scrapePool":"node","scrapeUrl":"http://)" + one.first + R"(/metrics","labels":{"instance":")" +
+                one.first + R"("},"lastError":"no route","health":")" + one.second + R"("})";
+        };
+        servers[server]["/api/v1/targets?state=active"] =
+            R"({"data":{"activeTargets":[)" + joined(all, ",", text) + "]}}";
+    }
+
+    /// Matchers as `severity=~.+`, with commas between them.
+    void silence(const std::string& matchers, const std::string& end = "2026-02-01T00:00:00Z")
+    {
+        const auto text = [](const std::string& one) {
+            const auto sign = one.find_first_of("=!"), value = one.find_first_not_of("=!~", sign);
+            json::Writer out;
+            out.beginObject().field("name", one.substr(0, sign)).field("value", one.substr(value));
+            return out.field("isEqual", one[sign] == '=').field("isRegex", one[value - 1] == '~').endObject().take();
+        };
+        alertmanagers("/api/v2/silences",
+            R"([{"id":"s1","status":{"state":"active"},"createdBy":"me","endsAt":")" + end + R"(","matchers":[)" +
+                joined(splitAt(matchers, ','), ",", text) + "]}]");
+    }
+
+    /// Lines of alertmanager.yml behind its only receiver.
+    void configure(const std::string& lines)
+    {
+        const auto quoted = json::quote(lines);
+        change("alertmanager", "/api/v2/status", R"(- name: team\n)",
+            R"(- name: team\n)" + quoted.substr(1, quoted.size() - 2));
+    }
+
+    void notifications(int begun, int attempts, int failedAttempts)
+    {
+        const auto line = [](const std::string& name, int value) {
+            return "alertmanager_" + name + R"(_total{integration="slack"} )" + std::to_string(value) + "\n";
+        };
+        servers["alertmanager-1"]["/metrics"] = line("notifications", begun) + line("notification_requests", attempts) +
+            line("notification_requests_failed", failedAttempts);
+    }
+
+    struct Gossip {
+        int sent = 0, received = 0, pings = 0, laterPings = 0, laterHealth = 0;
+    };
+    void gossip(const Gossip& its)
+    {
+        const auto page = [&](int pings, int health) {
+            return "alertmanager_cluster_members 2\nalertmanager_cluster_health_score " + std::to_string(health) +
+                "\nalertmanager_cluster_messages_sent_total{msg_type=\"update\"} " + std::to_string(its.sent) +
+                "\nalertmanager_cluster_messages_received_total{msg_type=\"update\"} " + std::to_string(its.received) +
+                "\nalertmanager_cluster_pings_seconds_count{peer=\"two\"} " + std::to_string(pings) + "\n";
+        };
+        servers["alertmanager-1"]["/metrics"] = page(its.pings, 0);
+        servers["alertmanager-1"][running::laterMetricsPath] = page(its.laterPings, its.laterHealth);
+    }
+
+    /// As a Prometheus 3.13 counts 1,000 alerts, of which it has dropped so many for each Alertmanager.
+    void dropped(const std::vector<int>& counts)
+    {
+        change("prometheus", "/api/v1/status/buildinfo", "2.53.3", "3.13.2");
+        auto& page = servers["prometheus-1"]["/metrics"] = "";
+        for (std::size_t i = 0; i < counts.size(); ++i)
+            for (const std::string name : {"sent", "errors", "dropped"})
+                page += "prometheus_notifications_" + name + R"(_total{alertmanager="http://alertmanager-)" +
+                    std::to_string(i + 1) + R"(:9093/api/v2/alerts"} )" +
+                    std::to_string(name == "sent" ? 1000 - counts[i] : counts[i]) + "\n";
+    }
+
+    /// With `isBehindProxy` the servers answer below a path at port 80.
+    running::Observation look(const running::AskerOptions& options = {})
+    {
+        std::vector<std::string> addresses;
+        for (const auto& [name, pages] : servers) {
+            const std::uint16_t own = name.starts_with("prometheus") ? 9090 : 9093, port = isBehindProxy ? 80 : own;
+            const std::string path = isBehindProxy ? "/proxy" : "";
+            cluster.serve(name, port, pages, path);
+            addresses.push_back("http://" + name + ":" + std::to_string(port) + path);
+        }
+        return running::withoutDoubles(cluster.look(addresses, options));
+    }
+
+    /// "error cannot-be-asked: …", a line each.
+    std::vector<std::string> findings()
+    {
+        const auto seen = look();
+        std::vector<std::string> out;
+        for (const auto& one : running::check(seen, running::readingOf(seen)))
+            out.push_back(
+                std::string(severityName(one.severity)) + " " + one.rule + ": " + one.message + " " + one.fix);
+        return out;
+    }
+
+    std::map<std::string, Pages> servers;
+    RunningCluster cluster;
+    bool isBehindProxy = false;
+    bool isChanged = true; ///< each change has found its text
+
+private:
+    static std::string rule(const std::string& name, const std::string& labels)
+    {
+        return R"({"type":"alerting","name":")" + name + R"(","query":"up == 0","duration":300,"labels":{)" + labels +
+            "}},";
+    }
+};
+
+} // namespace halab::test

@@ -1,0 +1,24 @@
+// What `halab run --runtime=binaries` advises where the system allows no namespaces.
+
+#include "scripts/shell.h"
+#include "support/registry.h"
+
+using namespace halab::test;
+
+class ScriptsNamespacesTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    /// The limit is set within a namespace of the test's own.
+    void theLimitIsNamed()
+    {
+        const QString limited = "unshare -Urn sh -c 'echo 0 >/proc/sys/user/max_user_namespaces && \"$@\"' _ ";
+        if (inBash(limited + "true").code != 0)
+            QSKIP("this system allows no user namespace with limits of its own");
+        const auto ran = inBash("XDG_DATA_HOME=$PWD " + limited + "\"$BIN/halab\" run silence-sync --runtime=binaries");
+        QVERIFY2(ran.code != 0 && ran.out.contains("sysctl user.max_user_namespaces="), ran.out.constData());
+    }
+};
+
+HALAB_TEST(ScriptsNamespacesTest, "namespaces")
+#include "namespaces_test.moc"
