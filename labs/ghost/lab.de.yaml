@@ -117,8 +117,8 @@ texts:
     de: Der Alarm wurde einmal gemeldet.
   - en: Nothing was sent, because the alert was over before the group was flushed. This happens soon after a restart or another attempt. Wait {{quiet}}, then play the alert again.
     de: Es wurde nichts gesendet, weil der Alarm vorbei war, bevor die Gruppe verarbeitet wurde. Das passiert kurz nach einem Neustart oder einem anderen Versuch. Warte {{quiet}} und spiele den Alarm dann noch einmal ab.
-  - en: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three notify. Choose a longer time.
-    de: Mit einem Peer-Timeout von 0 s wartet kein Alertmanager auf die anderen, also benachrichtigen alle drei. Wähle eine längere Zeit.
+  - en: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.
+    de: Mit einem Peer-Timeout von 0 s wartet kein Alertmanager auf die anderen, also benachrichtigen alle drei. Wähle eine längere Zeit. Alertmanager 0.34 verweigert mit 0 s den Start.
   - en: The webhook received “firing” {{count}}× instead of once. Compare the group_interval with the time that the last Alertmanager waits. It was {{last}} at first. If your settings are right, wait {{quiet}} and play the alert again.
     de: Der Webhook hat „firing“ {{count}}× statt einmal bekommen. Vergleiche group_interval mit der Zeit, die der letzte Alertmanager wartet. Anfangs waren es {{last}}. Wenn deine Einstellungen stimmen, warte {{quiet}} und spiele den Alarm noch einmal ab.
   - en: One “resolved” notification

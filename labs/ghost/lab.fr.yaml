@@ -117,8 +117,8 @@ texts:
     fr: L'alerte a été notifiée une fois.
   - en: Nothing was sent, because the alert was over before the group was flushed. This happens soon after a restart or another attempt. Wait {{quiet}}, then play the alert again.
     fr: Rien n'a été envoyé, car l'alerte était terminée avant le traitement du groupe. Cela arrive peu après un redémarrage ou un autre essai. Attendez {{quiet}}, puis rejouez l'alerte.
-  - en: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three notify. Choose a longer time.
-    fr: 'Avec un délai des pairs de 0 s, aucun Alertmanager n''attend les autres : les trois notifient. Choisissez un temps plus long.'
+  - en: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.
+    fr: "Avec un délai des pairs de 0 s, aucun Alertmanager n'attend les autres : les trois notifient. Choisissez un temps plus long. Alertmanager 0.34 refuse de démarrer avec 0 s."
   - en: The webhook received “firing” {{count}}× instead of once. Compare the group_interval with the time that the last Alertmanager waits. It was {{last}} at first. If your settings are right, wait {{quiet}} and play the alert again.
     fr: Le webhook a reçu « firing » {{count}}× au lieu d'une fois. Comparez group_interval au temps d'attente du dernier Alertmanager. C'était {{last}} au début. Si vos réglages sont bons, attendez {{quiet}} et jouez l'alerte de nouveau.
   - en: One “resolved” notification

@@ -197,7 +197,7 @@ steps:
           - when: {all: [{event: {kind: decision, reason: nothing_to_send, match: {alertname: SecondGhost}}}, {not: {notification: {receiver: webhook, match: {alertname: SecondGhost}}}}]}
             say: Nothing was sent, because the alert was over before the group was flushed. This happens soon after a restart or another attempt. Wait {{quiet}}, then play the alert again.
           - when: {config: {at: any, flag: cluster.peer-timeout, has: "=0s"}}
-            say: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three notify. Choose a longer time.
+            say: With a peer timeout of 0 s, no Alertmanager waits for the others, so all three notify. Choose a longer time. Alertmanager 0.34 refuses to start with 0 s.
           - say: "The webhook received “firing” {{count}}× instead of once. Compare the group_interval with the time that the last Alertmanager waits. It was {{last}} at first. If your settings are right, wait {{quiet}} and play the alert again."
       # Says soon why c4 cannot pass with this alert. c4 itself would be silent for ten minutes.
       # The linter's rule stands in an “any”, because its advice would be the answer.
