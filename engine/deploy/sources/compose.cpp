@@ -4,6 +4,7 @@
 #include "deploy/sources/compose/machines.h"
 #include "deploy/sources/docker_run.h"
 #include "deploy/sources/dockerfile.h"
+#include "deploy/sources/other_tools.h"
 #include "deploy/sources/proxies.h"
 #include "deploy/sources/readers.h"
 #include "deploy/yaml_values.h"
@@ -18,6 +19,8 @@ namespace {
 
 using compose::Service;
 
+constexpr int replicasMax = 10; ///< more tell nothing new
+
 /// The servers of one project on one machine.
 class ProjectReader {
 public:
@@ -31,10 +34,9 @@ public:
     void read()
     {
         m_services = compose::readServices(m_reading, m_project, m_machine.variables, m_shared, nullptr);
-        for (const auto& [name, network] : m_shared.networks)
-            m_isInSwarm = m_isInSwarm || textOf(memberOf(network.node, "driver"), network.file).value == "overlay";
-        for (const Service& service : m_services)
-            m_isInSwarm = m_isInSwarm || service.isInSwarm == Answer::Yes;
+        findSwarm();
+        auto& gaps = m_reading.deployment.gaps;
+        gaps.insert(gaps.end(), m_shared.gaps.begin(), m_shared.gaps.end());
         for (const Service& service : m_services)
             add(service);
     }
@@ -44,6 +46,68 @@ public:
     bool hasOtherContainers() const { return m_hasOtherContainers; }
 
 private:
+    /// `deploy` is often left over from a file that somebody copied. A script knows best, then what works only in a
+    /// Swarm.
+    void findSwarm()
+    {
+        const auto asksForTasks = [](const Text& word) { return word.value.find("tasks.") != std::string::npos; };
+        bool isSure = m_project.isInSwarm == Answer::Yes, isLikely = false;
+        bool hasWordsOfCompose = false;
+        for (const auto& [name, network] : m_shared.networks)
+            isSure = isSure || textOf(memberOf(network.node, "driver"), network.file).value == "overlay";
+        for (const Service& service : m_services) {
+            isSure = isSure || (service.command && std::ranges::any_of(*service.command, asksForTasks));
+            const auto file = fileNameOf(service.place.file);
+            const bool isCalledSo =
+                file.find("stack") != std::string_view::npos || file.find("swarm") != std::string_view::npos;
+            isLikely = isLikely || service.isInSwarm == Answer::Yes || (service.isOnEachNode && isCalledSo);
+            hasWordsOfCompose = hasWordsOfCompose || !service.containerName.empty() || !service.dockerfile.empty();
+        }
+        m_isInSwarm = m_project.isInSwarm != Answer::No && (isSure || isLikely);
+        m_isSwarmGuessed = m_isInSwarm && !isSure && hasWordsOfCompose;
+    }
+
+    std::vector<Gap> gapsOfService(const Service& service) const
+    {
+        std::vector<Gap> out = service.gaps;
+        out.insert(out.end(), m_machine.gaps.begin(), m_machine.gaps.end());
+        const auto assume = [&](Aspect aspect, const Place& place, std::string text) {
+            out.push_back({.why = Gap::Why::Assumed, .aspect = aspect, .place = place, .text = std::move(text)});
+        };
+        const std::string& main = m_project.files.front();
+        if (m_isSwarmGuessed)
+            assume(Aspect::Network, {.file = main},
+                "No file says how this is started. By `deploy` HA Lab assumes a Swarm.");
+        const auto isElsewhere = [&](const Service& one) {
+            return one.place.file != service.place.file && speaksOfServers(one.image.value);
+        };
+        if (std::ranges::find(m_project.guessed, service.place.file) != m_project.guessed.end() &&
+            std::ranges::any_of(m_services, isElsewhere))
+            assume(Aspect::Network, {.file = service.place.file},
+                "HA Lab assumes that this file is started together with " + main + ", on the same machine.");
+        if (service.isOnEachNode && !m_isInSwarm && m_project.isInSwarm == Answer::Unknown)
+            assume(Aspect::Replicas, service.place,
+                "Only a Swarm follows `mode: global`, and nothing shows one. HA Lab assumes one container.");
+        else if (service.isOnEachNode && countOf(service) > 1)
+            assume(Aspect::Replicas, service.place, "It runs on each node of the Swarm. HA Lab assumes 2 nodes.");
+        else if (!service.replicas && service.replicasPlace.line > 0)
+            assume(Aspect::Replicas, service.replicasPlace, "The files do not give this number. HA Lab assumes 1.");
+        else if (service.replicas > replicasMax)
+            out.push_back({.why = Gap::Why::CutOff,
+                .place = service.replicasPlace,
+                .text = "Of these replicas HA Lab looks at " + std::to_string(replicasMax) + "."});
+        return out;
+    }
+
+    bool isOnEachNode(const Service& service) const { return service.isOnEachNode && m_isInSwarm; }
+
+    int countOf(const Service& service) const
+    {
+        if (!isOnEachNode(service))
+            return std::min(service.replicas.value_or(1), replicasMax);
+        return service.nodes.find("node.hostname==") != std::string::npos ? 1 : 2;
+    }
+
     std::vector<const DockerNetwork*> networksOf(const Service& service)
     {
         std::vector<const DockerNetwork*> out;
@@ -77,13 +141,16 @@ private:
         Container out;
         out.name = service.name;
         out.site = m_project.site;
-        const bool isPlaced = m_isInSwarm || (service.isInSwarm == Answer::Unknown && service.replicas.value_or(1) > 1);
+        const bool isPlaced = m_isInSwarm ||
+            (m_project.isInSwarm == Answer::Unknown && service.isInSwarm == Answer::Unknown &&
+                service.replicas.value_or(1) > 1);
         if (!isPlaced)
             out.machine =
                 m_machine.name.empty() ? "Docker of " + m_project.site : m_machine.name; // not of its variants
         out.nodes = isPlaced ? service.nodes : "";
         out.carriesVolumesOver = !isPlaced;
         out.place = service.place;
+        out.gaps = gapsOfService(service);
         out.image = service.image;
         out.entrypoint = service.entrypoint;
         out.arguments = service.command;
@@ -157,7 +224,7 @@ private:
             return;
         const Container container = containerOf(service);
         auto& servers = m_reading.deployment.servers;
-        const bool isOne = !service.isOnEachNode && service.replicas.value_or(1) == 1;
+        const bool isOne = !isOnEachNode(service) && service.replicas.value_or(1) == 1;
         if (isOne && service.replicasPlace.line == 0) {
             servers.push_back(makeServer(m_reading, container));
             return;
@@ -167,12 +234,8 @@ private:
 
     void addReplicas(const Service& service, const Container& container)
     {
-        constexpr int replicasMax = 10; ///< more tell nothing new
         Deployment& deployment = m_reading.deployment;
-        const bool isOnOneNode = service.nodes.find("node.hostname==") != std::string::npos;
-        const int count = !service.isOnEachNode ? std::min(service.replicas.value_or(1), replicasMax)
-            : isOnOneNode                       ? 1
-                                                : 2;
+        const int count = countOf(service);
         Front front;
         front.names = container.names;
         front.site = container.site;
@@ -183,13 +246,13 @@ private:
         resource.name = service.name;
         resource.site = container.site;
         resource.place = service.place;
-        resource.replicas = service.isOnEachNode ? std::nullopt : service.replicas;
+        resource.replicas = isOnEachNode(service) ? std::nullopt : service.replicas;
         for (int n = 1; n <= count; ++n) {
             Container one = container;
             if (count > 1)
                 one.name += "-" + std::to_string(n);
             one.names = {one.name};
-            if (service.isOncePerNode || service.isOnEachNode)
+            if (service.isOncePerNode || isOnEachNode(service))
                 one.nodes += "|" + one.name;
             Server server = makeServer(m_reading, one);
             server.resource = resource.name;
@@ -197,7 +260,7 @@ private:
             front.servers.push_back(server.name);
             deployment.servers.push_back(std::move(server));
         }
-        if (service.isOnEachNode)
+        if (isOnEachNode(service))
             resource.areKeptApart = Resource::Apart::Required;
         deployment.resources.push_back(resource);
         deployment.fronts.push_back(front);
@@ -215,7 +278,7 @@ private:
     std::vector<Service> m_services;
     std::map<std::string, DockerNetwork> m_networks;
     std::vector<std::pair<std::string, std::string>> m_hosts;
-    bool m_isInSwarm = false;
+    bool m_isInSwarm = false, m_isSwarmGuessed = false;
     bool m_hasOtherContainers = false;
 };
 
@@ -277,6 +340,11 @@ void readProject(Reading& reading, const compose::Project& project)
     if (!hasOtherContainers && areHostsOurs)
         deployment.domains.push_back({.name = {}, .site = project.site});
     addProxies(deployment, first);
+    // "compose-1.yaml" and "compose-2.yaml" are for two machines.
+    const auto file = fileNameOf(project.files.back());
+    if (file.find_first_of("0123456789") == std::string_view::npos)
+        reading.variants[project.site] = {.family = "compose " + project.folder,
+            .file = project.files.at(project.guessed.empty() ? project.files.size() - 1 : 0)};
 }
 
 } // namespace

@@ -67,6 +67,9 @@ bool addFolder(Reading& reading, Server& server, const Volume& volume)
         bytes += it->second.size() + sizeof(File);
         if (bytes > bytesMax) {
             addUnknown(server, volume, volume.target);
+            server.gaps.push_back({.why = Gap::Why::CutOff,
+                .place = volume.place,
+                .text = "HA Lab reads only 8 MiB of this folder, and stopped at " + it->first + "."});
             break;
         }
         addFile(reading, server, it->first, pathOf(it->first), volume, false);
@@ -118,8 +121,10 @@ void addMounts(Reading& reading, const Container& container, Server& server)
             continue;
         }
         if (volume.type == Volume::Type::Folder && !isAtHand(reading, volume.source.value))
-            if (auto copy = copyOf(reading, container, volume, server); !copy.empty())
+            if (auto copy = copyOf(reading, container, volume, server); !copy.empty()) {
+                server.gaps.push_back(assumedCopy(volume.source.value, copy, volume.place));
                 volume.source = {.value = std::move(copy), .place = volume.source.place};
+            }
         const bool isOfTheMachine = volume.type == Volume::Type::Folder && volume.source.known;
         if (isOfTheMachine && reading.files.contains(volume.source.value))
             addFile(reading, server, volume.source.value, volume.target, volume, !volume.isCopied);
@@ -165,8 +170,8 @@ Storage storageOf(const Container& container, std::string path, std::string_view
 void addUsualFlags(const Usual& usual, Server& server)
 {
     const auto add = [&](std::string_view name, std::string_view value) {
-        server.flags.push_back(
-            {.name = std::string(name), .value = {.value = std::string(value), .place = server.place}});
+        server.flags.push_back({.name = std::string(name),
+            .value = {.value = std::string(value), .place = server.place, .from = Origin::Default}});
     };
     add("config.file", usual.configuration);
     add(usual.dataFlag, usual.home);
@@ -193,6 +198,22 @@ std::vector<Published> gossipWays(const Server& server)
     if (out.empty()) // nobody gets through
         out.push_back({.port = 9094, .address = {}, .tcp = false, .place = server.place});
     return out;
+}
+
+Gap assumedCopy(const std::string& path, const std::string& name, const Place& place)
+{
+    return {.why = Gap::Why::Assumed,
+        .aspect = Aspect::Configuration,
+        .place = place,
+        .text = path + " is not among the files. HA Lab assumes that it is a copy of " + name + "."};
+}
+
+Gap missingVariables(const Text& file)
+{
+    return {.why = Gap::Why::Unknown,
+        .aspect = Aspect::Environment,
+        .place = file.place,
+        .text = "The variables in " + file.value + " are not among the files."};
 }
 
 void addUncounted(Deployment& deployment, Server& server)
@@ -228,12 +249,21 @@ Server makeServer(Reading& reading, const Container& container)
     server.machine = container.machine;
     server.site = container.site;
     server.names = container.names;
+    server.gaps = container.gaps;
+    for (const Published& port : server.published)
+        if (port.port == 0)
+            server.gaps.push_back({.why = Gap::Why::Assumed,
+                .aspect = Aspect::Network,
+                .place = port.place,
+                .text =
+                    "This port has no value here, or is a range of more than 100. HA Lab assumes that it is open."});
 
     server.flags = readFlags(command);
     server.getsFlags = startsProgram(command);
     // The entrypoint of somebody's own image may bring flags.
     const bool isProgramAlone = server.getsFlags && (container.entrypoint || startsPlainly(server.image));
     server.areFlagsKnown = isProgramAlone && areAllKnown(command);
+    noteStart(server, container.entrypoint.has_value());
     server.areFilesKnown = isOfficial(server.image);
     if (const Usual* usual = usualOf(server.kind)) {
         if (command.empty() && server.areFilesKnown)

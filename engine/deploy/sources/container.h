@@ -42,6 +42,7 @@ struct Container {
     bool isBehindPorts = false;
     std::string nodes; ///< of a Swarm, that may run it: what is kept on one is not there on the others
     bool carriesVolumesOver = false; ///< those without a name, when compose replaces it
+    std::vector<Gap> gaps = {};
 };
 
 /// "[ADDRESS:][OUTSIDE:]INSIDE[/PROTOCOL]" with ranges; what is not known in it stays open. Adds to a port that is
@@ -58,6 +59,10 @@ bool isAtHand(const Reading& reading, const std::string& name);
 
 /// The ports that let peers on other machines through to where this one gossips; a closed one if there is none.
 std::vector<Published> gossipWays(const Server& server);
+
+/// The user's file or folder `name` is taken for what a server finds at `path` of its machine.
+Gap assumedCopy(const std::string& path, const std::string& name, const Place& place);
+Gap missingVariables(const Text& file);
 
 /// For a server of which there may be any number.
 void addUncounted(Deployment& deployment, Server& server);

@@ -76,7 +76,15 @@ public:
         }
         const bool runsPackage = package != nullptr && unit.command.value.starts_with(package->program);
         takeEnvironment(unit);
-        const auto words = systemd::readCommand(unit.command, m_environment, m_isEnvironmentKnown);
+        auto words = systemd::readCommand(unit.command, m_environment, m_isEnvironmentKnown);
+        for (Text& word : words) // what systemd fills in: the instance, the machine's name
+            for (const auto* specifier : {"%i", "%I", "%H"})
+                word.known = word.known && word.value.find(specifier) == std::string::npos;
+        if (m_key.etc == "-" || m_key.name.ends_with('@'))
+            m_gaps.push_back({.why = Gap::Why::Assumed,
+                .aspect = Aspect::Replicas,
+                .place = firstPlace(),
+                .text = "The files do not say how often this unit runs. HA Lab assumes once."});
         if (auto run = readDockerRun(m_reading, words, folderOf(m_files.unit)))
             addContainer(std::move(*run));
         else if (const Kind kind = kindOf({}, words); kind != Kind::Other)
@@ -125,6 +133,8 @@ private:
             const auto found = m_reading.files.find(name);
             if (found == m_reading.files.end()) {
                 m_isEnvironmentKnown = false;
+                m_gaps.push_back(missingVariables({.value = written.value.substr(mayBeMissing ? 1 : 0),
+                    .place = written.place.file.empty() ? firstPlace() : written.place}));
                 continue;
             }
             m_reading.used.insert(name);
@@ -155,6 +165,7 @@ private:
         if (container.name.empty())
             container.name = m_key.name;
         container.place = firstPlace();
+        container.gaps.insert(container.gaps.end(), m_gaps.begin(), m_gaps.end());
         findMounts(container.volumes);
         const bool isBehindPorts = run.networks.empty() || run.networks.front() == "bridge";
         container.knowsItsAddress = isBehindPorts ? Answer::No : Answer::Unknown; // that of its machine
@@ -171,6 +182,7 @@ private:
         server.kind = kind;
         server.name = m_key.name;
         server.place = firstPlace();
+        server.gaps = m_gaps;
         server.flags = readFlags(words);
         server.areFlagsKnown = areAllKnown(words);
         for (const auto& [name, value] : m_environment)
@@ -216,8 +228,11 @@ private:
         if (!m_reading.files.contains(file))
             return;
         const std::string folder = folderOf(file);
+        if (m_key.etc == "-")
+            server.gaps.push_back(assumedCopy(path, file, given == nullptr ? server.place : given->place));
         if (given == nullptr)
-            server.flags.push_back({.name = "config.file", .value = {.value = path, .place = server.place}});
+            server.flags.push_back(
+                {.name = "config.file", .value = {.value = path, .place = server.place, .from = Origin::Default}});
         for (auto it = m_reading.files.lower_bound(folder); it != m_reading.files.end(); ++it) {
             if (!it->first.starts_with(folder))
                 break;
@@ -257,6 +272,10 @@ private:
             if (folder.empty() || folder == "/")
                 break;
         }
+        if (!server.areNamesKnown)
+            server.gaps.push_back({.why = Gap::Why::Unknown,
+                .place = server.place,
+                .text = "No hosts file says by which names others reach it."});
         const std::string_view kind = server.kind == Kind::Prometheus ? "prometheus" : "alertmanager";
         const auto own =
             std::ranges::find_if(server.names, [&](const std::string& name) { return name.starts_with(kind); });
@@ -269,6 +288,7 @@ private:
     std::string m_machine; ///< its folder
     systemd::Environment m_environment;
     bool m_isEnvironmentKnown = true;
+    std::vector<Gap> m_gaps;
 };
 
 /// The address that one server of a machine tells is that of the others on it, too.

@@ -2,6 +2,7 @@
 
 #include "deploy/paths.h"
 #include "deploy/sources/docker_run.h"
+#include "deploy/sources/other_tools.h"
 #include "deploy/sources/programs.h"
 #include "deploy/sources/proxies.h"
 #include "deploy/sources/readers.h"
@@ -74,15 +75,20 @@ public:
     void read(const std::string& name)
     {
         std::vector<DockerRun> runs;
-        shell::readScript(m_reading.files, name, [&](const shell::Command& command) {
+        const auto gaps = shell::readScript(m_reading.files, name, [&](const shell::Command& command) {
             if (auto network = readNetworkCreate(command.words))
                 m_networks[network->first] = network->second;
             else if (auto run = readDockerRun(m_reading, command.words, command.folder))
                 runs.push_back(std::move(*run));
         });
-        for (DockerRun& run : runs)
+        for (DockerRun& run : runs) {
             if (run.container.name.empty())
                 run.container.name = nameOfImage(run.container.image.value);
+            run.container.gaps.insert(run.container.gaps.end(), gaps.begin(), gaps.end());
+        }
+        if (!gaps.empty() && runs.empty() && speaksOfServers(m_reading.files.at(name)))
+            m_reading.deployment.gaps.push_back(
+                {.why = Gap::Why::CutOff, .place = gaps.back().place, .text = gaps.back().text});
         const std::string machine = machineOf(name, runs);
         for (DockerRun& run : runs) {
             m_started.emplace_back(name, run.container);
@@ -143,8 +149,21 @@ private:
         // A branch of the script may start the same container in another way.
         const auto same = std::ranges::find_if(deployment.servers,
             [&](const Server& server) { return server.name == container.name && server.machine == container.machine; });
-        if (same != deployment.servers.end())
+        if (same != deployment.servers.end()) {
+            if (same->place != container.place)
+                same->gaps.push_back({.why = Gap::Why::PassedOver,
+                    .place = container.place,
+                    .text = "A container of this name is started here, too. HA Lab reads only the first."});
             return;
+        }
+        const auto other = std::ranges::find_if(deployment.servers, [&](const Server& server) {
+            return server.kind != Kind::Other && server.machine == machine && server.place.file != container.place.file;
+        });
+        if (other != deployment.servers.end())
+            container.gaps.push_back({.why = Gap::Why::Assumed,
+                .aspect = Aspect::Placement,
+                .place = container.place,
+                .text = "HA Lab assumes that it runs on the same machine as what " + other->place.file + " starts."});
         deployment.servers.push_back(makeServer(m_reading, container));
         // Who may run never, once or often is told apart by a part of the name that nobody knows.
         if (container.name.find("${") != std::string::npos)

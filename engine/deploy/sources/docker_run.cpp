@@ -176,15 +176,17 @@ void addVariable(Container& container, const Text& written)
         .known = written.known && isWritten};
 }
 
-void addVariables(Reading& reading, Container& container, const std::string& file)
+void addVariables(Reading& reading, Container& container, const Text& written, const std::string& folder)
 {
+    const std::string file = hostPath(folder, written.value);
     const auto found = reading.files.find(file);
     if (found == reading.files.end()) {
         container.isEnvironmentKnown = false;
+        container.gaps.push_back(missingVariables({.value = file, .place = written.place}));
         return;
     }
     reading.used.insert(file);
-    for (auto& [name, value] : readEnvironmentFile(found->second, file))
+    for (auto& [name, value] : readEnvironmentFile(found->second, file, {}, &container.gaps))
         container.environment.try_emplace(name, value);
 }
 
@@ -219,7 +221,7 @@ void take(Reading& reading, const Options& option, const std::string& folder, Do
     } else if (name == "env") {
         addVariable(container, value);
     } else if (name == "env-file") {
-        addVariables(reading, container, hostPath(folder, value.value));
+        addVariables(reading, container, value, folder);
     } else if (name == "publish") {
         addPublished(container.published, value);
     } else if (name == "volume") {
@@ -240,6 +242,11 @@ void take(Reading& reading, const Options& option, const std::string& folder, Do
         const auto end = value.value.find_first_of(":=");
         if (end != std::string::npos)
             run.hosts.emplace_back(value.value.substr(0, end), value.value.substr(end + 1));
+    } else if (name == "volumes-from") {
+        container.gaps.push_back({.why = Gap::Why::PassedOver,
+            .aspect = Aspect::Storage,
+            .place = value.place,
+            .text = "HA Lab does not follow --volumes-from."});
     } else if (name == "entrypoint") {
         container.entrypoint = shell::splitWords(value);
     }
@@ -261,6 +268,11 @@ std::optional<DockerRun> readDockerRun(Reading& reading, const std::vector<Text>
             take(reading, option, folder, run);
     } while (option.skipUnknown());
     run.container.isEnvironmentKnown = run.container.isEnvironmentKnown && !option.hasSkipped;
+    if (option.hasSkipped)
+        run.container.gaps.push_back({.why = Gap::Why::Unknown,
+            .aspect = Aspect::All,
+            .place = words.front().place,
+            .text = "A variable without a value gives this container more options."});
     if (option.at() >= words.size())
         return std::nullopt;
     run.container.place = words.front().place;

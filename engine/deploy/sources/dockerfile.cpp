@@ -2,6 +2,7 @@
 
 #include "base/ascii.h"
 #include "deploy/paths.h"
+#include "deploy/sources/other_tools.h"
 #include "deploy/sources/shell/words.h"
 #include "deploy/sources/variables.h"
 
@@ -76,6 +77,9 @@ public:
                         {.value = word.value.substr(equals + 1), .place = word.place, .known = word.known});
         } else if (instruction.name == "COPY" || instruction.name == "ADD") {
             copy(words);
+        } else if (instruction.name == "RUN" && speaksOfServers(rest.value) &&
+            rest.value.find(".y") != std::string::npos) {
+            passOver(rest.place, "This command may change the configuration, and HA Lab does not run it.");
         } else if (instruction.name == "CMD") {
             built.arguments = readCommand(rest);
         } else if (instruction.name == "ENTRYPOINT") {
@@ -87,6 +91,12 @@ public:
     Container built;
 
 private:
+    void passOver(const Place& place, const char* text)
+    {
+        built.gaps.push_back(
+            {.why = Gap::Why::PassedOver, .aspect = Aspect::Configuration, .place = place, .text = text});
+    }
+
     void from(const std::vector<Text>& words)
     {
         const auto image =
@@ -113,13 +123,18 @@ private:
     {
         std::vector<Text> paths;
         for (const Text& word : words) {
-            if (word.value.starts_with("--from="))
-                return; // of another stage
             if (!word.value.starts_with("--"))
                 paths.push_back(word);
         }
-        if (paths.size() < 2 || !paths.back().value.starts_with('/'))
+        if (paths.size() < 2)
             return;
+        const bool isOfStage =
+            std::ranges::any_of(words, [](const Text& word) { return word.value.starts_with("--from="); });
+        if (isOfStage || !paths.back().value.starts_with('/')) {
+            if (paths.front().value.find(".y") != std::string::npos || paths.back().value.starts_with("/etc/"))
+                passOver(paths.front().place, "HA Lab does not follow copies from other stages, or to relative paths.");
+            return;
+        }
         const std::string target = paths.back().value;
         const bool isInto = target.ends_with('/') || paths.size() > 2;
         paths.pop_back();
@@ -148,14 +163,19 @@ private:
 void addBuilt(Reading& reading, const std::string& dockerfile, const std::string& context, Container& container)
 {
     const auto file = reading.files.find(dockerfile);
-    if (file == reading.files.end())
+    if (file == reading.files.end()) {
+        container.gaps.push_back({.why = Gap::Why::Unknown,
+            .place = container.place,
+            .text = "Its image is built from " + dockerfile + ", which is not among the files."});
         return;
+    }
     reading.used.insert(dockerfile);
     StageReader stage(reading, context);
     for (const Instruction& instruction : readInstructions(file->second, dockerfile))
         stage.read(instruction);
     Container& built = stage.built;
     container.image = built.image;
+    container.gaps.insert(container.gaps.end(), built.gaps.begin(), built.gaps.end());
     if (!container.entrypoint && built.entrypoint)
         container.entrypoint = built.entrypoint;
     else if (container.entrypoint)

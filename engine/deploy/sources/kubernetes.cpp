@@ -6,11 +6,14 @@
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/sources/kubernetes/site.h"
+#include "deploy/sources/other_tools.h"
 #include "deploy/sources/readers.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
 #include <iterator>
+#include <span>
+#include <utility>
 
 namespace halab::deploy {
 
@@ -43,12 +46,35 @@ void closeNamespaces(Site& site)
             site.deployment.domains.push_back({.name = nameSpace + ending, .site = site.cluster.site});
 }
 
+/// Those of a cluster without servers count only if they are about some.
+void addGaps(Reading& reading, const Cluster& cluster, std::size_t first)
+{
+    std::vector<Server*> servers;
+    for (Server& server : std::span(reading.deployment.servers).subspan(first))
+        if (server.kind != Kind::Other)
+            servers.push_back(&server);
+    for (Gap gap : cluster.gaps) {
+        if (servers.empty())
+            gap.aspect = Aspect::Other;
+        if (gap.aspect != Aspect::Other)
+            for (Server* server : servers)
+                server->gaps.push_back(gap);
+        else if (!servers.empty() || speaksOfServers(gap.text + gap.place.file))
+            reading.deployment.gaps.push_back(gap);
+    }
+    if (!servers.empty())
+        reading.variants[cluster.site] = {
+            .family = "kubernetes", .file = cluster.file.empty() ? servers.front()->place.file : cluster.file};
+}
+
 void read(Reading& reading, const Cluster& cluster)
 {
+    const auto first = reading.deployment.servers.size();
     Site site(reading, cluster);
     for (const Manifest& manifest : cluster.objects)
         addWorkload(site, manifest);
     addOperatedServers(site);
+    addGaps(reading, cluster, first);
     if (site.pods.empty())
         return;
     addFronts(site);
@@ -60,16 +86,73 @@ void read(Reading& reading, const Cluster& cluster)
     closeNamespaces(site);
 }
 
+bool hasOperatedServer(const Cluster& cluster)
+{
+    return std::ranges::any_of(cluster.objects, [](const Manifest& one) {
+        return one.group == operatorGroup && (one.kind == "Prometheus" || one.kind == "Alertmanager");
+    });
+}
+
+/// Rules, jobs, routes and Secrets are often applied apart from the operator's servers that take them.
+std::vector<Manifest> straysOf(const std::vector<Cluster>& clusters)
+{
+    std::vector<Manifest> out;
+    std::set<std::string> seen;
+    for (const Cluster& cluster : clusters) {
+        if (hasOperatedServer(cluster))
+            continue;
+        for (const Manifest& one : cluster.objects)
+            if ((one.group == operatorGroup || one.kind == "Secret") &&
+                seen.insert(one.kind + "/" + one.nameSpace + "/" + one.name).second)
+                out.push_back(one);
+    }
+    return out;
+}
+
+void lend(const std::vector<Manifest>& strays, Cluster& cluster)
+{
+    std::set<std::pair<std::string, std::string>> own;
+    for (const Manifest& one : cluster.objects)
+        own.emplace(one.kind, one.name);
+    bool isSaid = false;
+    for (const Manifest& one : strays) {
+        if (own.contains({one.kind, one.name}))
+            continue;
+        cluster.objects.push_back(one);
+        if (one.group == operatorGroup && !std::exchange(isSaid, true))
+            cluster.gaps.push_back({.why = Gap::Why::Assumed,
+                .place = one.place,
+                .text = "No file applies this " + one.kind +
+                    " together with the servers. HA Lab assumes that all such resources are in their cluster."});
+    }
+}
+
+/// The stack takes the rules and jobs whose label `release` is its own name.
+std::string releaseOfStrays(const std::vector<Manifest>& strays)
+{
+    for (const Manifest& one : strays)
+        if (const auto label = one.labels.find("release");
+            one.group == operatorGroup && label != one.labels.end() && !isTemplate(label->second))
+            return label->second;
+    return {};
+}
+
 } // namespace
 
 void readKubernetes(Reading& reading)
 {
     auto clusters = clustersOf(reading);
+    std::vector<Cluster> more;
     for (Cluster& cluster : clusters)
-        installCharts(reading, cluster);
-    std::ranges::move(clustersOfValues(reading), std::back_inserter(clusters));
-    for (const Cluster& cluster : clusters)
+        std::ranges::move(installCharts(reading, cluster), std::back_inserter(more));
+    const auto strays = straysOf(clusters);
+    std::ranges::move(more, std::back_inserter(clusters));
+    std::ranges::move(clustersOfValues(reading, releaseOfStrays(strays)), std::back_inserter(clusters));
+    for (Cluster& cluster : clusters) {
+        if (hasOperatedServer(cluster))
+            lend(strays, cluster);
         read(reading, cluster);
+    }
 }
 
 } // namespace halab::deploy

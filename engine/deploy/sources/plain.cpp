@@ -61,6 +61,7 @@ bool isMountedElsewhere(Reading& reading, const std::string& file, Kind kind)
         if (mounted == server.files.end())
             continue;
         site = &server.site;
+        server.gaps.push_back(assumedCopy("What is mounted at " + mounted->path, file, mounted->mount));
         mounted->document = documentOf(reading, file);
         mounted->isMountedAlone = true;
     }
@@ -99,6 +100,11 @@ void addServer(Reading& reading, const std::string& file, Kind kind, bool isOnly
     server.place = {.file = file};
     server.flags.push_back(
         {.name = "config.file", .value = {.value = pathFrom(home, fileNameOf(file)), .place = server.place}});
+    server.gaps.push_back({.why = Gap::Why::Unknown,
+        .aspect = Aspect::Flags,
+        .place = server.place,
+        .text = "Only the configuration was read. Nothing that was read says how it is started, or by which names "
+                "others reach it."});
     server.areFlagsKnown = false;
     server.isEnvironmentKnown = false;
     server.areFilesKnown = false;
@@ -126,6 +132,10 @@ void addServer(Reading& reading, const std::string& file, Kind kind, bool isOnly
         if (const auto path = below(folder, name); !path.empty())
             server.files.push_back(
                 {.path = pathFrom(home, path), .document = unknown, .isMountedAlone = false, .mount = {}});
+    if (!areAllThere && !reading.alone.contains(file))
+        server.gaps.push_back({.why = Gap::Why::CutOff,
+            .place = server.place,
+            .text = "Not all files beside it were read. HA Lab reads 64 MiB for all such configurations together."});
     if (!areAllThere)
         server.files.push_back({.path = home, .document = unknown, .isMountedAlone = false, .mount = {}});
     addRulesElsewhere(lastNames, documentsOf(reading, file).front().root.get(), home, server);

@@ -155,6 +155,32 @@ bool startsPlainly(std::string_view image)
         (versionOfImage(image).has_value() && (isOf("prom/") || isOf("prometheus/")));
 }
 
+void noteStart(Server& server, bool hasProgram)
+{
+    if (server.getsFlags && (hasProgram || startsPlainly(server.image)))
+        return;
+    server.gaps.push_back({.why = Gap::Why::PassedOver,
+        .aspect = Aspect::Flags,
+        .place = server.place,
+        .text = server.getsFlags ? "The image " + server.image + " may add flags of its own."
+                                 : "A script starts the program, and may change its flags."});
+}
+
+void noteRelease(Server& server)
+{
+    const bool isOwnImage = !server.isOperated && !startsPlainly(server.image);
+    if (const auto& version = server.version; version &&
+        (server.kind == Kind::Prometheus ? version->major < (isOwnImage ? 2 : 1) : isOwnImage && version->major > 0))
+        server.version.reset();
+    if (server.version && !isOwnImage)
+        return;
+    server.gaps.push_back({.why = server.version ? Gap::Why::Assumed : Gap::Why::Unknown,
+        .aspect = Aspect::Release,
+        .place = server.place,
+        .text = server.version ? "HA Lab assumes that the tag of " + server.image + " is the program's release."
+                               : "The files do not name its release."});
+}
+
 bool areAllKnown(const std::vector<Text>& arguments)
 {
     return std::ranges::all_of(arguments, [](const Text& argument) {

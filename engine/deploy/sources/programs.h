@@ -31,6 +31,13 @@ bool isOfficial(std::string_view image);
 /// Images that start the program as it is: the projects' own, copies of them, and those of some distributors.
 bool startsPlainly(std::string_view image);
 
+/// Records why the flags of a container may be others than those that were read. `hasProgram`: its command says what is
+/// started.
+void noteStart(Server& server, bool hasProgram);
+
+/// Records a release that is not known or only likely, and forgets the tag of an own image that cannot be one.
+void noteRelease(Server& server);
+
 /// False if an argument as a whole may stand for anything: "$EXTRA_ARGS".
 bool areAllKnown(const std::vector<Text>& arguments);
 

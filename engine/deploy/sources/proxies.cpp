@@ -100,6 +100,15 @@ void addProxies(Deployment& deployment, std::size_t first)
         for (const Proxy& proxy : proxies) {
             if (server.kind != Kind::Other || !has(server.image, proxy.image))
                 continue;
+            const auto unread = std::ranges::find_if(server.files, [](const File& one) {
+                return !one.document.known &&
+                    (has(one.path, ".conf") || has(one.path, ".cfg") || has(one.path, "Caddyfile"));
+            });
+            if (unread != server.files.end())
+                deployment.gaps.push_back({.why = Gap::Why::Unknown,
+                    .place = unread->mount,
+                    .text = "The configuration of " + server.name +
+                        " is not among the files, so HA Lab does not know what stands behind it."});
             for (const File& file : server.files)
                 for (const auto group : groupsOf(file.document.text, proxy))
                     for (const Kind kind : {Kind::Prometheus, Kind::Alertmanager}) {

@@ -11,7 +11,7 @@ namespace halab::deploy {
 
 namespace {
 
-constexpr int rangeMax = 100; ///< ports of one line
+constexpr int rangeMax = 100; ///< ports of one line; more count as any
 
 struct Range {
     int first = 0, last = 0; ///< 0 = not known
@@ -31,7 +31,7 @@ Range rangeOf(std::string_view text)
     const auto dash = text.find('-');
     const int first = portOf(text.substr(0, dash));
     const int last = dash == std::string_view::npos ? first : portOf(text.substr(dash + 1));
-    return last < first ? Range{} : Range{.first = first, .last = std::min(last, first + rangeMax - 1)};
+    return last < first ? Range{} : Range{.first = first, .last = last};
 }
 
 /// Cuts the last part behind a colon off; an address of IPv6 stands in brackets.
@@ -77,7 +77,7 @@ void addPublished(std::vector<Published>& ports, const Text& written)
     rest = rest.substr(0, slash);
     const Range inside = rangeOf(takeLast(rest));
     const Range outside = rangeOf(takeLast(rest));
-    if (inside.first == 0 && !written.known) { // any port
+    if ((inside.first == 0 && !written.known) || inside.last - inside.first >= rangeMax) { // any port
         ports.push_back({.port = 0, .address = {}, .tcp = true, .udp = true, .place = written.place});
         return;
     }

@@ -1,9 +1,12 @@
 #include "deploy/paths.h"
 #include "deploy/sources/folders.h"
 #include "deploy/sources/other_tools.h"
+#include "deploy/sources/programs.h"
 #include "deploy/sources/source.h"
 
 #include <algorithm>
+#include <array>
+#include <functional>
 #include <map>
 #include <set>
 #include <utility>
@@ -14,37 +17,78 @@ namespace {
 
 bool isYaml(std::string_view name) { return name.ends_with(".yml") || name.ends_with(".yaml"); }
 
-/// By what stands at the start of its lines.
-bool isMeantAsConfiguration(std::string_view text)
+/// By its name, or by what stands at the start of its lines.
+bool isMeantForReader(std::string_view name, std::string_view text)
 {
     const auto has = [&](const std::string& key) {
         return text.starts_with(key) || text.find("\n" + key) != std::string_view::npos;
     };
-    return has("scrape_configs:") || has("rule_files:") || (has("route:") && has("receivers:"));
+    const auto holds = [&](std::string_view word) { return text.find(word) != std::string_view::npos; };
+    const auto last = fileNameOf(name);
+    const bool isValues = holds("prometheusSpec") || holds("alertmanagerSpec") || has("serverFiles:") ||
+        (last.find("values") != std::string_view::npos &&
+            (has("alertmanager:") || (has("config:") && holds("receivers:"))));
+    return isValues || last.find("compose") != std::string_view::npos || last.starts_with("kustomization.") ||
+        has("scrape_configs:") || has("rule_files:") || (has("route:") && has("receivers:")) ||
+        ((has("services:") || has("apiVersion:")) && speaksOfServers(text));
 }
 
-/// Tells about compose files and configurations that are no YAML. Templates are none, and need not be.
+/// Tells about files that a source would read, and that are no YAML. A template is none, and need not be: it is a gap.
 void reportUnreadable(Reading& reading)
 {
-    std::set<Place> reported;
-    const auto report = [&](const Document& document) {
-        const bool isTemplate =
-            document.text.find("{{") != std::string::npos || document.text.find("{%") != std::string::npos;
-        if (!document.known || document.root != nullptr || isTemplate || !reported.insert(document.place).second)
+    std::set<std::pair<std::string, int>> reported;
+    for (const Error& error : reading.errors)
+        reported.emplace(error.file, error.line);
+    const auto report = [&](const Document& document, bool isMounted) {
+        auto fault = document.known && document.root == nullptr ? faultIn(document) : std::nullopt;
+        if (!fault || !reported.emplace(fault->file, fault->line).second)
             return;
-        if (auto fault = faultIn(document))
+        if (document.text.find("{{") == std::string::npos && document.text.find("{%") == std::string::npos)
             reading.errors.push_back(std::move(*fault));
+        else if (!isMounted)
+            reading.deployment.gaps.push_back({.why = Gap::Why::Unreadable,
+                .place = {.file = fault->file, .line = fault->line},
+                .text = "This is not valid YAML, so it was not read. If it is a template, check what is made of it."});
     };
     for (const auto& [name, text] : reading.files)
-        if (isYaml(name) &&
-            (fileNameOf(name).find("compose") != std::string_view::npos ||
-                (!reading.used.contains(name) && isMeantAsConfiguration(text))))
+        if (isYaml(name) && !reading.used.contains(name) && isMeantForReader(name, text))
             for (const Document& document : documentsOf(reading, name))
-                report(document);
+                report(document, false);
     for (const Server& server : reading.deployment.servers)
         for (const File& file : server.files)
             if (server.kind != Kind::Other && isYaml(file.path))
-                report(file.document);
+                report(file.document, true);
+}
+
+/// Called "prometheus", "alertmanager-2" or so, though neither its image nor its command shows that it is one.
+bool mayBeServer(const Server& other)
+{
+    std::string name = other.name.substr(0, other.name.find("-pod-"));
+    std::erase_if(name, [](char c) { return c < 'a' || c > 'z'; });
+    return name == "prometheus" || name == "alertmanager";
+}
+
+/// What is open about a server, whichever source has found it.
+void noteOpenFacts(Deployment& deployment)
+{
+    for (Server& server : deployment.servers) {
+        if (server.kind == Kind::Other) {
+            if (mayBeServer(server))
+                deployment.gaps.push_back({.why = Gap::Why::PassedOver,
+                    .place = server.place,
+                    .text = server.name +
+                        " was not judged. Neither its image nor its command shows that it is a "
+                        "Prometheus or an Alertmanager."});
+            continue;
+        }
+        noteRelease(server);
+        if (!server.isEnvironmentKnown && server.areNamesKnown &&
+            std::ranges::find(server.gaps, Aspect::Environment, &Gap::aspect) == server.gaps.end())
+            server.gaps.push_back({.why = Gap::Why::Unknown,
+                .aspect = Aspect::Environment,
+                .place = server.place,
+                .text = "Some of its variables come from what is not among the files."});
+    }
 }
 
 /// Where somebody wrote a machine down: "mon1" for "mon1/compose.yaml", "vm1.sh" for a script among others.
@@ -54,27 +98,34 @@ std::string machineWord(const Server& server, bool isByFile)
     return std::string(fileNameOf(folder.empty() ? server.place.file : folder));
 }
 
-/// Each machine may have a "prometheus": findings and exports have to say which one they mean.
-void tellApart(Deployment& deployment)
+/// Each machine and each variant of a stack may have a "prometheus": findings and exports have to say which one they
+/// mean.
+void tellApart(Reading& reading)
 {
     std::map<std::string, std::vector<Server*>> byName;
-    for (Server& server : deployment.servers)
-        if (server.kind != Kind::Other && !server.machine.empty())
+    for (Server& server : reading.deployment.servers)
+        if (server.kind != Kind::Other)
             byName[server.name].push_back(&server);
-    for (const auto& [name, servers] : byName) {
-        const auto areApart = [&](bool isByFile) {
+    const std::array<std::function<std::string(const Server&)>, 4> wordsFor{
+        [](const Server& one) { return machineWord(one, false); },
+        [](const Server& one) { return machineWord(one, true); },
+        [&](const Server& one) {
+            return reading.variants.contains(one.site) ? reading.variants.at(one.site).file : one.place.file;
+        },
+        [](const Server& one) { return one.site; }};
+    for (const auto& named : byName) {
+        const auto& servers = named.second;
+        const auto wordFor = std::ranges::find_if(wordsFor, [&](const auto& word) {
             std::set<std::string> words;
-            return std::ranges::all_of(
-                servers, [&](const Server* one) { return words.insert(machineWord(*one, isByFile)).second; });
-        };
-        const bool isByFile = !areApart(false);
-        if (servers.size() < 2 || (isByFile && !areApart(true)))
+            return std::ranges::all_of(servers, [&](const Server* one) { return words.insert(word(*one)).second; });
+        });
+        if (servers.size() < 2 || wordFor == wordsFor.end())
             continue;
         for (Server* server : servers) {
-            const std::string full = name + " on " + machineWord(*server, isByFile);
-            for (Front& front : deployment.fronts)
+            const std::string full = named.first + " on " + (*wordFor)(*server);
+            for (Front& front : reading.deployment.fronts)
                 if (front.site == server->site)
-                    std::ranges::replace(front.servers, name, full);
+                    std::ranges::replace(front.servers, named.first, full);
             server->name = full;
         }
     }
@@ -91,7 +142,8 @@ Reading readDeployment(Files files)
     reading.deployment.gaps = std::move(files.gaps);
     for (const Source& source : sources())
         source.read(reading);
-    tellApart(reading.deployment);
+    tellApart(reading);
+    noteOpenFacts(reading.deployment);
     readSetups(reading.deployment);
     reportUnreadable(reading);
     noteOtherTools(reading);

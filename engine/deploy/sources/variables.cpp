@@ -147,7 +147,8 @@ Text withVariables(std::string_view text, Place place, const Variables& variable
     return out;
 }
 
-Variables readEnvironmentFile(std::string_view text, const std::string& file, const Variables& above)
+Variables readEnvironmentFile(
+    std::string_view text, const std::string& file, const Variables& above, std::vector<Gap>* gaps)
 {
     Variables out;
     Variables all = above;
@@ -172,6 +173,11 @@ Variables readEnvironmentFile(std::string_view text, const std::string& file, co
         all[name] = read;
         out[name] = std::move(read);
     }
+    if (!text.empty() && gaps != nullptr)
+        gaps->push_back({.why = Gap::Why::CutOff,
+            .aspect = Aspect::All,
+            .place = {.file = file},
+            .text = "HA Lab reads only the first " + std::to_string(variablesMax) + " variables of this file."});
     return out;
 }
 

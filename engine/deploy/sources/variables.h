@@ -2,7 +2,7 @@
 
 // Variables in other people's texts: what compose puts in for ${NAME}, and files that give them values.
 
-#include "deploy/place.h"
+#include "deploy/gaps.h"
 
 #include <map>
 #include <set>
@@ -19,6 +19,8 @@ Text withVariables(
     std::string_view text, Place place, const Variables& variables, std::set<std::string>* used = nullptr);
 
 /// NAME=VALUE lines with comments, quotes and "export", as .env files have them. A value may use what stands above it.
-Variables readEnvironmentFile(std::string_view text, const std::string& file, const Variables& above = {});
+/// `gaps` is told where the file has too many.
+Variables readEnvironmentFile(
+    std::string_view text, const std::string& file, const Variables& above = {}, std::vector<Gap>* gaps = nullptr);
 
 } // namespace halab::deploy

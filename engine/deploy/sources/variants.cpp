@@ -74,6 +74,8 @@ void leaveOut(Deployment& deployment, const Stack& stack, const Stack& taken)
     std::erase_if(deployment.resources, isIts);
     std::erase_if(deployment.fronts, isIts);
     std::erase_if(deployment.domains, isIts);
+    if (stack.variant.file != taken.variant.file)
+        std::erase_if(deployment.gaps, [&](const Gap& gap) { return gap.place.file == stack.variant.file; });
     deployment.gaps.push_back({.why = Gap::Why::PassedOver,
         .place = {.file = stack.variant.file},
         .text = "This is another variant of the servers in " + taken.variant.file +

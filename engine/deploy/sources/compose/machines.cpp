@@ -64,12 +64,19 @@ Variables common(const std::vector<Machine>& all)
 std::vector<Machine> findMachines(Reading& reading, const Project& project, const std::set<std::string>& asked)
 {
     std::vector<Machine> variants;
+    std::vector<Gap> gaps;
     const auto take = [&](const std::string& name, std::string machine) {
         const auto file = reading.files.find(name);
         constexpr std::size_t machinesMax = 100;
-        if (file == reading.files.end() || variants.size() >= machinesMax)
+        if (file == reading.files.end())
             return;
-        Machine one{.name = std::move(machine), .variables = readEnvironmentFile(file->second, name)};
+        if (variants.size() >= machinesMax) {
+            gaps = {{.why = Gap::Why::CutOff,
+                .place = {.file = name},
+                .text = "HA Lab reads only " + std::to_string(machinesMax) + " files with variables for a project."}};
+            return;
+        }
+        Machine one{.name = std::move(machine), .variables = readEnvironmentFile(file->second, name, {}, &gaps)};
         const bool isAsked =
             std::ranges::any_of(asked, [&](const std::string& variable) { return one.variables.contains(variable); });
         const bool isCopy = std::ranges::any_of(
@@ -96,7 +103,13 @@ std::vector<Machine> findMachines(Reading& reading, const Project& project, cons
         const auto own = reading.files.find(pathFrom(project.folder, ".env"));
         machines.push_back({.name = {},
             .variables = own == reading.files.end() ? common(variants) : readEnvironmentFile(own->second, own->first)});
+        if (own == reading.files.end() && !variants.empty())
+            gaps.push_back({.why = Gap::Why::Assumed,
+                .place = {.file = project.files.front()},
+                .text = "There is no .env. HA Lab takes the values on which the other files with variables agree."});
     }
+    for (Machine& machine : machines)
+        machine.gaps = gaps;
     for (Machine& machine : machines)
         for (const auto& [name, value] : reading.variables) // the user's environment counts more
             machine.variables[name] = {.value = value, .place = {}};

@@ -12,6 +12,7 @@ namespace halab::deploy::compose {
 struct Machine {
     std::string name; ///< "machine-1" for machine-1.env; empty for the only one
     Variables variables;
+    std::vector<Gap> gaps = {};
 };
 
 /// `.env` as it is. Files beside it that give values to the variables of the project (`asked`) are machines if one

@@ -1,10 +1,13 @@
 #include "deploy/sources/compose/project.h"
 
 #include "deploy/paths.h"
+#include "deploy/sources/commands.h"
+#include "deploy/sources/other_tools.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <utility>
 
 namespace halab::deploy::compose {
@@ -101,6 +104,90 @@ std::vector<std::string> mainFiles(Reading& reading, const std::string& folder, 
     return out;
 }
 
+/// Files as a script hands them to compose or to a Swarm. None = the usual names in its folder.
+struct Start {
+    std::string folder;
+    std::vector<std::string> files;
+    bool isInSwarm = false;
+};
+
+std::vector<Start> startsOf(const Reading& reading)
+{
+    std::vector<Start> out;
+    for (const shell::Command& command : commandsOf(reading, "docker")) {
+        const auto has = [&](std::string_view word) {
+            return std::ranges::any_of(command.words, [&](const Text& one) { return one.value == word; });
+        };
+        const bool isInSwarm = has("stack") && has("deploy");
+        if (!isInSwarm && !(has("up") && (has("compose") || command.words.front().value.ends_with("compose"))))
+            continue;
+        Start start{.folder = command.folder, .files = {}, .isInSwarm = isInSwarm};
+        for (const Text& file : optionsOf(command, {"-f", "--file", "-c", "--compose-file"}))
+            start.files.push_back(fileNear(reading, command.folder, file.value));
+        if (std::ranges::none_of(start.files, &std::string::empty))
+            out.push_back(std::move(start));
+    }
+    return out;
+}
+
+/// In a Swarm if any script says so.
+Answer isStartedInSwarm(const std::vector<Start>& starts, const Project& project)
+{
+    const std::string& main = project.files.front();
+    Answer out = Answer::Unknown;
+    for (const Start& start : starts) {
+        const bool isIts = start.files.empty()
+            ? start.folder == project.folder && std::ranges::find(usualNames, fileNameOf(main)) != usualNames.end()
+            : start.files.front() == main;
+        if (isIts && out != Answer::Yes)
+            out = start.isInSwarm ? Answer::Yes : Answer::No;
+    }
+    return out;
+}
+
+/// Whether a file changes a service that may be a Prometheus or an Alertmanager.
+bool changesServer(Reading& reading, const yaml::Node& changes, const std::vector<std::string>& files)
+{
+    return std::ranges::any_of(changes.members, [&](const yaml::Member& one) {
+        return speaksOfServers(one.key.text()) || std::ranges::any_of(files, [&](const std::string& file) {
+            const auto* service = memberOf(servicesOf(reading, file), one.key.text());
+            return speaksOfServers(textOf(memberOf(service, "image"), file).value);
+        });
+    });
+}
+
+/// Those of one folder, of which `all` are not spoken for yet.
+std::vector<Project> projectsOf(Reading& reading, Project first, const std::vector<std::string>& all)
+{
+    const bool hasMain = !first.files.empty();
+    std::vector<Project> out;
+    for (const std::string& name : all) {
+        if (std::ranges::find(first.files, name) != first.files.end())
+            continue;
+        const auto& services = *servicesOf(reading, name);
+        const auto hasSame = [&](const std::string& file) { return haveCommon(services, *servicesOf(reading, file)); };
+        if (!std::ranges::any_of(first.files, hasSame)) {
+            if (!first.files.empty())
+                first.guessed.push_back(name);
+            first.files.push_back(name);
+        } else if (!isWhole(services) && reading.alone.contains(name)) {
+            first.files.push_back(name);
+        } else if (isWhole(services) || !hasMain) {
+            out.push_back(
+                {.folder = first.folder, .site = first.site + ", " + std::string(fileNameOf(name)), .files = {name}});
+        } else if (changesServer(reading, services, first.files)) {
+            reading.deployment.gaps.push_back({.why = Gap::Why::PassedOver,
+                .place = {.file = name},
+                .text = "These changes were not applied, because no file says that they are used. To apply them, name "
+                        "this file together with " +
+                    first.files.front() + "."});
+        }
+    }
+    if (!first.files.empty())
+        out.insert(out.begin(), std::move(first));
+    return out;
+}
+
 class ServicesReader {
 public:
     explicit ServicesReader(const Context& context, Shared& shared)
@@ -114,11 +201,16 @@ public:
         if (!m_files.insert(name).second)
             return;
         const auto* root = rootOf(*m_context.reading, name);
-        m_context.reading->used.insert(name);
+        if (root == nullptr)
+            noteNotIncluded({.file = name});
+        else
+            m_context.reading->used.insert(name);
         for (const auto& include : itemsOf(memberOf(root, "include"))) {
             const auto* path = include.kind == yaml::Node::Kind::Map ? memberOf(&include, "path") : &include;
             if (path != nullptr && path->kind == yaml::Node::Kind::Scalar && depth < extendsMax)
                 file(pathFrom(folderOf(name), path->scalar), depth + 1);
+            else
+                noteNotIncluded(placeOf(include, name));
         }
         const auto add = [&](std::string_view key, std::map<std::string, Shared::Entry>& entries) {
             if (const auto* all = memberOf(root, key))
@@ -161,17 +253,33 @@ private:
         std::string file;
     };
 
+    void noteNotIncluded(Place place)
+    {
+        m_shared.gaps.push_back({.why = Gap::Why::Unknown,
+            .place = std::move(place),
+            .text = "These included services were not read. HA Lab follows single files that are at hand, " +
+                std::to_string(extendsMax) + " steps deep."});
+    }
+
     void service(const yaml::Node& node, const std::string& file, Service& out, int depth)
     {
-        if (const auto* extends = memberOf(&node, "extends"); extends != nullptr && depth < extendsMax) {
+        if (const auto* extends = memberOf(&node, "extends")) {
             const bool isName = extends->kind == yaml::Node::Kind::Scalar;
             const auto* name = isName ? extends : memberOf(extends, "service");
             const auto* path = memberOf(extends, "file");
             const std::string from = path == nullptr ? file : pathFrom(folderOf(file), path->scalar);
             const auto* base = memberOf(rootOf(*m_context.reading, from), "services");
-            if (const auto* one = name == nullptr ? nullptr : memberOf(base, name->scalar))
+            const auto* one = name == nullptr ? nullptr : memberOf(base, name->scalar);
+            if (one != nullptr && depth < extendsMax) {
                 service(*one, from, out, depth + 1);
-            m_context.reading->used.insert(from);
+                m_context.reading->used.insert(from);
+            } else {
+                out.gaps.push_back({.why = Gap::Why::Unknown,
+                    .aspect = Aspect::All,
+                    .place = placeOf(*extends, file),
+                    .text = "The service that it extends is not among the files, or more than " +
+                        std::to_string(extendsMax) + " steps away."});
+            }
         }
         readService(m_context, node, file, out);
     }
@@ -190,34 +298,34 @@ std::vector<Project> findProjects(Reading& reading)
     for (const auto& [name, text] : reading.files)
         if (servicesOf(reading, name) != nullptr)
             names.push_back(name);
-    const auto taken = takenIn(reading, names);
+    auto taken = takenIn(reading, names);
+    const auto siteOf = [](const std::string& folder) { return "compose project " + (folder.empty() ? "." : folder); };
+    const auto starts = names.empty() ? std::vector<Start>() : startsOf(reading);
+    std::vector<Project> out;
+    for (const Start& start : starts) {
+        if (start.files.size() < 2 || std::ranges::find(out, start.files, &Project::files) != out.end())
+            continue;
+        const std::string folder = folderOf(start.files.front());
+        out.push_back({.folder = folder,
+            .site = siteOf(folder) + ", " + joined(start.files, " + ", fileNameOf),
+            .files = start.files});
+        taken.insert(start.files.begin(), start.files.end());
+    }
+    for (const Start& start : starts) // it is also started by itself
+        if (start.files.size() < 2)
+            for (const std::string& name : start.files.empty() ? mainFiles(reading, start.folder, names) : start.files)
+                taken.erase(name);
     std::map<std::string, std::vector<std::string>> folders;
     for (const std::string& name : names)
-        folders[folderOf(name)].push_back(name);
-
-    std::vector<Project> out;
+        if (!taken.contains(name))
+            folders[folderOf(name)].push_back(name);
     for (const auto& [folder, all] : folders) {
-        const std::string site = "compose project " + (folder.empty() ? "." : folder);
-        Project first{.folder = folder, .site = site, .files = mainFiles(reading, folder, all)};
-        const bool hasMain = !first.files.empty();
-        std::vector<Project> others;
-        for (const std::string& name : all) {
-            if (taken.contains(name) || std::ranges::find(first.files, name) != first.files.end())
-                continue;
-            const auto& services = *servicesOf(reading, name);
-            const auto hasSame = [&](const std::string& file) {
-                return haveCommon(services, *servicesOf(reading, file));
-            };
-            if (!std::ranges::any_of(first.files, hasSame))
-                first.files.push_back(name);
-            else if (isWhole(services) || !hasMain)
-                others.push_back(
-                    {.folder = folder, .site = site + ", " + std::string(fileNameOf(name)), .files = {name}});
-        }
-        if (!first.files.empty())
-            out.push_back(std::move(first));
-        std::ranges::move(others, std::back_inserter(out));
+        const auto main = mainFiles(reading, folder, all);
+        std::ranges::move(projectsOf(reading, {.folder = folder, .site = siteOf(folder), .files = main}, all),
+            std::back_inserter(out));
     }
+    for (Project& project : out)
+        project.isInSwarm = isStartedInSwarm(starts, project);
     return out;
 }
 

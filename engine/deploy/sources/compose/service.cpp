@@ -46,6 +46,11 @@ public:
         for (const auto& secret : itemsOf(member("secrets")))
             addVolume(
                 m_service.volumes, configOf(m_context, secret, m_file, m_context.shared->secrets, "/run/secrets/"));
+        if (const auto* others = member("volumes_from"))
+            m_service.gaps.push_back({.why = Gap::Why::PassedOver,
+                .aspect = Aspect::Storage,
+                .place = placeOf(*others, m_file),
+                .text = "HA Lab does not follow volumes_from."});
         network();
         amount();
         profiles();
@@ -129,10 +134,12 @@ private:
             const auto found = m_context.reading->files.find(name);
             if (found == m_context.reading->files.end()) {
                 m_service.isEnvironmentKnown = false;
+                m_service.gaps.push_back(missingVariables(written));
                 continue;
             }
             m_context.reading->used.insert(name);
-            for (auto& [variable, value] : readEnvironmentFile(found->second, name, *m_context.variables))
+            for (auto& [variable, value] :
+                readEnvironmentFile(found->second, name, *m_context.variables, &m_service.gaps))
                 m_service.environment[variable] = value;
         }
         pairs(member("environment"), "=", [&](const Text& name, const Text* value) {
@@ -252,7 +259,7 @@ private:
             m_service.isOncePerNode = most != nullptr && most->scalar == "1";
         }
         for (const std::string_view key : {"endpoint_mode", "placement", "update_config", "rollback_config"})
-            if (memberOf(deploy, key) != nullptr || m_service.isOnEachNode)
+            if (memberOf(deploy, key) != nullptr)
                 m_service.isInSwarm = Answer::Yes;
     }
 
@@ -261,8 +268,15 @@ private:
     {
         const auto own = listOf(member("profiles"));
         const auto chosen = m_context.variables->find("COMPOSE_PROFILES");
-        if (own.empty() || chosen == m_context.variables->end() || !chosen->second.known)
+        if (own.empty())
             return;
+        if (chosen == m_context.variables->end() || !chosen->second.known) {
+            m_service.gaps.push_back({.why = Gap::Why::Assumed,
+                .aspect = Aspect::Replicas,
+                .place = own.front().place,
+                .text = "No file chooses a profile. HA Lab assumes that this service is started."});
+            return;
+        }
         const std::string all = "," + chosen->second.value + ",";
         m_service.isLeftOut = all != ",*," && std::ranges::none_of(own, [&](const Text& one) {
             return !one.known || all.find("," + one.value + ",") != std::string::npos;

@@ -21,6 +21,7 @@ struct Shared {
         std::string file;
     };
     std::map<std::string, Entry> volumes, networks, configs, secrets;
+    std::vector<Gap> gaps; ///< files that they include, and that were not read
 };
 
 struct Service {
@@ -40,10 +41,11 @@ struct Service {
     bool isLeftOut = false; ///< its profiles are none of those that .env chooses
     std::optional<int> replicas;
     bool isOnEachNode = false; ///< of a Swarm
-    Answer isInSwarm = Answer::No; ///< Unknown: it says what both Swarm and compose understand
+    Answer isInSwarm = Answer::No; ///< Unknown: it says what both Swarm and compose take
     Place replicasPlace;
     std::string nodes; ///< its constraints in one order: what a Swarm chooses nodes by
     bool isOncePerNode = false; ///< never two of its replicas on one
+    std::vector<Gap> gaps;
 };
 
 /// What a service is read with.

@@ -16,7 +16,7 @@ namespace {
 using yaml::Node;
 
 /// Gives keys the letters that the chart knows them by, so that only their places are complained about.
-void spellRight(const Release& release, Node& values, std::vector<Ignored>& ignored)
+void spellRight(const std::string& file, Node& values, std::vector<Ignored>& ignored)
 {
     struct Known {
         std::string_view map, key;
@@ -42,7 +42,7 @@ void spellRight(const Release& release, Node& values, std::vector<Ignored>& igno
                 continue;
             const std::string before = path.empty() ? std::string() : std::string(path) + ".";
             ignored.push_back({.why = Ignored::Why::ChartDoesNotReadIt,
-                .key = {.value = before + member.key.scalar, .place = placeOf(member.key, release.document.place.file)},
+                .key = {.value = before + member.key.scalar, .place = placeOf(member.key, file)},
                 .about = std::string(path)});
             if (isFree)
                 member.key.scalar = key;
@@ -52,19 +52,19 @@ void spellRight(const Release& release, Node& values, std::vector<Ignored>& igno
 
 } // namespace
 
-void putRight(const Release& release, Node& values, std::vector<Ignored>& ignored)
+void putRight(const std::string& file, Node& values, std::vector<Ignored>& ignored)
 {
-    spellRight(release, values, ignored);
-    struct Part {
+    spellRight(file, values, ignored);
+    struct Side {
         std::string_view server, spec;
     };
-    constexpr std::array<Part, 2> parts{{{"prometheus", "prometheusSpec"}, {"alertmanager", "alertmanagerSpec"}}};
-    const auto moveFrom = [&](Node& map, const std::string& path, const Part& part) {
+    constexpr std::array<Side, 2> parts{{{"prometheus", "prometheusSpec"}, {"alertmanager", "alertmanagerSpec"}}};
+    const auto moveFrom = [&](Node& map, const std::string& path, const Side& part) {
         for (auto member = map.members.begin(); member != map.members.end(); ++member) {
             if (member->key.text() != part.spec || member->value.kind != Node::Kind::Map)
                 continue;
             ignored.push_back({.why = Ignored::Why::ChartDoesNotReadIt,
-                .key = {.value = path + member->key.scalar, .place = placeOf(member->key, release.document.place.file)},
+                .key = {.value = path + member->key.scalar, .place = placeOf(member->key, file)},
                 .about = std::string(part.server)});
             const Node spec = std::move(member->value);
             map.members.erase(member);
@@ -83,8 +83,7 @@ void putRight(const Release& release, Node& values, std::vector<Ignored>& ignore
     if (!isGiven(text) || isTrue(memberOf(alertmanager, "tplConfig")))
         return;
     ignored.push_back({.why = Ignored::Why::ChartDoesNotReadIt,
-        .key = {.value = "alertmanager.stringConfig",
-            .place = placeOf(keyIn(*alertmanager, "stringConfig"), release.document.place.file)},
+        .key = {.value = "alertmanager.stringConfig", .place = placeOf(keyIn(*alertmanager, "stringConfig"), file)},
         .about = "alertmanager"});
 }
 

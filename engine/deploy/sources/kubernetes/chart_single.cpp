@@ -86,6 +86,12 @@ void takeFromValues(const Node& values, Node& pod)
             memberFor(pod, field) = *memberOf(&values, field);
 }
 
+void setImageTag(Node& spec, const Node& values)
+{
+    if (const auto* tag = memberAt(&values, "image.tag"); isGiven(tag))
+        memberFor(containerOf(spec), "image").scalar += ":" + tag->scalar;
+}
+
 void addArgument(Node& spec, const std::string& text, const Node& where)
 {
     Node& argument = memberFor(containerOf(spec), "args").items.emplace_back();
@@ -178,6 +184,7 @@ void installAlertmanager(const Release& release, Cluster& cluster)
     setText(memberFor(spec, "serviceName"), name + "-headless");
     setLabels(spec, label, release.name, memberText(&values, "podAntiAffinity"));
     takeFromValues(values, podOf(spec));
+    setImageTag(spec, values);
     const int replicas = numberOf(memberOf(&values, "replicaCount")).value_or(0);
     constexpr int peersMax = 50;
     const auto& more = itemsOf(memberOf(&values, "additionalPeers"));
@@ -227,6 +234,7 @@ void installPrometheus(const Release& release, Cluster& cluster)
                 memberFor(memberFor(memberFor(spec, "template"), "metadata"), "labels"), "app.kubernetes.io/component"),
         "server");
     takeFromValues(server, podOf(spec));
+    setImageTag(spec, server);
     addArguments(spec, memberOf(&server, "extraArgs"));
     const bool isNumbered = isTrue(memberAt(&server, "statefulSet.enabled"));
     const auto* volume = memberOf(&server, "persistentVolume");
@@ -238,7 +246,11 @@ void installPrometheus(const Release& release, Cluster& cluster)
         volumes.items.push_back(written("{name: storage, persistentVolumeClaim: {claimName: server}}", *claims));
         std::erase_if(spec.members, [](const auto& one) { return one.key.text() == "volumeClaimTemplates"; });
     }
-    addConfigVolume(spec, name); // made of many values, and not at hand
+    addConfigVolume(spec, name);
+    cluster.gaps.push_back({.why = Gap::Why::PassedOver,
+        .place = release.place,
+        .text = "The chart makes prometheus.yml and its rule files from many values. HA Lab does not put them "
+                "together. Check the output of helm template."});
     cluster.objects.push_back(
         madeObject(release, "apps", isNumbered ? "StatefulSet" : "Deployment", name, where, std::move(spec)));
     const bool keepsToOne = memberText(memberOf(&server, "service"), "sessionAffinity") == "ClientIP";

@@ -26,8 +26,16 @@ alertmanager:
   enabled: true
   podDisruptionBudget: {enabled: false, minAvailable: 1}
   alertmanagerSpec: {replicas: 1, retention: 120h, routePrefix: /, podAntiAffinity: soft}
+  networkPolicy: {enabled: false, policyTypes: [Ingress], enableClusterRules: true}
   config:
     global: {resolve_timeout: 5m}
+    inhibit_rules:
+    - source_matchers: ['severity = critical']
+      target_matchers: ['severity =~ warning|info']
+      equal: [namespace, alertname]
+    - {source_matchers: ['severity = warning'], target_matchers: ['severity = info'], equal: [namespace, alertname]}
+    - {source_matchers: ['alertname = InfoInhibitor'], target_matchers: ['severity = info'], equal: [namespace]}
+    - {target_matchers: ['alertname = InfoInhibitor']}
     route:
       group_by: [namespace]
       group_wait: 30s
@@ -38,6 +46,7 @@ alertmanager:
       - {receiver: "null", matchers: ['alertname = "Watchdog"']}
     receivers:
     - name: "null"
+    templates: ['/etc/alertmanager/config/*.tmpl']
 )";
 
 /// Where other values may stand beside these.
@@ -99,7 +108,7 @@ void tidySpec(Node& spec)
     const std::string tag = memberText(memberOf(&spec, "image"), "tag");
     std::erase_if(
         spec.members, [](const yaml::Member& one) { return one.key.text() == "image" || !isGiven(&one.value); });
-    if (!tag.empty())
+    if (!tag.empty() && memberOf(&spec, "version") == nullptr) // the tag of an own image may count otherwise
         setText(memberFor(spec, "version"), tag);
 }
 
@@ -124,14 +133,81 @@ const Node& placeFor(const Release& release, const std::string& server, const st
     return replicas != nullptr ? *replicas : keyIn(release.values, server);
 }
 
-void addChartAlertmanager(const Release& release, const Node& values, const std::string& name, Cluster& cluster)
+/// With what the chart has where nobody says it.
+Node withDefaults(const Release& release)
 {
+    Node values = release.values;
+    if (!release.areDefaultsKnown)
+        addDefaults(values, written(unknownDefaults, values));
+    Node defaults = written(stackDefaults, values);
+    if (!keepsPodsApart(release.version))
+        for (const std::string server : {"prometheus", "alertmanager"})
+            setText(memberFor(memberFor(memberFor(defaults, server), server + "Spec"), "podAntiAffinity"), "");
+    addDefaults(values, defaults);
+    if (!release.areDefaultsKnown && memberAt(&release.values, "alertmanager.config") == nullptr)
+        std::erase_if(
+            memberFor(values, "alertmanager").members, [](const auto& one) { return one.key.text() == "config"; });
+    return values;
+}
+
+/// The Secret with alertmanager.yaml and its templates.
+void addChartConfiguration(const Release& all, const std::string& name, Cluster& cluster)
+{
+    const auto countOf = [&](std::string_view path) {
+        return std::ranges::count_if(
+            all.layers, [&](const Layer& layer) { return isGiven(memberAt(&layer.values, path)); });
+    };
+    const bool isText = countOf("alertmanager.stringConfig") > 0;
+    const Release release = placedAt(all, isText ? "alertmanager.stringConfig" : "alertmanager.config.route");
+    const Node values = withDefaults(release);
+    const Node& server = mapIn(values, "alertmanager");
+    const auto* config = memberOf(&server, isText ? "stringConfig" : "config");
+    if (isTrue(memberAt(&server, "alertmanagerSpec.useExistingSecret")) || !isGiven(config))
+        return;
+    Manifest secret = madeFile(release, "Secret", "alertmanager-" + name, "alertmanager.yaml", *config);
+    if (countOf("alertmanager.config") > 1) // no one file has all its lines
+        secret.files["alertmanager.yaml"].source.clear();
+    for (const auto& [key, text] : mapIn(server, "templateFiles").members)
+        secret.files[key.scalar] = embeddedDocument(release.document, text);
+    cluster.objects.push_back(std::move(secret));
+}
+
+/// As in templates/alertmanager/networkpolicy.yaml. It lets peers in only if `service.clusterPort` is set, which has no
+/// default, and then only by TCP. Its rules for the web port say nothing about gossip.
+void addChartPolicy(const Release& release, const std::string& name, Cluster& cluster)
+{
+    const Node values = withDefaults(release);
+    const Node& server = mapIn(values, "alertmanager");
+    const Node& policy = mapIn(server, "networkPolicy");
+    if (!isTrue(memberOf(&policy, "enabled")))
+        return;
+    const Node& where = keyIn(server, "networkPolicy");
+    Node spec = written(
+        "{podSelector: {matchLabels: {app.kubernetes.io/name: alertmanager}}, policyTypes: [], ingress: []}", where);
+    memberFor(spec, "policyTypes").items = itemsOf(memberOf(&policy, "policyTypes"));
+    auto& rules = memberFor(spec, "ingress").items;
+    rules = itemsOf(memberOf(&policy, "additionalIngress"));
+    if (const auto* port = memberAt(&server, "service.clusterPort");
+        isGiven(port) && isTrue(memberOf(&policy, "enableClusterRules"))) {
+        rules.insert(rules.begin(),
+            written(
+                "{from: [{podSelector: {matchLabels: {app.kubernetes.io/name: alertmanager}}}], ports: [{}]}", where));
+        setText(memberFor(memberFor(rules.front(), "ports").items.front(), "port"), port->scalar);
+    }
+    if (const auto* egress = memberAt(&policy, "egress.rules");
+        egress != nullptr && isTrue(memberAt(&policy, "egress.enabled")))
+        memberFor(spec, "egress") = *egress;
+    cluster.objects.push_back(madeObject(release, "networking.k8s.io", "NetworkPolicy", name, where, std::move(spec)));
+}
+
+void addChartAlertmanager(const Release& release, const std::string& name, Cluster& cluster)
+{
+    const Node values = withDefaults(release);
     const Node& server = mapIn(values, "alertmanager");
     Node spec = mapIn(server, "alertmanagerSpec");
     const std::map<std::string, std::string> labels{{"app.kubernetes.io/name", "alertmanager"}, {"alertmanager", name}};
     const std::string strength = memberText(&spec, "podAntiAffinity");
     const Node where = placeFor(release, "alertmanager", "alertmanagerSpec");
-    const bool hasOwnSecret = isTrue(memberOf(&spec, "useExistingSecret")) || isGiven(memberOf(&spec, "configSecret"));
     tidySpec(spec);
     std::erase_if(spec.members, [](const yaml::Member& one) { // the chart's word for none
         return one.key.text() == "clusterAdvertiseAddress" && one.value.scalar == "false";
@@ -142,14 +218,11 @@ void addChartAlertmanager(const Release& release, const Node& values, const std:
             memberFor(spec, selector).kind = Node::Kind::Map;
     addBudget(release, server, labels, name, cluster);
     cluster.objects.push_back(madeObject(release, operatorGroup, "Alertmanager", name, where, std::move(spec)));
-    const auto* text = memberOf(&server, "stringConfig");
-    const auto* config = isGiven(text) ? text : memberOf(&server, "config");
-    if (!hasOwnSecret && isGiven(config))
-        cluster.objects.push_back(madeFile(release, "Secret", "alertmanager-" + name, "alertmanager.yaml", *config));
 }
 
-void addChartRules(const Release& release, const Node& values, Cluster& cluster)
+void addChartRules(const Release& release, Cluster& cluster)
 {
+    const Node& values = release.values;
     const auto add = [&](const std::string& name, const Node& where, const Node& spec) {
         Manifest rule = madeObject(release, operatorGroup, "PrometheusRule", name, where, spec);
         rule.labels.merge(textsOf(memberOf(&spec, "additionalLabels")));
@@ -165,6 +238,11 @@ void addChartRules(const Release& release, const Node& values, Cluster& cluster)
         memberText(memberOf(rules, "rules"), "general") == "false" || isTrue(memberAt(rules, "disabled.Watchdog"));
     if (!isLeftOut)
         add("general.rules", values, written(watchdog, values));
+    cluster.gaps.push_back({.why = Gap::Why::PassedOver,
+        .place = release.place,
+        .text =
+            "HA Lab takes the defaults of kube-prometheus-stack 88.5.3. Of the chart's own rules and scrape jobs it "
+            "knows only the Watchdog alert, and that the servers are scraped."});
 }
 
 /// Lists of the values that the chart hands on as files.
@@ -194,9 +272,10 @@ void setSelectors(const Release& release, Node& spec)
     }
 }
 
-void addChartPrometheus(const Release& release, const Node& values, const std::string& name,
-    const std::string& alertmanager, Cluster& cluster)
+void addChartPrometheus(
+    const Release& release, const std::string& name, const std::string& alertmanager, Cluster& cluster)
 {
+    const Node values = withDefaults(release);
     const Node& server = mapIn(values, "prometheus");
     Node spec = mapIn(server, "prometheusSpec");
     const std::map<std::string, std::string> labels{{"app.kubernetes.io/name", "prometheus"}, {"prometheus", name}};
@@ -222,6 +301,10 @@ void addChartPrometheus(const Release& release, const Node& values, const std::s
         const auto prefix = memberText(memberAt(&values, "alertmanager.alertmanagerSpec"), "routePrefix");
         setText(memberFor(memberFor(alerting, "alertmanagers").items.front(), "pathPrefix"), prefix);
     }
+    if (isTrue(memberAt(&server, "networkPolicy.enabled")))
+        cluster.gaps.push_back({.why = Gap::Why::PassedOver,
+            .place = placeOf(keyIn(server, "networkPolicy"), release.document.place.file),
+            .text = "HA Lab does not judge whether this policy lets Prometheus reach its targets and Alertmanagers."});
     addBudget(release, server, labels, name, cluster);
     cluster.objects.push_back(madeObject(release, operatorGroup, "Prometheus", name, where, std::move(spec)));
 
@@ -236,31 +319,25 @@ void addChartPrometheus(const Release& release, const Node& values, const std::s
 
 } // namespace
 
-void installStack(const Release& release, Cluster& cluster, std::vector<Ignored>& ignored)
+void installStack(const Release& release, Cluster& cluster)
 {
-    Node values = release.values;
-    putRight(release, values, ignored);
-    if (!release.areDefaultsKnown)
-        addDefaults(values, written(unknownDefaults, values));
-    Node defaults = written(stackDefaults, values);
-    if (!keepsPodsApart(release.version))
-        for (const std::string server : {"prometheus", "alertmanager"})
-            setText(memberFor(memberFor(memberFor(defaults, server), server + "Spec"), "podAntiAffinity"), "");
-    addDefaults(values, defaults);
-    if (!release.areDefaultsKnown && memberAt(&release.values, "alertmanager.config") == nullptr)
-        std::erase_if(
-            memberFor(values, "alertmanager").members, [](const auto& one) { return one.key.text() == "config"; });
-    const std::string name = fullName(release);
+    const Release whole = placedAt(release, "prometheus.prometheusSpec.replicas");
+    const Node& values = whole.values;
+    const std::string name = fullName(whole);
     const bool hasAlertmanager = memberText(memberOf(&values, "alertmanager"), "enabled") != "false";
-    if (hasAlertmanager)
-        addChartAlertmanager(release, values, name + "-alertmanager", cluster);
+    const std::string alertmanager = hasAlertmanager ? name + "-alertmanager" : "";
+    if (hasAlertmanager) {
+        addChartAlertmanager(placedAt(release, "alertmanager.alertmanagerSpec.replicas"), alertmanager, cluster);
+        addChartConfiguration(release, alertmanager, cluster);
+        addChartPolicy(placedAt(release, "alertmanager.networkPolicy.enabled"), alertmanager, cluster);
+    }
     if (memberText(memberOf(&values, "prometheus"), "enabled") != "false")
-        addChartPrometheus(
-            release, values, name + "-prometheus", hasAlertmanager ? name + "-alertmanager" : "", cluster);
-    addChartRules(release, values, cluster);
+        addChartPrometheus(whole, name + "-prometheus", alertmanager, cluster);
+    const bool hasMap = memberOf(&values, "additionalPrometheusRulesMap") != nullptr;
+    addChartRules(placedAt(release, hasMap ? "additionalPrometheusRulesMap" : "additionalPrometheusRules"), cluster);
     // The chart finds its own servers by looking them up.
     for (const auto* server : {"prometheus", "alertmanager"})
-        cluster.objects.push_back(madeObject(release, operatorGroup, "ServiceMonitor", name + "-" + server,
+        cluster.objects.push_back(madeObject(whole, operatorGroup, "ServiceMonitor", name + "-" + server,
             keyIn(values, server), written("{endpoints: [{}]}", values)));
 }
 

@@ -1,5 +1,6 @@
 #include "deploy/sources/kubernetes/cluster.h"
 
+#include "deploy/sources/other_tools.h"
 #include "deploy/sources/programs.h"
 #include "deploy/yaml_values.h"
 
@@ -14,12 +15,13 @@ namespace halab::deploy::kubernetes {
 namespace {
 
 /// Helm fills them in; what comes out cannot be known.
-bool isTemplateOfAChart(const Reading& reading, std::string_view name)
+/// The name of its Chart.yaml; empty for other files.
+std::string chartOfTemplate(const Reading& reading, std::string_view name)
 {
     for (auto at = name.find("templates/"); at != std::string_view::npos; at = name.find("templates/", at + 1))
         if ((at == 0 || name[at - 1] == '/') && reading.files.contains(std::string(name.substr(0, at)) + "Chart.yaml"))
-            return true;
-    return false;
+            return std::string(name.substr(0, at)) + "Chart.yaml";
+    return {};
 }
 
 /// A server that cannot be there twice; empty for all that is none of ours.
@@ -97,7 +99,8 @@ void splitNamespaces(Cluster cluster, std::vector<Cluster>& out)
         return;
     }
     for (const std::string& nameSpace : all) {
-        Cluster part{.site = cluster.site + "/" + nameSpace, .objects = {}, .isWhole = cluster.isWhole};
+        Cluster part{
+            .site = cluster.site + "/" + nameSpace, .objects = {}, .isWhole = cluster.isWhole, .gaps = cluster.gaps};
         std::ranges::copy_if(cluster.objects, std::back_inserter(part.objects), [&](const Manifest& one) {
             return one.nameSpace == nameSpace || (one.nameSpace.empty() && identityOf(one).empty());
         });
@@ -106,6 +109,12 @@ void splitNamespaces(Cluster cluster, std::vector<Cluster>& out)
 }
 
 } // namespace
+
+void Cluster::leaveOut(Gap::Why why, Place place, std::string text, Aspect aspect)
+{
+    isWhole = false;
+    gaps.push_back({.why = why, .aspect = aspect, .place = std::move(place), .text = std::move(text)});
+}
 
 const Manifest* Cluster::find(std::string_view kind, std::string_view nameSpace, std::string_view name) const
 {
@@ -125,8 +134,13 @@ std::vector<Cluster> clustersOf(Reading& reading)
     for (const auto& [name, text] : reading.files) {
         if (taken.contains(name) || !looksLikeManifest(text) || holdsOnlyDefinitions(text))
             continue;
-        if (isTemplateOfAChart(reading, name)) {
+        if (const auto chart = chartOfTemplate(reading, name); !chart.empty()) {
             loose.isWhole = false;
+            reading.used.insert(name);
+            if (speaksOfServers(text) && reading.used.insert(chart).second)
+                reading.deployment.gaps.push_back({.why = Gap::Why::PassedOver,
+                    .place = {.file = chart},
+                    .text = "HA Lab does not render the templates of this chart. Check the output of helm template."});
             continue;
         }
         for (const Document& document : documentsOf(reading, name)) {

@@ -15,6 +15,11 @@ struct Cluster {
     std::string site; ///< of `Server::site`
     std::vector<Manifest> objects;
     bool isWhole = true; ///< false: more belongs to it than can be read, so that nothing is missing for sure
+    std::string file = {}; ///< what a user knows it by; empty = that of its first server
+    std::vector<Gap> gaps = {}; ///< they hold for all its servers
+
+    /// Something belongs to it that was not read.
+    void leaveOut(Gap::Why why, Place place, std::string text, Aspect aspect = Aspect::Other);
 
     /// As another manifest of the namespace names it.
     const Manifest* find(std::string_view kind, std::string_view nameSpace, std::string_view name) const;

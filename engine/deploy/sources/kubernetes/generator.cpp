@@ -1,6 +1,7 @@
 #include "deploy/sources/kubernetes/generator.h"
 
 #include "deploy/paths.h"
+#include "deploy/sources/variables.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
@@ -25,6 +26,11 @@ void addFiles(Reading& reading, const Document& outer, const yaml::Node& entry, 
         const std::string path = equals == std::string::npos ? item.scalar : item.scalar.substr(equals + 1);
         const std::string key(equals == std::string::npos ? fileNameOf(path) : item.scalar.substr(0, equals));
         out[key] = fileFor(reading, folder, path);
+    }
+    for (const auto& item : itemsOf(memberOf(&entry, "envs"))) {
+        const Document file = fileFor(reading, folder, item.scalar);
+        for (const auto& [name, value] : readEnvironmentFile(file.text, file.place.file, {}, &reading.deployment.gaps))
+            out[name] = {.text = value.value, .place = value.place, .root = nullptr, .known = value.known};
     }
     for (const auto& item : itemsOf(memberOf(&entry, "literals"))) {
         const auto equals = item.scalar.find('=');

@@ -5,6 +5,8 @@
 #include "deploy/sources/kubernetes/cluster.h"
 #include "deploy/sources/kubernetes/generator.h"
 #include "deploy/sources/kubernetes/patch.h"
+#include "deploy/sources/other_tools.h"
+#include "deploy/sources/programs.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
@@ -33,6 +35,23 @@ bool isRemote(std::string_view path)
 {
     return path.find("://") != std::string_view::npos || path.starts_with("github.com/") || path.starts_with("git@") ||
         path.find("?ref=") != std::string_view::npos;
+}
+
+/// What may be other than it looks, where a change to an object was not made. Nothing for those that do not matter.
+std::optional<Aspect> aspectOf(const Manifest& one)
+{
+    const std::string& kind = one.kind;
+    if (kind == "Service" || kind == "NetworkPolicy")
+        return speaksOfServers(one.name) ? std::optional(Aspect::Network) : std::nullopt;
+    if (kind == "PrometheusRule")
+        return Aspect::Rules;
+    if (kind == "AlertmanagerConfig" || ((kind == "ConfigMap" || kind == "Secret") && speaksOfServers(one.name)))
+        return Aspect::Configuration;
+    const auto* containers = memberAt(one.root.get(), "spec.template.spec.containers");
+    const bool isOurs = speaksOfServers(kind) || (kind == "HelmRelease" && speaksOfServers(one.name)) ||
+        std::ranges::any_of(itemsOf(containers),
+            [](const auto& container) { return kindOf(memberText(&container, "image"), {}) != Kind::Other; });
+    return isOurs ? std::optional(Aspect::All) : std::nullopt;
 }
 
 class Builder {
@@ -65,6 +84,7 @@ public:
                 continue;
             Cluster cluster;
             cluster.site = "kubernetes:" + folder;
+            cluster.file = name;
             apply(folder, cluster, 0);
             out.push_back(std::move(cluster));
         }
@@ -77,16 +97,24 @@ private:
     {
         const auto file = m_files.find(folder);
         const auto* documents = file == m_files.end() ? nullptr : &documentsOf(m_reading, file->second);
-        if (documents == nullptr || documents->empty() || !documents->front().root || depth > depthMax ||
-            ++m_applied > partsMax || cluster.objects.size() > objectsMax) {
-            cluster.isWhole = false;
+        if (documents == nullptr || documents->empty() || !documents->front().root) {
+            cluster.leaveOut(documents == nullptr ? Gap::Why::Unknown : Gap::Why::Unreadable, {.file = folder},
+                "The kustomization of this folder was not read.", Aspect::All);
+            return;
+        }
+        if (depth > depthMax || ++m_applied > partsMax || cluster.objects.size() > objectsMax) {
+            if (std::ranges::find(cluster.gaps, Gap::Why::CutOff, &Gap::why) == cluster.gaps.end())
+                cluster.leaveOut(Gap::Why::CutOff, {.file = file->second},
+                    "This kustomization was not applied. HA Lab applies " + std::to_string(partsMax) + " of them, " +
+                        std::to_string(depthMax) + " deep, to " + std::to_string(objectsMax) + " objects.",
+                    Aspect::All);
             return;
         }
         const Document& document = documents->front();
         const yaml::Node& root = *document.root;
         for (const auto key : {"resources", "bases"})
             for (const auto& item : itemsOf(memberOf(&root, key)))
-                addResource(folder, item.scalar, cluster, depth);
+                addResource(folder, textOf(&item, file->second), cluster, depth);
         for (const auto& item : itemsOf(memberOf(&root, "components")))
             apply(pathFrom(folder, item.scalar), cluster, depth + 1);
         generate(m_reading, document, folder, cluster.objects);
@@ -94,21 +122,43 @@ private:
             cluster.objects.push_back(chartOf(m_reading, document, chart, folder));
         patchAll(folder, document, cluster);
         transform(root, cluster);
+        notePassedOver(document, cluster);
     }
 
-    void addResource(const std::string& folder, const std::string& name, Cluster& cluster, int depth)
+    /// What kustomize can do, and HA Lab cannot.
+    static void notePassedOver(const Document& document, Cluster& cluster)
     {
+        for (const std::string key : {"replacements", "vars", "transformers", "generators"})
+            for (const auto& item : itemsOf(memberOf(document.root.get(), key))) {
+                const Place place = placeOf(item, document.place.file);
+                const std::string text = "HA Lab does not apply " + key + ". Check the output of kustomize build.";
+                const auto& targets = itemsOf(memberOf(&item, "targets"));
+                if (targets.empty())
+                    cluster.leaveOut(Gap::Why::PassedOver, place, text, Aspect::All);
+                for (const auto& target : targets)
+                    for (const Manifest& one : cluster.objects)
+                        if (const auto aspect = aspectOf(one); aspect && isMeant(one, memberOf(&target, "select")))
+                            cluster.leaveOut(Gap::Why::PassedOver, place, text, *aspect);
+            }
+    }
+
+    void addResource(const std::string& folder, const Text& written, Cluster& cluster, int depth)
+    {
+        const std::string& name = written.value;
         const std::string path = pathFrom(folder, name);
         if (m_files.contains(path) && path != folder) {
             Cluster part;
             apply(path, part, depth + 1);
             cluster.isWhole = cluster.isWhole && part.isWhole;
             std::ranges::move(part.objects, std::back_inserter(cluster.objects));
+            std::ranges::move(part.gaps, std::back_inserter(cluster.gaps));
             return;
         }
         m_taken.insert(path);
         if (isRemote(name) || !m_reading.files.contains(path)) {
-            cluster.isWhole = false;
+            // An address may hold a token.
+            const auto shown = name.substr(0, name.find('?')).substr(name.substr(0, name.find('?')).rfind('@') + 1);
+            cluster.leaveOut(Gap::Why::Unknown, written.place, shown + " is not among the files.");
             return;
         }
         for (const Document& document : documentsOf(m_reading, path)) {
@@ -128,12 +178,14 @@ private:
                 const auto* target = memberOf(&item, "target");
                 if (m_reading.files.contains(path)) {
                     m_taken.insert(path);
+                    m_reading.used.insert(path);
                     for (const Document& one : documentsOf(m_reading, path))
                         patch(one, target, cluster);
                 } else if (text != nullptr && text->scalar.find_first_of("\n{") != std::string::npos) {
                     patch(embeddedDocument(document, *text), target, cluster);
                 } else {
-                    cluster.isWhole = false;
+                    cluster.leaveOut(Gap::Why::Unknown, placeOf(item, document.place.file),
+                        "This patch is not among the files.", Aspect::All);
                 }
             }
         }
@@ -164,7 +216,7 @@ private:
     static void patch(const Document& document, const yaml::Node* target, Cluster& cluster)
     {
         if (!document.root) {
-            cluster.isWhole = false;
+            cluster.leaveOut(Gap::Why::Unreadable, document.place, "This patch is not YAML.", Aspect::All);
             return;
         }
         const bool isList = document.root->kind == yaml::Node::Kind::Sequence;
@@ -172,15 +224,21 @@ private:
         for (Manifest& one : cluster.objects) {
             const bool isNamed = !own.empty() && own.front().kind == one.kind &&
                 (own.front().name == one.writtenName || own.front().name == one.name);
-            if (one.document == nullptr || (target != nullptr ? !isMeant(one, target) : !isNamed))
+            if (target != nullptr ? !isMeant(one, target) : !isNamed)
                 continue;
-            change(one, [&](yaml::Node& root) {
-                if (!isList)
-                    mergePatch(root, *document.root);
-                else if (!applyOperations(root, *document.root))
-                    cluster.isWhole = false;
-            });
-            one.labels = textsOf(memberAt(one.root.get(), "metadata.labels"));
+            bool isApplied = one.document != nullptr && memberOf(target, "annotationSelector") == nullptr;
+            if (isApplied) {
+                change(one, [&](yaml::Node& root) {
+                    if (isList)
+                        isApplied = applyOperations(root, *document.root);
+                    else
+                        mergePatch(root, *document.root);
+                });
+                one.labels = textsOf(memberAt(one.root.get(), "metadata.labels"));
+            }
+            if (const auto aspect = aspectOf(one); aspect && !isApplied)
+                cluster.leaveOut(Gap::Why::PassedOver, document.place,
+                    "HA Lab could not apply this patch to the " + one.kind + " " + one.name + ".", *aspect);
         }
         std::erase_if(
             cluster.objects, [&](const Manifest& one) { return memberText(one.root.get(), "$patch") == "delete"; });

@@ -1,69 +1,27 @@
 // What an Alertmanager of prometheus-operator is configured with: a Secret, and resources that are laid over it.
 
+#include "alertmanager/config/config.h"
+#include "deploy/sources/kubernetes/alertmanager_configs.h"
+#include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/sources/kubernetes/patch.h"
+#include "deploy/written_yaml.h"
 #include "deploy/yaml_values.h"
 #include "promql/ast.h"
 
 #include <algorithm>
-#include <array>
-#include <cctype>
-#include <ranges>
+#include <iterator>
 #include <utility>
 
 namespace halab::deploy::kubernetes {
 
 namespace {
 
-/// "groupWait" as the program's own file has it: "group_wait".
-std::string asSetting(std::string_view field)
-{
-    std::string out;
-    for (const char c : field) {
-        if (std::isupper(static_cast<unsigned char>(c)) != 0)
-            out += '_';
-        out += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-    }
-    return out;
-}
+using yaml::Node;
 
-std::string asMatcher(const yaml::Node& node)
-{
-    const std::string type = memberText(&node, "matchType");
-    const bool isRegex = isTrue(memberOf(&node, "regex"));
-    return memberText(&node, "name") +
-        (!type.empty()    ? type
-                : isRegex ? "=~"
-                          : "=") +
-        "\"" + memberText(&node, "value") + "\"";
-}
-
-/// An AlertmanagerConfig in the words of an alertmanager.yml. `owner` stands before the names of its receivers.
-yaml::Node asSettings(const yaml::Node& node, const std::string& owner)
-{
-    yaml::Node out = node;
-    for (auto& item : out.items)
-        item = asSettings(item, owner);
-    for (auto& [key, value] : out.members) {
-        const std::string name = asSetting(key.scalar);
-        if (key.scalar == "matchers") {
-            for (auto& matcher : value.items)
-                setText(matcher, asMatcher(matcher));
-        } else if (key.scalar == "receivers") {
-            for (auto& receiver : value.items) {
-                receiver = asSettings(receiver, owner);
-                if (auto& own = memberFor(receiver, "name"); !own.isNull())
-                    setText(own, owner + own.scalar);
-            }
-        } else if (key.scalar == "receiver") {
-            setText(value, owner + value.scalar);
-        } else {
-            value = asSettings(value, owner);
-        }
-        key.scalar = name;
-    }
-    return out;
-}
+constexpr std::string_view operatedFile = "/etc/alertmanager/config_out/alertmanager.env.yaml";
+/// What the operator takes where there is no Secret.
+constexpr std::string_view operatorsOwn = "{route: {receiver: 'null'}, receivers: [{name: 'null'}]}";
 
 bool hasNamespaceMatcher(const Manifest& alertmanager, const Manifest& configuration)
 {
@@ -81,23 +39,213 @@ bool isBaseOf(const Manifest& alertmanager, const Manifest& configuration)
         mayBeSameNamespace(alertmanager.nameSpace, configuration.nameSpace);
 }
 
-AlertmanagerSetup setupOf(const Manifest& configuration, const yaml::Node* base, const std::string& nameSpace)
+/// An AlertmanagerConfig as a part of alertmanager.yml. With a `nameSpace` it is only about alerts from there.
+Node settingsOfConfig(const Manifest& configuration, const std::string& nameSpace)
 {
-    const std::string owner = configuration.nameSpace + "/" + configuration.name + "/";
-    yaml::Node root = asSettings(*memberOf(configuration.root.get(), "spec"), owner);
-    yaml::Node& route = memberFor(root, "route");
-    // What it does not say comes from the route above it.
-    for (const auto* key : {"receiver", "group_by", "group_wait", "group_interval", "repeat_interval"})
-        if (const auto* above = memberOf(base, key); above != nullptr && memberOf(&route, key) == nullptr)
-            memberFor(route, key) = *above;
-    if (!nameSpace.empty()) {
-        yaml::Node& matchers = memberFor(route, "matchers");
-        matchers.kind = yaml::Node::Kind::Sequence;
-        setText(matchers.items.emplace_back(), "namespace=\"" + nameSpace + "\"");
-    }
-    return readAlertmanagerSetup(
-        {.text = {}, .place = configuration.place, .root = std::make_shared<const yaml::Node>(std::move(root))});
+    Node out = asSettings(
+        *memberOf(configuration.root.get(), "spec"), configuration.nameSpace + "/" + configuration.name + "/");
+    if (nameSpace.empty())
+        return out;
+    if (memberOf(&out, "route") != nullptr)
+        addNamespaceMatcher(memberFor(out, "route"), "matchers", nameSpace);
+    if (memberOf(&out, "inhibit_rules") != nullptr)
+        for (Node& rule : memberFor(out, "inhibit_rules").items)
+            for (const auto* side : {"source_matchers", "target_matchers"})
+                addNamespaceMatcher(rule, side, nameSpace);
+    return out;
 }
+
+/// What its route does not say comes from the route `above` it.
+AlertmanagerSetup setupOf(Node settings, const Place& place, const Node* above)
+{
+    Node& route = memberFor(settings, "route");
+    for (const auto* key : {"receiver", "group_by", "group_wait", "group_interval", "repeat_interval"})
+        if (const auto* value = memberOf(above, key); value != nullptr && memberOf(&route, key) == nullptr) {
+            Node inherited = *value;
+            putAt(inherited, route);
+            memberFor(route, key) = std::move(inherited);
+        }
+    return readAlertmanagerSetup(
+        {.text = {}, .place = place, .root = std::make_shared<const Node>(std::move(settings))});
+}
+
+/// As AddAlertmanagerConfigs of the operator: its route becomes the one at `position`, and lets alerts go on. Without a
+/// route only its inhibitions count.
+void mergeConfig(Node& whole, Node part, std::size_t position)
+{
+    const bool hasRoute = memberOf(&part, "route") != nullptr;
+    for (const std::string key : {"inhibit_rules", "receivers", "mute_time_intervals", "time_intervals"}) {
+        const auto& items = itemsOf(memberOf(&part, key));
+        if (items.empty() || (!hasRoute && key != "inhibit_rules"))
+            continue;
+        Node& list = memberFor(whole, key);
+        list.kind = Node::Kind::Sequence;
+        list.items.insert(list.items.end(), items.begin(), items.end());
+    }
+    if (!hasRoute)
+        return;
+    Node& route = memberFor(part, "route");
+    memberFor(route, "continue") = written("true", route);
+    Node& routes = memberFor(memberFor(whole, "route"), "routes");
+    routes.kind = Node::Kind::Sequence;
+    routes.items.insert(routes.items.begin() + static_cast<std::ptrdiff_t>(position), std::move(route));
+}
+
+/// Why an Alertmanager would refuse the part; empty if it takes it, or if somebody still has to fill it in.
+std::string refusalOf(const Node& part, const Node* global)
+{
+    Node whole = written(operatorsOwn, part);
+    if (global != nullptr)
+        memberFor(whole, "global") = *global;
+    mergeConfig(whole, part, 0);
+    const std::string text = writtenYaml(whole);
+    const auto loaded = alertmanager::loadConfig(text, {}, alertmanager::newestRelease());
+    if (loaded || text.find("${") != std::string::npos)
+        return {};
+    std::string out = loaded.error().message;
+    std::ranges::replace(out, '\n', ' ');
+    return out;
+}
+
+/// The configuration of one Alertmanager resource.
+class ConfigurationReader {
+public:
+    ConfigurationReader(const Site& site, const Manifest& manifest, Server& server)
+        : m_cluster(site.cluster)
+        , m_manifest(manifest)
+        , m_spec(memberOf(manifest.root.get(), "spec"))
+        , m_server(server)
+    {
+    }
+
+    void read()
+    {
+        File file;
+        file.path = operatedFile;
+        file.document.known = false;
+        file.mount = m_server.place;
+        if (const auto* base = memberAt(m_spec, "alertmanagerConfiguration.name"))
+            takeBase(*base);
+        else
+            takeSecret(file.document);
+        if (m_whole.kind != Node::Kind::Map)
+            m_whole = written(operatorsOwn, *m_manifest.root);
+        for (const Manifest* one : picked())
+            take(*one);
+        m_server.areFilesKnown = file.document.known;
+        m_server.files.push_back(std::move(file));
+        if (m_merged.empty())
+            return;
+        m_server.made = m_server.files;
+        const Place place = m_server.alertmanager ? m_server.alertmanager->place : m_merged.front()->place;
+        m_server.made.back().document = makeDocument("# As prometheus-operator merges it with the AlertmanagerConfig " +
+                joined(m_merged, ", ", &Manifest::name) + ".\n" + writtenYaml(m_whole),
+            {.file = place.file, .line = 1});
+    }
+
+private:
+    void note(Gap::Why why, const Place& place, std::string text, Aspect aspect = Aspect::Configuration)
+    {
+        m_server.gaps.push_back({.why = why, .aspect = aspect, .place = place, .text = std::move(text)});
+    }
+
+    void takeSecret(Document& document)
+    {
+        const std::string given = memberText(m_spec, "configSecret");
+        const std::string name = given.empty() ? "alertmanager-" + m_manifest.name : given;
+        const auto* secret = m_cluster.find("Secret", m_manifest.nameSpace, name);
+        for (auto& [key, file] : secret != nullptr ? filesOf(*secret) : std::map<std::string, Document>()) {
+            if (key == "alertmanager.yaml")
+                document = std::move(file);
+            else if (key.ends_with(".tmpl"))
+                m_server.files.push_back(
+                    {.path = "/etc/alertmanager/config/" + key, .document = std::move(file), .mount = m_server.place});
+        }
+        if (!document.known)
+            note(Gap::Why::Unknown, m_server.place,
+                "Its configuration is in the Secret " + name + ", which is not among the files, or is encrypted.");
+        if (!document.root)
+            return;
+        m_whole = *document.root;
+        m_server.alertmanager = readAlertmanagerSetup(document);
+    }
+
+    /// The operator then does not look at the Secret.
+    void takeBase(const Node& name)
+    {
+        const auto* base = m_cluster.find("AlertmanagerConfig", m_manifest.nameSpace, name.scalar);
+        if (base == nullptr || memberAt(base->root.get(), "spec.route") == nullptr) {
+            note(Gap::Why::Unknown, placeOf(name, m_manifest.place.file),
+                "Its configuration is the AlertmanagerConfig " + name.scalar + ", which is not among the files.");
+            return;
+        }
+        m_whole = settingsOfConfig(*base, {});
+        m_server.alertmanager = setupOf(m_whole, base->place, nullptr);
+        if (const auto* global = memberAt(m_spec, "alertmanagerConfiguration.global"))
+            memberFor(m_whole, "global") = asGlobalSettings(*global);
+        if (const auto why = refusalOf(m_whole, memberOf(&m_whole, "global")); !why.empty())
+            note(Gap::Why::Unreadable, base->place, "Alertmanager refuses what this AlertmanagerConfig says: " + why);
+        m_merged.push_back(base);
+    }
+
+    /// In the operator's order.
+    std::vector<const Manifest*> picked()
+    {
+        std::vector<const Manifest*> out;
+        for (const Manifest& one : m_cluster.objects) {
+            if (one.kind != "AlertmanagerConfig" || memberAt(one.root.get(), "spec") == nullptr ||
+                isBaseOf(m_manifest, one))
+                continue;
+            const Answer isPicked = picks(m_cluster, m_manifest, "alertmanagerConfig", one);
+            if (isPicked == Answer::Yes)
+                out.push_back(&one);
+            else if (isPicked == Answer::Unknown)
+                note(Gap::Why::Unknown, one.place,
+                    "This AlertmanagerConfig is left out. The files do not show whether the selectors choose it.");
+            else
+                note(Gap::Why::PassedOver, one.place,
+                    "This AlertmanagerConfig is left out, because the Alertmanager's selectors do not choose it.",
+                    Aspect::Other);
+        }
+        std::ranges::stable_sort(out, {}, [](const Manifest* one) { return one->nameSpace + "/" + one->name; });
+        return out;
+    }
+
+    void take(const Manifest& configuration)
+    {
+        const bool hasMatcher = hasNamespaceMatcher(m_manifest, configuration);
+        const auto& nameSpace = configuration.nameSpace.empty() ? m_manifest.nameSpace : configuration.nameSpace;
+        Node part = settingsOfConfig(configuration, hasMatcher ? nameSpace : std::string());
+        if (const auto why = refusalOf(part, memberOf(&m_whole, "global")); !why.empty()) {
+            note(Gap::Why::Unreadable, configuration.place,
+                "This AlertmanagerConfig is left out, because Alertmanager refuses what it says: " + why);
+            return;
+        }
+        if (hasMatcher && configuration.nameSpace.empty())
+            note(Gap::Why::Assumed, configuration.place,
+                "It takes only alerts of its own namespace, which it does not name. HA Lab assumes " +
+                    (nameSpace.empty() ? "that it takes all" : nameSpace) + ".");
+        const bool hasRoute = memberOf(&part, "route") != nullptr;
+        if (auto& all = m_server.alertmanager; all && hasRoute) {
+            auto one = setupOf(part, configuration.place, memberOf(&m_whole, "route"));
+            one.route.continues = true;
+            all->route.routes.insert(
+                all->route.routes.begin() + static_cast<std::ptrdiff_t>(m_routes), std::move(one.route));
+            std::ranges::move(one.receivers, std::back_inserter(all->receivers));
+        }
+        mergeConfig(m_whole, std::move(part), m_routes);
+        m_routes += hasRoute ? 1 : 0;
+        m_merged.push_back(&configuration);
+    }
+
+    const Cluster& m_cluster;
+    const Manifest& m_manifest;
+    const Node* m_spec;
+    Server& m_server;
+    Node m_whole;
+    std::vector<const Manifest*> m_merged;
+    std::size_t m_routes = 0; ///< that were put before those of the base
+};
 
 bool hasSelector(const promql::Expr& expression)
 {
@@ -119,7 +267,7 @@ bool hasNoNamespace(const AlertRule& alert, const PrometheusSetup& setup)
 void findIn(Site& site, const Manifest& configuration, const PrometheusSetup& prometheus)
 {
     AlertmanagerSetup setup; // the uppermost route takes everything; this one hangs below it
-    setup.route.routes.push_back(setupOf(configuration, nullptr, {}).route);
+    setup.route.routes.push_back(setupOf(settingsOfConfig(configuration, {}), configuration.place, nullptr).route);
     for (const AlertRule& alert : prometheus.alerts) {
         if (!hasNoNamespace(alert, prometheus))
             continue;
@@ -164,40 +312,7 @@ Answer picks(const Cluster& cluster, const Manifest& owner, std::string_view wha
 
 void addOperatedConfiguration(Site& site, const Manifest& manifest, Server& server)
 {
-    constexpr std::string_view key = "alertmanager.yaml";
-    const auto* spec = memberOf(manifest.root.get(), "spec");
-    const std::string given = memberText(spec, "configSecret");
-    const auto* secret =
-        site.cluster.find("Secret", manifest.nameSpace, given.empty() ? "alertmanager-" + manifest.name : given);
-    File file;
-    file.path = "/etc/alertmanager/config_out/alertmanager.env.yaml";
-    file.document.known = false;
-    file.mount = server.place;
-    if (secret != nullptr)
-        if (auto files = filesOf(*secret); files.contains(std::string(key)))
-            file.document = std::move(files[std::string(key)]);
-    const auto* base = memberOf(file.document.root.get(), "route");
-    std::vector<AlertmanagerSetup> laidOver;
-    for (const Manifest& one : site.cluster.objects) {
-        if (one.kind != "AlertmanagerConfig" || memberAt(one.root.get(), "spec") == nullptr)
-            continue;
-        if (isBaseOf(manifest, one))
-            server.alertmanager = setupOf(one, nullptr, {});
-        else if (picks(site.cluster, manifest, "alertmanagerConfig", one) == Answer::Yes)
-            laidOver.push_back(setupOf(one, base, hasNamespaceMatcher(manifest, one) ? one.nameSpace : std::string()));
-    }
-    if (!server.alertmanager && !laidOver.empty() && file.document.root)
-        server.alertmanager = readAlertmanagerSetup(file.document);
-    if (server.alertmanager) {
-        auto& routes = server.alertmanager->route.routes;
-        for (auto& one : laidOver | std::views::reverse) {
-            one.route.continues = true;
-            routes.insert(routes.begin(), std::move(one.route));
-            std::ranges::move(one.receivers, std::back_inserter(server.alertmanager->receivers));
-        }
-    }
-    server.areFilesKnown = file.document.known;
-    server.files.push_back(std::move(file));
+    ConfigurationReader(site, manifest, server).read();
 }
 
 void findNamespaceMatchers(Site& site)

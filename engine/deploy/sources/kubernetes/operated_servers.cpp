@@ -6,6 +6,7 @@
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace halab::deploy::kubernetes {
@@ -29,8 +30,8 @@ public:
 
     void add(std::string name, std::string value, bool known = true)
     {
-        m_server.flags.push_back(
-            {.name = std::move(name), .value = {.value = std::move(value), .place = m_place, .known = known}});
+        m_server.flags.push_back({.name = std::move(name),
+            .value = {.value = std::move(value), .place = m_place, .known = known, .from = Origin::Default}});
     }
 
     /// From a field of the resource, if it has one.
@@ -153,6 +154,31 @@ void addToFront(Site& site, const Manifest& manifest, const std::string& service
     front->servers.push_back(server);
 }
 
+/// What the resource says that changes its pods, and is not read.
+void notePassedOver(const Manifest& manifest, const std::string& program, Server& server)
+{
+    const auto* spec = memberOf(manifest.root.get(), "spec");
+    const auto note = [&](const yaml::Node* node, Aspect aspect, const std::string& text) {
+        if (node != nullptr)
+            server.gaps.push_back({.why = Gap::Why::PassedOver,
+                .aspect = aspect,
+                .place = placeOf(*node, manifest.place.file),
+                .text = text});
+    };
+    for (const auto& container : itemsOf(memberOf(spec, "containers")))
+        if (memberText(&container, "name") == program)
+            for (const auto* key : {"args", "command", "image"})
+                note(memberOf(&container, key), Aspect::Flags,
+                    "HA Lab does not apply this change to the operator's container.");
+    note(memberOf(spec, "additionalAlertManagerConfigs"), Aspect::Other,
+        "HA Lab does not read the Alertmanagers in additionalAlertManagerConfigs.");
+    note(memberAt(spec, "alertmanagerConfiguration.templates"), Aspect::Other,
+        "HA Lab does not read these notification templates.");
+    for (const auto& entry : itemsOf(memberAt(spec, "alerting.alertmanagers")))
+        for (const std::string key : {"relabelings", "alertRelabelings"})
+            note(memberOf(&entry, key), Aspect::Other, "HA Lab does not apply these " + key + ".");
+}
+
 void addOperated(Site& site, const Manifest& manifest, Kind kind)
 {
     const bool isPrometheus = kind == Kind::Prometheus;
@@ -182,15 +208,23 @@ void addOperated(Site& site, const Manifest& manifest, Kind kind)
         for (const auto* name : {"mesh-tcp", "mesh-udp", "tcp-mesh", "udp-mesh"})
             pods.ports[name] = gossip;
     pods.labels.merge(textsOf(memberAt(spec, "podMetadata.labels")));
-    for (int i = 0; i < shards * std::clamp(replicas.value_or(1), 0, operatedPodsMax / shards); ++i) {
+    const int count = std::clamp(replicas.value_or(1), 0, operatedPodsMax / shards);
+    Server common;
+    common.place = placeOfName(manifest);
+    common.gaps = gapsOfCount(memberOf(spec, "replicas"), count, manifest.place.file);
+    std::ranges::move(
+        gapsOfCount(memberOf(spec, "shards"), shards, manifest.place.file), std::back_inserter(common.gaps));
+    notePassedOver(manifest, program, common);
+    if (!isPrometheus)
+        addOperatedConfiguration(site, manifest, common);
+    for (int i = 0; i < shards * count; ++i) {
         const int shard = i % shards;
         const std::string name = program + "-" + manifest.name + (shard > 0 ? "-shard-" + std::to_string(shard) : "") +
             "-" + std::to_string(i / shards);
-        Server server;
+        Server server = common;
         server.kind = kind;
         server.isOperated = true;
         server.name = freeServerName(site, name, manifest.nameSpace);
-        server.place = placeOfName(manifest);
         server.site = site.cluster.site;
         server.resource = site.deployment.resources.back().name;
         server.share = shards > 1 ? std::to_string(shard) : "";
@@ -205,8 +239,6 @@ void addOperated(Site& site, const Manifest& manifest, Kind kind)
         setFlags(manifest, service, server);
         server.data = storageOf(site, spec, manifest.nameSpace + "/" + name, server.place);
         server.data.path = "/" + program;
-        if (!isPrometheus)
-            addOperatedConfiguration(site, manifest, server);
         addToFront(site, manifest, service, server.name);
         pods.servers.push_back(site.deployment.servers.size());
         site.deployment.servers.push_back(std::move(server));

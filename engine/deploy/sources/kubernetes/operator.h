@@ -23,7 +23,8 @@ void addOperatedFiles(Site& site);
 /// Whether a resource is picked: `what` is "rule", "serviceMonitor" and so on.
 Answer picks(const Cluster& cluster, const Manifest& owner, std::string_view what, const Manifest& candidate);
 
-/// Fills in what an Alertmanager of the operator has for its configuration: the Secret, and each AlertmanagerConfig.
+/// Fills in what an Alertmanager of the operator has for its configuration: the Secret as its file, and in
+/// `Server::made` what the operator makes of it and each AlertmanagerConfig.
 void addOperatedConfiguration(Site& site, const Manifest& manifest, Server& server);
 
 /// Routes of AlertmanagerConfigs that wait for alerts without a namespace.

@@ -53,6 +53,7 @@ void open(const yaml::Node& rule, std::uint16_t gossip, const Pods& pods, const 
         const auto named = wanted == nullptr ? pods.ports.end() : pods.ports.find(wanted->scalar);
         const auto first = numberOf(wanted).value_or(named == pods.ports.end() ? 0 : named->second);
         const auto last = numberOf(memberOf(&port, "endPort")).value_or(first);
+        way.isKnown = way.isKnown && (wanted == nullptr || !isTemplate(wanted->scalar));
         if (wanted != nullptr && (gossip < first || gossip > last))
             continue;
         const bool isUdp = memberText(&port, "protocol") == "UDP";
@@ -60,6 +61,12 @@ void open(const yaml::Node& rule, std::uint16_t gossip, const Pods& pods, const 
         way.udp = way.udp || isUdp;
         way.place = placeOf(port, file);
     }
+}
+
+/// Calico has a kind of the same name.
+bool isPlainPolicy(const Manifest& manifest)
+{
+    return manifest.kind == "NetworkPolicy" && manifest.group.find("calico") == std::string::npos;
 }
 
 bool isAbout(const yaml::Node* spec, std::string_view type)
@@ -76,8 +83,8 @@ Way wayOf(const Site& site, const Pods& pods, std::string_view type, std::string
     const auto gossip = portForPeers(site.deployment.servers[pods.servers.front()]);
     for (const Manifest& manifest : site.cluster.objects) {
         const auto* spec = memberOf(manifest.root.get(), "spec");
-        if (manifest.kind != "NetworkPolicy" || !mayBeSameNamespace(manifest.nameSpace, pods.nameSpace) ||
-            spec == nullptr || !isAbout(spec, type))
+        if (!isPlainPolicy(manifest) || !mayBeSameNamespace(manifest.nameSpace, pods.nameSpace) || spec == nullptr ||
+            !isAbout(spec, type))
             continue;
         const auto* selector = spec->find("podSelector");
         const bool isForAll = selector == nullptr || selector->members.empty();
@@ -102,14 +109,28 @@ Way wayOf(const Site& site, const Pods& pods, std::string_view type, std::string
 
 void addPolicies(Site& site)
 {
-    if (!site.cluster.isWhole)
-        return; // another policy may open what these leave closed
     for (const Pods& pods : site.pods) {
         if (pods.servers.empty() || site.deployment.servers[pods.servers.front()].kind != Kind::Alertmanager)
             continue;
         const auto in = wayOf(site, pods, "Ingress", "ingress", "from");
         const auto out = wayOf(site, pods, "Egress", "egress", "to");
-        if ((!in.isGuarded && !out.isGuarded) || !in.isKnown || !out.isKnown)
+        const auto note = [&](const Place& place, const char* text) {
+            for (const auto index : pods.servers)
+                site.deployment.servers[index].gaps.push_back(
+                    {.why = Gap::Why::PassedOver, .place = place, .text = text});
+        };
+        for (const Manifest& one : site.cluster.objects)
+            if (one.kind.ends_with("NetworkPolicy") && !isPlainPolicy(one) &&
+                mayBeSameNamespace(one.nameSpace, pods.nameSpace))
+                note(placeOfName(one), "HA Lab does not read this kind of policy. It may block gossip or alerts.");
+        if (!in.isGuarded && !out.isGuarded)
+            continue;
+        // A policy that was not read may open what these leave closed.
+        const bool isKnown = in.isKnown && out.isKnown && site.cluster.isWhole;
+        note(in.isGuarded ? in.place : out.place,
+            isKnown ? "HA Lab judges whether this policy lets gossip through, but not alerts or notifications."
+                    : "The files do not show whether this policy lets gossip, alerts and notifications through.");
+        if (!isKnown)
             continue;
         const bool isInHalf = in.isGuarded && !(in.tcp && in.udp);
         const auto port = portForPeers(site.deployment.servers[pods.servers.front()]);

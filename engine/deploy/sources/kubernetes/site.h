@@ -50,6 +50,9 @@ std::uint16_t portForPeers(const Server& server);
 /// Where findings about an object as a whole point to: its name.
 Place placeOfName(const Manifest& manifest);
 
+/// Where the model has another number of pods (`shown`) than is written, or that is no number. Else nothing.
+std::vector<Gap> gapsOfCount(const yaml::Node* written, int shown, const std::string& file);
+
 /// Adds the servers of a Deployment, a StatefulSet, a DaemonSet or a Pod.
 void addWorkload(Site& site, const Manifest& manifest);
 

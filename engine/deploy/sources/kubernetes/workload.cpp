@@ -19,6 +19,7 @@ constexpr int podsMax = 50; ///< of one resource in the model; more tell nothing
 struct Count {
     std::optional<int> replicas; ///< nothing = not known
     int pods = 1; ///< in the model
+    std::vector<Gap> gaps = {};
 };
 
 /// An autoscaler decides over the number that the manifest says.
@@ -37,14 +38,22 @@ Count countOf(const Cluster& cluster, const Manifest& manifest)
 {
     if (manifest.kind == "Pod")
         return {.replicas = 1};
+    const auto assumed = [&](int pods, const std::string& why) {
+        const Gap gap{.why = Gap::Why::Assumed,
+            .aspect = Aspect::Replicas,
+            .place = placeOfName(manifest),
+            .text = why + " HA Lab assumes " + std::to_string(pods) + "."};
+        return Count{.replicas = std::nullopt, .pods = pods, .gaps = {gap}};
+    };
     if (manifest.kind == "DaemonSet")
-        return {.replicas = std::nullopt, .pods = 2};
+        return assumed(2, "A DaemonSet has a pod on each node, and the files do not count the nodes.");
     if (const auto* scaler = autoscalerOf(cluster, manifest))
-        return {.replicas = std::nullopt,
-            .pods = std::clamp(numberOf(memberOf(scaler, "minReplicas")).value_or(1), 1, podsMax)};
+        return assumed(std::clamp(numberOf(memberOf(scaler, "minReplicas")).value_or(1), 1, podsMax),
+            "An autoscaler chooses the number of pods.");
     const auto* written = memberAt(manifest.root.get(), "spec.replicas");
     const auto replicas = written == nullptr ? std::optional(1) : numberOf(written);
-    return {.replicas = replicas, .pods = std::clamp(replicas.value_or(1), 0, podsMax)};
+    const int pods = std::clamp(replicas.value_or(1), 0, podsMax);
+    return {.replicas = replicas, .pods = pods, .gaps = gapsOfCount(written, pods, manifest.place.file)};
 }
 
 /// Pods of a StatefulSet have numbers. The others' names are made up when they start; here they only tell them apart.
@@ -132,6 +141,7 @@ Server serverOf(const Site& site, const Manifest& manifest, const yaml::Node& po
     // The entrypoint of somebody's own image may bring flags.
     const bool isProgramAlone = out.getsFlags && (command.hasProgram || startsPlainly(image.value));
     out.areFlagsKnown = isProgramAlone && areAllKnown(command.words);
+    noteStart(out, command.hasProgram);
     out.environment = environment.variables;
     out.isEnvironmentKnown = environment.isKnown;
     out.machine = memberText(&pod, "nodeName");
@@ -183,6 +193,7 @@ void addPods(Site& site, const Manifest& manifest, const yaml::Node& pod, const 
     for (int i = 0; i < count.pods; ++i) {
         const auto identity = identityOf(manifest, i, labels);
         Server server = serverOf(site, manifest, pod, container, identity, volumes);
+        server.gaps.insert(server.gaps.end(), count.gaps.begin(), count.gaps.end());
         server.names = namesOfPod(site, manifest, &pod, identity);
         if (isTrue(memberOf(&pod, "hostNetwork")))
             server.names.emplace_back("localhost"); // it shares the network of its machine
@@ -227,6 +238,19 @@ std::uint16_t portForPeers(const Server& server)
     std::uint16_t port = usual;
     std::from_chars(digits.data(), digits.data() + digits.size(), port);
     return port;
+}
+
+std::vector<Gap> gapsOfCount(const yaml::Node* written, int shown, const std::string& file)
+{
+    const auto number = numberOf(written);
+    if (written == nullptr || (number && *number <= shown))
+        return {};
+    return {{.why = number ? Gap::Why::CutOff : Gap::Why::Assumed,
+        .aspect = number ? Aspect::Other : Aspect::Replicas,
+        .place = placeOf(*written, file),
+        .text = (number ? "Of these " + std::to_string(*number) + " HA Lab looks at "
+                        : "The files do not give this number of pods. HA Lab assumes ") +
+            std::to_string(shown) + "."}};
 }
 
 Place placeOfName(const Manifest& manifest)

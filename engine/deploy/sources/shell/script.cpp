@@ -33,7 +33,17 @@ public:
         m_values.scriptFolder = m_values.folder;
     }
 
-    void run() { run({.begin = 0, .end = m_tokens.size()}); }
+    std::vector<Gap> run()
+    {
+        run({.begin = 0, .end = m_tokens.size()});
+        if (m_left <= 0 || m_isTooDeep)
+            m_gaps.push_back({.why = Gap::Why::CutOff,
+                .aspect = Aspect::All,
+                .place = {.file = m_file},
+                .text = "This script was not read to its end. HA Lab follows " + std::to_string(commandsMax) +
+                    " commands, in blocks " + std::to_string(blocksMax) + " deep."});
+        return std::move(m_gaps);
+    }
 
 private:
     const Token& at(std::size_t index) const { return m_tokens[std::min(index, m_tokens.size() - 1)]; }
@@ -43,6 +53,7 @@ private:
         if (++m_depth <= blocksMax)
             for (std::size_t i = range.begin; i < range.end && m_left > 0;)
                 i = std::max(i + 1, command(i, range.end));
+        m_isTooDeep = m_isTooDeep || m_depth > blocksMax;
         --m_depth;
     }
 
@@ -285,7 +296,7 @@ private:
     {
         const auto found = m_files.find(name);
         if (found != m_files.end())
-            for (auto& [variable, value] : readEnvironmentFile(found->second, name))
+            for (auto& [variable, value] : readEnvironmentFile(found->second, name, {}, &m_gaps))
                 m_values.variables[variable] = {value};
     }
 
@@ -306,13 +317,15 @@ private:
     std::map<std::string, Range, std::less<>> m_functions;
     int m_left = commandsMax;
     int m_depth = 0;
+    bool m_isTooDeep = false;
+    std::vector<Gap> m_gaps;
 };
 
 } // namespace
 
-void readScript(const std::map<std::string, std::string>& files, const std::string& name, const Use& use)
+std::vector<Gap> readScript(const std::map<std::string, std::string>& files, const std::string& name, const Use& use)
 {
-    Runner(files, name, use).run();
+    return Runner(files, name, use).run();
 }
 
 } // namespace halab::deploy::shell

@@ -3,7 +3,7 @@
 // Which commands a shell's script runs. Loops over known words are run as often as they would be; of branches that
 // depend on the machine all are, and what they change is not known afterwards.
 
-#include "deploy/place.h"
+#include "deploy/gaps.h"
 
 #include <functional>
 #include <map>
@@ -19,7 +19,8 @@ struct Command {
 
 using Use = std::function<void(const Command& command)>;
 
-/// Calls `use` with each command that the script `name` of `files` runs. It starts in its own folder.
-void readScript(const std::map<std::string, std::string>& files, const std::string& name, const Use& use);
+/// Calls `use` with each command that the script `name` of `files` runs. It starts in its own folder. Returns the
+/// bounds at which it was cut off.
+std::vector<Gap> readScript(const std::map<std::string, std::string>& files, const std::string& name, const Use& use);
 
 } // namespace halab::deploy::shell

@@ -1,0 +1,61 @@
+#include "deploy/sources/commands.h"
+
+#include "base/ascii.h"
+#include "deploy/paths.h"
+#include "deploy/sources/shell/words.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::deploy {
+
+std::vector<shell::Command> commandsOf(const Reading& reading, std::string_view program)
+{
+    std::vector<shell::Command> out;
+    const auto take = [&](shell::Command command) {
+        auto& words = command.words;
+        words.front().value.erase(0, words.front().value.starts_with('@') ? 1 : 0); // make does not print it
+        words.erase(words.begin(), std::ranges::find_if(words, [](const Text& word) {
+            return word.value != "sudo" && word.value != "exec" && word.value != "env" &&
+                word.value.find('=') == std::string::npos;
+        }));
+        if (!words.empty() && fileNameOf(words.front().value).starts_with(program))
+            out.push_back(std::move(command));
+    };
+    for (const auto& [name, text] : reading.files) {
+        const auto last = lowerAscii(std::string(fileNameOf(name)));
+        const bool isScript = last.ends_with(".sh") || last.ends_with(".bash") || last == "makefile" ||
+            last == "justfile" || text.starts_with("#!");
+        if (isScript && text.find(program) != std::string::npos)
+            shell::readScript(reading.files, name, take);
+    }
+    return out;
+}
+
+std::vector<Text> optionsOf(const shell::Command& command, std::initializer_list<std::string_view> names)
+{
+    std::vector<Text> out;
+    for (auto word = command.words.begin(); word != command.words.end(); ++word) {
+        const auto equals = word->value.find('=');
+        if (std::ranges::find(names, std::string_view(word->value).substr(0, equals)) == names.end())
+            continue;
+        if (equals != std::string::npos)
+            out.push_back({.value = word->value.substr(equals + 1), .place = word->place, .known = word->known});
+        else if (word + 1 != command.words.end())
+            out.push_back(*++word);
+    }
+    return out;
+}
+
+std::string fileNear(const Reading& reading, std::string folder, const std::string& path)
+{
+    for (;; folder = folderOf(folder)) {
+        auto name = path.starts_with(shell::here) ? shell::withoutHere(path) : pathFrom(folder, path);
+        if (reading.files.contains(name))
+            return name;
+        if (folder.empty() || folder == "/")
+            return {};
+    }
+}
+
+} // namespace halab::deploy
