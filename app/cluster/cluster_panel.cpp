@@ -1,5 +1,6 @@
 #include "cluster/cluster_panel.h"
 
+#include "base/words.h"
 #include "cluster/file_dialog.h"
 #include "cluster/finding_places.h"
 #include "cluster/mending.h"
@@ -303,18 +304,18 @@ void ClusterPanel::showCounts()
     }
 }
 
-/// What runs otherwise here than where the files come from. In a copy it stands above what is found.
+/// What runs otherwise here than where the files come from. It stands above what is found.
 void ClusterPanel::addNotes()
 {
     QStringList notes;
-    if (m_start.isCopy && !m_start.lab.notes.empty())
-        notes << tr("What is different in this copy:");
+    if (!m_start.lab.notes.empty())
+        notes << shownText(Words::tr("What is different here, and which faults are kept:"));
     for (const auto& note : m_start.lab.notes)
         notes << shownText(note);
     m_notes->setText(breakable(notes.join(QStringLiteral("\n\n"))));
     m_notes->setVisible(!notes.isEmpty());
     m_column->removeWidget(m_notes);
-    m_column->insertWidget(m_start.isCopy ? 0 : m_column->count() - 1, m_notes);
+    m_column->insertWidget(0, m_notes);
 }
 
 void ClusterPanel::light(const FindingCard* card)

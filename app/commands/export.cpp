@@ -5,6 +5,7 @@
 #include "commands/lab_play.h"
 #include "deploy/sources/lab.h"
 #include "deploy/sources/variants.h"
+#include "deploy/trial/tried_export.h"
 #include "host/world.h"
 #include "program/data_folder.h"
 #include "program/export_folder.h"
@@ -14,6 +15,8 @@
 #include <QFileInfo>
 
 #include <algorithm>
+#include <unistd.h>
+#include <utility>
 
 namespace halab::app {
 
@@ -89,6 +92,7 @@ void report(const deploy::Export& what, const Saved& saved, const std::string& f
             terminal::line("  " + item);
     };
     list("Left out:", what.leftOut);
+    list("Changed:", what.changed);
     std::vector<std::string> findings;
     findings.reserve(what.findings.size());
     for (const deploy::lint::Finding& finding : what.findings)
@@ -102,7 +106,27 @@ void report(const deploy::Export& what, const Saved& saved, const std::string& f
         leftovers.push_back("and " + std::to_string(saved.leftovers.size() - leftoversMax) + " more");
     }
     list("Other files in this folder, which are not part of this export:", leftovers);
+    std::vector<std::string> outcomes;
+    outcomes.reserve(what.outcomes.size());
+    for (const deploy::Outcome& outcome : what.outcomes)
+        outcomes.push_back(deploy::sentenceOf(outcome));
+    list("Tried in the simulated world, with stand-ins for receivers and targets:", outcomes);
+    if (outcomes.empty())
+        terminal::line("These files were not tried.");
     terminal::line("README.md explains how to start it and how to test it.");
+}
+
+/// A line for each promise, for somebody who waits.
+deploy::Export triedAloud(deploy::Export what)
+{
+    std::size_t said = 0;
+    const bool isWatched = isatty(STDERR_FILENO) == 1;
+    return deploy::tried(std::move(what), [&](deploy::Promise now, std::size_t done, std::size_t all) {
+        if (isWatched && std::exchange(said, done + 1) != done + 1)
+            terminal::errorPage("Trying " + std::to_string(done + 1) + " of " + std::to_string(all) + ": " +
+                deploy::sentenceOf(now) + "\n");
+        return true;
+    });
 }
 
 } // namespace export_command_detail
@@ -113,7 +137,7 @@ int exportLab(const Arguments& arguments)
     deploy::Answers answers;
     std::string target = "compose", timings = "production", folder;
     std::vector<std::string> names;
-    bool mayReplace = false, wantsList = false;
+    bool mayReplace = false, wantsList = false, wantsTrial = true;
     std::vector<std::string> all;
     for (const deploy::Target& one : deploy::targets())
         all.emplace_back(one.name);
@@ -129,6 +153,9 @@ int exportLab(const Arguments& arguments)
         "The URL of the webhook that gets the notifications. Empty: the lab's webhook.");
     flags.string("heartbeat", answers.heartbeat,
         "The URL of a service that alerts you when the heartbeat stops for 15 minutes. Empty: the lab's webhook.");
+    flags.boolean("trial", wantsTrial,
+        "Run the files in the simulated world before they are written, and stop a Prometheus and an Alertmanager "
+        "there.");
     flags.boolean("list", wantsList, "List the targets.");
     flags.arguments("LAB", names, "A lab's name or folder, or a folder that holds a deployment.");
     offerLabs(flags, names);
@@ -163,10 +190,13 @@ int exportLab(const Arguments& arguments)
     const auto deployment = detail::read(names.front());
     if (!deployment)
         return complain(deployment.error());
-    const auto made = deploy::exportDeployment(*deployment, *deploy::targetNamed(target), answers);
+    auto made = deploy::exportDeployment(*deployment, *deploy::targetNamed(target), answers);
     if (!made)
         return complain(made.error());
-    const bool isOlder = !mayReplace && stateOfFolder(folder) == FolderState::HoldsExport;
+    const FolderState state = stateOfFolder(folder);
+    const bool isOlder = !mayReplace && state == FolderState::HoldsExport;
+    if (wantsTrial && !isOlder && state != FolderState::Taken) // else nothing is written
+        made = detail::triedAloud(std::move(*made));
     const auto saved = saveExport(*made, folder, mayReplace);
     if (!saved)
         return complain(saved.error(), isOlder ? "; add --replace to overwrite it" : "");

@@ -7,6 +7,7 @@
 
 #include "deploy/cluster/cluster.h"
 #include "deploy/sources/running_lab.h"
+#include "deploy/trial/tried_export.h"
 #include "host/world.h"
 #include "lab/exercise/exercise.h"
 #include "lab/nodes/kinds.h"
@@ -124,10 +125,17 @@ std::string exportTo(const lab::Session& session, const std::string& rest)
     const auto& exercise = session.exercise();
     const auto now =
         deploy::readRunningLab(machine->host().disk(), exercise.folder, exercise.timing, session.asLabFiles());
-    const auto made = now ? deploy::exportDeployment(*now, *target, {}) : tl::unexpected(now.error());
+    auto made = now ? deploy::exportDeployment(*now, *target, {}) : tl::unexpected(now.error());
+    std::string doubts;
+    if (made) {
+        made = deploy::tried(std::move(*made));
+        for (const deploy::Outcome& outcome : made->outcomes)
+            if (outcome.verdict != deploy::Outcome::Verdict::Held)
+                doubts += " " + deploy::sentenceOf(outcome);
+    }
     const auto saved = made ? saveExport(*made, folder, false) : tl::unexpected(made.error());
     return saved
-        ? "Exported " + std::to_string(made->files.size()) + " files to " + folder + ". Start with its README.md."
+        ? "Exported " + std::to_string(made->files.size()) + " files to " + folder + ". Start with its README.md." + doubts
         : saved.error().toString() + ".";
 }
 

@@ -1,6 +1,7 @@
 // halab run LAB: plays a lab on the command line.
 
 #include "base/flags.h"
+#include "base/words.h"
 #include "commands/asking.h"
 #include "commands/commands.h"
 #include "commands/lab_console.h"
@@ -171,6 +172,8 @@ int runLab(const Arguments& arguments)
     if (const auto status = record.empty() ? Status{} : checkReportFile(record); !status)
         return run_detail::complain(status.error().toString()); // before the run, not after it
     options.records = !record.empty();
+    if (language != "en")
+        speak(languageFor(QString::fromStdString(language)));
     std::vector<std::string> notes;
     std::optional<QTemporaryDir> laidOut; // whoever is killed leaves it: made only where it is needed
     if (*recorded && !laidOut.emplace(QDir::temp().filePath(QStringLiteral("halab-recording-XXXXXX"))).isValid())
@@ -178,16 +181,16 @@ int runLab(const Arguments& arguments)
     const auto folder = laidOut ? run_detail::layOut(**recorded, *laidOut) : run_detail::folderFor(labs, asking, notes);
     if (!folder)
         return run_detail::complain(folder.error().toString());
+    if (!notes.empty())
+        terminal::line(Words::tr("What is different here, and which faults are kept:"));
     for (const auto& note : notes)
-        terminal::line(note);
+        terminal::line("- " + note);
     options.labFolder = *folder;
     options.seed = static_cast<std::uint64_t>(seed);
     options.solveCounts = solve;
     watchInterrupt();
     opening.applyTo(options);
     announceOpening(options);
-    if (language != "en")
-        speak(languageFor(QString::fromStdString(language)));
     auto session = *recorded ? lab::goOnFrom(**recorded, (*recorded)->result.at, options) : lab::journal::open(options);
     if (!session)
         return run_detail::complain(session.error().toString());

@@ -1,6 +1,7 @@
 #include "export/export_page.h"
 
 #include "export/export_questions.h"
+#include "export/export_trial.h"
 #include "export/pair_list.h"
 #include "export/proof_list.h"
 #include "export/reasoned_text.h"
@@ -14,10 +15,12 @@
 #include "widgets/tab_strip.h"
 #include "widgets/wrap_label.h"
 
+#include <QLineEdit>
 #include <QPushButton>
 #include <QToolButton>
 
 #include <algorithm>
+#include <utility>
 
 namespace halab::app {
 
@@ -67,6 +70,8 @@ bool ExportPage::begin(const QString& title, Result<deploy::Deployment> deployme
 void ExportPage::make()
 {
     auto made = deploy::exportDeployment(m_deployment, m_questions->target(), m_questions->answers());
+    m_trial->end();
+    m_wantedFolder.clear();
     m_save->setEnabled(made.has_value() && m_questions->areUsable());
     if (!made) {
         m_export = {};
@@ -82,12 +87,28 @@ void ExportPage::make()
         return;
     }
     m_export = std::move(*made);
+    m_trial->prepare(m_export, qobject_cast<QLineEdit*>(focusWidget()) != nullptr); // not after each letter
+    m_files->show(rowsOf(m_export));
+    showFile();
+    showExport();
+}
+
+void ExportPage::takeTried(const deploy::Export& tried)
+{
+    m_export = tried;
+    showExport();
+    if (m_files->current() == QStringLiteral("README.md"))
+        showFile();
+    if (const auto folder = std::exchange(m_wantedFolder, {}); !folder.isEmpty())
+        save(folder);
+}
+
+void ExportPage::showExport()
+{
     const int count = int(m_export.files.size());
     m_save->setText(tr("Save %1 files…").arg(count));
     m_fileCount->setText(tr("%1 files will be written").arg(count));
-    m_files->show(rowsOf(m_export));
     m_proofs->show(m_export.proofs);
-    showFile();
 
     QString aboutReceiver;
     QStringList said;
@@ -100,9 +121,17 @@ void ExportPage::make()
     }
     for (const auto& one : m_export.leftOut)
         said << tr("Left out: %1").arg(shownText(one));
+    for (const auto& one : m_export.changed)
+        said << tr("Changed: %1").arg(shownText(one));
     m_questions->complain(aboutReceiver);
-    m_notes->setText(said.join(u'\n'));
-    m_notes->setVisible(!said.isEmpty());
+    QStringList outcomes;
+    for (const auto& outcome : m_export.outcomes)
+        outcomes << shownText(deploy::sentenceOf(outcome));
+    m_notes->setText((outcomes + said).join(u'\n'));
+    m_notes->setVisible(!m_notes->text().isEmpty());
+    const auto held = std::ranges::count(m_export.outcomes, deploy::Outcome::Verdict::Held, &deploy::Outcome::verdict);
+    said.prepend(isTried() ? tr("%1 of %2 promises held in the trial").arg(held).arg(m_export.outcomes.size())
+                           : tr("The files are tried before they are saved"));
     said.prepend(errors == 0 ? tr("No errors found") : tr("Errors found: %1").arg(errors));
     m_checked->setText(said.join(QStringLiteral("  ·  ")));
 }
@@ -135,6 +164,10 @@ void ExportPage::chooseFolder()
 void ExportPage::save(const QString& folder)
 {
     const auto path = folder.toStdString();
+    if (!isTried() && stateOfFolder(path) != FolderState::Taken) {
+        m_wantedFolder = folder;
+        return m_trial->begin();
+    }
     const auto write = [this, folder, path](bool mayReplace) {
         const auto saved = saveExport(m_export, path, mayReplace);
         if (!saved)

@@ -17,6 +17,7 @@ namespace halab::app {
 
 class ElidedLabel;
 class ExportQuestions;
+class ExportTrial;
 class PairList;
 class ProofList;
 class ReasonedText;
@@ -35,7 +36,9 @@ public:
     void focusFirst();
     /// Asks for a folder, and writes into it.
     void chooseFolder();
+    /// As soon as the export has been tried.
     void save(const QString& folder);
+    bool isTried() const { return !m_export.outcomes.empty(); }
 
     ReasonedText* text() const { return m_text; }
     ExportQuestions* questions() const { return m_questions; }
@@ -55,12 +58,15 @@ private:
     QFrame* makeStatusBar();
     /// Writes the files anew, in memory.
     void make();
+    void showExport();
+    void takeTried(const deploy::Export& tried);
     void showFile();
     void arrange();
     void applyTheme();
 
     deploy::Deployment m_deployment;
     deploy::Export m_export;
+    QString m_wantedFolder; ///< that waits for the trial
 
     QToolButton* m_back = nullptr;
     ElidedLabel* m_about = nullptr;
@@ -77,6 +83,7 @@ private:
     TabStrip* m_look = nullptr;
     ReasonedText* m_text = nullptr;
     ProofList* m_proofs = nullptr;
+    ExportTrial* m_trial = nullptr;
     ElidedLabel* m_checked = nullptr;
     WrapLabel* m_notes = nullptr; ///< all that was found, and what was left out
     QToolButton* m_open = nullptr; ///< the folder that was written

@@ -2,6 +2,7 @@
 
 #include "export/export_page.h"
 #include "export/export_questions.h"
+#include "export/export_trial.h"
 #include "export/pair_list.h"
 #include "export/proof_list.h"
 #include "export/reasoned_text.h"
@@ -28,7 +29,7 @@ namespace halab::app {
 namespace {
 
 /// In letters: a narrower window shows the questions alone, a lower one the commands.
-constexpr int wideFrom = 76, highFrom = 50, leftLetters = 27, proofLetters = 15;
+constexpr int wideFrom = 76, highFrom = 50, leftLetters = 27, proofLetters = 15, trialLetters = 8;
 
 const QString questionsPart = QStringLiteral("questions"), filePart = QStringLiteral("file"),
               proofPart = QStringLiteral("proof");
@@ -184,6 +185,10 @@ QFrame* ExportPage::makeStatusBar()
     m_open->hide();
     connect(m_open, &QToolButton::clicked, this,
         [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_open->property("folder").toString())); });
+    m_trial = new ExportTrial(bar);
+    connect(m_trial, &ExportTrial::progressed, this, [this](const QString& sentence) { m_checked->setText(sentence); });
+    connect(m_trial, &ExportTrial::finished, this, &ExportPage::takeTried);
+    row->addWidget(m_trial);
     row->addWidget(m_checked, 1);
     row->addWidget(m_open);
     return bar;
@@ -219,6 +224,7 @@ void ExportPage::arrange()
     m_proofs->setMinimumHeight(isWide && isHigh ? proofLetters * letter : 0);
     m_proofs->setMaximumHeight(isWide && isHigh ? proofLetters * letter : QWIDGETSIZE_MAX);
     m_about->setVisible(isWide);
+    m_trial->setFixedSize(trialLetters * letter, letter / 2);
 }
 
 void ExportPage::applyTheme()

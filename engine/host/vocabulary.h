@@ -72,7 +72,7 @@ inline constexpr char notifyWait[] = "notify.wait";       ///< group, receiver, 
 inline constexpr char decision[] = "decision";            ///< ends each flush for each integration: group, receiver, integration, outcome (sent | skipped | failed), alerts, position, peer, age, silences, inhibited_by (fingerprints of the alerts that mute these), inhibitors (their labels, one a line), interval (names of time intervals), until (when it ends, or the next active one begins), attempts, error, remark (what the service said and the original does not look at); `reason` below. Its integration is empty where the receiver has none
 inline constexpr char notificationSend[] = "notification.send";   ///< an attempt: group, receiver, integration, to, status, firing, resolved, attempt
 inline constexpr char notificationRequest[] = "notification.request"; ///< what an attempt sent, rendered: group, receiver, integration, method, url, content_type, bytes, body; bounded, secrets as <secret>
-inline constexpr char notificationSent[] = "notification.sent";   ///< it was taken: the same, and reason
+inline constexpr char notificationSent[] = "notification.sent";   ///< it was taken: the same, reason, firing_names and resolved_names (of its alerts, the first 20)
 inline constexpr char notificationFailed[] = "notification.failed"; ///< an attempt failed: the same, error
 inline constexpr char notificationReceived[] = "notification.received"; ///< at a receiver: from, service (webhook, slack …), title, status, group, receiver, firing, resolved, alertname, instances, reason_told (why, in the words of Alertmanager since 0.32)
 

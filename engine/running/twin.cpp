@@ -1,12 +1,14 @@
 #include "running/twin.h"
 
 #include "base/file_path.h"
-#include "base/text.h"
-#include "base/visible.h"
 #include "base/words.h"
 #include "deploy/cluster/server_node.h"
+#include "deploy/rules/expressions.h"
 #include "deploy/rules/server_facts.h"
+#include "promql/engine.h"
 #include "running/as_deployment.h"
+#include "running/signs.h"
+#include "running/twin_state.h"
 #include "running/twin_texts.h"
 
 #include <algorithm>
@@ -23,16 +25,6 @@ constexpr std::string_view thisMachine = "this machine"; ///< of servers that we
 void setFlag(Server& server, const std::string& name, const std::string& value)
 {
     server.flags.push_back({.name = name, .value = {.value = value, .place = server.place}});
-}
-
-/// The builder of clusters speaks of files.
-std::string aboutServers(std::string text)
-{
-    for (const auto& [files, servers] : {std::pair("is not in your files", "was not asked"),
-             std::pair("Your files run", "Your servers run"), std::pair("your files do not", "the servers do not"),
-             std::pair("Your files do not", "The servers do not"), std::pair("in your files", "on your servers")})
-        replaceAll(text, files, servers);
-    return text;
 }
 
 class Twin {
@@ -52,17 +44,13 @@ private:
     void findTold(const std::string& told);
     Server* memberAt(const Address& address);
     void addPeers();
-    std::string setup() const;
-
-    struct Member {
-        const SeenServer* seen;
-        Facts facts;
-        std::string name;
-    };
+    void noteReal(const PrometheusFacts& facts);
 
     const Observation& m_observation;
     deploy::Deployment m_deployment;
-    std::vector<Member> m_members; ///< of the Alertmanagers
+    std::vector<TwinMember> m_members; ///< the Alertmanagers
+    std::set<std::string> m_told; ///< addresses to which alerts get through
+    std::set<std::string> m_real; ///< labels of the alerts that are pending or firing
     std::set<std::string> m_names;
     std::vector<std::string> m_notes;
 };
@@ -79,20 +67,36 @@ std::string Twin::nameOf(const SeenServer& seen)
     return name;
 }
 
+void Twin::noteReal(const PrometheusFacts& facts)
+{
+    for (const AlertFact& alert : facts.alerts)
+        m_real.insert(alert.labels.toString());
+    for (const std::string& address : facts.alertmanagers)
+        if (!doRequestsFail(facts, address))
+            m_told.insert(address);
+}
+
 void Twin::addPrometheus(const SeenServer& seen, Facts facts)
 {
     const auto name = nameOf(seen);
     PrometheusFacts& its = *facts.prometheus;
+    noteReal(its);
     its.configuration = withoutIdleDefaults(withFoundTargets(its, name, m_notes));
-    if (auto firing = rulesOfFiring(its); !firing.empty()) {
+    if (auto firing = its.configuration.empty() ? "" : rulesOfFiring(its, name, m_notes); !firing.empty()) {
         const std::string path = joinPath(its.folder.empty() ? "/etc/prometheus" : its.folder, "firing-now.yml");
         its.configuration = withRuleFile(std::move(its.configuration), path);
         its.rules.push_back({.path = path, .text = std::move(firing)});
-        m_notes.push_back(
-            filled(Words::tr("The alerts that fired on %1 fire here, too, by the rules in firing-now.yml."), {name}));
     }
+    if (facts.isReloaded == false)
+        m_notes.push_back(filled(
+            Words::tr(
+                "The last reload of %1 failed. Here it has the files that it loaded before, so it survives a restart."),
+            {name}));
+    if (its.flags.contains("web.external-url") && seen.value("/api/v1/status/flags")["web.route-prefix"].text() == "/")
+        its.flags["web.route-prefix"] = "/"; // else it would take the path of the proxy in front of it
     Server server = serverOf(seen, facts);
     server.name = name;
+    server.names = {name, seen.address.host()};
     m_deployment.servers.push_back(std::move(server));
 }
 
@@ -106,6 +110,14 @@ void Twin::addAlertmanager(const SeenServer& seen, Facts facts)
         configuration = withTemplateFile(std::move(configuration), path);
     Server server = serverOf(seen, facts);
     server.name = nameOf(seen);
+    server.names.clear(); // until somebody sends alerts to it
+    if (facts.isReloaded == false)
+        m_notes.push_back(filled(
+            Words::tr(
+                "The last reload of %1 failed. Here it has the files that it loaded before, so it survives a restart."),
+            {server.name}));
+    if (facts.alertmanager->clusterStatus == "disabled")
+        setFlag(server, "cluster.listen-address", {});
     const auto& peers = facts.alertmanager->peers;
     if (const auto own = std::ranges::find(peers, facts.alertmanager->peerName, &PeerFact::name); own != peers.end())
         setFlag(server, "cluster.listen-address", own->address); // else its neighbour's web port could be taken for it
@@ -115,19 +127,22 @@ void Twin::addAlertmanager(const SeenServer& seen, Facts facts)
         m_notes.push_back(
             filled(Words::tr("%1 does not show its templates. Here they only say which alert fires."), {server.name}));
     }
-    m_members.push_back({.seen = &seen, .facts = std::move(facts), .name = server.name});
+    m_members.push_back({.seen = &seen, .facts = std::move(*facts.alertmanager), .name = server.name});
     m_deployment.servers.push_back(std::move(server));
 }
 
 /// The Alertmanager that a Prometheus calls so, by its address or by that at which it gossips.
 Server* Twin::memberAt(const Address& address)
 {
-    const auto isIt = [&](const Member& member) {
-        const auto& facts = *member.facts.alertmanager;
+    const auto isIt = [&](const TwinMember& member) {
+        const auto& facts = member.facts;
         const auto own = std::ranges::find(facts.peers, facts.peerName, &PeerFact::name);
         const bool isOwnAddress = own != facts.peers.end() && !deploy::lint::isLoopback(address.host()) &&
             deploy::lint::hostAndPort(own->address).host == address.host();
-        return member.seen->address == address || isOwnAddress;
+        const Url& asked = member.seen->address.url;
+        return (asked.host == address.host() && asked.portOrDefault() == address.url.portOrDefault() &&
+                   (asked.path == address.url.path || asked.path.empty() || address.url.path.empty())) ||
+            isOwnAddress;
     };
     const auto member = std::ranges::find_if(m_members, isIt);
     const auto name = member == m_members.end() ? std::string() : member->name;
@@ -156,73 +171,84 @@ void Twin::findTold(const std::string& told)
         server->names.push_back(address->host());
     if (server->flag("web.listen-address") == nullptr)
         setFlag(*server, "web.listen-address", address->host() + ":" + port);
+    if (server->flag("web.route-prefix") == nullptr && !address->url.path.empty())
+        setFlag(*server, "web.route-prefix", address->url.path);
     if (deploy::lint::isLoopback(address->host()))
         for (Server& one : m_deployment.servers)
             one.machine = thisMachine;
 }
 
-/// Each has those that it saw in its cluster.
+/// Each has all the others. What keeps two of them apart is a fault of their link.
 void Twin::addPeers()
 {
-    for (const Member& member : m_members) {
+    for (const TwinMember& member : m_members) {
         const auto server = std::ranges::find(m_deployment.servers, member.name, &Server::name);
-        for (const Member& other : m_members) {
-            const auto& peers = member.facts.alertmanager->peers;
-            const auto& name = other.facts.alertmanager->peerName;
-            if (std::ranges::find(peers, name, &PeerFact::name) != peers.end())
-                setFlag(*server, "cluster.peer", other.name + ":9094");
-        }
+        const Address& asked = member.seen->address;
+        if (server->names.empty() && !asked.url.path.empty())
+            setFlag(*server, "web.route-prefix", asked.url.path);
+        if (server->names.empty())
+            setFlag(*server, "web.listen-address", ":" + std::to_string(asked.url.portOrDefault()));
+        server->names.push_back(server->name);
+        if (!deploy::lint::isLoopback(asked.host()))
+            server->names.push_back(asked.host());
+        std::set<std::string> taken;
+        for (const TwinMember& other : m_members)
+            if (const auto node = deploy::nodeName(other.name, taken); m_members.size() > 1)
+                setFlag(*server, "cluster.peer", node + ":9094");
+        if (member.facts.peers.size() > m_members.size())
+            m_notes.push_back(filled(Words::tr("The cluster has %1 Alertmanagers, but only %2 were copied."),
+                {std::to_string(member.facts.peers.size()), std::to_string(m_members.size())}));
     }
     if (!m_members.empty())
-        m_notes.push_back(
-            Words::tr("Alertmanager does not tell its flags. The peers are those that it saw. All other flags "
-                      "have their defaults here, such as --cluster.peer-timeout and --data.retention."));
+        m_notes.push_back(Words::tr("The flags of the Alertmanagers have their defaults here, such as "
+                                    "--cluster.peer-timeout and --data.retention. Their notification log is empty."));
 }
 
 void Twin::connect()
 {
+    const auto isAtHome = [](const SeenServer& seen) { return deploy::lint::isLoopback(seen.address.host()); };
     for (Server& server : m_deployment.servers) {
         server.areNamesKnown = server.areFlagsKnown = true; // what is missing is filled in
-        server.machine.clear();
-        server.names = server.kind == Kind::Alertmanager ? std::vector<std::string>{} : std::vector{server.name};
+        std::erase_if(server.gaps, [](const deploy::Gap& gap) { return gap.aspect == deploy::Aspect::Other; });
+        server.machine = std::ranges::all_of(m_observation.servers, isAtHome) ? thisMachine : "";
     }
-    std::set<std::string> told;
-    for (const SeenServer& seen : m_observation.servers)
-        if (const auto facts = factsOf(seen); seen.answered() && facts.prometheus)
-            told.insert(facts.prometheus->alertmanagers.begin(), facts.prometheus->alertmanagers.end());
-    if (told.empty()) // for some seconds after a start or a reload
+    if (m_told.empty()) // for some seconds after a start or a reload
         for (const Server& server : m_deployment.servers)
             if (server.prometheus)
                 for (const auto& managers : server.prometheus->alertmanagers)
                     for (const auto& address : managers.targets.fixed)
-                        told.insert("http://" + address.value);
+                        if (address.value.find(deploy::unreachableEnding) == std::string::npos)
+                            m_told.insert("http://" + address.value +
+                                (managers.pathPrefix.starts_with('/') ? "" : "/") + managers.pathPrefix);
     // Those that are known take their names first.
     const auto isKnown = [&](const std::string& one) {
         const auto address = readAddress(one);
         return address && memberAt(*address) != nullptr;
     };
     for (const bool wanted : {true, false})
-        for (const auto& one : told)
+        for (const auto& one : m_told)
             if (isKnown(one) == wanted)
                 findTold(one);
-    for (Server& server : m_deployment.servers)
-        if (std::ranges::find(server.names, server.name) == server.names.end())
-            server.names.push_back(server.name);
     addPeers();
 }
 
-std::string Twin::setup() const
+/// These fire wherever they run.
+std::set<std::string> alertsWithoutSeries(const deploy::Deployment& deployment)
 {
-    std::vector<SilenceFact> silences;
-    for (const Member& member : m_members)
-        if (member.facts.alertmanager->silences)
-            for (const auto& [id, silence] : *member.facts.alertmanager->silences)
-                silences.push_back(silence);
-    return m_members.empty() ? std::string() : setupOfSilences(silences, m_members.front().name, m_observation.begun);
+    std::set<std::string> out;
+    for (const Server& server : deployment.servers)
+        for (std::size_t i = 0; server.prometheus && i < server.prometheus->alerts.size(); ++i) {
+            const deploy::AlertRule& alert = server.prometheus->alerts[i];
+            const auto expression = promql::parseOfAnyRelease(alert.expression.value);
+            if (expression && deploy::lint::isConstant(*expression) && alert.group != firingGroup)
+                out.insert(alert.name.value);
+        }
+    return out;
 }
 
 Result<deploy::ClusterFiles> Twin::make(const std::string& title)
 {
+    m_deployment.isRunning = true;
     for (const SeenServer& seen : m_observation.servers) {
         if (!seen.answered()) {
             m_notes.push_back(
@@ -232,20 +258,18 @@ Result<deploy::ClusterFiles> Twin::make(const std::string& title)
         seen.kind == Kind::Prometheus ? addPrometheus(seen, factsOf(seen)) : addAlertmanager(seen, factsOf(seen));
     }
     connect();
-    auto out = deploy::clusterOf(m_deployment, title);
-    HALAB_TRY(out);
-    auto& lab = out->files["lab.yaml"];
-    std::string comments;
-    for (const std::string& note : m_notes)
-        comments += "# - " + visibleLine(note) + "\n"; // a job's name may hold anything
-    lab.insert(lab.find("\nhalab: ") + 1, comments);
-    if (const auto silences = setup(); !silences.empty())
-        lab.insert(lab.find("\ntopology:\n"), "\n" + silences);
-    for (std::string& note : out->notes)
-        note = aboutServers(std::move(note));
-    lab = aboutServers(std::move(lab));
-    out->notes.insert(out->notes.begin(), m_notes.begin(), m_notes.end());
-    return out;
+    auto cluster = deploy::nodesOf(m_deployment);
+    HALAB_TRY(cluster);
+    auto notes = keepFaults(m_members, *cluster);
+    notes.insert(notes.end(), m_notes.begin(), m_notes.end());
+    std::swap(notes, cluster->notes);
+    keepSilences(m_members, m_observation.begun, *cluster);
+    const auto constant = alertsWithoutSeries(m_deployment);
+    deploy::silenceInvented(*cluster, [&](const std::string& alert, const std::string& labels) {
+        return !constant.contains(alert) && !m_real.contains(labels);
+    });
+    cluster->notes.insert(cluster->notes.end(), notes.begin(), notes.end());
+    return deploy::labFolderOf(*cluster, title);
 }
 
 } // namespace twin_detail

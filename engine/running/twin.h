@@ -1,7 +1,8 @@
 #pragma once
 
 // A running cluster as a cluster of one's own, to rehearse a failure: with the same configurations, rules and flags,
-// the alerts that fire now, and the silences. Receivers and targets are played by stand-ins, as in every such cluster.
+// the alerts that fire now, the silences, and the connections that fail. Receivers and targets are played by stand-ins,
+// as in every such cluster.
 
 #include "base/result.h"
 #include "deploy/cluster/cluster.h"

@@ -1,10 +1,12 @@
 #include "running/twin_texts.h"
 
-#include "base/durations.h"
 #include "base/edit/line.h"
+#include "base/text.h"
+#include "base/words.h"
 #include "base/yaml.h"
 #include "deploy/rules/expressions.h"
 #include "promql/engine.h"
+#include "running/twin_lines.h"
 
 #include <algorithm>
 #include <set>
@@ -13,13 +15,15 @@ namespace halab::running {
 
 namespace twin_texts {
 
-constexpr std::size_t firingMax = 200, silencesMax = 200;
+constexpr std::size_t firingMax = 500;
 
 std::string mapText(const std::string& key, const std::map<std::string, std::string>& values)
 {
     std::string out;
-    for (const auto& [name, value] : values)
+    for (auto [name, value] : values) {
+        replaceAll(value, "{{", R"({{ "{{" }})"); // it has been filled in before
         out += "      " + yaml::quoteScalar(name) + ": " + yaml::quoteScalar(value) + "\n";
+    }
     return out.empty() ? out : "    " + key + ":\n" + out;
 }
 
@@ -30,9 +34,20 @@ bool alwaysFires(const AlertFact& alert)
     return expression != nullptr && deploy::lint::isConstant(*expression);
 }
 
+/// Beside the token of a bot, Alertmanager shows what it has made of it. A bot needs the address in the file itself.
+void mendSlack(shown::Parts& members)
+{
+    const auto has = [&](const std::string& key) { return !shown::valueOf(members, key).empty(); };
+    if (!has("app_token") && !has("app_token_file") && shown::valueOf(members, "update_message") != "true")
+        return;
+    std::erase_if(members,
+        [](const shown::Part& one) { return one.key.starts_with("app_token") || one.key.starts_with("api_url"); });
+    members.push_back({.key = "api_url", .lines = {"    api_url: https://slack.com/api/chat.postMessage"}});
+}
+
 } // namespace twin_texts
 
-std::string rulesOfFiring(const PrometheusFacts& facts)
+std::string rulesOfFiring(const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes)
 {
     std::string out;
     std::size_t count = 0;
@@ -40,17 +55,21 @@ std::string rulesOfFiring(const PrometheusFacts& facts)
         if (alert.state != "firing" || twin_texts::alwaysFires(alert) || ++count > twin_texts::firingMax)
             continue;
         std::map<std::string, std::string> labels;
-        for (const auto& [name, value] : alert.labels)
-            labels.emplace(name, value);
-        const auto name = labels.extract("alertname");
-        out += "  - alert: " + yaml::quoteScalar(name ? name.mapped() : "") + "\n    expr: vector(1)\n" +
+        for (const auto& [label, value] : alert.labels)
+            labels.emplace(label, value);
+        const auto own = labels.extract("alertname");
+        out += "  - alert: " + yaml::quoteScalar(own ? own.mapped() : "") + "\n    expr: vector(1)\n" +
             twin_texts::mapText("labels", labels) + twin_texts::mapText("annotations", alert.annotations);
     }
+    if (count > 0)
+        notes.push_back(
+            filled(Words::tr("%1 of the %2 alerts that fired on %3 fire here, too, by the rules in firing-now.yml."),
+                {std::to_string(std::min(count, twin_texts::firingMax)), std::to_string(count), name}));
     return out.empty()
         ? out
         : "# Alerts that fired when this cluster was copied. To resolve one, remove it and reload Prometheus.\n"
-          "groups:\n- name: fired when this cluster was copied\n  rules:\n" +
-            out;
+          "groups:\n- name: " +
+            std::string(firingGroup) + "\n  rules:\n" + out;
 }
 
 std::string withRuleFile(std::string configuration, const std::string& path)
@@ -85,9 +104,10 @@ std::string withSecretFiles(const std::string& configuration)
     constexpr std::string_view secret = "url: <secret>";
     std::string out;
     int count = 0; // each service has an address of its own
-    for (const std::string& line : edit::splitLines(configuration)) {
-        if (line.ends_with("_file: \"\""))
-            continue; // as later releases print one that is not set
+    for (const std::string& line :
+        shown::withItems(edit::splitLines(configuration), "  slack_configs:", twin_texts::mendSlack)) {
+        if (line.ends_with("_file: \"\"") || line.starts_with("  slack_app_token"))
+            continue; // later releases print a file that is not set; each receiver has inherited the token
         const auto key = line.substr(std::min(line.find_first_not_of(" -"), line.size()));
         if (!line.ends_with(secret)) {
             out += line + "\n";
@@ -123,22 +143,6 @@ std::string withTemplateFile(std::string configuration, const std::string& path)
     if (const auto at = configuration.find(head); at != std::string::npos)
         return configuration.insert(at + head.size(), item);
     return configuration + head.substr(1) + item;
-}
-
-std::string setupOfSilences(const std::vector<SilenceFact>& silences, const std::string& alertmanager, Time now)
-{
-    std::string out;
-    std::set<std::string> known; // each member has the same ones
-    for (const SilenceFact& silence : silences) {
-        const auto left = std::chrono::floor<std::chrono::seconds>(silence.endsAt - now);
-        if (silence.state != "active" || left <= Duration{} || known.size() >= twin_texts::silencesMax ||
-            !known.insert(silence.id).second)
-            continue;
-        out += "- silence.create:\n    at: " + alertmanager + "\n    matchers: " + yaml::quoteScalar(silence.matchers) +
-            "\n    for: " + formatDuration(left) +
-            "\n    comment: " + yaml::quoteScalar(silence.comment + " (" + silence.createdBy + ")") + "\n";
-    }
-    return out.empty() ? out : "setup: # the silences that were active when this cluster was copied\n" + out;
 }
 
 } // namespace halab::running

@@ -5,17 +5,20 @@
 #include "running/facts.h"
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace halab::running {
 
 /// prometheus.yml with the targets and Alertmanagers that the server has found, in place of the services that it asks
-/// for them. `notes` says which jobs that concerns.
+/// for them. Those that it does not reach get addresses at which nobody answers. `notes` says all that.
 std::string withFoundTargets(const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes);
+
+inline constexpr std::string_view firingGroup = "fired when this cluster was copied";
 
 /// A rule file whose alerts fire at once: those that fired on the server, but for those that its own rules fire
 /// anywhere. Empty if there are none.
-std::string rulesOfFiring(const PrometheusFacts& facts);
+std::string rulesOfFiring(const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes);
 /// One more file of rules.
 std::string withRuleFile(std::string configuration, const std::string& path);
 
@@ -30,8 +33,5 @@ std::string withSecretFiles(const std::string& configuration);
 std::string missingTemplates(const std::string& configuration);
 /// One more file of templates.
 std::string withTemplateFile(std::string configuration, const std::string& path);
-
-/// `setup` of a lab.yaml that creates the silences again, each for the time that it has left. Empty if there are none.
-std::string setupOfSilences(const std::vector<SilenceFact>& silences, const std::string& alertmanager, Time now);
 
 } // namespace halab::running

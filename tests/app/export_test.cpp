@@ -80,7 +80,10 @@ private Q_SLOTS:
         auto* page = open(lab, student);
         choose(*page->files(), QStringLiteral("conf/prometheus.yml"));
         const auto target = folder.filePath(QStringLiteral("pair"));
-        page->save(target);
+        page->save(target); // waits for the trial
+        QVERIFY(student.waitFor([&] { return page->isTried(); }));
+        QVERIFY(student.find<QLabel>(QStringLiteral("exportChecked"))->text().contains(QStringLiteral("8 of 8")));
+        QVERIFY(contents(target + QStringLiteral("/README.md")).contains("Holds after"));
         const auto* done = student.find(QStringLiteral("exportOpen"));
         QVERIFY(done && done->hasFocus());
         QCOMPARE(QString::fromUtf8(contents(target + QStringLiteral("/conf/rules.yml"))),
@@ -150,6 +153,7 @@ private Q_SLOTS:
         Student student(lab.window());
         auto* page = open(lab, student);
         choose(*page->files(), QStringLiteral("conf/prometheus.yml"));
+        QVERIFY(student.waitFor([&] { return page->isTried(); }));
         const auto name = QStringLiteral("export-") + QString::fromLatin1(QTest::currentDataTag());
         lab.pictures(name);
         for (const auto* part : {"tab:questions", "tab:file", "tab:proof"}) {

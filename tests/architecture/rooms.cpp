@@ -61,6 +61,7 @@ const std::vector<Room>& rooms()
                 {"rules"},
                 {"targets"},
                 {"cluster"},
+                {"trial"},
             }},
         {"engine/alertmanager/", "alertmanager/",
             {

@@ -60,9 +60,10 @@ private Q_SLOTS:
 
     void anOlderExport()
     {
-        const QStringList command{"lose-one-prometheus", "--target=docker", "--to=" + in("pair")};
+        const QStringList command{"lose-one-prometheus", "--target=docker", "--no-trial", "--to=" + in("pair")};
         const auto first = play(command);
-        QVERIFY2(first.code == 0 && first.out.contains("15 added"), first.err.constData());
+        QVERIFY2(first.code == 0 && first.out.contains("15 added") && first.out.contains("were not tried"),
+            first.err.constData());
         QVERIFY(QFileInfo(in("pair/start.sh")).isExecutable() && !QFileInfo(in("pair/README.md")).isExecutable());
         const auto second = play(command);
         QVERIFY2(second.code == 1 && second.err.contains("add --replace to overwrite it"), second.err.constData());
@@ -75,9 +76,10 @@ private Q_SLOTS:
     /// Manifests become a compose file.
     void aFolderWithADeployment()
     {
-        QCOMPARE(play({"lose-one-prometheus", "--target=kubernetes", "--to=" + in("own")}).code, 0);
+        QCOMPARE(play({"lose-one-prometheus", "--target=kubernetes", "--no-trial", "--to=" + in("own")}).code, 0);
         const auto ran = play({in("own"), "--to=" + in("from-own")});
         QVERIFY2(ran.code == 0 && ran.out.contains("compose.yaml"), ran.err.constData());
+        QVERIFY2(ran.out.count("Holds") == 8, ran.out.constData());
         const auto nothing = play({in("from-own/webhook"), "--to=" + in("from-nothing")});
         QVERIFY2(
             nothing.code == 1 && nothing.err.contains("no file here describes a Prometheus"), nothing.err.constData());

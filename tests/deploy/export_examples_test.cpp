@@ -20,7 +20,8 @@ class ExportExamplesTest : public QObject {
         return out.join(u'\n').toStdString();
     }
 
-    /// What exports have learned since: volumes that the servers may write, and an alert for a pod that is gone.
+    /// What exports have learned since: volumes that the servers may write, releases in a chart, an alert for a pod
+    /// that is gone.
     static std::string withoutLaterParts(std::string text)
     {
         constexpr std::string_view writable =
@@ -28,6 +29,8 @@ class ExportExamplesTest : public QObject {
             "    fsGroup: 65534\n    seccompProfile: {type: RuntimeDefault}\n";
         if (const auto at = text.find(writable); at != std::string::npos)
             text.erase(at, writable.size());
+        for (auto at = text.find("    image: {tag: "); at != std::string::npos; at = text.find("    image: {tag: "))
+            text.erase(at, text.find('\n', at) + 1 - at);
         if (const auto at = text.find("\n\n    - name: servers\n"); at != std::string::npos)
             text.erase(at + 1);
         return text;

@@ -22,7 +22,7 @@ struct ClusterCounts {
 /// The files of a lab folder, by their path in it: "lab.yaml", "conf/alertmanager.yml".
 struct ClusterFiles {
     std::map<std::string, std::string> files;
-    std::vector<std::string> notes; ///< what was left out, and what is played by a stand-in, in sentences
+    std::vector<std::string> notes; ///< the faults that it keeps, and how it differs from the original, in sentences
 };
 
 inline constexpr int clusterCountMax = 9; ///< of a kind
@@ -41,8 +41,8 @@ struct PlayedMessage {
 ClusterFiles playedCluster(const PlayedMessage& message);
 
 /// Of what a source was read into: its servers run with their files as they are, and what these name is found in the
-/// lab. Who does not exist there is played by a stand-in. Errors are those of our programs, with the user's file and
-/// line.
+/// lab. What cannot be reached there cannot be reached here. Receivers and targets are played by stand-ins. Errors are
+/// those of our programs, with the user's file and line.
 Result<ClusterFiles> clusterOf(const Deployment& deployment, const std::string& title);
 
 /// Writes all of them below the folder, which is made if it is missing. Other files in it stay.

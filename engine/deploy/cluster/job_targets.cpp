@@ -2,6 +2,7 @@
 
 #include "base/url.h"
 #include "deploy/paths.h"
+#include "deploy/targets/plan.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
@@ -13,22 +14,16 @@ namespace halab::deploy {
 
 namespace job_targets_detail {
 
-constexpr std::size_t fromFilesMax = 200; ///< of a job; a lab needs no more to show how it goes
-
-const File* mainFileOf(const Server& server)
+/// In the configuration, or in a file that it names.
+const yaml::Node* nodeOf(const Server& server, const File& main, const std::string& job)
 {
-    const File* out = nullptr;
-    for (const File& file : server.files)
-        if (file.document.root && file.document.root->find("scrape_configs"))
-            out = &file;
-    return out;
-}
-
-const yaml::Node* nodeOf(const File& main, const std::string& job)
-{
-    for (const yaml::Node& one : itemsOf(memberOf(main.document.root.get(), "scrape_configs")))
-        if (const auto* name = memberOf(&one, "job_name"); name != nullptr && name->scalar == job)
-            return &one;
+    std::vector<const File*> files{&main};
+    if (memberOf(main.document.root.get(), "scrape_config_files") != nullptr)
+        std::ranges::copy(filesNamedBy(server, main), std::back_inserter(files));
+    for (const File* file : files)
+        for (const yaml::Node& one : itemsOf(memberOf(file->document.root.get(), "scrape_configs")))
+            if (const auto* name = memberOf(&one, "job_name"); name != nullptr && name->scalar == job)
+                return &one;
     return nullptr;
 }
 
@@ -48,7 +43,7 @@ void addFromFile(const File& file, std::vector<Text>& out)
 {
     for (const yaml::Node& group : itemsOf(file.document.root.get()))
         for (const yaml::Node& target : itemsOf(memberOf(&group, "targets")))
-            if (out.size() < fromFilesMax)
+            if (out.size() < listedTargetsMax)
                 out.push_back({.value = target.scalar, .place = file.document.place});
 }
 
@@ -75,8 +70,9 @@ std::vector<Text> targetsOfJob(const Server& server, const ScrapeJob& job)
 {
     using namespace job_targets_detail;
     auto out = job.targets.fixed;
-    const File* main = mainFileOf(server);
-    const yaml::Node* node = main == nullptr ? nullptr : nodeOf(*main, job.name.value);
+    out.insert(out.end(), job.targets.lookedUp.begin(), job.targets.lookedUp.end());
+    const File* main = mainFile(server);
+    const yaml::Node* node = main == nullptr ? nullptr : nodeOf(server, *main, job.name.value);
     if (node == nullptr)
         return out;
     addFromFiles(server, *main, node, out);
@@ -88,7 +84,7 @@ std::vector<Text> targetsOfJob(const Server& server, const ScrapeJob& job)
 std::vector<std::string> storesOf(const Server& server)
 {
     std::vector<std::string> out;
-    const File* main = job_targets_detail::mainFileOf(server);
+    const File* main = mainFile(server);
     for (const yaml::Node& one :
         itemsOf(main == nullptr ? nullptr : memberOf(main->document.root.get(), "remote_write")))
         if (const auto* address = memberOf(&one, "url"); address != nullptr)

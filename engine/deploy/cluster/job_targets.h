@@ -10,6 +10,9 @@
 
 namespace halab::deploy {
 
+/// So many targets of a job get a stand-in, where they stand in files.
+inline constexpr std::size_t listedTargetsMax = 200;
+
 /// A file of targets, as `file_sd_configs` names them.
 bool isTargetFile(const File& file);
 

@@ -18,11 +18,13 @@ struct Usual {
 };
 
 /// Of receivers whose address may stand in a file.
-constexpr std::array<Usual, 6> usual{{
+constexpr std::array<Usual, 8> usual{{
     {"slack_configs", "slack", "https://hooks.slack.com/services/stand-in"},
     {"discord_configs", "discord", "https://discord.com/api/webhooks/stand-in"},
     {"msteams_configs", "msteams", "https://outlook.office.com/webhook/stand-in"},
     {"msteamsv2_configs", "msteamsv2", "https://prod.logic.azure.com/workflows/stand-in"},
+    {"mattermost_configs", "mattermost", "https://mattermost.invalid/hooks/stand-in"},
+    {"incidentio_configs", "incidentio", "https://api.incident.io/v2/alert_events/alertmanager/stand-in"},
     {"webhook_configs", "webhook", "http://webhook.invalid/"},
     {"global", "slack", "https://hooks.slack.com/services/stand-in"},
 }};
@@ -44,6 +46,8 @@ public:
             if (member.key.scalar.ends_with("_file") && !member.key.scalar.ends_with("log_file") &&
                 !member.value.scalar.empty())
                 give(pathFrom(m_folder, member.value.scalar), textFor(member.key.scalar, section));
+            else if (member.key.scalar == "token_url")
+                addPlace("login", member.value.scalar);
             else
                 go(member.value, found == usual.end() ? section : &*found);
         }
@@ -60,10 +64,15 @@ private:
             return standInKey;
         if (!key.ends_with("url_file") || section == nullptr)
             return "stand-in\n";
-        if (const auto url = parseUrl(section->url))
-            places.push_back({.integration = std::string(section->integration),
-                .place = {.host = url->host, .port = url->portOrDefault()}});
+        addPlace(section->integration, section->url);
         return std::string(section->url);
+    }
+
+    void addPlace(std::string_view integration, std::string_view address)
+    {
+        if (const auto url = parseUrl(address); url && !url->host.empty())
+            places.push_back(
+                {.integration = std::string(integration), .place = {.host = url->host, .port = url->portOrDefault()}});
     }
 
     void give(const std::string& path, std::string text)

@@ -1,7 +1,9 @@
 #include "deploy/cluster/server_node.h"
 
 #include "alertmanager/config/config.h"
-#include "base/durations.h"
+#include "base/letters.h"
+#include "base/release_flag.h"
+#include "base/words.h"
 #include "deploy/cluster/job_targets.h"
 #include "deploy/paths.h"
 #include "deploy/rules/server_facts.h"
@@ -24,10 +26,6 @@ namespace server_node_detail {
 using lab::NodeKind, lab::NodeSpec;
 
 NodeKind kindFor(Kind kind) { return kind == Kind::Prometheus ? NodeKind::Prometheus : NodeKind::Alertmanager; }
-
-/// Where it listens, and with which certificate, is the lab's; `names` leads each port to its own.
-constexpr std::array<std::string_view, 7> ofTheLab{"config.file", "web.listen-address", "web.config.file",
-    "cluster.listen-address", "cluster.advertise-address", "cluster.tls-config", "web.systemd-socket"};
 
 /// An error of a program, at its place in the user's file.
 Error atPlace(Error error, const Document& document)
@@ -53,167 +51,149 @@ void give(NodeSpec& node, const std::string& path, const std::string& text, cons
 
 bool isRules(const File& file) { return file.document.root && file.document.root->find("groups"); }
 
-Status checkPrometheus(
-    const Server& server, const File& main, const prometheus::Traits& traits, std::vector<std::string>& notes)
+bool isJobs(const File& file) { return file.document.root && file.document.root->find("scrape_configs"); }
+
+void tellPassedOver(const std::string& place, std::vector<std::string>& notes)
 {
+    notes.push_back(
+        filled(Words::tr("%1 has no effect here, because the lab's program does not support it."), {place}));
+}
+
+Status checkPrometheus(const Server& server, const File& main, const NodeSpec& node, std::vector<std::string>& notes)
+{
+    const auto& traits = lab::prometheusReleaseOf(node);
     std::vector<std::string> passedOver;
     const auto config =
         prometheus::readConfigPassingOver(main.document.text, main.document.place.file, passedOver, traits);
     if (!config)
         return tl::unexpected(atPlace(config.error(), main.document));
-    for (const std::string& place : passedOver)
-        notes.push_back(place + " has no effect here, because the lab's Prometheus does not support it.");
+    const auto features = splitAt(joined(flagValues(node, "enable-feature"), ","), ',');
+    const auto has = [&](std::string_view name) { return std::ranges::find(features, name) != features.end(); };
+    auto semantics = *traits.semantics;
+    semantics.hasExperimentalFunctions = has("promql-experimental-functions");
+    semantics.calculatesDurations = semantics.calculatesDurations || has("promql-duration-expr");
+    std::vector<UnknownKey> unknown;
     for (const File* file : filesNamedBy(server, main)) {
+        const Document& rules = file->document;
         const auto groups = isRules(*file)
-            ? prometheus::readRuleFile(file->document.text, file->document.place.file, traits, *traits.semantics)
+            ? prometheus::readRuleFile(rules.text, rules.place.file, traits, semantics, false, &unknown)
             : Result<std::vector<prometheus::RuleGroupConfig>>();
         if (!groups)
-            return tl::unexpected(atPlace(groups.error(), file->document));
+            return tl::unexpected(atPlace(groups.error(), rules));
     }
+    for (const std::string& place : passedOver)
+        tellPassedOver(place, notes);
+    for (const UnknownKey& key : unknown)
+        tellPassedOver(key.toString(), notes);
     return {};
 }
 
-/// The closest release to that of the user's image; the newest one where the files do not tell.
-std::string_view closestRelease(const Server& server)
+Status checkAlertmanager(
+    const std::string& text, const File& main, const NodeSpec& node, std::vector<std::string>& notes)
+{
+    const auto config = alertmanager::loadConfig(text, main.document.place.file, lab::alertmanagerReleaseOf(node));
+    if (!config)
+        return tl::unexpected(atPlace(config.error(), main.document));
+    for (const UnknownKey& key : config->unknownKeys)
+        tellPassedOver(key.toString(), notes);
+    return {};
+}
+
+std::string releaseName(const NodeSpec& node)
+{
+    return std::string(node.kind == NodeKind::Prometheus ? lab::prometheusReleaseOf(node).name
+                                                         : lab::alertmanagerReleaseOf(node).name);
+}
+
+/// Values of --like: the closest to the server's release, and then those that are tried where it refuses the files.
+/// Only files of no known release may run as an older one.
+std::vector<std::string> likesFor(const Server& server)
 {
     const bool isPrometheus = server.kind == Kind::Prometheus;
+    const std::string newest(isPrometheus ? prometheus::newestRelease().name : alertmanager::newestRelease().name);
+    const std::string later = releaseText(releaseNumber(newest) + 1);
     if (!server.version)
-        return isPrometheus ? prometheus::newestRelease().name : alertmanager::newestRelease().name;
-    if (!isPrometheus) { // the next one knows all that it did
-        const auto releases = alertmanager::releases();
-        const auto next = std::ranges::find_if(
-            releases, [&](const auto& one) { return one.minor >= server.version->minor || server.version->major > 0; });
-        return next == releases.end() ? alertmanager::newestRelease().name : next->name;
-    }
-    std::string_view out;
-    for (const auto& one : prometheus::releases()) // 2.42 would pass over what the lab can do
-        if (!one.passesOverOldKeys && (out.empty() || one.number / 100 <= server.version->major))
-            out = one.name;
-    return out;
+        return isPrometheus ? std::vector{newest, std::string(prometheus::usualRelease().name)} : std::vector{newest};
+    const int number = server.version->major * 100 + std::min(server.version->minor, 99);
+    if (number >= releaseNumber(later))
+        return {isPrometheus ? prometheus::likeOf(number) : alertmanager::likeOf(number)};
+    if (!isPrometheus)
+        return {alertmanager::likeOf(number), newest};
+    if (server.version->major >= 3)
+        return {prometheus::likeOf(number), newest};
+    // 2.42 would pass over what the lab can do.
+    return {prometheus::likeOf(std::max(number, prometheus::usualRelease().number + 1)), newest,
+        std::string(prometheus::usualRelease().name)};
 }
 
-std::string closestLike(const Server& server, std::vector<std::string>& notes)
+/// The node gets the first release that takes its files and flags. The error is that of the closest one.
+Status chooseRelease(
+    const Server& server, const File& main, const std::string& text, NodeSpec& node, std::vector<std::string>& notes)
 {
-    const std::string name(closestRelease(server));
+    Status first;
+    for (const std::string& like : likesFor(server)) {
+        NodeSpec other = node;
+        setFlag(other, "like", {like});
+        std::vector<std::string> said;
+        auto checked = lab::kindOf(node.kind).check(other.arguments);
+        if (checked)
+            checked = server.kind == Kind::Prometheus ? checkPrometheus(server, main, other, said)
+                                                      : checkAlertmanager(text, main, other, said);
+        if (!checked) {
+            first = first ? checked : first;
+            continue;
+        }
+        if (!first)
+            notes.push_back(filled(Words::tr("%1 runs as %2 here, because %3 refuses its files: %4"),
+                {server.name, releaseName(other), releaseName(node), first.error().toString()}));
+        notes.insert(notes.end(), said.begin(), said.end());
+        node = std::move(other);
+        return {};
+    }
+    return first;
+}
+
+void tellRelease(const Server& server, const NodeSpec& node, std::vector<std::string>& notes)
+{
+    const std::string program = lint::kindName(server.kind, 1), here = releaseName(node);
     const auto version = server.version.value_or(Version{});
     const std::string own = std::to_string(version.major) + "." + std::to_string(version.minor);
-    if (server.version && own != name)
-        notes.push_back("Your files run " + lint::kindName(server.kind, 1) + " " + own + ". Here it runs as " + name +
-            ", the closest release that the lab has.");
-    return "--like=" + name;
-}
-
-/// Files that this release does not read run as another one: the newest, or the one that nodes have without `like`.
-Status chooseRelease(const Server& server, const File& main, NodeSpec& node, std::vector<std::string>& notes)
-{
-    const auto &wanted = lab::prometheusReleaseOf(node), &usual = prometheus::usualRelease();
-    std::vector<std::string> said;
-    auto checked = checkPrometheus(server, main, wanted, said);
-    if (checked) {
-        notes.insert(notes.end(), said.begin(), said.end());
-        return {};
-    }
-    for (const auto* other : {&prometheus::newestRelease(), &usual}) {
-        said.clear();
-        const auto like = other == &usual ? std::vector<std::string>() : std::vector{std::string(other->name)};
-        const auto arguments = lab::withFlags(node.arguments, lab::FlagValues{{"like", like}});
-        if (!lab::kindOf(node.kind).check(arguments) || !checkPrometheus(server, main, *other, said))
-            continue;
-        node.arguments = arguments;
-        said.push_back(server.name + " runs as " + std::string(other->name) + ", because " + std::string(wanted.name) +
-            " does not accept " + main.document.place.file + ".");
-        notes.insert(notes.end(), said.begin(), said.end());
-        return {};
-    }
-    return checked;
-}
-
-/// The same of an Alertmanager.
-Status chooseAlertmanager(const std::string& text, const File& main, NodeSpec& node)
-{
-    const auto& newest = alertmanager::newestRelease();
-    if (alertmanager::loadConfig(text, main.document.place.file, lab::alertmanagerReleaseOf(node)))
-        return {};
-    if (const auto config = alertmanager::loadConfig(text, main.document.place.file, newest); !config)
-        return tl::unexpected(atPlace(config.error(), main.document));
-    setFlag(node, "like", {std::string(newest.name)});
-    return {};
-}
-
-/// What an operator would write: its resources are no file that our program reads.
-std::string prometheusYml(const PrometheusSetup& setup)
-{
-    std::string out = "# Generated from the resources of prometheus-operator.\nglobal:\n";
-    if (setup.scrapeInterval > Duration{})
-        out += "  scrape_interval: " + formatDuration(setup.scrapeInterval) + "\n";
-    if (setup.evaluationInterval > Duration{})
-        out += "  evaluation_interval: " + formatDuration(setup.evaluationInterval) + "\n";
-    std::string labels;
-    for (const auto& [name, value] : setup.externalLabels)
-        if (value.known)
-            labels += "    " + name + ": " + yaml::quoteScalar(value.value) + "\n";
-    if (!labels.empty())
-        out += "  external_labels:\n" + labels;
-    return out + "\nrule_files:\n- rules.yml\n\nscrape_configs: []\n";
-}
-
-std::string rulesYml(const PrometheusSetup& setup)
-{
-    std::string rules;
-    for (const AlertRule& alert : setup.alerts) {
-        if (!alert.name.known || !alert.expression.known)
-            continue;
-        rules += "  - alert: " + yaml::quoteScalar(alert.name.value) +
-            "\n    expr: " + yaml::quoteScalar(alert.expression.value) + "\n";
-        if (alert.holds && *alert.holds > Duration{})
-            rules += "    for: " + formatDuration(*alert.holds) + "\n";
-        if (!alert.labels.empty())
-            rules += "    labels:\n";
-        for (const auto& [name, value] : alert.labels)
-            rules += "      " + name + ": " + yaml::quoteScalar(value) + "\n";
-    }
-    return rules.empty() ? "groups: []\n" : "groups:\n- name: alerts\n  rules:\n" + rules;
+    if (!server.version)
+        notes.push_back(filled(Words::tr("The release of %1 is not known. Here it runs as %2."), {program, here}));
+    else if (own != here)
+        notes.push_back(filled(Words::tr("The lab has no %1 %2. Here it runs as %3."), {program, own, here}));
 }
 
 /// Without a file of its own.
 void configure(const Server& server, NodeSpec& node, std::vector<std::string>& notes)
 {
-    if (server.kind == Kind::Prometheus && server.prometheus) {
-        give(node, "/etc/prometheus/prometheus.yml", prometheusYml(*server.prometheus), "conf/prometheus.yml");
-        give(node, "/etc/prometheus/rules.yml", rulesYml(*server.prometheus), "conf/rules.yml");
-        setFlag(node, "config.file", {"/etc/prometheus/prometheus.yml"});
-        return;
-    }
     const auto usual = lab::workshopNode(node.kind, {});
     node.files = usual.files;
     node.originalFiles = usual.originalFiles;
     node.sources = usual.sources;
     setFlag(node, "config.file", {usual.files.begin()->first});
     notes.push_back(
-        "Your files do not contain the configuration of " + server.name + ", so it runs with the workshop's.");
+        filled(Words::tr("The configuration of %1 was not read, so it runs with the workshop's."), {server.name}));
 }
 
+/// Flags whose values are not known are gaps of the deployment.
 void takeFlags(const Server& server, NodeSpec& node, std::vector<std::string>& notes)
 {
     const auto& kind = lab::kindOf(node.kind);
-    const auto like = closestLike(server, notes);
+    const std::string like = "--like=" + likesFor(server).front();
     std::map<std::string, std::vector<std::string>> flags;
     for (const Flag& flag : server.flags) {
-        if (flag.name.size() < 2)
-            continue; // a shell's
-        const std::string shown = "`--" + flag.name + "` of " + server.name;
-        const bool isSwitch = flag.value.value.empty() && flag.name.starts_with("web.enable");
-        const std::string value = isSwitch ? "true" : flag.value.value;
-        if (flag.name == "web.config.file")
-            notes.push_back(shown + " has no effect here, because the nodes use no TLS and no passwords.");
-        if (std::ranges::find(ofTheLab, flag.name) != ofTheLab.end())
+        if (flag.name == "web.config.file" && flag.value.place != server.place)
+            notes.push_back(Words::tr("The nodes use no TLS and no passwords, so --web.config.file has no effect."));
+        if (flag.name.size() < 2 || isFlagOfLab(flag.name) || !flag.value.known) // one letter is a shell's
             continue;
-        if (!flag.value.known)
-            notes.push_back(shown + " is left out, because your files do not contain its value.");
-        else if (!kind.check({like, lab::asArgument(flag.name, value)}))
-            notes.push_back(shown + " is left out, because the lab's program does not support it.");
-        else
+        const bool isSwitch = flag.value.value.empty() && kind.check({like, "--" + flag.name});
+        const std::string value = isSwitch ? "true" : flag.value.value;
+        if (kind.check({like, lab::asArgument(flag.name, value)}))
             flags[flag.name].push_back(value);
+        else
+            notes.push_back(filled(Words::tr("The flag --%1 is left out, because the lab's %2 does not accept it."),
+                {flag.name, lint::kindName(server.kind, 1)}));
     }
     if (server.kind == Kind::Alertmanager && lint::isGossipOff(server))
         flags["cluster.listen-address"] = {""};
@@ -232,21 +212,40 @@ void takeEnvironment(const Server& server, NodeSpec& node)
                 node.environment[variable] = found->second.value;
 }
 
-/// "api_url: ${SLACK_HOOK}" is filled in before an Alertmanager reads it. Here that is the name of a stand-in.
-std::string withFilledAddresses(std::string text)
+/// "api_url: ${SLACK_HOOK}" is filled in before an Alertmanager reads it. Here it gets its default, as in
+/// "${HOOK:=https://…}", or the name of a stand-in.
+std::string withFilledAddresses(std::string text, std::vector<std::string>& notes)
 {
     constexpr std::string_view key = "url:";
     const auto isOfName = [](char c) { return c == '_' || std::isalnum(static_cast<unsigned char>(c)) != 0; };
     for (auto at = text.find(key); at != std::string::npos; at = text.find(key, at + 1)) {
         const auto begin = text.find_first_not_of(" '\"", at + key.size());
-        if (begin == std::string::npos || text[begin] != '$')
+        const auto dollar = text.find_first_of("$ \n", begin);
+        if (dollar == std::string::npos || text[dollar] != '$' || dollar + 1 == text.size())
             continue;
-        std::string host;
-        auto end = begin + 1;
-        for (; end < text.size() && (isOfName(text[end]) || text[end] == '{' || text[end] == '}'); ++end)
-            if (isOfName(text[end]))
-                host += text[end] == '_' ? '-' : static_cast<char>(text[end] | 0x20);
-        text.replace(begin, end - begin, "https://" + host + ".example");
+        const bool isBraced = text[dollar + 1] == '{' || text[dollar + 1] == '(';
+        const auto first = dollar + (isBraced ? 2 : 1);
+        auto last = first;
+        while (last < text.size() && isOfName(text[last]))
+            ++last;
+        const auto end = isBraced ? text.find_first_of("})\n", last) : last - 1;
+        const std::string before = text.substr(begin, dollar - begin), name = text.substr(first, last - first);
+        const bool isOfHost = before.empty() || std::ranges::count(before, '/') == 2;
+        if (name.empty() || end == std::string::npos || text[end] == '\n' || !isOfHost)
+            continue;
+        const auto sign = text.find_first_not_of(':', last);
+        const bool hasDefault = isBraced && sign + 1 < end && (text[sign] == '=' || text[sign] == '-');
+        std::string host = lowerCase(name);
+        std::ranges::replace(host, '_', '-');
+        const std::string value = hasDefault ? text.substr(sign + 1, end - sign - 1)
+            : before.empty()                 ? "https://" + host + ".example"
+            : before.ends_with(':')          ? "80"
+                                             : host;
+        text.replace(dollar, end + 1 - dollar, value);
+        notes.push_back(
+            filled(Words::tr("The variable %1 in the address of a receiver has no value here. It leads to a stand-in."),
+                {name}));
+        --at; // the address may have another one
     }
     return text;
 }
@@ -279,6 +278,27 @@ std::string nodeName(std::string_view wanted, std::set<std::string>& taken)
     return name;
 }
 
+bool isFlagOfLab(std::string_view name)
+{
+    constexpr auto own = std::to_array<std::string_view>({"config.file", "web.listen-address", "web.config.file",
+        "cluster.listen-address", "cluster.advertise-address", "cluster.tls-config", "web.systemd-socket"});
+    return std::ranges::find(own, name) != own.end();
+}
+
+std::string someOf(const std::set<std::string>& names)
+{
+    constexpr std::size_t shownMax = 20;
+    if (names.size() <= shownMax)
+        return joined(names);
+    const std::vector<std::string> first(names.begin(), std::next(names.begin(), shownMax));
+    return filled(Words::tr("%1 and %2 more"), {joined(first), std::to_string(names.size() - shownMax)});
+}
+
+std::string placeText(const Place& place)
+{
+    return place.file + (place.line > 0 ? ":" + std::to_string(place.line) : std::string());
+}
+
 void setFlag(lab::NodeSpec& node, const std::string& name, std::vector<std::string> values)
 {
     node.arguments = lab::withFlags(std::move(node.arguments), {{name, std::move(values)}});
@@ -304,15 +324,11 @@ Result<lab::NodeSpec> nodeOf(const Server& server, std::set<std::string>& taken,
     takeFlags(server, node, notes);
     if (const File* main = mainFile(server)) {
         const bool isPrometheus = server.kind == Kind::Prometheus;
-        const auto text = isPrometheus ? main->document.text : withFilledAddresses(main->document.text);
-        if (isPrometheus) {
-            HALAB_TRY(chooseRelease(server, *main, node, notes));
-        } else {
-            HALAB_TRY(chooseAlertmanager(text, *main, node));
-        }
+        const auto text = isPrometheus ? main->document.text : withFilledAddresses(main->document.text, notes);
+        HALAB_TRY(chooseRelease(server, *main, text, node, notes));
         give(node, main->path, text, pathInLab(*main, main->path));
         for (const File* file : filesNamedBy(server, *main))
-            if (server.kind == Kind::Alertmanager || isRules(*file) || isTargetFile(*file))
+            if (!isPrometheus || isRules(*file) || isJobs(*file) || isTargetFile(*file))
                 give(node, file->path, file->document.text, pathInLab(*main, file->path));
         setFlag(node, "config.file", {main->path});
     } else {
@@ -323,6 +339,7 @@ Result<lab::NodeSpec> nodeOf(const Server& server, std::set<std::string>& taken,
         features.emplace_back(prometheus::passOverFeature);
         setFlag(node, "enable-feature", features);
     }
+    tellRelease(server, node, notes);
     takeEnvironment(server, node);
     return node;
 }

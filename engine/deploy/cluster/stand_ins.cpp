@@ -1,6 +1,7 @@
 #include "deploy/cluster/stand_ins.h"
 
 #include "base/text.h"
+#include "base/words.h"
 #include "deploy/cluster/server_node.h"
 #include "host/address.h"
 #include "host/kernel/aliases.h"
@@ -45,7 +46,7 @@ std::vector<std::string> hostsOf(const std::vector<lab::ServicePlace>& services)
     return hosts;
 }
 
-std::string counted(std::size_t count) { return std::to_string(count) + (count == 1 ? " target" : " targets"); }
+std::string counted(std::size_t count) { return Words::tr("%n target|%n targets", nullptr, static_cast<int>(count)); }
 
 } // namespace stand_ins_detail
 
@@ -87,8 +88,9 @@ std::vector<lab::NodeSpec> receiversFor(
             out.push_back(make(NodeKind::Receiver, word, taken));
             out.back().plays = isShared ? std::to_string(hosts.size() - own) + " other services" : host;
             const std::vector<std::string> others(hosts.begin() + static_cast<std::ptrdiff_t>(own), hosts.end());
-            notes.push_back(out.back().name + " stands in for " + (isShared ? joined(others) : host) +
-                ". It keeps the notifications, and none of them leaves this machine.");
+            notes.push_back(filled(Words::tr("%1 stands in for %2. It accepts everything, and nothing leaves this "
+                                             "machine."),
+                {out.back().name, isShared ? joined(others) : host}));
         }
         NodeSpec* const node = &out[std::min(at, own)];
         const auto inside = isMail(service) ? lab::kindOf(NodeKind::Receiver).otherPort : node->webPort;
@@ -97,7 +99,7 @@ std::vector<lab::NodeSpec> receiversFor(
         speakPlainly = speakPlainly || service.place.port == 443 || isMail(service);
     }
     if (speakPlainly)
-        notes.emplace_back("Stand-ins have no certificates, so nodes connect to them without TLS.");
+        notes.push_back(Words::tr("Stand-ins have no certificates, so nodes connect to them without TLS."));
     return out;
 }
 
@@ -114,7 +116,9 @@ std::vector<lab::NodeSpec> targetsFor(const std::map<std::string, std::vector<En
                 : places.size() == 1         ? wordFor(places.front().host, job)
                                              : job;
             out.push_back(make(NodeKind::Target, word, taken));
-            out.back().plays = places.size() == 1 ? places.front().toString() : counted(places.size()) + " of " + job;
+            out.back().plays = places.size() == 1
+                ? places.front().toString()
+                : filled(Words::tr("%1 of the job %2"), {counted(places.size()), job});
         }
         NodeSpec& node = out.back();
         for (const Endpoint& place : places)
@@ -122,10 +126,12 @@ std::vector<lab::NodeSpec> targetsFor(const std::map<std::string, std::vector<En
                 addName(node, nameWithPort(node, place, node.webPort));
         others += isOther ? places.size() : 0;
         if (isOther)
-            node.plays = counted(others) + " of other jobs";
+            node.plays = filled(Words::tr("%1 of other jobs"), {counted(others)});
     }
     for (const NodeSpec& node : out)
-        notes.push_back(node.name + " stands in for " + node.plays + ". It answers scrapes until you stop it.");
+        notes.push_back(
+            filled(Words::tr("%1 stands in for %2. It answers scrapes until you stop it, without the real metrics."),
+                {node.name, node.plays}));
     return out;
 }
 

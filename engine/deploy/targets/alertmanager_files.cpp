@@ -3,6 +3,7 @@
 
 #include "base/durations.h"
 #include "base/url.h"
+#include "deploy/rules/server_facts.h"
 #include "deploy/targets/plan.h"
 #include "deploy/targets/reasons.h"
 
@@ -60,23 +61,29 @@ Status timingsOf(EditedYaml& file, const Plan& plan)
     return {};
 }
 
-/// Routes keep their intervals, as long as a turn of all members fits into them.
-Status intervalsFrom(EditedYaml& file, const YamlPath& route, Duration turn)
-{
-    const YamlPath interval = route / "group_interval", list = route / "routes";
-    if (file.at(interval) != nullptr && spanAt(file, interval, minutes{5}) <= turn)
-        HALAB_TRY(file.replace(interval, "5m", reasons::interval));
-    const std::size_t count = file.at(list) != nullptr ? file.at(list)->items.size() : 0;
-    for (std::size_t i = 0; i < count; ++i)
-        HALAB_TRY(intervalsFrom(file, list / i, turn));
-    return {};
-}
-
 bool mentions(const yaml::Node& node, std::string_view word)
 {
     return node.scalar.find(word) != std::string::npos ||
         std::ranges::any_of(node.items, [&](const yaml::Node& item) { return mentions(item, word); }) ||
         std::ranges::any_of(node.members, [&](const yaml::Member& member) { return mentions(member.value, word); });
+}
+
+/// Routes keep their intervals, as long as a turn of all members fits into them. Somebody outside counts on that of a
+/// heartbeat, so it stays in any case.
+Status intervalsFrom(EditedYaml& file, const Plan& plan, const YamlPath& route, Duration turn)
+{
+    const YamlPath interval = route / "group_interval", list = route / "routes";
+    const auto isHeartbeat = [&](std::string_view key) {
+        const yaml::Node* matchers = file.at(route / key);
+        return matchers != nullptr && (mentions(*matchers, "Watchdog") || mentions(*matchers, "DeadMansSwitch"));
+    };
+    const bool stays = !plan.isLab && (isHeartbeat("matchers") || isHeartbeat("match") || isHeartbeat("match_re"));
+    if (!stays && file.at(interval) != nullptr && spanAt(file, interval, minutes{5}) <= turn)
+        HALAB_TRY(file.replace(interval, plan.isLab ? "5m" : formatDuration(2 * turn), reasons::interval));
+    const std::size_t count = file.at(list) != nullptr ? file.at(list)->items.size() : 0;
+    for (std::size_t i = 0; i < count; ++i)
+        HALAB_TRY(intervalsFrom(file, plan, list / i, turn));
+    return {};
 }
 
 /// The webhook of the first receiver that has one in the lab; else where it would be.
@@ -153,8 +160,8 @@ Result<ConfigFiles> filesFor(Plan& plan, const Server& server, bool isShared)
     if (!plan.answers->isAsInLab) {
         HALAB_TRY(timingsOf(*file, plan));
         const auto timeout = parseGoDuration(plan.alertmanager.argument("cluster.peer-timeout", "15s"));
-        HALAB_TRY(intervalsFrom(
-            *file, {"route"}, static_cast<std::int64_t>(plan.alertmanager.size() - 1) * timeout.value_or(seconds{15})));
+        HALAB_TRY(intervalsFrom(*file, plan, {"route"},
+            static_cast<std::int64_t>(plan.alertmanager.size() - 1) * timeout.value_or(seconds{15})));
     }
     HALAB_TRY(notifications(*file, plan)); // first: the heartbeat is no message for a pager
     HALAB_TRY(heartbeat(*file, plan));
@@ -186,6 +193,17 @@ std::string receiverOf(const Deployment& deployment, const Plan& plan)
 }
 
 } // namespace alertmanager_files_detail
+
+bool hasTimeFor(const Server& alertmanager, std::size_t members)
+{
+    constexpr Duration usual = std::chrono::seconds{15};
+    const Duration turn = static_cast<std::int64_t>(members - 1) *
+        lint::spanOfFlag(alertmanager, "cluster.peer-timeout", usual).value_or(usual);
+    const std::function<bool(const Route&)> fits = [&](const Route& route) {
+        return route.groupInterval > turn && std::ranges::all_of(route.routes, fits);
+    };
+    return !alertmanager.alertmanager || fits(alertmanager.alertmanager->route);
+}
 
 bool isReceiver(const Plan& plan, std::string_view url) { return url.starts_with("http://" + plan.receiver + ":8080"); }
 

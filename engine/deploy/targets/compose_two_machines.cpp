@@ -180,13 +180,15 @@ void writeComposeTwoMachines(const Plan& plan, Export& out)
     out.proofs.push_back({"docker compose up --detach", "Starts the containers. Run this on " + both + " machines."});
     if (plan.alertmanager.size() > 1)
         out.proofs.push_back({teller + "cluster show -o extended",
-            "After 10 s: the status ready, and " + std::to_string(plan.alertmanager.size()) + " addresses."});
+            "You see the status ready, and " + std::to_string(plan.alertmanager.size()) + " addresses.",
+            Promise::Cluster});
     if (!plan.alertmanager.empty())
         out.proofs.push_back({teller + tryItCommand(plan),
-            "Sends a test alert. Run this on " + both + " machines within 30 s. You get one notification."});
+            "Sends a test alert. Run this on " + both + " machines at once. You get one notification.",
+            Promise::TestAlert});
     if (!plan.stopAlert.empty())
         out.proofs.push_back({"docker compose stop prometheus",
-            "Run this on one machine. You get one notification for " + plan.stopAlert + "."});
+            "Run this on one machine. You get one notification for " + plan.stopAlert + ".", Promise::PrometheusStops});
     out.proofs.push_back({"docker compose kill --signal HUP",
         "Reloads the files in conf/ after a change. Run this on " + both + " machines."});
 }

@@ -127,15 +127,15 @@ void writeDebian(const Plan& plan, Export& out)
         const std::string names = areNumbered(tellers) ? "alertmanager-$n" : "$n";
         out.proofs.push_back({"amtool --alertmanager.url=http://" + tellers.members.front().name + ":9093" + path +
                 " cluster show -o extended",
-            "After 10 s: the status ready, and " + std::to_string(tellers.size()) + " addresses."});
+            "You see the status ready, and " + std::to_string(tellers.size()) + " addresses.", Promise::Cluster});
         out.proofs.push_back({"for n in " + (areNumbered(tellers) ? numbersTo(tellers.size()) : namesOf(tellers)) +
                 "; do amtool --alertmanager.url=http://" + names + ":9093" + path + " " + tryItCommand(plan) + "; done",
-            "Sends a test alert to " + bothOrAll(tellers.size()) +
-                " Alertmanagers. You get one notification after 30 s."});
+            "Sends a test alert to " + bothOrAll(tellers.size()) + " Alertmanagers. You get one notification.",
+            Promise::TestAlert});
     }
     if (!plan.stopAlert.empty())
         out.proofs.push_back({"systemctl stop prometheus",
-            "Run this on one machine. You get one notification for " + plan.stopAlert + "."});
+            "Run this on one machine. You get one notification for " + plan.stopAlert + ".", Promise::PrometheusStops});
     out.proofs.push_back({"systemctl reload " + packages, "Reloads the files after a change."});
 }
 

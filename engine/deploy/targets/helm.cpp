@@ -16,6 +16,7 @@ constexpr std::string_view prometheus =
     R"yaml(# For the chart kube-prometheus-stack @CHART@. Contains the settings for high availability, and your own alerts.
 prometheus:
   prometheusSpec:
+    image: {tag: @VERSION@}
     # The default of the chart is a single server.
     replicas: @REPLICAS@
     @LABELS@
@@ -43,6 +44,7 @@ prometheus:
 
 constexpr std::string_view alertmanager = R"yaml(alertmanager:
   alertmanagerSpec:
+    image: {tag: @VERSION@}
     @WHY-THREE@
     replicas: @REPLICAS@
     podAntiAffinity: hard
@@ -96,11 +98,12 @@ Lines withoutTemplates(Lines lines)
 
 void append(Lines& to, Lines more) { std::ranges::move(more, std::back_inserter(to)); }
 
-/// The chart finds its servers by discovery, where one that is gone has no `up` that could be 0.
+/// The chart finds its servers by discovery, where one that is gone has no `up` that could be 0. It scrapes the
+/// reloader of each pod under the same job.
 constexpr std::string_view stops = R"yaml(    - name: servers
       rules:
       - alert: PrometheusDown
-        expr: count(up{job=~".+-prometheus"} == 1) < @N@
+        expr: count(up{job=~".+-prometheus", endpoint="http-web"} == 1) < @N@
         for: 5m
         labels:
           severity: @SEVERITY@
@@ -123,7 +126,7 @@ Lines prometheusValues(const Plan& plan, Export& written)
             {"SECRETS", indentedText(secretsList(plan.prometheusSecrets) + additionalArguments(fleet), 4)},
             {"LISTS", targetLists(fleet).empty() ? "" : "    configMaps: [prometheus-ha-targets]\n"},
             {"JOBS", jobs.empty() ? "" : "    additionalScrapeConfigs:\n" + indentedText(textOf(jobs), 4)},
-            {"CHART", std::string(versions::kubePrometheusStack)}}));
+            {"VERSION", std::string(versions::prometheus)}, {"CHART", std::string(versions::kubePrometheusStack)}}));
 }
 
 Lines alertmanagerValues(const Plan& plan)
@@ -138,6 +141,7 @@ Lines alertmanagerValues(const Plan& plan)
             {"RETENTION", fleet.argument("data.retention", "120h")},
             {"SECRETS", indentedText(secretsList(plan.alertmanagerSecrets) + additionalArguments(fleet), 4)},
             {"TEMPLATES", templates.empty() ? "" : "  templateFiles:\n" + templates},
+            {"VERSION", std::string(versions::alertmanager)},
             {"LEAST", std::to_string(std::max<std::size_t>(fleet.size(), 2) - 1)}}));
     Lines configuration = files.back().lines;
     if (!configuration.empty() && configuration.front().reason.says == reasons::oneFile.says)
@@ -179,6 +183,7 @@ void writeHelm(const Plan& plan, Export& out)
         detail::append(values, linesOf(detail::targets));
         detail::append(values, indented(detail::withoutTemplates(std::move(lists)), 2));
     }
+    out.trial.stopAlert = plan.prometheus.size() > 1 ? "PrometheusDown" : "";
     out.files.push_back({.path = "values.yaml", .lines = std::move(values)});
     tellOwnUrls(plan, out);
     out.leftOut.emplace_back("The targets and rules with which the servers watch themselves: the chart has its own. "

@@ -35,6 +35,7 @@ Manner mannerOf(const Target& target)
     } else if (target.name == "operator" || target.name == "helm") {
         out.host = detail::operatorsName;
         out.isCluster = true;
+        out.hasOperator = true;
         out.membersLeast = 3;
         out.secretsFolder = "secrets/ha-secrets/";
         out.secretsPlace = "secrets/";

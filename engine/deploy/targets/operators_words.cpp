@@ -44,6 +44,17 @@ bool isOfPair(const yaml::Node& job, const Plan& plan)
     return configs != nullptr;
 }
 
+/// External labels that tell the servers apart, in their order.
+std::vector<std::string> replicaLabels(const yaml::Node& root)
+{
+    std::vector<std::string> out;
+    if (const yaml::Node* labels = memberOf(memberOf(&root, "global"), "external_labels"))
+        for (const auto& [key, value] : labels->members)
+            if (value.scalar.find("${REPLICA}") != std::string::npos)
+                out.push_back(key.scalar);
+    return out;
+}
+
 /// The items of a list that has no lines of its own.
 Lines itemsWritten(const Lines& file, std::string_view key)
 {
@@ -132,8 +143,18 @@ OperatorsWords::OperatorsWords(const Plan& plan, Export& out)
                 tell(member.key.scalar);
     const yaml::Node* alerting = m_root.find("alerting");
     const yaml::Node* relabelling = alerting != nullptr ? alerting->find("alert_relabel_configs") : nullptr;
-    if (relabelling != nullptr && relabelling->items.size() > 1)
+    const auto replicas = detail::replicaLabels(m_root);
+    const auto isOperators = [&](const yaml::Node& rule) { // it drops the replica label itself
+        return replicas.size() == 1 && textOf(memberOf(&rule, "action"), {}).value == "labeldrop" &&
+            textOf(memberOf(&rule, "regex"), {}).value == replicas.front();
+    };
+    if (!std::ranges::all_of(deploy::itemsOf(relabelling), isOperators))
         tell("alert_relabel_configs");
+    for (std::size_t i = 0; i + 1 < replicas.size(); ++i)
+        out.leftOut.push_back("The external label `" + replicas[i] +
+            "`: the operator has only one label that tells "
+            "the servers apart, here `" +
+            replicas.back() + "`.");
     const yaml::Node* jobs = m_root.find("scrape_configs");
     const auto texts = detail::itemsApart(itemsOf(lines, "scrape_configs"));
     for (std::size_t i = 0; jobs != nullptr && i < jobs->items.size(); ++i) {
@@ -156,7 +177,7 @@ std::string OperatorsWords::labels() const
     std::string others, replica;
     for (std::size_t i = 0; labels != nullptr && i < labels->members.size(); ++i) {
         const auto& [key, value] = labels->members[i];
-        if (value.scalar.find("${") != std::string::npos)
+        if (value.scalar.find("${REPLICA}") != std::string::npos)
             replica = key.scalar;
         else
             others += "  " + quotedForYaml(key.scalar) + ": " + quotedForYaml(value.scalar) + "\n";

@@ -43,7 +43,8 @@ void addMembers(const Deployment& deployment, const Manner& manner, Fleet& fleet
                     "`: its external labels say that it belongs to another site than " + servers.front()->name +
                     ". Export each site from a folder of its own.");
     }
-    if (fleet.kind == Kind::Alertmanager && servers.size() > 1 && servers.size() < manner.membersLeast)
+    if (fleet.kind == Kind::Alertmanager && servers.size() > 1 && servers.size() < manner.membersLeast &&
+        (deployment.isLab || hasTimeFor(*servers.front(), manner.membersLeast)))
         servers.resize(manner.membersLeast, nullptr);
     for (std::size_t i = 0; i < servers.size(); ++i) {
         const bool hasName = servers[i] != nullptr && !manner.isCluster && isPlainName(servers[i]->name);
@@ -217,11 +218,7 @@ Result<Plan> makePlan(const Deployment& deployment, const Manner& manner, const 
     }
     HALAB_TRY(planAlertmanagerFiles(deployment, plan));
     HALAB_TRY(planPrometheusFiles(deployment, plan));
-    for (const Server* other : deployment.ofKind(Kind::Other))
-        if (other->name != plan.receiver)
-            plan.leftOut.push_back("`" + other->name +
-                "`: only Prometheus servers and Alertmanagers are exported. If a configuration refers to it, write the "
-                "address of the real one there.");
+    tellNeighbours(deployment, plan);
     return plan;
 }
 

@@ -29,6 +29,7 @@ struct Manner {
     std::string secretsPlace = "conf/secrets/"; ///< where the user makes them
     std::string templatesFolder = {}; ///< in front of templates; empty = they lie beside the configuration
     std::string targetsFolder = {}; ///< the same for lists of targets
+    bool hasOperator = false;
     bool isForDebian = false; ///< the programs are of Debian 12 or later
     bool hasReceiver = false; ///< a container that prints notifications
 };
@@ -66,7 +67,7 @@ struct Plan {
     std::vector<std::string> neighbours; ///< names of the deployment's other servers
     std::optional<lint::AddressBook> addresses; ///< by which the servers have found each other until now
     std::vector<std::string> machines; ///< addresses
-    std::vector<std::string> leftOut, secrets; ///< see Export
+    std::vector<std::string> leftOut, changed, secrets; ///< see Export
     std::vector<std::string> prometheusSecrets, alertmanagerSecrets; ///< names of files
     bool hasWatchdog = false; ///< the user has a dead man's switch already
     std::string severity = "page"; ///< of new alerts: one that the user's routes know
@@ -88,6 +89,10 @@ void planArguments(Fleet& fleet, const Manner& manner, bool isLab, std::vector<s
 /// prometheus_files.cpp, alertmanager_files.cpp
 Status planPrometheusFiles(const Deployment& deployment, Plan& plan);
 Status planAlertmanagerFiles(const Deployment& deployment, Plan& plan);
+/// alertmanager_files.cpp: whether a turn of so many members fits into every group_interval of a server.
+bool hasTimeFor(const Server& alertmanager, std::size_t members);
+/// neighbours.cpp: says whom the written files name and the export has not, and where `localhost` means another place.
+void tellNeighbours(const Deployment& deployment, Plan& plan);
 /// looked_up.cpp: a prometheus.yml that names the servers whose addresses it has asked a DNS for.
 std::string withoutLookups(const Deployment& deployment, const Plan& plan, const std::string& text);
 /// secrets.cpp: what a password is read from takes its place.

@@ -1,6 +1,7 @@
 #include "deploy/targets/prometheus_edits.h"
 
 #include "base/regex.h"
+#include "base/text.h"
 #include "base/url.h"
 #include "deploy/rules/server_facts.h"
 #include "deploy/targets/reasons.h"
@@ -47,6 +48,25 @@ std::set<std::string> textsIn(const EditedYaml& file, const YamlPath& list)
     return out;
 }
 
+/// Its targets are what an exporter is asked about.
+bool asksOthers(const yaml::Node& job)
+{
+    return std::ranges::any_of(itemsOf(memberOf(&job, "relabel_configs")),
+        [](const yaml::Node& rule) { return textOf(memberOf(&rule, "target_label"), {}).value == "__address__"; });
+}
+
+/// Whether further targets in it keep their own labels and all their series, and are asked as the export starts them.
+bool isPlainList(const EditedYaml& file, const YamlPath& list)
+{
+    static const std::set<std::string> plain{
+        "job_name", "static_configs", "scrape_interval", "scrape_timeout", "metrics_path", "honor_timestamps"};
+    const auto isPlain = [](const yaml::Member& one) {
+        return plain.contains(one.key.scalar) || (one.key.scalar == "scheme" && one.value.scalar == "http");
+    };
+    return std::ranges::all_of(file.at({list[0], list[1]})->members, isPlain) &&
+        file.at(YamlPath(list.begin(), list.end() - 1) / "labels") == nullptr;
+}
+
 const YamlPath alertmanagersPath{"alerting", "alertmanagers"};
 const YamlPath scrapesPath{"scrape_configs"};
 const YamlPath labelsPath{"global", "external_labels"};
@@ -55,13 +75,21 @@ const YamlPath labelsPath{"global", "external_labels"};
 
 namespace edits = prometheus_edits_detail;
 
-/// The server that an address leads to. Who told the Alertmanager of the own machine finds none at home in a container.
+/// The server that an address leads to. In a container nobody else is at home, and on a machine the servers listen at
+/// its own address alone.
 std::string PrometheusEdits::memberAt(const std::string& address) const
 {
-    const auto parts = splitHostPort(address);
-    const bool isBeside = parts && lint::isLoopback(parts->first) && !plan.manner.isForDebian &&
-        parts->second == std::to_string(webPort(Kind::Alertmanager)) && !plan.alertmanager.empty();
-    return isBeside ? plan.alertmanager.members.front().host + ":" + parts->second : addressThere(plan, address);
+    const auto [host, port] = lint::hostAndPort(address);
+    if (!lint::isLoopback(host))
+        return addressThere(plan, address);
+    if (port == lint::webPortOf(server) && !plan.manner.isForDebian)
+        return host + ":" + std::to_string(webPort(Kind::Prometheus));
+    for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
+        for (const Member& member : fleet->members)
+            if (member.server != nullptr && port == lint::webPortOf(*member.server) &&
+                (member.server == &server || port != lint::webPortOf(server)))
+                return member.host + ":" + std::to_string(webPort(fleet->kind));
+    return addressThere(plan, address);
 }
 
 Status PrometheusEdits::addresses()
@@ -116,12 +144,51 @@ Status PrometheusEdits::intervals()
         reasons::evaluation);
 }
 
-/// 3.x always does, 2.x with a flag.
-bool PrometheusEdits::fillsInLabels() const
+/// Whether a label that is filled in tells the servers apart.
+bool PrometheusEdits::isOfReplica(const std::string& label, const std::string& value) const
 {
-    const auto features = server.flagsNamed("enable-feature");
-    const auto has = [](const Text* one) { return one->value.find("expand-external-labels") != std::string::npos; };
-    return (server.version && server.version->major >= 3) || std::ranges::any_of(features, has);
+    const auto variables = lint::variablesIn(value);
+    const auto differs = [&](const std::string& name) {
+        std::set<std::string> values;
+        for (const Member& member : plan.prometheus.members)
+            if (member.server != nullptr && member.server->environment.contains(name))
+                values.insert(member.server->environment.at(name).value);
+        return values.size() > 1 || name == "REPLICA" || name == "HOSTNAME" || name == "POD_NAME";
+    };
+    model::Labels alert{{"alertname", "Any"}, {label, "any"}};
+    const bool isDropped =
+        server.prometheus && prometheus::relabel(alert, server.prometheus->alertRelabelling) && !alert.has(label);
+    return !variables.empty() &&
+        (isDropped || label.find("replica") != std::string::npos || std::ranges::any_of(variables, differs));
+}
+
+/// The export sets the variable REPLICA, and no other one.
+Status PrometheusEdits::variables()
+{
+    const auto filledIn = lint::externalLabelsOf(server);
+    const auto pod = server.environment.find("POD_NAME");
+    for (const auto& [name, value] : textsOf(file.at(edits::labelsPath))) {
+        const YamlPath path = edits::labelsPath / name;
+        const bool isFilledIn = lint::fillsInVariables(server) == Answer::Yes;
+        const bool isPod = server.isOperated && pod != server.environment.end() &&
+            (value == pod->second.value || value.find("$(POD_NAME)") != std::string::npos);
+        const auto names = lint::variablesIn(value);
+        const auto isSet = [&](const std::string& one) { return lint::hasVariable(server, one) == Answer::Yes; };
+        if (isPod || (isFilledIn && isOfReplica(name, value))) {
+            ownLabels.insert(name);
+            if (names != std::vector<std::string>{"REPLICA"})
+                HALAB_TRY(file.replace(path, "${REPLICA}", reasons::replica));
+        } else if (!isFilledIn && !ownLabels.contains(name)) {
+            std::string doubled = value;
+            replaceAll(doubled, "$", "$$");
+            HALAB_TRY(file.replace(path, doubled, reasons::dollar));
+        } else if (!names.empty() && filledIn && filledIn->contains(name) && std::ranges::all_of(names, isSet)) {
+            HALAB_TRY(file.replace(path, filledIn->at(name), reasons::variable));
+        } else if (!names.empty() && isFilledIn) {
+            unsetLabels.push_back(name);
+        }
+    }
+    return {};
 }
 
 Status PrometheusEdits::targetFiles(const File& main)
@@ -156,19 +223,9 @@ Status PrometheusEdits::labels(bool isShared)
     std::vector<std::pair<std::string, std::string>> own;
     for (std::size_t i = 0; labels != nullptr && i < labels->members.size(); ++i)
         own.emplace_back(labels->members[i].key.scalar, labels->members[i].value.scalar);
-    for (const auto& [name, value] : own) {
-        if (ownLabels.contains(name) && isShared) {
+    for (const auto& [name, value] : own)
+        if (ownLabels.contains(name) && isShared && value.find("${REPLICA}") == std::string::npos)
             HALAB_TRY(file.replace(edits::labelsPath / name, "${REPLICA}", reasons::replica));
-        } else if (fillsInLabels()) {
-            if (value.find("${") != std::string::npos)
-                ownLabels.insert(name);
-        } else if (value.find('$') != std::string::npos) {
-            std::string doubled;
-            for (const char c : value)
-                doubled.append(c == '$' ? 2 : 1, c);
-            HALAB_TRY(file.replace(edits::labelsPath / name, doubled, reasons::dollar));
-        }
-    }
     if (isToldApart || std::ranges::any_of(own, [&](const auto& one) { return ownLabels.contains(one.first); }))
         return {};
     ownLabels.insert("replica");
@@ -261,7 +318,8 @@ Status PrometheusEdits::scrapes()
         why += std::string(isPair ? ", and both" : ", and all") + " watch the Alertmanagers";
     if (plan.prometheus.size() == 1)
         why = "Prometheus watches itself and the Alertmanagers";
-    const auto lists = edits::staticTargets(file, edits::scrapesPath);
+    auto lists = edits::staticTargets(file, edits::scrapesPath);
+    std::erase_if(lists, [&](const YamlPath& list) { return edits::asksOthers(*file.at({list[0], list[1]})); });
     std::set<std::string> watched;
     for (const YamlPath& list : lists)
         watched.merge(edits::textsIn(file, list));
@@ -281,8 +339,14 @@ Status PrometheusEdits::scrapes()
             if (isFirst)
                 file.comment(YamlPath(most->begin(), most->end() - 1), why + ".", reasons::watchAll);
         } else if (!addresses.empty()) {
-            std::string block = std::string("- job_name: high-availability") + (isFirst ? "" : "-alertmanagers") +
-                "\n" + (path == "/metrics" ? "" : "  metrics_path: " + path + "\n") + "  static_configs:\n" +
+            std::string name = isFirst ? "high-availability" : "high-availability-alertmanagers";
+            const auto hasName = [&](const yaml::Node& job) {
+                return textOf(memberOf(&job, "job_name"), {}).value == name;
+            };
+            while (std::ranges::any_of(itemsOf(file.at(edits::scrapesPath)), hasName))
+                name += "-2";
+            std::string block = "- job_name: " + name + "\n" +
+                (path == "/metrics" ? "" : "  metrics_path: " + path + "\n") + "  static_configs:\n" +
                 (isFirst ? "  # " + why + ".\n" : "") + "  - targets:\n";
             for (const std::string& address : addresses)
                 block += "    - " + address + "\n";
@@ -294,12 +358,14 @@ Status PrometheusEdits::scrapes()
     return {};
 }
 
-/// Of the jobs that ask at this path, the list in which most of the servers are; null if none is in any.
+/// Of the plain jobs that ask at this path, the list in which most of the servers are; null if none is in any.
 const YamlPath* PrometheusEdits::listWithMost(const std::vector<YamlPath>& lists, const std::string& path) const
 {
     const YamlPath* most = nullptr;
     std::size_t fewestMissing = plan.prometheus.size() + plan.alertmanager.size();
     for (const YamlPath& list : lists) {
+        if (!edits::isPlainList(file, list))
+            continue;
         const yaml::Node* own = file.at({list[0], list[1], "metrics_path"});
         const auto texts = edits::textsIn(file, list);
         const auto missing =

@@ -21,11 +21,13 @@ struct PrometheusEdits {
     std::set<std::string> ownLabels; ///< external labels that differ between servers which scrape the same
     bool isToldApart = false; ///< by labels of sites
     std::vector<std::string> missingTargets = {}; ///< lists that the configuration names, and nobody has
+    std::vector<std::string> unsetLabels = {}; ///< external labels with a variable whose value is not known
 
     Status addresses(); ///< the names that the servers have there
     Status targetFiles(const File& main); ///< lists of targets that lie beside the configuration
     Status oldKeys(); ///< that current releases refuse
     Status intervals();
+    Status variables(); ///< in external labels
     Status labels(bool isShared); ///< that tell the servers apart; a shared file has a variable for them
     Status labelDrop(); ///< these labels, from alerts
     Status alertmanagers(); ///< all of them are told
@@ -37,7 +39,7 @@ private:
     std::string memberAt(const std::string& address) const;
     std::vector<std::string> membersMissingIn(const Fleet& fleet, const std::set<std::string>& texts) const;
     const YamlPath* listWithMost(const std::vector<YamlPath>& lists, const std::string& path) const;
-    bool fillsInLabels() const;
+    bool isOfReplica(const std::string& label, const std::string& value) const;
 };
 
 } // namespace halab::deploy

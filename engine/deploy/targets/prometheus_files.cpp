@@ -115,6 +115,24 @@ std::size_t toldBy(const EditedYaml& file, const Plan& plan)
     return out;
 }
 
+void sayOnce(std::vector<std::string>& sentences, const std::string& sentence)
+{
+    if (std::ranges::find(sentences, sentence) == sentences.end())
+        sentences.push_back(sentence);
+}
+
+/// What an operator adds to alerts, and no file of the export has.
+void tellOperatorsParts(const Server& server, Plan& plan)
+{
+    if (!server.isOperated || !server.prometheus)
+        return;
+    const PrometheusSetup& setup = *server.prometheus;
+    if (setup.externalLabels.contains("prometheus") && !plan.manner.hasOperator)
+        sayOnce(plan.changed, "Alerts no longer have the label `prometheus`, which the operator added.");
+    if (setup.alertRelabelling.size() > 1 || !setup.isAlertRelabellingKnown)
+        sayOnce(plan.leftOut, "`additionalAlertRelabelConfigs`: add these rules by hand.");
+}
+
 /// All that one server reads.
 Result<ConfigFiles> filesFor(const Deployment& deployment, Plan& plan, const Server& server, const LabelsApart& apart,
     bool isToldApart, bool isShared)
@@ -152,14 +170,18 @@ Result<ConfigFiles> filesFor(const Deployment& deployment, Plan& plan, const Ser
     HALAB_TRY(work.ruleFiles(*main));
     HALAB_TRY(work.targetFiles(*main));
     for (const std::string& name : work.missingTargets)
-        if (const std::string said = "`" + name + "`: this list of targets is missing. Add it by hand.";
-            std::ranges::find(plan.leftOut, said) == plan.leftOut.end())
-            plan.leftOut.push_back(said);
+        sayOnce(plan.leftOut, "`" + name + "`: this list of targets is missing. Add it by hand.");
     HALAB_TRY(work.intervals());
-    if (plan.prometheus.size() > 1) {
+    HALAB_TRY(work.variables());
+    for (const std::string& name : work.unsetLabels)
+        sayOnce(plan.leftOut,
+            "The value of the external label `" + name +
+                "`: it has a variable that the export does not set. Set the variable, or write the value.");
+    if (plan.prometheus.size() > 1)
         HALAB_TRY(work.labels(isShared));
+    if (plan.prometheus.size() > 1 || server.isOperated) // which drops the name of the pod
         HALAB_TRY(work.labelDrop());
-    }
+    tellOperatorsParts(server, plan);
     if (!plan.alertmanager.empty())
         HALAB_TRY(work.alertmanagers());
     Watch watch{.told = toldBy(work.file, plan), .holds = std::max<Duration>(holdLeast, std::chrono::minutes{2})};

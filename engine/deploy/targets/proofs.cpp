@@ -76,11 +76,12 @@ void addProofs(const Plan& plan, Export& out, const Commands& commands)
     out.proofs.push_back({commands.up, serversInWords(plan) + " start."});
     if (tellers.size() > 1)
         out.proofs.push_back({detail::in(commands.run, tellers, 0) + detail::amtool(plan) + "cluster show -o extended",
-            "After 10 s: the status ready, and " + detail::counted(tellers.size(), "address", "addresses") + "."});
+            "You see the status ready, and " + detail::counted(tellers.size(), "address", "addresses") + ".",
+            Promise::Cluster});
     if (!plan.prometheus.empty())
         out.proofs.push_back({detail::in(commands.run, plan.prometheus, 0) +
                 "promtool query instant http://127.0.0.1:9090" + servedPath(plan.prometheus) + " up",
-            "After two scrapes: the value 1 for each server."});
+            "You see the value 1 for each server.", Promise::Scrapes});
     if (!commands.logs.empty())
         out.proofs.push_back({commands.logs,
             notifiesReceiver(plan) ? "Prints every notification, in place of your pager."
@@ -94,16 +95,17 @@ void addProofs(const Plan& plan, Export& out, const Commands& commands)
                 "; done";
         }
         out.proofs.push_back({command,
-            tellers.size() == 1 ? "Sends a test alert. You get a notification after 30 s."
-                                : "Sends a test alert to " + bothOrAll(tellers.size()) +
-                    " Alertmanagers. You get one notification after 30 s."});
+            tellers.size() == 1
+                ? "Sends a test alert. You get a notification."
+                : "Sends a test alert to " + bothOrAll(tellers.size()) + " Alertmanagers. You get one notification.",
+            Promise::TestAlert});
     }
     if (!plan.stopAlert.empty()) {
         const std::size_t last = plan.prometheus.size() - 1;
         out.proofs.push_back({detail::in(commands.stop, plan.prometheus, last),
-            "You get one notification for " + plan.stopAlert + " within a few minutes."});
-        out.proofs.push_back(
-            {detail::in(commands.start, plan.prometheus, last), "You get one notification that it is resolved."});
+            "You get one notification for " + plan.stopAlert + ".", Promise::PrometheusStops});
+        out.proofs.push_back({detail::in(commands.start, plan.prometheus, last),
+            "You get one notification that it is resolved.", Promise::PrometheusReturns});
     }
     out.proofs.push_back({commands.reload, "Reloads the files on all servers after a change."});
 }
@@ -120,13 +122,13 @@ void addOperatorsProofs(const Plan& plan, Export& out, const std::string& up, co
         return;
     const std::string amtool = " -c alertmanager -- " + detail::amtool(plan);
     out.proofs.push_back({kubectl + "exec " + pod + "0" + amtool + "cluster show -o extended",
-        "After 10 s: the status ready, and " + detail::counted(count, "address", "addresses") + "."});
+        "You see the status ready, and " + detail::counted(count, "address", "addresses") + ".", Promise::Cluster});
     std::string numbers = "0";
     for (std::size_t i = 1; i < count; ++i)
         numbers += " " + std::to_string(i);
     out.proofs.push_back(
         {"for n in " + numbers + "; do " + kubectl + "exec " + pod + "$n" + amtool + tryItCommand(plan) + "; done",
-            "Sends a test alert to all Alertmanagers. You get one notification after 30 s."});
+            "Sends a test alert to all Alertmanagers. You get one notification.", Promise::TestAlert});
 }
 
 } // namespace halab::deploy

@@ -1,11 +1,14 @@
 // README.md of an export: what it is, what it is not, and how to see that it works.
 
+#include "base/durations.h"
+#include "base/visible.h"
 #include "deploy/targets/reasons.h"
 #include "deploy/targets/secret_words.h"
 #include "deploy/targets/versions.h"
 #include "deploy/targets/writers.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace halab::deploy {
@@ -21,7 +24,7 @@ std::string listOf(const std::vector<std::string>& items)
 }
 
 /// Lines of the user's files that say something else now, by the reason. A lab's values are nobody's.
-std::string changesPart(const Plan& plan)
+void addChanges(const Plan& plan, std::vector<std::string>& sentences)
 {
     constexpr std::size_t shownMost = 3, longest = 100;
     std::vector<std::pair<std::string_view, std::vector<std::string>>> changes;
@@ -49,15 +52,13 @@ std::string changesPart(const Plan& plan)
         for (const ConfigFiles& files : plan.isLab ? std::vector<ConfigFiles>{} : fleet->files)
             for (const WrittenFile& file : files)
                 std::ranges::for_each(file.lines, add);
-    std::string out;
     for (const auto& [reason, texts] : changes) {
-        out += "- ";
+        std::string& out = sentences.emplace_back();
         for (std::size_t i = 0; i < std::min(texts.size(), shownMost); ++i)
             out += (i == 0 ? "" : ", ") + texts[i];
         out += (texts.size() > shownMost ? ", and " + std::to_string(texts.size() - shownMost) + " more" : "") + ". " +
-            std::string(reason) + "\n";
+            std::string(reason);
     }
-    return out.empty() ? out : "## What was changed\n\n" + out + "\n";
 }
 
 std::string secretsPart(const Plan& plan, const Export& written)
@@ -92,7 +93,47 @@ std::string findingsPart(const Export& written)
         : "## Still to do\n\n`halab check` found this in the exported files:\n\n" + listOf(items) + "\n";
 }
 
+constexpr std::string_view trialHead = "## What was tried";
+
+std::string trialPart(const Export& written)
+{
+    std::string out = std::string(trialHead) + "\n\n";
+    if (written.outcomes.empty())
+        out += "Nothing. Nobody has seen these files work yet.\n";
+    else
+        out += "HA Lab read these files back and ran them in its simulated world, with its own servers. Stand-ins "
+               "played your receivers and targets. It ran none of the commands below. Your times can differ by a "
+               "scrape, an evaluation and a `group_interval`.\n\n";
+    for (const Outcome& outcome : written.outcomes)
+        out += "- " + visibleLine(sentenceOf(outcome)) + "\n";
+    out += "\n## Prove that it works\n\nThe comment above each command says what you should see.\n\n```\n";
+    for (const Proof& proof : written.proofs)
+        out += "# " + proof.shows + "\n" + proof.command + "\n";
+    return out + "```\n";
+}
+
 } // namespace readme_detail
+
+void setOutcomes(Export& what, std::vector<Outcome> outcomes)
+{
+    what.outcomes = std::move(outcomes);
+    for (Proof& proof : what.proofs)
+        for (const Outcome& outcome : what.outcomes) {
+            if (proof.promise != outcome.promise)
+                continue;
+            if (outcome.verdict == Outcome::Verdict::Held)
+                proof.shows += " In the trial, this took " + formatDuration(outcome.waited) + ".";
+            else
+                proof.shows += outcome.verdict == Outcome::Verdict::Failed ? " In the trial, this DID NOT HOLD."
+                                                                           : " This could not be tried.";
+        }
+    const auto readme = std::ranges::find(what.files, "README.md", &WrittenFile::path);
+    if (readme == what.files.end())
+        return;
+    Lines& lines = readme->lines;
+    lines.erase(std::ranges::find(lines, readme_detail::trialHead, &Line::text), lines.end());
+    std::ranges::move(linesOf(readme_detail::trialPart(what)), std::back_inserter(lines));
+}
 
 void addReadme(const Target& target, const Plan& plan, Export& out)
 {
@@ -113,7 +154,10 @@ void addReadme(const Target& target, const Plan& plan, Export& out)
         text += "## What was left out\n\n" + detail::listOf(out.leftOut) + "\n";
     if (needsReceiver)
         text += "Or export again, and set the receivers with `--notifications=URL` and `--heartbeat=URL`.\n\n";
-    text += detail::changesPart(plan) + detail::findingsPart(out) + detail::secretsPart(plan, out);
+    detail::addChanges(plan, out.changed);
+    if (!out.changed.empty())
+        text += "## What was changed\n\n" + detail::listOf(out.changed) + "\n";
+    text += detail::findingsPart(out) + detail::secretsPart(plan, out);
     if (plan.manner.hasReceiver && plan.machineCount() > 1)
         text += "## One machine\n\nAll servers run on one machine, so they fail together. This is fine for a test. For "
                 "production, export again with `--target=compose-two-machines`, `debian` or `kubernetes`.\n\n";
@@ -121,11 +165,8 @@ void addReadme(const Target& target, const Plan& plan, Export& out)
         "## Before others can reach it\n\nBy default, both programs work without passwords and without encryption. "
         "[`--web.config.file`](https://prometheus.io/docs/prometheus/latest/configuration/https/) adds TLS and "
         "passwords. [`--cluster.tls-config`](https://prometheus.io/docs/alerting/latest/https/) encrypts the traffic "
-        "between the Alertmanagers.\n\n"
-        "## Prove that it works\n\nThe comment above each command says what you will see.\n\n```\n";
-    for (const Proof& proof : out.proofs)
-        text += "# " + proof.shows + "\n" + proof.command + "\n";
-    addNew(out, "README.md", text + "```\n");
+        "between the Alertmanagers.\n\n";
+    addNew(out, "README.md", text + detail::trialPart(out));
     for (Line& line : out.files.back().lines)
         line = {.text = line.text};
 }

@@ -17,6 +17,7 @@ inline constexpr Reason replica{
     Words::marked("Without it, nothing tells the data of the two servers apart, and both scrape at the same time."),
     true};
 inline constexpr Reason dollar{Words::marked("After a single $, the server expects the name of a variable.")};
+inline constexpr Reason variable{Words::marked("The export does not set this variable, so it writes its value.")};
 inline constexpr Reason labelDrop{
     Words::marked("Without it, Alertmanager sees two different alerts and sends three notifications instead of one."),
     true};

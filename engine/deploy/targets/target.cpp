@@ -43,6 +43,25 @@ std::vector<lint::Finding> check(const Export& what)
     return lint::check(readDeployment(std::move(texts)));
 }
 
+/// Those of its proofs, and what every pair is for.
+void addPromises(const Plan& plan, Export& out)
+{
+    auto& promises = out.trial.promises;
+    for (const Proof& proof : out.proofs)
+        if (proof.promise)
+            promises.insert(*proof.promise);
+    if (!plan.prometheus.empty())
+        promises.insert(Promise::Scrapes);
+    if (!plan.alertmanager.empty())
+        promises.insert(Promise::TestAlert);
+    if (!out.trial.stopAlert.empty())
+        promises.insert(Promise::PrometheusStops);
+    if (plan.alertmanager.size() > 1)
+        promises.insert(Promise::AlertmanagerStops);
+    if (!plan.prometheus.empty() && !plan.alertmanager.empty())
+        promises.insert(Promise::Heartbeat);
+}
+
 } // namespace
 
 std::span<const Target> targets()
@@ -77,7 +96,11 @@ Result<Export> exportDeployment(const Deployment& deployment, const Target& targ
     Export out;
     out.leftOut = plan->leftOut;
     out.secrets = plan->secrets;
+    out.changed = plan->changed;
+    out.serverCount = plan->prometheus.size() + plan->alertmanager.size();
+    out.trial = {.promises = {Promise::Start}, .stopAlert = plan->stopAlert, .severity = plan->severity};
     target.write(*plan, out);
+    addPromises(*plan, out);
     out.findings = check(out);
     addReadme(target, *plan, out);
     std::ranges::sort(out.files, {}, &WrittenFile::path);

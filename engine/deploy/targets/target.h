@@ -7,7 +7,9 @@
 #include "deploy/deployment.h"
 #include "deploy/line.h"
 #include "deploy/rules/finding.h"
+#include "deploy/targets/promise.h"
 
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -41,14 +43,19 @@ std::string changesOf(const WrittenFile& file);
 /// A command that proves a part of the pair, and what it shows.
 struct Proof {
     std::string command, shows;
+    std::optional<Promise> promise = {}; ///< that a trial can confirm
 };
 
 struct Export {
     std::vector<WrittenFile> files; ///< sorted by their paths
     std::vector<Proof> proofs;
     std::vector<std::string> leftOut; ///< what the deployment has and the export has not, a sentence each
+    std::vector<std::string> changed; ///< what says something else now, and why
     std::vector<std::string> secrets; ///< files to make, and lines to fill in
     std::vector<lint::Finding> findings; ///< what the linter says about the files
+    std::size_t serverCount = 0;
+    TrialPlan trial; ///< all that it promises
+    std::vector<Outcome> outcomes; ///< empty = it was not tried; see trial/tried_export.h
 
     const WrittenFile* file(std::string_view path) const;
 };
@@ -66,8 +73,11 @@ std::span<const Target> targets();
 /// Null for a name that is none.
 const Target* targetNamed(std::string_view name);
 
-/// The same deployment and answers give the same bytes.
+/// The same deployment and answers give the same bytes. It has not been tried yet.
 Result<Export> exportDeployment(const Deployment& deployment, const Target& target, const Answers& answers);
+
+/// README.md and the proofs then say what was seen. Once for an export.
+void setOutcomes(Export& what, std::vector<Outcome> outcomes);
 
 /// How each README.md of an export begins; a folder with another one is somebody else's.
 inline constexpr std::string_view exportMark = "Written by HA Lab";

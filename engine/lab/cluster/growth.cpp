@@ -328,6 +328,7 @@ NodeSpec furtherNode(const std::vector<NodeSpec>& nodes, NodeKind kind, const st
     node.names.clear();
     node.start = true;
     node.plays.clear();
+    node.blocked.clear();
     if (kind == NodeKind::Prometheus)
         detail::takeOwnLabels(siblings, node);
     return node;

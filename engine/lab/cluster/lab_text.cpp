@@ -133,9 +133,12 @@ Part partOf(const NodeSpec& node, std::map<std::string, std::string>& files)
     return out;
 }
 
-std::string nodeText(const NodeSpec& node, const Part& own)
+std::string nodeText(const NodeSpec& node, const Part& own, const std::vector<NodeSpec>& all)
 {
-    Values ports;
+    Values ports, blocked;
+    for (const auto& [other, what] : node.blocked)
+        if (std::ranges::find(all, other, &NodeSpec::name) != all.end())
+            blocked[other] = what == Blocked::All ? "all" : "udp";
     for (const auto& [inside, outside] : node.publish)
         ports[std::to_string(inside)] = std::to_string(outside);
     std::string out = "    " + node.name + ":\n      kind: " + std::string(kindOf(node.kind).word) + "\n";
@@ -147,7 +150,7 @@ std::string nodeText(const NodeSpec& node, const Part& own)
         out += "      machine: " + word(node.machine) + "\n";
     if (!node.start)
         out += "      start: false\n";
-    return out + section("publish", ports, 6) + own.text(6);
+    return out + section("blocked", blocked, 6) + section("publish", ports, 6) + own.text(6);
 }
 
 } // namespace lab_text_detail
@@ -216,7 +219,8 @@ std::map<std::string, std::string> labFiles(const ClusterHead& head, const std::
                        "in a terminal.\n"
                        "# `halab check` and `halab export` accept the folder, too.\n" +
         notes + "halab: 2\nid: " + idFor(head.title) + "\ntitle: " + word(title) + "\n" +
-        (head.timings.empty() ? "" : "\n" + head.timings) + "\ntopology:\n";
+        (head.timings.empty() ? "" : "\n" + head.timings) + (head.setup.empty() ? "" : "\n" + head.setup) +
+        "\ntopology:\n";
     if (!defaults.empty())
         text += "  defaults: # settings for all nodes of a kind\n" + defaults;
     if (hasNames)
@@ -225,7 +229,7 @@ std::map<std::string, std::string> labFiles(const ClusterHead& head, const std::
             "your real servers.\n";
     text += "  nodes:\n";
     for (std::size_t i = 0; i < nodes.size(); ++i)
-        text += nodeText(nodes[i], parts[i]);
+        text += nodeText(nodes[i], parts[i], nodes);
     files["lab.yaml"] = text;
     return files;
 }

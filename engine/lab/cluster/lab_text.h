@@ -16,6 +16,7 @@ struct ClusterHead {
     std::string title;
     std::string timings; ///< the section of that name, as it is written; empty = none
     std::vector<std::string> notes = {}; ///< comments at its head, a sentence each
+    std::string setup = {}; ///< the section of that name, as it is written; empty = none
 };
 
 /// By their paths in the folder. `sources` of the nodes are the paths that their files would like to have; files that

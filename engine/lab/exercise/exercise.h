@@ -19,6 +19,9 @@
 
 namespace halab::lab {
 
+/// What a node cannot send to another one, from the start.
+enum class Blocked { All, Udp };
+
 struct NodeSpec {
     std::string name;
     NodeKind kind = NodeKind::Receiver;
@@ -35,6 +38,7 @@ struct NodeSpec {
     std::string plays = {};                           ///< whom it stands in for: "hooks.slack.com"; empty = nobody
     bool sharesDisk = false;                          ///< its data lie on one disk with those of all others that say so
     bool isWatched = false;                           ///< the linter wants an alert about its program
+    std::map<std::string, Blocked> blocked = {};      ///< by the other node's name
 };
 
 /// How a check's predicate has to hold over the time after its step's anchor.

@@ -137,6 +137,20 @@ void names(MapReader& fields, NodeSpec& out, Reading& reading)
     }
 }
 
+/// `nodes` is the map of all nodes.
+void blocked(const yaml::Node& list, const yaml::Node& nodes, NodeSpec& out, Reading& reading)
+{
+    if (list.kind != yaml::Node::Kind::Map)
+        return reading.complain(list, "“blocked” must be a map of nodes: {alertmanager-2: all, alertmanager-3: udp}");
+    for (const auto& [other, what] : list.members) {
+        if (!nodes.find(other.scalar) || other.scalar == out.name)
+            reading.complain(other, "“blocked” must name another node of this lab, not “" + other.scalar + "”");
+        if (what.scalar != "all" && what.scalar != "udp")
+            reading.complain(what, "what is blocked must be all or udp, not “" + what.scalar + "”");
+        out.blocked[other.scalar] = what.scalar == "udp" ? Blocked::Udp : Blocked::All;
+    }
+}
+
 /// Replaces values in the text of one mounted file as the timing wants it.
 void applyValues(const yaml::Node& values, const std::string& path, std::string& file, Reading& reading)
 {
@@ -234,6 +248,7 @@ void node(const std::string& name, const yaml::Node& value, const std::map<std::
     fields.choice("data", data, {"own", "shared"});
     spec.sharesDisk = data == "shared";
     fields.boolean("watched", spec.isWatched);
+    fields.optional("blocked"); // read where all names are at hand
     fields.notYet({"config"});
     fields.finish();
     checkName(name, value, reading);
@@ -300,8 +315,11 @@ void topology(const yaml::Node& root, LabFiles& files, Exercise& out, Reading& r
     fields.finish();
     if (!nodes)
         return;
-    for (const auto& [name, value] : nodes->members)
+    for (const auto& [name, value] : nodes->members) {
         topology_detail::node(name.scalar, value, defaults, timing, files, out, reading);
+        if (const auto* list = value.find("blocked"))
+            topology_detail::blocked(*list, *nodes, out.nodes.back(), reading);
+    }
     reading.fileFor = [&files, timing, &reading](const std::string& source, const std::string& path, const yaml::Node& where) {
         auto text = files.read(source);
         if (!text) {

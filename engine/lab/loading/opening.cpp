@@ -81,7 +81,7 @@ private:
         const bool isLab = m_exercise.node(place.host) || (m_own && !m_names.at(*m_own, place).empty()) ||
             (isLocalhost && m_own && m_own->webPort == place.port) ||
             (isMachine && std::any_of(m_exercise.nodes.begin(), m_exercise.nodes.end(), isPublished));
-        if (isLab || place.host.empty())
+        if (isLab || place.host.empty() || place.host.ends_with(".invalid")) // which nobody has (RFC 2606)
             return;
         outside.insert(place.toString());
         wanted = std::max(wanted, isMachine ? Reach::Loopback : Reach::All);

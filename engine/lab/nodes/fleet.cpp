@@ -55,6 +55,8 @@ Fleet::Slot Fleet::makeSlot(NodeSpec& spec)
         .machine = spec.machine,
         .speaksPlainly = m_isCluster && std::ranges::none_of(spec.arguments, hasCertificate)});
     slot.since = m_world.now();
+    for (const auto& [other, what] : spec.blocked)
+        m_world.links().set(spec.name, other, what == Blocked::All ? LinkFaults{.cut = true} : LinkFaults{.loss = 1});
     if (!spec.sharesDisk)
         return slot;
     if (m_commonHost.empty()) {

@@ -56,10 +56,13 @@ private:
             .counter(
                 "http_requests_total", "Requests that were answered, by status.", {"code"}, {std::to_string(status)})
             .add();
-        const auto format = exposition::negotiate(request.headers.value("Accept"));
-        const http::Response answer{.status = status,
+        // Further series are lines of the plain text format.
+        const auto format = exposition::negotiate(m_options.series.empty() ? request.headers.value("Accept") : "");
+        http::Response answer{.status = status,
             .headers = {{"Content-Type", std::string(format.contentType)}},
             .body = m_metrics.write(format.format)};
+        for (const std::string& series : m_options.series)
+            answer.body += series + " 1\n";
         if (m_options.answerDelay == Duration::zero() || m_waiting.size() >= waitingMax)
             return responder.send(answer);
         const auto id = m_nextWaiting++;
@@ -86,6 +89,7 @@ void bindFlags(Flags& flags, TargetOptions& options)
     flags.goDuration("answer.delay", options.answerDelay, "Delay before each answer to a scrape.");
     flags.integer(
         "answer.status", options.answerStatus, 200, 599, "HTTP status of the answers to scrapes, for example 503.");
+    flags.strings("series", options.series, "A further series with the value 1, such as app_ok (repeatable).");
 }
 
 std::unique_ptr<Node> makeTarget(Host& host, TargetOptions options)

@@ -9,6 +9,7 @@
 
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace halab::lab {
 
@@ -16,6 +17,7 @@ struct TargetOptions {
     std::string listenAddress = ":8080";
     Duration answerDelay{}; ///< one that is slow
     long long answerStatus = 200; ///< one that is ill
+    std::vector<std::string> series; ///< that it has besides its own, each with the value 1: app_ok{zone="a"}
 };
 
 void bindFlags(Flags& flags, TargetOptions& options);

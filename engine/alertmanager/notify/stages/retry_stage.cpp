@@ -4,9 +4,11 @@
 #include "base/durations.h"
 #include "base/words.h"
 #include "host/places.h"
+#include "base/text.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
+#include <set>
 #include <functional>
 #include <optional>
 #include <utility>
@@ -44,6 +46,7 @@ private:
     void countAttempt(bool ok);
     StageOutcome giveUp(std::string message, ErrorKind kind, std::string_view why, std::string text);
     Fields fields() const;
+    std::string namesSent(bool isResolved) const;
     Fields logFields() const;
 
     RetryStage& m_stage;
@@ -98,6 +101,18 @@ Fields RetryRun::fields() const
         {"resolved", static_cast<std::int64_t>(resolved)}, {"attempt", std::int64_t{m_notification.attempts}}};
 }
 
+/// The first names of its alerts, with commas between them.
+std::string RetryRun::namesSent(bool isResolved) const
+{
+    constexpr std::size_t namesMax = 20;
+    const auto now = m_stage.m_host.clock().now();
+    std::set<std::string> names;
+    for (const auto& alert : m_toSend)
+        if (alert->isResolvedAt(now) == isResolved && names.size() < namesMax)
+            names.emplace(alert->labels.get(model::alertNameLabel));
+    return joined(names, ",");
+}
+
 Fields RetryRun::logFields() const
 {
     Fields fields{{"receiver", m_notification.flush.receiver}, {"integration", m_notification.integration->label()}};
@@ -125,7 +140,10 @@ void RetryRun::answered(Notifier::Answer result)
     if (result.noted)
         m_notification.receiverData = *result.noted;
     if (!result.error) {
-        trace.record(kind::notificationSent, fields(), m_notification.reason);
+        auto sent = fields();
+        for (const bool isResolved : {false, true})
+            sent.emplace_back(isResolved ? "resolved_names" : "firing_names", namesSent(isResolved));
+        trace.record(kind::notificationSent, std::move(sent), m_notification.reason);
         auto said = logFields();
         if (m_stage.m_traits.logsAsSlog) {
             const auto& clock = m_stage.m_host.clock();

@@ -1,0 +1,46 @@
+#pragma once
+
+// The nodes of a cluster in a simulated world of their own, without a lesson and without anybody who watches. The same
+// nodes give the same run. It lives on the thread that made it.
+
+#include "base/result.h"
+#include "host/http/client.h"
+#include "host/world.h"
+#include "lab/nodes/fleet.h"
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace halab::deploy {
+
+class Stage {
+public:
+    explicit Stage(std::vector<lab::NodeSpec> nodes);
+    ~Stage();
+    Stage(const Stage&) = delete;
+    Stage& operator=(const Stage&) = delete;
+
+    /// Events of one kind, until the stage ends.
+    void listen(std::string_view kind, Trace::Subscriber listener);
+    /// All nodes. The error is that of the first one that does not start.
+    Status start();
+    lab::Fleet& fleet() { return m_fleet; }
+
+    Time now() const { return m_world->now(); }
+    void pass(Duration span);
+    /// The body of a node's good answer to GET, or with `posted` to POST. Time passes until it has come.
+    Result<std::string> ask(const std::string& node, const std::string& path, const std::string& posted = {});
+
+private:
+    lab::Exercise m_exercise;
+    std::unique_ptr<World> m_world;
+    Host& m_desk;
+    http::Client m_client;
+    lab::Fleet m_fleet;
+    std::vector<int> m_subscriptions;
+};
+
+} // namespace halab::deploy

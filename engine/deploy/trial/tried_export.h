@@ -1,0 +1,13 @@
+#pragma once
+
+// An export is tried before it is written: its files are read back as anybody's, and run.
+
+#include "deploy/targets/target.h"
+#include "deploy/trial/trial.h"
+
+namespace halab::deploy {
+
+/// The export with its outcomes, which its README and its proofs then tell.
+Export tried(Export what, const TrialProgress& progress = {});
+
+} // namespace halab::deploy

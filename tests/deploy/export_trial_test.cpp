@@ -1,0 +1,200 @@
+// An export is tried before it is written, and what the user had keeps its meaning.
+
+#include "base/text.h"
+#include "deploy/export_support.h"
+#include "deploy/trial/tried_export.h"
+#include "support/registry.h"
+
+using namespace halab;
+using namespace halab::test;
+using namespace std::chrono_literals;
+
+namespace export_trial {
+
+using deploy::Promise;
+using Verdict = deploy::Outcome::Verdict;
+
+Texts pairOfOurs()
+{
+    std::string compose = "services:\n  ledger: {image: example/ledger}\n";
+    for (const std::string side : {"east", "west"})
+        compose += "  eye-" + side + ":\n    image: prom/prometheus:v3.5.0\n    environment: {SIDE: " + side +
+            ", COAST: cold}\n    volumes: ['./eye:/etc/prometheus']\n  horn-" + side +
+            ":\n    image: prom/alertmanager:v0.28.1\n    volumes: ['./horn:/etc/alertmanager']\n";
+    return {{"compose.yaml", compose},
+        {"eye/prometheus.yml",
+            "global:\n  scrape_interval: 15s\n  external_labels:\n    side: ${SIDE}\nalerting:\n  alertmanagers:\n"
+            "  - static_configs:\n    - targets: [horn-east:9093]\nscrape_configs:\n- job_name: eyes\n"
+            "  static_configs:\n  - targets: [eye-east:9090]\n"},
+        {"horn/alertmanager.yml",
+            "route:\n  receiver: crew\n  group_by: [alertname]\n  group_interval: 1m\nreceivers:\n- name: nobody\n"
+            "- name: crew\n  webhook_configs: [{url: 'http://bell.example/'}]\n"}};
+}
+
+deploy::Export exportOf(const char* target, const std::string& before = {}, const std::string& after = {})
+{
+    auto texts = pairOfOurs();
+    for (auto& [name, text] : texts)
+        if (!before.empty())
+            replaceAll(text, before, after);
+    auto made = deploy::exportDeployment(deploy::readDeployment(texts).deployment, *deploy::targetNamed(target), {});
+    if (!made)
+        qFatal("%s", made.error().toString().c_str());
+    return std::move(*made);
+}
+
+deploy::Export triedFor(deploy::Export what, Promise promise)
+{
+    what.trial.promises = {promise};
+    return deploy::tried(std::move(what));
+}
+
+void damage(deploy::Export& what, const std::string& before, const std::string& after)
+{
+    for (auto& file : what.files)
+        for (auto& line : file.lines)
+            replaceAll(line.text, before, after);
+}
+
+std::string everything(const deploy::Export& what)
+{
+    return joined(textsOf(what), "\n", [](const auto& one) { return one.second; });
+}
+
+} // namespace export_trial
+
+class ExportTrialTest : public QObject {
+    Q_OBJECT
+
+    using Promise = deploy::Promise;
+    using Verdict = deploy::Outcome::Verdict;
+
+private Q_SLOTS:
+    void allPromisesHold_data()
+    {
+        QTest::addColumn<QString>("target");
+        for (const auto& target : deploy::targets())
+            QTest::newRow(target.name.data()) << target.name.data();
+    }
+    void allPromisesHold()
+    {
+        QFETCH(const QString, target);
+        const auto untried = export_trial::exportOf(qPrintable(target));
+        QVERIFY(textsOf(untried).at("README.md").find("Nobody has seen these files work") != std::string::npos);
+        const auto made = deploy::tried(untried);
+        const auto readme = textsOf(made).at("README.md");
+        QVERIFY2(made.outcomes.size() >= 7, readme.c_str());
+        for (const deploy::Outcome& outcome : made.outcomes) {
+            QVERIFY2(outcome.verdict == Verdict::Held, readme.c_str());
+            QVERIFY(readme.find(deploy::sentenceOf(outcome)) != std::string::npos);
+            if (outcome.promise == Promise::TestAlert) // group_wait
+                QVERIFY2(outcome.waited >= 30s && outcome.waited <= 35s, readme.c_str());
+            if (outcome.promise == Promise::PrometheusStops) // the rule's `for`, and group_wait
+                QVERIFY2(outcome.waited >= 150s && outcome.waited <= 7min, readme.c_str());
+        }
+        QVERIFY(readme.find("Nobody has seen") == std::string::npos);
+    }
+
+    /// The files are what is tried, whatever the export has meant to write.
+    void aDamageIsFound_data()
+    {
+        QTest::addColumn<QString>("target");
+        QTest::addColumn<QString>("before");
+        QTest::addColumn<QString>("after");
+        QTest::addColumn<int>("promise");
+        QTest::addColumn<QString>("says");
+        const auto row = [](const char* name, const char* target, const char* before, const char* after,
+                             Promise promise, const char* says) {
+            QTest::newRow(name) << target << before << after << int(promise) << says;
+        };
+        row("no peers", "compose", ":9094", ":6783", Promise::Cluster, "does not see all the others");
+        row("twice", "compose", ":9094", ":6783", Promise::TestAlert, "crew gets 2 notifications");
+        row("at home", "debian", "[eye-east:9090", "[localhost:9090", Promise::Scrapes, "down: localhost:9090");
+        row("no route", "debian", "receiver: crew", "receiver: nobody", Promise::PrometheusStops,
+            "PrometheusDown goes to the receiver nobody, which notifies nobody");
+        row("the reloader counts", "helm", ", endpoint=\"http-web\"", "", Promise::PrometheusStops,
+            "PrometheusDown does not reach an Alertmanager");
+        row("no heartbeat", "docker", "receiver: heartbeat", "receiver: nobody", Promise::Heartbeat, "notifies nobody");
+    }
+    void aDamageIsFound()
+    {
+        QFETCH(const QString, target);
+        QFETCH(const QString, before);
+        QFETCH(const QString, after);
+        QFETCH(const int, promise);
+        QFETCH(const QString, says);
+        auto made = export_trial::exportOf(qPrintable(target));
+        export_trial::damage(made, before.toStdString(), after.toStdString());
+        made = export_trial::triedFor(std::move(made), Promise(promise));
+        const auto readme = QString::fromStdString(textsOf(made).at("README.md"));
+        QVERIFY2(made.outcomes.at(0).verdict == Verdict::Failed, qPrintable(readme));
+        QVERIFY2(readme.contains("DOES NOT HOLD") && readme.contains(says), qPrintable(readme));
+    }
+
+    void whatCannotBeTriedIsSaid()
+    {
+        auto refused = export_trial::exportOf("compose");
+        export_trial::damage(refused, "group_by:", "groups_by:");
+        const auto outcome = deploy::tried(refused).outcomes.at(0);
+        QVERIFY2(outcome.verdict == Verdict::NotTried && outcome.detail.find("groups_by") != std::string::npos,
+            outcome.detail.c_str());
+        const auto ended = deploy::tried(export_trial::exportOf("compose"),
+            [](Promise now, std::size_t /*done*/, std::size_t /*all*/) { return now < Promise::Scrapes; });
+        QVERIFY(ended.outcomes.at(1).verdict == Verdict::Held && ended.outcomes.back().verdict == Verdict::NotTried);
+    }
+
+    void aForeignJobGetsNoWatchers()
+    {
+        const auto made = export_trial::triedFor(
+            export_trial::exportOf("debian", "- job_name: eyes\n",
+                "- job_name: eyes\n  relabel_configs: [{target_label: instance, replacement: other}]\n"),
+            Promise::PrometheusStops);
+        const auto all = export_trial::everything(made);
+        QVERIFY2(all.find("targets: [eye-east:9090]") != std::string::npos, all.c_str());
+        QVERIFY2(made.outcomes.at(0).verdict == Verdict::Held, all.c_str());
+    }
+
+    void meaningsStay_data()
+    {
+        QTest::addColumn<QString>("target");
+        QTest::addColumn<QString>("before");
+        QTest::addColumn<QString>("after");
+        QTest::addColumn<QString>("has");
+        QTest::addColumn<QString>("hasNot");
+        const auto row = [](const char* name, const char* target, const char* before, const char* after,
+                             const char* has,
+                             const char* hasNot) { QTest::newRow(name) << target << before << after << has << hasNot; };
+        const char* const side = "    side: ${SIDE}\n";
+        row("the replica's variable", "compose", side, side, "side: ${REPLICA}", "\n    side: ${SIDE}");
+        row("one value for all", "helm", side, "    side: ${SIDE}\n    coast: ${COAST}\n", "coast: cold",
+            "Name: coast");
+        row("no value", "operator", side, "    side: ${SIDE}\n    owner: ${owner}\n", "external label `owner`",
+            "Name: owner");
+        row("itself on a machine", "debian", "[eye-east:9090]", "[localhost:9090]",
+            "`- targets: [localhost:9090]` is now", "\n  - targets: [localhost");
+        row("itself in a container", "compose", "[eye-east:9090]", "[localhost:9090]", "[localhost:9090",
+            "`localhost:9090` now");
+        row("its neighbour on a machine", "debian", "[horn-east:9093]", "[localhost:9093]",
+            "[horn-east:9093, horn-west:9093]", "\n    - targets: [localhost");
+        row("a bridge at home", "kubernetes", "bell.example", "localhost:8060",
+            "`localhost:8060` now means the container", "`ledger`");
+        const char* const beat = "  group_interval: 1m\n  routes:\n  - {matchers: [alertname=Watchdog], receiver: "
+                                 "crew, group_interval: 20s}\n";
+        row("a quick heartbeat", "helm", "  group_interval: 1m\n", beat, "group_interval: 20s", "replicas: 3");
+        row("the release of the chart", "helm", side, side, "image: {tag: v3.13.2}", "`ledger`");
+    }
+    void meaningsStay()
+    {
+        QFETCH(const QString, target);
+        QFETCH(const QString, before);
+        QFETCH(const QString, after);
+        QFETCH(const QString, has);
+        QFETCH(const QString, hasNot);
+        const auto all = QString::fromStdString(export_trial::everything(
+            export_trial::exportOf(qPrintable(target), before.toStdString(), after.toStdString())));
+        QVERIFY2(all.contains(has) && !all.contains(hasNot), qPrintable(all));
+    }
+};
+
+HALAB_TEST(ExportTrialTest, "export_trial")
+#include "export_trial_test.moc"

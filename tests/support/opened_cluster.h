@@ -1,0 +1,94 @@
+#pragma once
+
+// The folder of a cluster, loaded as a lab is and running in the simulated world, with what has happened there.
+
+#include "base/json.h"
+#include "deploy/cluster/cluster.h"
+#include "host/vocabulary.h"
+#include "lab/session.h"
+
+#include <QTemporaryDir>
+
+#include <algorithm>
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace halab::test {
+
+class OpenedCluster {
+public:
+    explicit OpenedCluster(const Result<deploy::ClusterFiles>& cluster)
+    {
+        if (!cluster)
+            qFatal("%s", cluster.error().toString().c_str());
+        for (const std::string& note : cluster->notes)
+            m_notes += note + "\n";
+        m_text = cluster->files.at("lab.yaml");
+        const auto machine = makeMachineHost();
+        const auto path = m_folder.path().toStdString();
+        static const std::set<std::string> kept{kind::alertReceived, kind::alertFiring, kind::alertPostFailed,
+            kind::notificationSent, kind::targetDown, kind::targetUp, kind::silenceCreated};
+        const auto listener = [this](const Event& event) {
+            if (kept.contains(event.kind))
+                m_events.push_back(event);
+        };
+        auto opened = deploy::writeCluster(machine->host().disk(), path, *cluster)
+            ? lab::Session::open({.labFolder = path, .runtime = "simulated", .headless = true, .listener = listener})
+            : fail(ErrorKind::NotFound, "cannot write " + path);
+        if (!opened)
+            qFatal("%s\n%s", opened.error().toString().c_str(), m_text.c_str());
+        m_session = std::move(*opened);
+        m_session->run(1, lab::RunUntil::Nothing);
+    }
+
+    lab::Session& session() { return *m_session; }
+    /// lab.yaml, with the notes.
+    const char* said() const { return m_text.c_str(); }
+    bool notes(const std::string& words) const { return m_notes.find(words) != std::string::npos; }
+
+    void pass(Duration span)
+    {
+        m_session->world().runUntil([] { return false; }, span);
+    }
+    void stop(const std::string& node)
+    {
+        if (!m_session->perform({.fault = "stop", .node = node, .other = {}}, lab::Actor::Student))
+            qFatal("%s cannot be stopped\n%s", node.c_str(), said());
+    }
+
+    /// Events whose fields contain these words; the field "node" is where they happened.
+    int count(std::string_view kind, const std::vector<std::pair<std::string, std::string>>& fields = {}) const
+    {
+        return int(std::ranges::count_if(m_events, [&](const Event& event) {
+            return event.kind == kind && std::ranges::all_of(fields, [&](const auto& one) {
+                return (one.first == "node" ? event.node : event.fieldText(one.first)).find(one.second) !=
+                    std::string::npos;
+            });
+        }));
+    }
+    int notified(const std::string& alert) const { return count(kind::notificationSent, {{"firing_names", alert}}); }
+
+    json::Value ask(const std::string& node, const std::string& path)
+    {
+        http::Request request;
+        request.method = "GET";
+        request.path = path;
+        std::optional<std::string> body;
+        m_session->request(node, request, std::chrono::seconds{5},
+            [&](const Result<http::Response>& answer) { body = answer ? answer->body : ""; });
+        m_session->world().runUntil([&] { return body.has_value(); }, std::chrono::seconds{10});
+        return json::parse(body.value_or("")).value_or(json::Value());
+    }
+    /// How many members an Alertmanager sees, itself among them.
+    int members(const std::string& node) { return int(ask(node, "/api/v2/status")["cluster"]["peers"].size()); }
+
+private:
+    QTemporaryDir m_folder;
+    std::string m_notes, m_text;
+    std::vector<Event> m_events;
+    std::unique_ptr<lab::Session> m_session;
+};
+
+} // namespace halab::test
