@@ -1,11 +1,14 @@
 // halab explain PATH…: why two notifications came, or none, from what Alertmanagers left behind.
 
 #include "base/flags.h"
+#include "base/rfc3339.h"
 #include "commands/commands.h"
 #include "explain/files.h"
 #include "explain/report.h"
 #include "host/world.h"
 #include "program/terminal.h"
+
+#include <algorithm>
 
 namespace halab::app {
 
@@ -16,7 +19,27 @@ constexpr char about[] =
     "them: from files, kubectl, stern, docker, journalctl, Loki or Grafana, also compressed. It also reads the files "
     "\"nflog\" and \"silences\" from their storage. It prints the reason for each unexpected notification, and one "
     "timeline for the whole cluster. It marks what the logs prove and what it concludes from them. Logs at the level "
-    "debug explain the most. Exit code: 0 success, 2 a file cannot be read.";
+    "debug explain the most. It also reports Alertmanagers that fail to join each other, and from the log of a "
+    "Prometheus the alerts that it could not send. It reads up to 200 files with 256 MiB together. Exit code: 0 success, 2 a file cannot be read.";
+
+/// RFC 3339, or as much of it as people write: what is missing is 0, and UTC.
+void bindTime(Flags& flags, const std::string& name, Time& out, const std::string& help)
+{
+    const auto read = [name, &out](std::string_view given) -> Status {
+        static constexpr std::string_view whole = "0000-00-00T00:00:00";
+        std::string text(given);
+        std::ranges::replace(text, ' ', 'T');
+        if (text.size() == whole.find('T') || text.size() == whole.rfind(':'))
+            text += whole.substr(text.size());
+        const auto time = parseRfc3339(text).or_else([&](const Error&) { return parseRfc3339(text + "Z"); });
+        if (!time)
+            return fail(ErrorKind::InvalidInput,
+                "--" + name + " must be a time such as 2026-03-02T14:30 (UTC) or 2026-03-02T15:30:00+01:00");
+        out = time->instant;
+        return {};
+    };
+    flags.custom(name, read, help);
+}
 
 } // namespace explain_command_detail
 
@@ -28,6 +51,10 @@ int explainMessages(const Arguments& arguments)
     flags.arguments("PATH", paths,
         "Logs, nflog or silences files, or folders with them. NAME=PATH sets the name of the Alertmanager.");
     flags.choice("format", format, {"text", "json"}, "Output format.");
+    explain::TimeRange range;
+    explain_command_detail::bindTime(flags, "since", range.since,
+        "Read only the lines from this time on, such as 2026-03-02T14:30 (UTC) or 2026-03-02T15:30:00+01:00.");
+    explain_command_detail::bindTime(flags, "until", range.until, "Read only the lines up to this time.");
     if (const auto status = flags.parse(arguments); !status) {
         terminal::error("halab explain", status.error().toString() + ", try --help");
         return 2;
@@ -40,8 +67,12 @@ int explainMessages(const Arguments& arguments)
         terminal::error("halab explain", "name the logs of your Alertmanagers, or folders that contain them");
         return 2;
     }
+    if (range.until < range.since) {
+        terminal::error("halab explain", "--until must not be before --since");
+        return 2;
+    }
     const auto machine = makeMachineHost();
-    auto record = explain::readFiles(machine->host().disk(), paths);
+    auto record = explain::readFiles(machine->host().disk(), paths, {}, range);
     if (!record) {
         terminal::error("halab explain", record.error().toString());
         return 2;

@@ -196,6 +196,12 @@ void StoryPage::take(Account account)
     m_promise->setText(m_isLive ? tr("The lab is paused while this page is open")
                                 : tr("Your files are only read, and nothing is sent anywhere"));
     fillGroups();
+    if (m_account.stories.empty() && !m_account.troubles.empty()) {
+        QStringList lines;
+        for (const auto& line : explain::writeTroubles(m_account))
+            lines << shownLine(line);
+        return say(lines.join(u'\n').trimmed(), false);
+    }
     if (m_account.stories.empty())
         return say(m_isLive ? tr("No Alertmanager has flushed a group of alerts yet. After the first flush, you can "
                                  "see here what happened.")

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <set>
 #include <string_view>
 #include <utility>
 
@@ -104,12 +105,17 @@ int sum(const std::vector<Sending>& sendings, int (*of)(const Sending& sending))
 std::string whoTried(const std::vector<Sending>& sendings)
 {
     std::map<std::string, int> attempts;
-    for (const auto& sending : sendings)
+    std::set<std::string> mayHaveMore;
+    for (const auto& sending : sendings) {
         attempts[sending.member] += sending.attempts;
+        if (sending.mayHaveMore)
+            mayHaveMore.insert(sending.member);
+    }
     std::string out;
     for (const auto& [member, count] : attempts)
         out += (out.empty() ? "" : ", ") +
-            filled(Words::tr("%1 by %2", "2 attempts, a server"),
+            filled(mayHaveMore.contains(member) ? Words::tr("at least %1 by %2", "2 attempts, a server")
+ : Words::tr("%1 by %2", "2 attempts, a server"),
                 {countWords(static_cast<std::size_t>(count), "attempt"), member});
     return out;
 }
@@ -165,8 +171,10 @@ std::vector<Sending> sendingsOf(const Record& record, const Cluster& cluster, co
         }
     }
     for (const auto& [member, failures] : open) // that go on, or whose log ends
-        if (!failures.isEmpty())
+        if (!failures.isEmpty()) {
             out.push_back(ended(failures.last(), failures, failures.attempts(), false));
+            out.back().mayHaveMore = failures.last().source.event == 0;
+        }
     std::ranges::stable_sort(out, {}, &Sending::at);
     return out;
 }

@@ -22,6 +22,8 @@ struct Sending {
     std::string error = {}; ///< the last one; empty = not known
     std::string interruption = {}; ///< why its last attempt has no outcome; empty = it has one
 
+    bool mayHaveMore = false; ///< attempts: the log has no line of its end, and names only those with a new error
+
     int uncertain() const { return unanswered + refused; }
 };
 

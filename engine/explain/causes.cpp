@@ -38,6 +38,7 @@ constexpr std::array withinGroup{
 };
 
 constexpr std::array acrossGroups{
+    Cause{"new-receiver", rulings::newReceiver},
     Cause{"two-integrations", rulings::twoIntegrations},
     Cause{"two-configurations", rulings::twoConfigurations},
     Cause{"regrouped", rulings::regrouped},

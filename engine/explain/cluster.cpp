@@ -16,6 +16,8 @@ void Cluster::take(const Fact& fact, bool tellsAll)
 {
     if (isOfLife(fact.what))
         m_lives[fact.member].push_back(&fact);
+    if (fact.what == What::JoinFailed || fact.what == What::LabelRefused)
+        m_joinFailures[fact.member].push_back(&fact);
     if (fact.what == What::Slept && fact.took)
         m_silences.push_back({.name = fact.member, .from = fact.at - *fact.took, .until = fact.at});
     if (fact.what == What::PeerSuspected)
@@ -142,6 +144,18 @@ const Fact* Cluster::lastLoad(const std::string& member, Time at) const
     const auto found = std::find_if(std::make_reverse_iterator(std::ranges::upper_bound(facts, at, {}, &Fact::at)),
         facts.rend(), [](const Fact* fact) { return fact->what == What::Started || fact->what == What::ConfigLoaded; });
     return found == facts.rend() ? nullptr : *found;
+}
+
+const Fact* Cluster::joinFailure(const std::string& member, Time at) const
+{
+    static constexpr Duration around = std::chrono::minutes{1};
+    const auto found = m_joinFailures.find(member);
+    if (found == m_joinFailures.end())
+        return nullptr;
+    const auto begin = std::ranges::lower_bound(found->second, at - around, {}, &Fact::at);
+    const auto end = std::ranges::upper_bound(found->second, at + around, {}, &Fact::at);
+    const auto label = std::ranges::find(begin, end, What::LabelRefused, &Fact::what);
+    return label != end ? *label : begin != end ? *std::prev(end) : nullptr;
 }
 
 bool Cluster::wasDown(const std::string& member, Time at) const

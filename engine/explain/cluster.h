@@ -38,6 +38,8 @@ public:
     const Fact* first(What what, const std::string& member, Time after, Time before) const;
     /// Its last start or reload until then; null for none.
     const Fact* lastLoad(const std::string& member, Time at) const;
+    /// What `member` logged about a failed join within a minute of this time, rather a refused label; null for nothing.
+    const Fact* joinFailure(const std::string& member, Time at) const;
     /// Whether it had been stopped or killed, and not started again.
     bool wasDown(const std::string& member, Time at) const;
     /// A pause of a node that runs here, which lasts into these times; null for none.
@@ -72,6 +74,7 @@ private:
     std::vector<Silence> m_silences;
     std::vector<Block> m_blocks; ///< of UDP
     std::map<std::string, std::vector<const Fact*>> m_lives; ///< by member, in order
+    std::map<std::string, std::vector<const Fact*>> m_joinFailures; ///< likewise
     const std::vector<Link>& m_links;
 };
 

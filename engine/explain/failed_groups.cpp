@@ -253,6 +253,26 @@ void name(Record& record, Known& known, What what, bool isLastRound)
                 leaveOpen(batch);
 }
 
+/// At the level info no flush is logged. 0.28 names the group of a failed attempt, and not that of the line which gives
+/// up: so that belongs to the attempts before it, if they were about one group only.
+void nameByAttempts(Record& record)
+{
+    std::map<std::tuple<std::string, std::string, std::string>, std::set<std::string>> tried;
+    for (auto& fact : record.facts) {
+        if (!isOutcome(fact))
+            continue;
+        auto& groups = tried[{fact.member, fact.target.receiver, fact.target.integration}];
+        auto& group = fact.target.group;
+        const bool wasRetried = fact.number > 1 || fact.text.find("retry canceled after") != std::string::npos;
+        if (fact.what == What::GaveUp && group.empty() && fact.perhaps.empty() && wasRetried && groups.size() == 1)
+            group = *groups.begin();
+        if (fact.what != What::AttemptFailed)
+            groups.erase(group);
+        else if (!group.empty())
+            groups.insert(group);
+    }
+}
+
 } // namespace failed_groups_detail
 
 void nameFailedGroups(Record& record)
@@ -262,6 +282,7 @@ void nameFailedGroups(Record& record)
     for (const auto what : {What::GaveUp, What::AttemptFailed})
         for (const bool isLastRound : {false, true})
             name(record, known, what, isLastRound);
+    nameByAttempts(record);
 }
 
 } // namespace halab::explain

@@ -17,8 +17,8 @@ constexpr Duration disorder = std::chrono::seconds{1};
 /// The same for a line that was saved in two forms.
 std::uint64_t hashOf(const LogLine& line)
 {
-    static constexpr std::array<const char*, 12> keys{"msg", "received", "memberlist", "aggrGroup", "receiver",
-        "integration", "attempts", "alert", "alerts", "entry", "node", "peer"};
+    static constexpr std::array<const char*, 14> keys{"msg", "received", "memberlist", "aggrGroup", "receiver",
+        "integration", "attempts", "alert", "alerts", "entry", "node", "peer", "alertmanager", "addr"};
     auto out = fnv1a(std::to_string(line.at.time_since_epoch().count()));
     for (const auto* key : keys)
         out = fnv1a(line.text(key) + "\n", out);
@@ -27,21 +27,29 @@ std::uint64_t hashOf(const LogLine& line)
 
 } // namespace file_runs_detail
 
-void FileRuns::add(const SavedLine& saved, std::optional<Fact> fact)
+void FileRuns::add(const SavedLine& saved, std::optional<Fact> fact, bool dropsRoutine)
 {
-    Row row{.at = saved.line.at,
-        .origin = m_origins.try_emplace(saved.origin, m_origins.size()).first->second,
+    auto& row = m_rows.emplace_back(Row{.at = saved.line.at,
+        .origin = m_origins.try_emplace(saved.origin, static_cast<std::uint32_t>(m_origins.size())).first->second,
         .isDebug = saved.line.isDebug(),
         .isAlertmanagers = saved.line.isAlertmanagers(),
-        .fact = {}};
-    if (fact) {
-        // Others are told to stop and read a configuration, too.
-        row.isAlertmanagers = row.isAlertmanagers || (fact->what != What::Stopping && fact->what != What::ConfigLoaded);
-        row.fact = m_facts.size();
-        m_facts.push_back(std::move(*fact));
-        m_lines.push_back(file_runs_detail::hashOf(saved.line));
+        .isOfPrometheus = saved.line.isOfPrometheus() || (fact && isOfPrometheus(fact->what)),
+        .fact = {}});
+    if (!fact)
+        return;
+    // Others are told to stop and read a configuration, too.
+    row.isAlertmanagers = row.isAlertmanagers ||
+        (fact->what != What::Stopping && fact->what != What::ConfigLoaded && !row.isOfPrometheus);
+    if (dropsRoutine)
+        for (const auto number : m_routines[row.origin].take(*fact, m_rows.size() - 1))
+            m_free.push_back(*std::exchange(m_rows[number].fact, std::nullopt));
+    if (m_free.empty()) {
+        m_free.push_back(static_cast<std::uint32_t>(m_facts.size()));
+        m_facts.emplace_back();
     }
-    m_rows.push_back(row);
+    row.fact = m_free.back();
+    m_free.pop_back();
+    m_facts[*row.fact] = {.fact = std::move(*fact), .line = file_runs_detail::hashOf(saved.line)};
 }
 
 bool FileRuns::isNewestFirst() const
@@ -60,13 +68,14 @@ void FileRuns::add(const Row& row, Run& run)
     run.until = std::max(run.until, row.at);
     run.isDebug = run.isDebug || row.isDebug;
     run.isAlertmanagers = run.isAlertmanagers || row.isAlertmanagers;
+    run.isOfPrometheus = run.isOfPrometheus || row.isOfPrometheus;
     if (row.fact) {
-        run.facts.push_back(std::move(m_facts[*row.fact]));
-        run.lines.push_back(m_lines[*row.fact]);
+        run.facts.push_back(std::move(m_facts[*row.fact].fact));
+        run.lines.push_back(m_facts[*row.fact].line);
     }
 }
 
-bool FileRuns::finish(std::vector<Run>& runs)
+void FileRuns::finish(std::vector<Run>& runs)
 {
     if (isNewestFirst())
         std::reverse(m_rows.begin(), m_rows.end());
@@ -87,7 +96,6 @@ bool FileRuns::finish(std::vector<Run>& runs)
         }
         add(row, runs[open.at(row.origin)]);
     }
-    return !m_rows.empty();
 }
 
 } // namespace halab::explain

@@ -3,11 +3,13 @@
 // Cuts the lines of one file into runs. Loki and Grafana save the newest line first; `kubectl logs -l` and `cat` put
 // one log behind the other.
 
+#include "explain/routine.h"
 #include "explain/runs.h"
 #include "explain/saved_lines.h"
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
 #include <utility>
@@ -23,27 +25,35 @@ public:
     {
     }
 
-    /// `fact`: what the line says about notifications, if anything.
-    void add(const SavedLine& saved, std::optional<Fact> fact);
-    /// Adds the runs; false where there was no line.
-    bool finish(std::vector<Run>& runs);
+    /// `fact`: what the line says about notifications, if anything. `dropsRoutine`: earlier facts that only repeat
+    /// others go (routine.h).
+    void add(const SavedLine& saved, std::optional<Fact> fact, bool dropsRoutine);
+    /// How many it holds.
+    std::size_t facts() const { return m_facts.size() - m_free.size(); }
+    /// Adds the runs.
+    void finish(std::vector<Run>& runs);
 
 private:
     struct Row {
         Time at = zeroTime;
-        std::size_t origin = 0;
-        bool isDebug = false, isAlertmanagers = false;
-        std::optional<std::size_t> fact;
+        std::uint32_t origin = 0;
+        bool isDebug = false, isAlertmanagers = false, isOfPrometheus = false;
+        std::optional<std::uint32_t> fact;
+    };
+    struct Held {
+        Fact fact;
+        std::uint64_t line = 0; ///< its hash
     };
 
     bool isNewestFirst() const;
     void add(const Row& row, Run& run);
 
     Run m_common;
-    std::map<Origin, std::size_t> m_origins;
-    std::vector<Row> m_rows;
-    std::vector<Fact> m_facts;
-    std::vector<std::uint64_t> m_lines; ///< of the facts
+    std::map<Origin, std::uint32_t> m_origins;
+    std::map<std::uint32_t, Routine> m_routines; ///< by origin
+    std::deque<Row> m_rows;
+    std::deque<Held> m_facts;
+    std::vector<std::uint32_t> m_free; ///< places in m_facts
 };
 
 } // namespace halab::explain

@@ -1,5 +1,6 @@
 #include "explain/files.h"
 
+#include "base/rfc3339.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "explain/file_names.h"
@@ -16,6 +17,7 @@ namespace halab::explain {
 
 namespace files_detail {
 
+constexpr std::size_t mebibyte = std::size_t{1024} * 1024;
 constexpr int foldersMax = 6; ///< below the one that was named
 constexpr std::size_t lineShownMax = 1500; ///< of the line that a fact stands on, in bytes
 
@@ -60,25 +62,29 @@ Given given(const Disk& disk, const std::string& word)
 /// Reads one file after the other into the record.
 class Reader {
 public:
-    Reader(const Disk& disk, const FileLimits& limits)
+    Reader(const Disk& disk, const FileLimits& limits, const TimeRange& range)
         : m_disk(disk)
         , m_limits(limits)
+        , m_range(range)
     {
     }
 
     Status read(const Given& file)
     {
-        auto saved = m_disk.read(file.path);
+        auto saved = bytesOf(file);
         HALAB_TRY(saved);
-        const auto content = unpacked(std::move(*saved), m_limits.bytes - m_bytes);
+        auto content = unpacked(std::move(*saved), m_limits.bytes - m_bytes, tooMuch());
         if (!content)
             return file.wasNamed ? refuse(file, content.error().message) : Status{};
         m_bytes += content->bytes.size();
         if (m_bytes > m_limits.bytes)
-            return refuse(file, Words::tr("more than 256 MiB of files: keep only the hours that you need"));
+            return refuse(file, tooMuch());
         const bool isRead = readLog(file, *content) || readSnapshot(file, content->bytes);
         if (m_facts > m_limits.facts)
-            return refuse(file, Words::tr("too many events: keep only the hours that you need"));
+            return refuse(file,
+                filled(Words::tr("the files have more than %1 events, without those that only repeat others. Read fewer "
+                                 "hours with --since and --until"),
+                    {std::to_string(m_limits.facts)}));
         if (isRead)
             m_record.files.push_back(file.path);
         else if (file.wasNamed)
@@ -86,17 +92,58 @@ public:
         return {};
     }
 
-    Record take()
+    Result<Record> take()
     {
+        if (m_record.files.empty())
+            return fail(ErrorKind::NotFound, "no Alertmanager logs or snapshots (nflog, silences) found here");
+        if (m_seen.since <= m_seen.until && !m_hasLineInRange)
+            return fail(ErrorKind::NotFound,
+                "no line lies in this time range: the logs go from " + formatRfc3339Milli(m_seen.since) + " to " +
+                    formatRfc3339Milli(m_seen.until));
+        std::erase_if(m_record.facts, [this](const Fact& kept) { return !isInRange(kept.at); }); // of snapshots
         addRuns(std::move(m_runs), m_record);
         m_record.sort();
         return std::move(m_record);
     }
 
 private:
-    static Status refuse(const Given& file, std::string message)
+    static tl::unexpected<Error> refuse(const Given& file, std::string message)
     {
         return tl::unexpected(Error{.kind = ErrorKind::InvalidInput, .message = std::move(message), .file = file.path});
+    }
+
+    std::string tooMuch() const
+    {
+        return filled(Words::tr("the files are too large: more than %1 MiB together, when unpacked. Keep only the hours "
+                                "that you need"),
+            {std::to_string(m_limits.bytes / mebibyte)});
+    }
+
+    Result<std::string> bytesOf(const Given& file) const
+    {
+        if (const auto real = m_disk.follow(file.path); real && real->isRegular && real->bytes > 0)
+            return real->bytes > m_limits.bytes - m_bytes
+                ? refuse(file, tooMuch())
+                : m_disk.readRange(file.path, 0, static_cast<std::size_t>(real->bytes));
+        auto bytes = m_disk.read(file.path);
+        if (!bytes && bytes.error().kind == ErrorKind::Limit)
+            return refuse(file, Words::tr("more than 64 MiB from a pipe: save it as a file first"));
+        return bytes;
+    }
+
+    bool isInRange(Time at) const { return at >= m_range.since && at <= m_range.until; }
+
+    /// Whether a line is read. `fact`: what it says.
+    bool takes(Time at, const std::optional<Fact>& fact)
+    {
+        m_seen = {.since = std::min(m_seen.since, at), .until = std::max(m_seen.until, at)};
+        m_hasLineInRange = m_hasLineInRange || isInRange(at);
+        if (at >= m_range.since || !fact)
+            return isInRange(at);
+        if (fact->what == What::Flushed && m_record.olderGroups.size() < m_limits.facts)
+            m_record.olderGroups.insert(fact->target.group);
+        return isOfLife(fact->what) || fact->what == What::PeerSeen || fact->what == What::PeerGone ||
+            fact->what == What::MembersCounted;
     }
 
     static std::string memberOf(const Given& file)
@@ -104,30 +151,42 @@ private:
         return file.member.empty() ? memberNamed(file.path) : file.member;
     }
 
-    bool readLog(const Given& file, const Unpacked& content)
+    /// The content of a log is used up.
+    bool readLog(const Given& file, Unpacked& content)
     {
         FileRuns runs({.name = memberOf(file),
             .folder = std::string(fileNameOf(folderOf(file.path))),
             .isNamed = !file.member.empty()});
+        bool isLog = false;
         eachSavedLine(content.bytes, [&](const SavedLine& saved) {
-            auto fact = m_facts > m_limits.facts ? std::nullopt : readFact(saved.line);
+            isLog = true;
+            const auto held = m_facts + runs.facts();
+            auto fact = held > m_limits.facts ? std::nullopt : readFact(saved.line);
+            if (!takes(saved.line.at, fact))
+                return;
             if (fact) {
-                ++m_facts;
                 fact->source.file = file.path;
                 fact->source.line = saved.number;
                 fact->source.offset = saved.offset;
                 if (!content.isAsSaved)
                     fact->source.text = saved.text.substr(0, lineShownMax);
             }
-            runs.add(saved, std::move(fact));
+            runs.add(saved, std::move(fact), held >= m_limits.routineKept);
         });
-        return runs.finish(m_runs);
+        if (!isLog)
+            return false;
+        std::string().swap(content.bytes);
+        m_facts += runs.facts();
+        runs.finish(m_runs);
+        return true;
     }
 
     /// An empty one is whole: nothing was told, nothing is silenced.
     bool readSnapshot(const Given& file, std::string_view bytes)
     {
         const auto name = fileNameOf(file.path);
+        if (readSilenceList(bytes, m_record))
+            return true;
         const auto before = m_record.facts.size();
         const bool isSilences = name.find("silences") != std::string_view::npos;
         if (!isSilences && readNotificationLog(bytes, memberOf(file), file.path, m_record) &&
@@ -142,6 +201,9 @@ private:
 
     const Disk& m_disk;
     const FileLimits& m_limits;
+    TimeRange m_range;
+    TimeRange m_seen{.since = Time::max(), .until = Time::min()}; ///< of all lines
+    bool m_hasLineInRange = false;
     std::size_t m_bytes = 0, m_facts = 0;
     std::vector<Run> m_runs;
     Record m_record;
@@ -149,7 +211,8 @@ private:
 
 } // namespace files_detail
 
-Result<Record> readFiles(const Disk& disk, const std::vector<std::string>& paths, const FileLimits& limits)
+Result<Record> readFiles(const Disk& disk, const std::vector<std::string>& paths, const FileLimits& limits,
+    const TimeRange& range)
 {
     using namespace files_detail;
     std::vector<Given> files;
@@ -163,13 +226,10 @@ Result<Record> readFiles(const Disk& disk, const std::vector<std::string>& paths
     if (files.size() > limits.files)
         return fail(
             ErrorKind::Limit, "more than " + std::to_string(limits.files) + " files: name only those that you need");
-    Reader reader(disk, limits);
+    Reader reader(disk, limits, range);
     for (const auto& file : files)
         HALAB_TRY(reader.read(file));
-    auto record = reader.take();
-    if (record.files.empty())
-        return fail(ErrorKind::NotFound, "no Alertmanager logs or snapshots (nflog, silences) found here");
-    return record;
+    return reader.take();
 }
 
 } // namespace halab::explain

@@ -180,6 +180,14 @@ void readEntry(const LogLine& line, Fact& fact)
         fact.target = fact.entry->target;
 }
 
+void readNotSent(const LogLine& line, Fact& fact)
+{
+    readNumber(line, fact, "count");
+    readNumber(line, fact, "num_dropped");
+    fact.peer = line.text("alertmanager");
+    fact.text = line.text("err");
+}
+
 void readNothing(const LogLine&, Fact&) { }
 
 struct Sentence {
@@ -203,10 +211,14 @@ constexpr std::array sentences{
     Sentence{"peer joined", What::PeerSeen, readPeer},
     Sentence{"peer left", What::PeerGone, readPeer},
     Sentence{"gossip not settled", What::MembersCounted, readMembers},
-    Sentence{"unable to join gossip mesh", What::JoinFailed, readNothing},
     Sentence{"Starting Alertmanager", What::Started, readNothing},
     Sentence{"Received SIGTERM", What::Stopping, readNothing},
+    Sentence{"Shutting down gracefully", What::Stopping, readNothing}, // since 0.34
     Sentence{"Completed loading of configuration file", What::ConfigLoaded, readNothing},
+    Sentence{"Error sending alert", What::AlertsNotSent, readNotSent},
+    Sentence{"Alert notification queue", What::AlertsDropped, readNotSent},
+    Sentence{"Alert batch larger than queue capacity", What::AlertsDropped, readNotSent},
+    Sentence{"Draining remaining notifications on shutdown is disabled", What::AlertsDropped, readNotSent},
 };
 
 /// memberlist's own lines: "… [INFO] memberlist: Suspect 01MA8F… has failed, no acks received".
@@ -219,6 +231,7 @@ struct GossipSentence {
 constexpr std::array gossipSentences{
     GossipSentence{
         "memberlist: Suspect ", " has failed", What::PeerSuspected, "Suspect … has failed, no acks received"},
+    GossipSentence{" with unacceptable label \"", "\":", What::LabelRefused, "discarding … with unacceptable label"},
     GossipSentence{"memberlist: Was able to connect to ", " over TCP but UDP probes failed", What::UdpBlocked,
         "Was able to connect to … over TCP but UDP probes failed"},
     GossipSentence{"memberlist: Was able to connect to ", " but other probes failed", What::UdpBlocked, // as of 0.25
@@ -229,13 +242,33 @@ std::optional<Fact> readGossip(std::string_view text)
 {
     for (const auto& sentence : gossipSentences) {
         const auto at = text.find(sentence.begin);
-        const auto end = text.find(sentence.end, at);
-        if (at == std::string_view::npos || end == std::string_view::npos)
+        const auto end = at == std::string_view::npos ? at : text.find(sentence.end, at + sentence.begin.size());
+        if (end == std::string_view::npos)
             continue;
         Fact fact;
         fact.what = sentence.what;
-        fact.peer = text.substr(at + sentence.begin.size(), end - at - sentence.begin.size());
+        (sentence.what == What::LabelRefused ? fact.text : fact.peer) = text.substr(at + sentence.begin.size(), end - at - sentence.begin.size());
         fact.source.words = sentence.words;
+        return fact;
+    }
+    return std::nullopt;
+}
+
+/// "… * Failed to join 10.0.0.2:9094: dial tcp …", at the start and at each later attempt. The releases have other
+/// messages for it, and the same error.
+std::optional<Fact> readJoinFailure(const LogLine& line, std::string_view message)
+{
+    const auto error = line.text("err");
+    for (const std::string_view begin : {"Failed to join ", "Failed to resolve "}) {
+        const auto at = error.find(begin);
+        const auto colon = error.find(": ", at);
+        if (colon == std::string::npos || message == "failed to join cluster") // the next line says it again
+            continue;
+        Fact fact;
+        fact.what = What::JoinFailed;
+        fact.peer = error.substr(at + begin.size(), colon - at - begin.size());
+        fact.text = error.substr(colon + 2, error.find('\n', colon) - colon - 2);
+        fact.source.words = std::string(begin) + "…";
         return fact;
     }
     return std::nullopt;
@@ -281,6 +314,8 @@ std::optional<Fact> readFact(const LogLine& line)
         [&](const Sentence& sentence) { return std::string_view(message).starts_with(sentence.begin); });
     if (found == sentences.end() || message == "gossip not settled but continuing anyway") {
         auto fact = readGossip(gossip.empty() ? message : gossip);
+        if (!fact)
+            fact = readJoinFailure(line, message);
         if (fact)
             fact->at = line.at;
         return fact;

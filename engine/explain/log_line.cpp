@@ -135,4 +135,13 @@ bool LogLine::isAlertmanagers() const
         text("msg").starts_with("Starting Alertmanager");
 }
 
+bool LogLine::isOfPrometheus() const
+{
+    static constexpr std::array<std::string_view, 6> parts{
+        "notifier", "rule manager", "scrape manager", "tsdb", "discovery manager scrape", "discovery manager notify"};
+    const auto message = text("msg");
+    return std::ranges::find(parts, text("component")) != parts.end() || message.starts_with("Starting Prometheus") ||
+        message == "Server is ready to receive web requests.";
+}
+
 } // namespace halab::explain

@@ -30,6 +30,7 @@ public:
     bool isDebug() const;
     /// Whether a part of an Alertmanager says this, and not another program that logs in the same form.
     bool isAlertmanagers() const;
+    bool isOfPrometheus() const;
 
 private:
     bool readTime();

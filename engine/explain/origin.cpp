@@ -113,6 +113,15 @@ void OriginLabels::add(std::string_view key, std::string_view value)
     m_values.at(kind) = kind == File ? memberNamed(std::string(value)) : std::string(value);
 }
 
+void OriginLabels::addBesideFields(std::string_view key, std::string_view value)
+{
+    static constexpr std::array<std::string_view, 5> parts{"alert_", "entry_", "peer_", "node_N", "silence_"};
+    const bool isField = key == "node" || key == "file" ||
+        std::ranges::any_of(parts, [key](std::string_view part) { return key.starts_with(part); });
+    if (!isField)
+        add(key, value);
+}
+
 void OriginLabels::fill(const OriginLabels& outer)
 {
     for (std::size_t kind = 0; kind < kinds; ++kind)
@@ -141,8 +150,10 @@ Origin OriginLabels::origin() const
 Origin originOfLabels(std::string_view labels)
 {
     OriginLabels out;
-    for (const auto& [name, value] : readGroupKey("{}:" + std::string(labels)).values)
-        out.add(name, value);
+    const auto values = readGroupKey("{}:" + std::string(labels)).values;
+    const bool hasFields = values.contains("msg") || values.contains("received");
+    for (const auto& [name, value] : values)
+        hasFields ? out.addBesideFields(name, value) : out.add(name, value);
     return out.origin();
 }
 
@@ -152,9 +163,10 @@ Origin originBefore(std::string_view before)
     before = trimmed(before, asciiSpace);
     if (before.empty())
         return {};
-    if (const auto bar = before.find('|'); bar != std::string_view::npos)
+    const auto brace = before.find('{');
+    if (const auto bar = before.find('|'); bar < brace)
         return named(trimmed(before.substr(0, bar)));
-    if (const auto brace = before.find('{'); brace != std::string_view::npos && before.ends_with('}'))
+    if (brace != std::string_view::npos && before.ends_with('}'))
         return originOfLabels(before.substr(brace));
     if (before.starts_with('[') && !before.ends_with(':'))
         return inBrackets(before.substr(1, before.find(']') - 1));

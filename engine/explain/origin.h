@@ -18,6 +18,8 @@ class OriginLabels {
 public:
     /// `key` as any tool spells it: pod, podName, kubernetes.pod_name, _HOSTNAME …
     void add(std::string_view key, std::string_view value);
+    /// The same for labels among which a parser has put the fields of the line itself, such as `node` of a peer.
+    void addBesideFields(std::string_view key, std::string_view value);
     /// What is missing here and known there.
     void fill(const OriginLabels& outer);
     Origin origin() const;

@@ -16,11 +16,16 @@ void Record::sort()
     for (const auto& fact : facts)
         places.emplace_back(fact.at, places.size());
     std::sort(places.begin(), places.end());
-    std::vector<Fact> sorted;
-    sorted.reserve(facts.size());
-    for (const auto& [at, place] : places)
-        sorted.push_back(std::move(facts[place]));
-    facts = std::move(sorted);
+    for (std::size_t first = 0; first < facts.size(); ++first) {
+        if (places[first].second == first)
+            continue;
+        Fact held = std::move(facts[first]);
+        auto to = first;
+        for (; places[to].second != first; to = std::exchange(places[to].second, to))
+            facts[to] = std::move(facts[places[to].second]);
+        facts[to] = std::move(held);
+        places[to].second = to;
+    }
 }
 
 } // namespace halab::explain

@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -53,7 +54,8 @@ enum class What {
     Killed, ///< no log says it
     Wiped, ///< its disk; likewise
     ConfigLoaded,
-    JoinFailed,
+    JoinFailed, ///< peer: its address; text: why
+    LabelRefused, ///< gossip came with another cluster label: text
     MembersCounted, ///< number
     PeerSeen, ///< peer; the first one after a start is the member itself
     PeerGone, ///< peer
@@ -73,7 +75,11 @@ enum class What {
     GaveUp, ///< text
     EntryCame, ///< by gossip: entry
     EntryKept, ///< in a snapshot: entry
+    AlertsNotSent, ///< by a Prometheus: number; peer: the Alertmanager's URL; text: why
+    AlertsDropped, ///< likewise, from its queue: number; peer, where each Alertmanager has its own
 };
+
+inline bool isOfPrometheus(What what) { return what == What::AlertsNotSent || what == What::AlertsDropped; }
 
 /// What happens to a program of any kind.
 inline bool isOfLife(What what)
@@ -139,6 +145,9 @@ struct Record {
     std::vector<Link> links; ///< in order of time
     std::vector<alertmanager::Silence> silences;
     std::vector<std::string> files;
+    /// What the logs of Prometheus servers say, by their names. They are no members.
+    std::map<std::string, std::vector<Fact>> senders;
+    std::set<std::string> olderGroups; ///< flushed before the time range that was read
 
     /// In order of time; what one member did at once stays in its order.
     void sort();

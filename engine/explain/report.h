@@ -14,6 +14,9 @@ std::vector<std::string> writeText(const Account& account);
 /// One story of it, whether there is something to explain or not.
 std::vector<std::string> writeText(const Account& account, const Story& story);
 
+/// What belongs to no story: the troubles, each behind an empty line.
+std::vector<std::string> writeTroubles(const Account& account);
+
 std::string writeJson(const Account& account);
 
 } // namespace halab::explain

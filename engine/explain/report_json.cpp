@@ -71,6 +71,21 @@ std::string writeJson(const Account& account)
             .field("debug", member.tellsAll)
             .field("ahead_seconds", seconds(member.ahead))
             .endObject();
+    out.endArray();
+    report_json_detail::write(out, "prometheus_servers", account.senders);
+    out.key("problems").beginArray();
+    for (const auto& trouble : account.troubles)
+        out.beginObject()
+            .field("cause", trouble.cause)
+            .field("member", trouble.member)
+            .field("answer", trouble.answer)
+            .field("because", trouble.because)
+            .field("advice", trouble.advice)
+            .field("lines", static_cast<std::int64_t>(trouble.lines))
+            .field("from", formatRfc3339Milli(trouble.from))
+            .field("until", formatRfc3339Milli(trouble.until))
+            .field("source", trouble.source.file + ":" + std::to_string(trouble.source.line))
+            .endObject();
     out.endArray().key("stories").beginArray();
     for (const auto& story : account.stories)
         report_json_detail::write(out, story);

@@ -1,5 +1,6 @@
 #include "base/text.h"
 #include "base/utf8.h"
+#include "base/words.h"
 #include "explain/doubts.h"
 #include "explain/report.h"
 #include "explain/words.h"
@@ -7,7 +8,9 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <iterator>
 #include <set>
+#include <span>
 
 namespace halab::explain {
 
@@ -190,8 +193,11 @@ void addQuiet(const Story& story, Lines& lines)
 
 void addMembers(const Account& account, Lines& lines)
 {
-    lines.push_back(countWords(account.members.size(), "Alertmanager") + ": " +
-        joined(account.members, ", ", [](const auto& member) { return member.first; }));
+    if (!account.members.empty() || account.senders.empty())
+        lines.push_back(countWords(account.members.size(), "Alertmanager") + ": " +
+            joined(account.members, ", ", [](const auto& member) { return member.first; }));
+    if (!account.senders.empty())
+        lines.push_back(countWords(account.senders.size(), "Prometheus server") + ": " + joined(account.senders));
     if (std::ranges::any_of(account.members, [](const auto& member) { return member.second.isToldApart; }))
         lines.emplace_back(
             "Some lines do not say which Alertmanager wrote them. HA Lab tells the Alertmanagers apart by "
@@ -218,11 +224,37 @@ std::vector<std::string> writeText(const Account& account, const Story& story)
     return lines;
 }
 
+std::vector<std::string> writeTroubles(const Account& account)
+{
+    constexpr std::size_t shownMax = 20;
+    std::vector<std::string> lines;
+    for (const auto& trouble : std::span(account.troubles).first(std::min(account.troubles.size(), shownMax))) {
+        const auto when = [](Time at) { return clockWords(at).substr(0, 8) + ", " + dateWords(at); };
+        const auto place = trouble.source.file + ":" + std::to_string(trouble.source.line);
+        lines.insert(lines.end(), {"", trouble.answer});
+        if (!trouble.because.empty())
+            lines.push_back("  " + trouble.because);
+        lines.push_back("  " +
+            (trouble.lines == 1
+                    ? filled(Words::tr("Logged at %1 (UTC): %2"), {when(trouble.from), place})
+                    : filled(Words::tr("Logged %1 times from %2 to %3 (UTC), last in %4"),
+                          {std::to_string(trouble.lines), when(trouble.from), when(trouble.until), place})));
+        lines.push_back("  " + filled(Words::tr("What to do: %1"), {trouble.advice}));
+    }
+    if (account.troubles.size() > shownMax)
+        lines.insert(lines.end(),
+            {"",
+                filled(Words::tr("%1 more problems are not shown. `halab explain --format=json` lists all."),
+                    {std::to_string(account.troubles.size() - shownMax)})});
+    return lines;
+}
+
 std::vector<std::string> writeText(const Account& account)
 {
     using namespace report_text_detail;
     Lines lines;
     addMembers(account, lines);
+    std::ranges::move(writeTroubles(account), std::back_inserter(lines));
     std::size_t quiet = 0;
     for (const auto& story : account.stories) {
         if (story.isQuestion()) {
@@ -236,8 +268,16 @@ std::vector<std::string> writeText(const Account& account)
     }
     if (quiet > quietStoriesMax)
         lines.push_back("There is nothing to explain about " + countWords(quiet - quietStoriesMax, "more group") + ".");
-    if (account.stories.empty())
+    if (!account.stories.empty())
+        return lines;
+    if (!account.troubles.empty())
+        lines.emplace_back();
+    if (account.members.empty() && !account.senders.empty())
+        lines.emplace_back("These files contain no log of an Alertmanager. Add those to see what was notified.");
+    else if (account.troubles.empty())
         lines.emplace_back("These files contain no notification and no flush of a group of alerts.");
+    else
+        lines.emplace_back("These files name no group of alerts, so they do not show which notifications were sent.");
     return lines;
 }
 

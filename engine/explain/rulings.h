@@ -17,6 +17,7 @@ Ruling news(const Repeat& repeat);
 Ruling reminder(const Repeat& repeat);
 
 // Which way they took (rulings_groups.cpp).
+Ruling newReceiver(const Repeat& repeat);
 Ruling twoIntegrations(const Repeat& repeat);
 Ruling twoConfigurations(const Repeat& repeat);
 Ruling regrouped(const Repeat& repeat);

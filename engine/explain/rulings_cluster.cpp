@@ -3,6 +3,7 @@
 #include "base/words.h"
 #include "explain/rulings.h"
 #include "explain/turns.h"
+#include "explain/troubles.h"
 #include "explain/words.h"
 #include "host/vocabulary.h"
 
@@ -150,11 +151,14 @@ Ruling apart(const Repeat& repeat)
                 {theMessage(repeat), blind.member, unseen.member, spanWords(began - *lost)}),
             .because = withoutGossip(),
             .advice = networkAdvice()};
+    const auto* failure = repeat.cluster.joinFailure(blind.member, began);
+    if (failure == nullptr)
+        failure = repeat.cluster.joinFailure(unseen.member, began);
     return {.is = Answer::Yes,
         .answer = filled(Words::tr("%1 came because %2 did not see %3 in its cluster."),
             {theMessage(repeat), memberWords(blind.member), memberWords(unseen.member)}),
         .because = withoutGossip(),
-        .advice = Words::tr("List all Alertmanagers in --cluster.peer on each of them, and open port 9094 between them "
+        .advice = failure != nullptr ? joinAdvice(*failure) : Words::tr("List all Alertmanagers in --cluster.peer on each of them, and open port 9094 between them "
                             "for TCP and UDP.")};
 }
 

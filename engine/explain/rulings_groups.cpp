@@ -29,6 +29,24 @@ bool hasBothGroups(const Repeat& repeat, const Message& message)
 
 } // namespace groups_detail
 
+Ruling newReceiver(const Repeat& repeat)
+{
+    const auto& then = repeat.earlier.target.receiver;
+    const auto& now = repeat.history.target.receiver;
+    const auto& again = repeat.again;
+    const auto* loaded = repeat.cluster.lastLoad(again.member, again.at);
+    if (now == then || loaded == nullptr || loaded->at <= repeat.before.at || again.alerts.empty() ||
+        again.alerts != repeat.before.alerts)
+        return no();
+    return {.is = Answer::Yes,
+        .answer = filled(Words::tr("The alerts were sent again because %1 loaded a configuration in which their route "
+                                   "leads to %2. Before, they had been sent to %3."),
+            {again.member, now, then}),
+        .because = Words::tr("The notification log knows a receiver by its name, so a renamed receiver is a new one."),
+        .advice = Words::tr("Rename a receiver when few alerts are firing."),
+        .facts = {loaded}};
+}
+
 Ruling twoIntegrations(const Repeat& repeat)
 {
     const auto& first = repeat.earlier.target;

@@ -19,8 +19,8 @@ struct Change {
     const Fact& latest; ///< the last one before the flush of the later message
 };
 
-/// Those that Prometheus servers reported.
-std::vector<Change> changesOf(const Repeat& repeat)
+/// `needsSenders`: only those of which it is known which Prometheus reported them, as no log says.
+std::vector<Change> changesOf(const Repeat& repeat, bool needsSenders)
 {
     std::vector<Change> out;
     if (repeat.before.flush == nullptr || repeat.again.flush == nullptr)
@@ -32,7 +32,9 @@ std::vector<Change> changesOf(const Repeat& repeat)
         const auto& flush = alert.isFiring ? *repeat.before.flush : *repeat.again.flush;
         const auto* believed = repeat.reports.last(flush, alert);
         const auto* latest = repeat.reports.last(*repeat.again.flush, alert);
-        if (believed != nullptr && latest != nullptr && !believed->peer.empty() && !latest->peer.empty())
+        if (believed == nullptr || latest == nullptr)
+            continue;
+        if ((!needsSenders && believed->source.event == 0) || (!believed->peer.empty() && !latest->peer.empty()))
             out.push_back({.alert = alert, .flush = flush, .believed = *believed, .latest = *latest});
     }
     return out;
@@ -63,7 +65,7 @@ const Fact* objection(const Repeat& repeat, const Change& change)
 Ruling serversDisagree(const Repeat& repeat)
 {
     using namespace reports_detail;
-    for (const auto& change : changesOf(repeat)) {
+    for (const auto& change : changesOf(repeat, true)) {
         const auto* firing = saysFiring(change.believed) ? nullptr : objection(repeat, change);
         if (firing == nullptr ||
             (change.alert.isFiring &&
@@ -89,8 +91,9 @@ Ruling serversDisagree(const Repeat& repeat)
 Ruling ranOut(const Repeat& repeat)
 {
     using namespace reports_detail;
-    for (const auto& change : changesOf(repeat)) {
+    for (const auto& change : changesOf(repeat, false)) {
         const auto& last = change.believed;
+        const auto sender = last.peer.empty() ? std::string("Prometheus") : last.peer;
         const bool wasRenewed = change.latest.at > last.at && repeat.again.at - repeat.before.at <= oneRound;
         if (!saysFiring(last) || (change.alert.isFiring && !wasRenewed))
             continue;
@@ -103,7 +106,7 @@ Ruling ranOut(const Repeat& repeat)
                 {theMessage(repeat), change.alert.name, last.member}),
             .because = filled(Words::tr("An alert counts as resolved when it is not sent again in time. %1 last "
                                         "received it %2 before its flush, from %3."),
-                {last.member, spanWords(change.flush.at - last.at), last.peer}),
+                {last.member, spanWords(change.flush.at - last.at), sender}),
             .facts = {&last, &change.latest}};
         if (const auto* pause = repeat.cluster.pause(last.member, last.at, change.flush.at)) {
             out.because += " " + filled(Words::tr("%1 was suspended in that time."), {last.member});
@@ -111,7 +114,7 @@ Ruling ranOut(const Repeat& repeat)
         } else {
             out.advice = filled(Words::tr("Find out why %1 stopped sending the alert to %2. Check whether it was down, "
                                           "had restarted, or could not reach %2."),
-                {last.peer, last.member});
+                {sender, last.member});
         }
         return out;
     }

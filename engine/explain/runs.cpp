@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstddef>
 #include <map>
+#include <numeric>
 #include <set>
 #include <unordered_set>
 #include <utility>
@@ -73,11 +74,10 @@ bool fits(const Run& run, const Lane& lane)
 
 void put(Run& run, Lane& lane)
 {
-    std::vector<Fact> facts;
-    facts.reserve(run.facts.size());
-    for (std::size_t i = 0; i < run.facts.size(); ++i)
+    std::deque<Fact> facts;
+    for (std::size_t i = 0; !run.facts.empty(); ++i, run.facts.pop_front())
         if (!lane.lines.contains(run.lines[i]))
-            facts.push_back(std::move(run.facts[i]));
+            facts.push_back(std::move(run.facts.front()));
     run.facts = std::move(facts);
     lane.lines.insert(run.lines.begin(), run.lines.end());
     lane.spans.emplace_back(run.from, run.until);
@@ -106,11 +106,33 @@ void addMember(const std::string& name, Lane& lane, Record& record)
         member.hasLog = true;
         member.tellsAll = member.tellsAll || run->isDebug;
         member.isNamed = member.isNamed || run->isNamed || !run->origin.empty();
-        for (auto& fact : run->facts) {
+        for (; !run->facts.empty(); run->facts.pop_front()) {
+            auto& fact = run->facts.front();
             fact.member = name;
-            record.facts.push_back(std::move(fact));
+            (isOfPrometheus(fact.what) ? record.senders[name] : record.facts).push_back(std::move(fact));
         }
     }
+}
+
+/// Takes the runs of Prometheus servers out.
+void addSenders(std::vector<Run>& runs, Record& record)
+{
+    const auto isSender = [](const Run& run) { return run.isOfPrometheus && !run.isAlertmanagers; };
+    const OriginNames names(runs);
+    std::map<std::string, Lane> lanes;
+    for (auto& run : runs) {
+        if (!isSender(run))
+            continue;
+        const auto name = run.isNamed || run.origin.empty() ? run.name : names.of(run.origin);
+        put(run, lanes[name]);
+        auto& facts = record.senders[name];
+        for (auto& fact : run.facts)
+            if (isOfPrometheus(fact.what)) {
+                fact.member = name;
+                facts.push_back(std::move(fact));
+            }
+    }
+    std::erase_if(runs, isSender);
 }
 
 } // namespace runs_detail
@@ -118,7 +140,8 @@ void addMember(const std::string& name, Lane& lane, Record& record)
 void addRuns(std::vector<Run> runs, Record& record)
 {
     using namespace runs_detail;
-    if (std::ranges::any_of(runs, &Run::isAlertmanagers))
+    addSenders(runs, record);
+    if (std::ranges::any_of(runs, &Run::isAlertmanagers) || !record.senders.empty())
         std::erase_if(runs, [](const Run& run) { return !run.isAlertmanagers && !run.isNamed; });
     const OriginNames names(runs);
     std::map<std::string, std::vector<Lane>> members;
@@ -130,6 +153,8 @@ void addRuns(std::vector<Run> runs, Record& record)
             lane = lanes.insert(lanes.end(), Lane{});
         put(run, *lane);
     }
+    record.facts.reserve(std::accumulate(runs.begin(), runs.end(), record.facts.size(),
+        [](std::size_t sum, const Run& run) { return sum + run.facts.size(); }));
     for (auto& [name, lanes] : members)
         for (std::size_t i = 0; i < lanes.size(); ++i)
             addMember(nameOf(name, lanes, i), lanes[i], record);

@@ -7,6 +7,7 @@
 #include "explain/record.h"
 
 #include <cstdint>
+#include <deque>
 #include <string>
 #include <vector>
 
@@ -19,13 +20,14 @@ struct Run {
     Origin origin = {}; ///< by what stands beside the lines
     bool isNamed = false; ///< by the user
     bool isAlertmanagers = false; ///< else perhaps of another program that logs in this form
+    bool isOfPrometheus = false; ///< both, where nothing keeps their lines apart
     bool isDebug = false;
     Time from = zeroTime, until = zeroTime;
-    std::vector<Fact> facts = {}; ///< in order of time
+    std::deque<Fact> facts = {}; ///< in order of time
     std::vector<std::uint64_t> lines = {}; ///< of the facts: what was saved twice is the same
 };
 
-/// Adds their facts and members. Facts of lines that stand in several files count once.
+/// Adds their facts, members and senders. Facts of lines that stand in several files count once.
 void addRuns(std::vector<Run> runs, Record& record);
 
 } // namespace halab::explain

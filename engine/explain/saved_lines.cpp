@@ -32,21 +32,6 @@ bool isJson(std::string_view text)
         std::string_view(text.front() == '{' ? "\"}" : "{[\"]").find(text[next]) != std::string_view::npos;
 }
 
-/// Where an Alertmanager's own line begins; npos for none.
-std::size_t beginOf(std::string_view line)
-{
-    static constexpr std::array<std::string_view, 4> starts{"ts=", "time=", "level=", "{\""};
-    if (isJson(line) || std::ranges::any_of(starts, [&](auto start) { return line.starts_with(start); }))
-        return 0;
-    auto begin = std::string_view::npos;
-    for (const auto start : starts) {
-        for (auto at = line.find(start); at < begin; at = line.find(start, at + 1))
-            if (at == 0 || std::string_view(" \t:|]>").find(line[at - 1]) != std::string_view::npos)
-                begin = at;
-    }
-    return begin;
-}
-
 /// The first value of JSON in a text, which may go on; nothing where it is cut.
 std::optional<std::string_view> firstValue(std::string_view text)
 {
@@ -68,6 +53,36 @@ std::optional<std::string_view> firstValue(std::string_view text)
     return std::nullopt;
 }
 
+/// The end of labels as logcli writes them before a line, which may hold its fields: {level="INFO", pod="am-0"}. 0 for
+/// none before `limit`.
+std::size_t endOfLabels(std::string_view line, std::size_t limit)
+{
+    const auto brace = line.find('{');
+    const auto equals = line.find_first_of("= \"", brace);
+    if (brace >= limit || equals == std::string_view::npos || !line.substr(equals).starts_with("=\""))
+        return 0;
+    const auto labels = firstValue(line.substr(brace));
+    return labels ? brace + labels->size() : 0;
+}
+
+/// Where an Alertmanager's own line begins; npos for none.
+std::size_t beginOf(std::string_view line)
+{
+    static constexpr std::array<std::string_view, 4> starts{"ts=", "time=", "level=", "{\""};
+    if (isJson(line) || std::ranges::any_of(starts, [&](auto start) { return line.starts_with(start); }))
+        return 0;
+    const auto firstFrom = [line](std::size_t from) {
+        auto begin = std::string_view::npos;
+        for (const auto start : starts)
+            for (auto at = line.find(start, from); at < begin; at = line.find(start, at + 1))
+                if (at == 0 || std::string_view(" \t:|]>").find(line[at - 1]) != std::string_view::npos)
+                    begin = at;
+        return begin;
+    };
+    const auto begin = firstFrom(0), behindLabels = endOfLabels(line, begin);
+    return behindLabels > begin ? firstFrom(behindLabels) : begin;
+}
+
 /// journalctl writes a message with colours as numbers.
 std::optional<std::string> bytesOf(const json::Value::Array& items)
 {
@@ -85,13 +100,15 @@ std::optional<std::string> bytesOf(const json::Value::Array& items)
 void addLabels(const json::Value& value, OriginLabels& labels, const std::string& parent = {}, int depth = 0)
 {
     static constexpr int labelsDepthMax = 4;
-    if (value.object() == nullptr || depth > labelsDepthMax || LogLine::from(value))
+    if (value.object() == nullptr || depth > labelsDepthMax)
         return;
+    // After `| logfmt` or `| json`, Loki has the fields of a line among its labels.
+    const bool hasFields = LogLine::from(value).has_value();
     for (const auto& [key, member] : *value.object()) {
         const auto name = key == "name" ? parent + key : key;
         if (const auto* text = member.string())
-            labels.add(name, *text);
-        else
+            hasFields ? labels.addBesideFields(name, *text) : labels.add(name, *text);
+        else if (!hasFields)
             addLabels(member, labels, name, depth + 1);
     }
 }
@@ -99,8 +116,9 @@ void addLabels(const json::Value& value, OriginLabels& labels, const std::string
 /// Of a line whose fields stand beside those that a collector has added.
 OriginLabels labelsBeside(const json::Value& line, OriginLabels labels)
 {
-    for (const char* key : {"pod", "pod_name", "namespace", "container_name", "host", "hostname"})
-        labels.add(key, line[key].text());
+    for (const auto& [key, member] : *line.object())
+        if (const auto* text = member.string())
+            labels.addBesideFields(key, *text);
     addLabels(line["kubernetes"], labels);
     return labels;
 }
@@ -110,6 +128,7 @@ public:
     Reader(std::string_view text, const TakeLine& take)
         : m_text(text)
         , m_take(take)
+        , m_lineEnd(std::ranges::count(text, '\r') > 2 * std::ranges::count(text, '\n') ? '\r' : '\n')
     {
     }
 
@@ -129,7 +148,7 @@ private:
     void readLines(std::string_view rest)
     {
         while (!rest.empty()) {
-            const auto end = std::min(rest.find('\n'), rest.size());
+            const auto end = std::min(rest.find(m_lineEnd), rest.size());
             moveTo(rest);
             const auto line = rest.substr(0, end);
             if (const auto piece = pieceOf(line); piece && belongs(*piece))
@@ -202,7 +221,8 @@ private:
             OriginLabels labels;
             for (std::size_t i = 0; i < row->cells.size(); ++i) {
                 const auto& cell = row->cells[i];
-                labels.add(table->column(i), cell);
+                table->hasColumn("msg") ? labels.addBesideFields(table->column(i), cell)
+                                        : labels.add(table->column(i), cell);
                 if (const auto value = json::parse(isJson(cell) ? cell : "null"))
                     addLabels(*value, labels);
             }
@@ -218,7 +238,7 @@ private:
     {
         const auto offset = static_cast<std::size_t>(rest.data() - m_text.data());
         m_number += static_cast<int>(std::count(m_text.begin() + static_cast<std::ptrdiff_t>(m_offset),
-            m_text.begin() + static_cast<std::ptrdiff_t>(offset), '\n'));
+            m_text.begin() + static_cast<std::ptrdiff_t>(offset), m_lineEnd));
         m_offset = offset;
     }
 
@@ -321,6 +341,7 @@ private:
 
     std::string_view m_text;
     const TakeLine& m_take;
+    char m_lineEnd;
     int m_number = 1;
     std::size_t m_offset = 0; ///< of the line at hand
     std::string_view m_json; ///< the value at hand

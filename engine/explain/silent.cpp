@@ -124,6 +124,9 @@ Ruling startedBefore(const Case& one)
     if (found == one.history.facts.end() || (*found)->alerts.empty())
         return {.is = Answer::No};
     const auto& flush = **found;
+    if (one.record.olderGroups.contains(one.history.target.group))
+        return asWished(Words::tr("The group is older than this time range, so the notification may have been sent "
+                                  "before."));
     const auto hasCome = [&](const Fact& fact) {
         return fact.what == What::AlertCame && fact.member == flush.member &&
             std::ranges::any_of(fact.alerts, [&](const AlertMark& alert) {

@@ -4,6 +4,9 @@
 #include "alertmanager/silence/silence_table.h"
 #include "explain/entry_text.h"
 
+#include "base/json.h"
+#include "base/rfc3339.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -16,6 +19,40 @@ std::vector<double> hashes(const google::protobuf::RepeatedField<std::uint64_t>&
     std::vector<double> out;
     for (const auto value : values)
         out.push_back(static_cast<double>(value));
+    return out;
+}
+
+void keepNewest(const alertmanager::Silence& silence, Record& record)
+{
+    const auto same = std::ranges::find(record.silences, silence.id, &alertmanager::Silence::id);
+    if (same == record.silences.end())
+        record.silences.push_back(silence);
+    else if (same->updatedAt < silence.updatedAt)
+        *same = silence;
+}
+
+std::optional<alertmanager::Silence> listedSilence(const json::Value& item)
+{
+    using Type = model::Matcher::Type;
+    const auto startsAt = parseRfc3339(item["startsAt"].text()), endsAt = parseRfc3339(item["endsAt"].text());
+    if (!startsAt || !endsAt || item["matchers"].size() == 0 || item["matchers"].array() == nullptr)
+        return std::nullopt;
+    alertmanager::Silence out;
+    out.id = item["id"].text();
+    out.startsAt = startsAt->instant;
+    out.endsAt = endsAt->instant;
+    out.updatedAt = parseRfc3339(item["updatedAt"].text()).value_or(*startsAt).instant;
+    out.createdBy = item["createdBy"].text();
+    out.comment = item["comment"].text();
+    for (const auto& one : *item["matchers"].array()) {
+        const bool isEqual = one["isEqual"].boolOr(true);
+        const auto ofText = isEqual ? Type::Equal : Type::NotEqual, ofPattern = isEqual ? Type::Regex : Type::NotRegex;
+        auto matcher = model::Matcher::make(
+            one["isRegex"].boolOr(false) ? ofPattern : ofText, one["name"].text(), one["value"].text());
+        if (!matcher)
+            return std::nullopt;
+        out.matchers.push_back(std::move(*matcher));
+    }
     return out;
 }
 
@@ -60,16 +97,27 @@ Status readSilences(std::string_view bytes, Record& record)
     };
     HALAB_TRY(readRecords<pb::MeshSilence>(bytes, meshSilenceLayout(), take));
     for (const auto& [id, stored] : table.records()) {
-        if (stored.flaw)
-            continue; // it mutes nothing
-        const auto same = std::find_if(record.silences.begin(), record.silences.end(),
-            [&id = id](const Silence& other) { return other.id == id; });
-        if (same == record.silences.end())
-            record.silences.push_back(stored.silence);
-        else if (same->updatedAt < stored.silence.updatedAt)
-            *same = stored.silence;
+        if (!stored.flaw) // else it mutes nothing
+            snapshots_detail::keepNewest(stored.silence, record);
     }
     return {};
+}
+
+bool readSilenceList(std::string_view text, Record& record)
+{
+    const auto list = json::parse(text);
+    if (!list || list->array() == nullptr)
+        return false;
+    std::vector<alertmanager::Silence> silences;
+    for (const auto& item : *list->array()) {
+        auto silence = snapshots_detail::listedSilence(item);
+        if (!silence)
+            return false;
+        silences.push_back(std::move(*silence));
+    }
+    for (const auto& silence : silences)
+        snapshots_detail::keepNewest(silence, record);
+    return true;
 }
 
 } // namespace halab::explain

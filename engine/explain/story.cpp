@@ -85,6 +85,21 @@ void addFailures(
     }
 }
 
+/// A reload may have given the route of a group another receiver. Histories of one group lie side by side.
+std::optional<Explanation> explainNewReceiver(const Findings& findings, const Place& first)
+{
+    const auto groupOf = [](const GroupHistory& history) -> auto& { return history.target.group; };
+    for (const auto& other : std::ranges::equal_range(findings.histories, groupOf(*first.history), {}, groupOf)) {
+        if (other.messages.empty() || other.target.receiver == first.history->target.receiver)
+            continue;
+        auto out = explainPair(findings, {.history = &other, .message = &other.messages.back()}, first, 1);
+        out.message = 0;
+        if (out.cause == "new-receiver")
+            return out;
+    }
+    return std::nullopt;
+}
+
 Story tell(const Findings& findings, const std::vector<const GroupHistory*>& matter)
 {
     const auto arrivals = arrivalsOf(matter);
@@ -112,6 +127,9 @@ Story tell(const Findings& findings, const std::vector<const GroupHistory*>& mat
         out.explanations.push_back(explainPair(findings, *namesake, arrivals.front(), 1));
         out.explanations.back().message = 0;
     }
+    if (!arrivals.empty() && arrivals.front().message->source.event == 0)
+        if (auto renamed = explainNewReceiver(findings, arrivals.front()))
+            out.explanations.insert(out.explanations.begin(), std::move(*renamed));
     findings.moments.tell(matter, out);
     return out;
 }
@@ -193,8 +211,12 @@ Account explain(Record record)
     std::stable_sort(out.stories.begin(), out.stories.end(), [&](const Story& a, const Story& b) {
         return a.isQuestion() != b.isQuestion() ? a.isQuestion() : begin(a) < begin(b);
     });
-    if (!out.files.empty())
+    if (!out.files.empty()) {
         foldAlike(out.stories);
+        out.troubles = troublesOf(findings->record);
+    }
+    for (const auto& [name, facts] : findings->record.senders)
+        out.senders.push_back(name);
     return out;
 }
 

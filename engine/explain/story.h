@@ -5,6 +5,7 @@
 // about the same alerts have one story together.
 
 #include "explain/causes.h"
+#include "explain/troubles.h"
 #include "explain/notification_judge.h"
 
 #include <cstddef>
@@ -69,6 +70,8 @@ struct Account {
     std::map<std::string, Member> members = {};
     std::vector<std::string> files = {};
     std::shared_ptr<const Findings> findings = {}; ///< what explanations point to
+    std::vector<Trouble> troubles = {}; ///< of files
+    std::vector<std::string> senders = {}; ///< Prometheus servers whose logs were among them
 
     /// One of the stories with only one of its explanations, and the moments that this one is built on.
     Story closeUp(const Story& story, std::size_t explanation) const;

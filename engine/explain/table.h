@@ -2,6 +2,7 @@
 
 // Tables of text: what Grafana, Kibana and others call CSV.
 
+#include <algorithm>
 #include <cstddef>
 #include <functional>
 #include <optional>
@@ -27,6 +28,7 @@ public:
     {
         return index < m_columns.size() ? m_columns[index] : std::string_view();
     }
+    bool hasColumn(std::string_view name) const { return std::ranges::find(m_columns, name) != m_columns.end(); }
 
 private:
     std::string_view m_text;

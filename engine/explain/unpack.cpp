@@ -43,7 +43,7 @@ tl::unexpected<Error> packedOtherwise(std::string_view command)
         filled(Words::tr("this file is packed in a way that cannot be read here. Unpack it first: %1"), {command}));
 }
 
-Result<std::string> unpack(const Packer& packer, std::string_view bytes, std::size_t bytesMax)
+Result<std::string> unpack(const Packer& packer, std::string_view bytes, std::size_t bytesMax, const std::string& tooMuch)
 {
     if (packer.unpack == nullptr)
         return packedOtherwise(packer.command);
@@ -57,7 +57,7 @@ Result<std::string> unpack(const Packer& packer, std::string_view bytes, std::si
                 {out.error().message, packer.command}));
     return fail(ErrorKind::Limit,
         expected < bytesMax ? Words::tr("unpacked, this file is over 1,000 times as large. No log is like that")
-                            : Words::tr("unpacked, this file is too large: keep only the hours that you need"));
+                            : tooMuch);
 }
 
 /// How each character of two bytes stands in a text; none for a text in UTF-8, and for what is no text.
@@ -104,7 +104,7 @@ bool isArchive(std::string_view bytes)
 
 } // namespace unpack_detail
 
-Result<Unpacked> unpacked(std::string file, std::size_t bytesMax)
+Result<Unpacked> unpacked(std::string file, std::size_t bytesMax, const std::string& tooMuch)
 {
     using namespace unpack_detail;
     Unpacked out{.bytes = std::move(file)};
@@ -113,7 +113,7 @@ Result<Unpacked> unpacked(std::string file, std::size_t bytesMax)
             packers.begin(), packers.end(), [&](const Packer& one) { return out.bytes.starts_with(one.begin); });
         if (packer == packers.end())
             break;
-        auto inner = unpack(*packer, out.bytes, bytesMax);
+        auto inner = unpack(*packer, out.bytes, bytesMax, tooMuch);
         HALAB_TRY(inner);
         out = {.bytes = std::move(*inner), .isAsSaved = false};
     }
