@@ -20,7 +20,8 @@ constexpr char about[] =
     "\"nflog\" and \"silences\" from their storage. It prints the reason for each unexpected notification, and one "
     "timeline for the whole cluster. It marks what the logs prove and what it concludes from them. Logs at the level "
     "debug explain the most. It also reports Alertmanagers that fail to join each other, and from the log of a "
-    "Prometheus the alerts that it could not send. It reads up to 200 files with 256 MiB together. Exit code: 0 success, 2 a file cannot be read.";
+    "Prometheus the alerts that it could not send. It reads up to 200 files with 256 MiB together. Exit code: 0 "
+    "success, 2 a file cannot be read.";
 
 /// RFC 3339, or as much of it as people write: what is missing is 0, and UTC.
 void bindTime(Flags& flags, const std::string& name, Time& out, const std::string& help)

@@ -195,6 +195,8 @@ void StoryPage::take(Account account)
     m_addFile->setVisible(!m_isLive);
     m_promise->setText(m_isLive ? tr("The lab is paused while this page is open")
                                 : tr("Your files are only read, and nothing is sent anywhere"));
+    if (!m_account.troubles.empty() && !m_account.stories.empty())
+        m_promise->setText(tr("Also in these logs: %1").arg(shownLine(m_account.troubles.front().answer)));
     fillGroups();
     if (m_account.stories.empty() && !m_account.troubles.empty()) {
         QStringList lines;

@@ -115,7 +115,7 @@ std::string whoTried(const std::vector<Sending>& sendings)
     for (const auto& [member, count] : attempts)
         out += (out.empty() ? "" : ", ") +
             filled(mayHaveMore.contains(member) ? Words::tr("at least %1 by %2", "2 attempts, a server")
- : Words::tr("%1 by %2", "2 attempts, a server"),
+                                                : Words::tr("%1 by %2", "2 attempts, a server"),
                 {countWords(static_cast<std::size_t>(count), "attempt"), member});
     return out;
 }

@@ -82,8 +82,9 @@ public:
         const bool isRead = readLog(file, *content) || readSnapshot(file, content->bytes);
         if (m_facts > m_limits.facts)
             return refuse(file,
-                filled(Words::tr("the files have more than %1 events, without those that only repeat others. Read fewer "
-                                 "hours with --since and --until"),
+                filled(
+                    Words::tr("the files have more than %1 events, without those that only repeat others. Read fewer "
+                              "hours with --since and --until"),
                     {std::to_string(m_limits.facts)}));
         if (isRead)
             m_record.files.push_back(file.path);
@@ -114,8 +115,9 @@ private:
 
     std::string tooMuch() const
     {
-        return filled(Words::tr("the files are too large: more than %1 MiB together, when unpacked. Keep only the hours "
-                                "that you need"),
+        return filled(
+            Words::tr("the files are too large: more than %1 MiB together, when unpacked. Keep only the hours "
+                      "that you need"),
             {std::to_string(m_limits.bytes / mebibyte)});
     }
 
@@ -211,8 +213,8 @@ private:
 
 } // namespace files_detail
 
-Result<Record> readFiles(const Disk& disk, const std::vector<std::string>& paths, const FileLimits& limits,
-    const TimeRange& range)
+Result<Record> readFiles(
+    const Disk& disk, const std::vector<std::string>& paths, const FileLimits& limits, const TimeRange& range)
 {
     using namespace files_detail;
     std::vector<Given> files;

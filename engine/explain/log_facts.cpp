@@ -247,7 +247,8 @@ std::optional<Fact> readGossip(std::string_view text)
             continue;
         Fact fact;
         fact.what = sentence.what;
-        (sentence.what == What::LabelRefused ? fact.text : fact.peer) = text.substr(at + sentence.begin.size(), end - at - sentence.begin.size());
+        (sentence.what == What::LabelRefused ? fact.text : fact.peer) =
+            text.substr(at + sentence.begin.size(), end - at - sentence.begin.size());
         fact.source.words = sentence.words;
         return fact;
     }

@@ -2,8 +2,8 @@
 
 #include "base/words.h"
 #include "explain/rulings.h"
-#include "explain/turns.h"
 #include "explain/troubles.h"
+#include "explain/turns.h"
 #include "explain/words.h"
 #include "host/vocabulary.h"
 
@@ -158,8 +158,10 @@ Ruling apart(const Repeat& repeat)
         .answer = filled(Words::tr("%1 came because %2 did not see %3 in its cluster."),
             {theMessage(repeat), memberWords(blind.member), memberWords(unseen.member)}),
         .because = withoutGossip(),
-        .advice = failure != nullptr ? joinAdvice(*failure) : Words::tr("List all Alertmanagers in --cluster.peer on each of them, and open port 9094 between them "
-                            "for TCP and UDP.")};
+        .advice = failure != nullptr
+            ? joinAdvice(*failure)
+            : Words::tr("List all Alertmanagers in --cluster.peer on each of them, and open port 9094 between them "
+                        "for TCP and UDP.")};
 }
 
 } // namespace halab::explain::rulings

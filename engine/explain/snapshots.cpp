@@ -2,10 +2,9 @@
 
 #include "alertmanager/records.h"
 #include "alertmanager/silence/silence_table.h"
-#include "explain/entry_text.h"
-
 #include "base/json.h"
 #include "base/rfc3339.h"
+#include "explain/entry_text.h"
 
 #include <algorithm>
 #include <utility>

@@ -5,8 +5,8 @@
 // about the same alerts have one story together.
 
 #include "explain/causes.h"
-#include "explain/troubles.h"
 #include "explain/notification_judge.h"
+#include "explain/troubles.h"
 
 #include <cstddef>
 #include <map>

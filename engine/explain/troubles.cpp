@@ -26,20 +26,23 @@ constexpr std::array joinErrors{
     JoinError{"invalid msgType",
         Words::marked("Another kind of server answers at %1, such as the web port of an Alertmanager. Put the cluster "
                       "port into --cluster.peer: 9094 by default.")},
-    JoinError{"lookup ", Words::marked("The name in %1 does not resolve. Check its spelling in --cluster.peer, and DNS.")},
+    JoinError{
+        "lookup ", Words::marked("The name in %1 does not resolve. Check its spelling in --cluster.peer, and DNS.")},
     JoinError{"connection refused",
-        Words::marked("Nothing listens at %1. Check that this Alertmanager is running, and its --cluster.listen-address.")},
+        Words::marked(
+            "Nothing listens at %1. Check that this Alertmanager is running, and its --cluster.listen-address.")},
     JoinError{"tls:", Words::marked("TLS with %1 fails. Compare the files of --cluster.tls-config on both sides.")},
     JoinError{"x509:", Words::marked("TLS with %1 fails. Compare the files of --cluster.tls-config on both sides.")},
     JoinError{"EOF",
         Words::marked("%1 closes the connection. Compare --cluster.label and --cluster.tls-config on both sides.")},
     JoinError{"connection reset",
         Words::marked("%1 closes the connection. Compare --cluster.label and --cluster.tls-config on both sides.")},
-    JoinError{"",
-        Words::marked("Check the address %1, and that no firewall or NetworkPolicy blocks it for TCP or UDP.")},
+    JoinError{
+        "", Words::marked("Check the address %1, and that no firewall or NetworkPolicy blocks it for TCP or UDP.")},
 };
 
-/// A peer that starts a moment later is no trouble. An Alertmanager tries again every 15 seconds, and logs each failure.
+/// A peer that starts a moment later is no trouble. An Alertmanager tries again every 15 seconds, and logs each
+/// failure.
 bool isPassing(const Lines& failures, const Record& record)
 {
     constexpr Duration moment = std::chrono::seconds{10}, nextAttempt = std::chrono::seconds{20};
@@ -68,9 +71,10 @@ Trouble notNotified(const Lines& lines)
     const auto& [group, receiver, integration] = last.target;
     const bool hasGivenUp = std::ranges::any_of(lines, [](const Fact* line) { return line->what == What::GaveUp; });
     return {.cause = "not-notified",
-        .answer = filled(hasGivenUp ? Words::tr("%1 gave up notifying %2: %3") : Words::tr("%1 failed to notify %2: %3"),
-            {last.member, receiver.empty() ? Words::tr("the receiver") : receiver + " (" + integration + ")",
-                errorOf(last)}),
+        .answer =
+            filled(hasGivenUp ? Words::tr("%1 gave up notifying %2: %3") : Words::tr("%1 failed to notify %2: %3"),
+                {last.member, receiver.empty() ? Words::tr("the receiver") : receiver + " (" + integration + ")",
+                    errorOf(last)}),
         .because = Words::tr("The log does not say about which group of alerts, nor whether a later attempt "
                              "succeeded."),
         .advice = Words::tr("Correct what the error names. From version 0.33 on, the log names the group of each "
@@ -82,17 +86,19 @@ Trouble dropped(const Lines& lines)
     const Fact& last = *lines.back();
     const bool isAtStop = last.source.words.find("shutdown") != std::string::npos;
     const auto* because = last.peer.empty()
-        ? Words::marked("All Alertmanagers share this queue. One that hangs holds it up, so the healthy ones miss these "
-                        "alerts, too.")
+        ? Words::marked(
+              "All Alertmanagers share this queue. One that hangs holds it up, so the healthy ones miss these "
+              "alerts, too.")
         : Words::marked("This queue is only for %1. The other Alertmanagers have their own.");
     return {.cause = "alerts-dropped",
         .answer = filled(isAtStop ? Words::tr("The Prometheus %1 dropped %2 that were still waiting in its queue.")
                                   : Words::tr("The Prometheus %1 dropped %2, because its queue was full."),
             {last.member, alertsIn(lines)}),
         .because = isAtStop ? std::string() : filled(Words::tr(because), {last.peer}),
-        .advice = isAtStop ? Words::tr("Remove --no-alertmanager.drain-notification-queue-on-shutdown.")
-                           : Words::tr("Repair a slow Alertmanager, or shorten its timeout below `alerting`. If all are "
-                                       "fast, raise --alertmanager.notification-queue-capacity.")};
+        .advice = isAtStop
+            ? Words::tr("Remove --no-alertmanager.drain-notification-queue-on-shutdown.")
+            : Words::tr("Repair a slow Alertmanager, or shorten its timeout below `alerting`. If all are "
+                        "fast, raise --alertmanager.notification-queue-capacity.")};
 }
 
 Trouble troubleOf(const Lines& lines)

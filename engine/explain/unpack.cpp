@@ -43,7 +43,8 @@ tl::unexpected<Error> packedOtherwise(std::string_view command)
         filled(Words::tr("this file is packed in a way that cannot be read here. Unpack it first: %1"), {command}));
 }
 
-Result<std::string> unpack(const Packer& packer, std::string_view bytes, std::size_t bytesMax, const std::string& tooMuch)
+Result<std::string> unpack(
+    const Packer& packer, std::string_view bytes, std::size_t bytesMax, const std::string& tooMuch)
 {
     if (packer.unpack == nullptr)
         return packedOtherwise(packer.command);

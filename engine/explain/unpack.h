@@ -15,7 +15,8 @@ struct Unpacked {
 };
 
 /// What a file holds, of gzip and Zstandard, and text in UTF-8. Errors: Limit for more than `bytesMax`, in the words
-/// of `tooMuch`, or for far more than a log of its size holds; InvalidInput for what is damaged or packed in another way.
+/// of `tooMuch`, or for far more than a log of its size holds; InvalidInput for what is damaged or packed in another
+/// way.
 Result<Unpacked> unpacked(std::string file, std::size_t bytesMax, const std::string& tooMuch);
 
 } // namespace halab::explain

@@ -1,0 +1,180 @@
+// Alertmanager 0.34 and what comes later. The right values were read in the source, not seen.
+
+#include "alertmanager/config/config.h"
+#include "alertmanager/notify/templates.h"
+#include "alertmanager/server_world.h"
+
+#include <QTest>
+
+class NewestAlertmanagerTest : public QObject {
+    Q_OBJECT
+
+    using Lab = halab::test::servers::ServerLab;
+
+    /// Its webhook answers with `status`, and keeps the last body.
+    struct Newest : Lab {
+        std::string body;
+        int status = 200;
+        std::unique_ptr<halab::http::Server> desk = *halab::http::Server::listen(webhook, {.ip = {}, .port = 8081},
+            [this](const halab::http::Request& request, const halab::http::Responder& responder) {
+                body = request.body;
+                responder.send({.status = status, .headers = {}, .body = {}});
+            });
+
+        halab::Status startWith(const std::string& route, const std::string& release = "0.34")
+        {
+            like = release;
+            return start("a", {},
+                "route: {receiver: desk, group_wait: 1s, " + route +
+                    "}\nreceivers: [{name: desk, webhook_configs: [{url: 'http://webhook:8081/'}]}]\n");
+        }
+        void fire()
+        {
+            ask("a", "POST", "/api/v2/alerts", "[{\"labels\":{\"alertname\":\"Down\",\"shop\":\"east\"}}]");
+            wait(std::chrono::seconds{20});
+        }
+        std::string logged(const char* field) const
+        {
+            std::string all;
+            for (const auto& line : of(halab::kind::log))
+                all += line.fieldText(field) + "\n";
+            return all;
+        }
+    };
+
+    static bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
+
+private Q_SLOTS:
+    static void routeLabels_data()
+    {
+        QTest::addColumn<std::string>("route");
+        QTest::addColumn<std::string>("labels");
+        QTest::addColumn<bool>("fails");
+        const auto row = [](const char* name, const char* route, const char* labels, bool fails = false) {
+            QTest::newRow(name) << std::string(route) << std::string(labels) << fails;
+        };
+        row("none", "", "{}");
+        row("a template", "labels: {at: '{{ .CommonLabels.shop }} {{ .NotificationReason }}'}",
+            "{\"at\":\"east unknown\"}");
+        row("a child overrides one, and the other sees it",
+            "labels: {a: root, b: 'to {{ routeLabels \"a\" }}{{ routeLabels \"none\" }}'}, routes: [{labels: {a: '{{ 1 "
+            "}}'}}]",
+            "{\"a\":\"1\",\"b\":\"to 1\"}");
+        row("a cycle", "labels: {a: '{{ routeLabels \"b\" }}', b: '{{ routeLabels \"a\" }}', c: ok}", "{\"c\":\"ok\"}",
+            true);
+        row("no template", "labels: {a: '{{ .', c: ok}", "{\"c\":\"ok\"}", true);
+    }
+    static void routeLabels()
+    {
+        QFETCH(std::string, route);
+        QFETCH(std::string, labels);
+        Newest lab;
+        QVERIFY(lab.startWith(route));
+        lab.fire();
+        QVERIFY2(has(lab.body, "\"commonAnnotations\":{},\"routeLabels\":" + labels + ",\"ext"), lab.body.c_str());
+        const auto groups = lab.ask("a", "GET", "/api/v2/alerts/groups").body;
+        QVERIFY2(has(groups, "\"routeLabels\":" + labels + "}]"), groups.c_str());
+        QTEST(has(lab.logged("msg"), "failed to render route label"), "fails");
+    }
+
+    static void templates_data()
+    {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("part");
+        const auto row = [](const char* text, const char* part) { QTest::newRow(text) << text << part; };
+        row("{{ routeLabels \"desk\" }} {{ .RouteLabels.desk }} [{{ routeLabels \"x\" }}]", "night night []");
+        row("{{ toDate \"2006-01-02\" \"2024-02-29\" }}", "2024-02-29 00:00:00 +0000 UTC");
+        row("{{ toDate \"2006-01-02T15:04:05Z07:00\" \"2024-02-29T01:02:03.5+01:30\" | tz \"UTC\" }}",
+            "2024-02-28 23:32:03.5 +0000 UTC");
+        row("{{ toDate \"Mon Jan _2 3:04PM 06\" \"Tue mar  5 12:30AM 99\" }}", "1999-03-05 00:30:00");
+        row("{{ toDate \"2006-01-02\" \"soon\" }}", "0001-01-01 00:00:00");
+        row("{{ mustToDate \"2006-01-02\" \"soon\" }}", "cannot parse \"soon\" as \"2006\"");
+        row("{{ mustToDate \"2006-01-02\" \"2023-02-29\" }}", "day out of range");
+        row("{{ mustToDate \"2006-01-02\" \"2023-13-01\" }}", "month out of range");
+        row("{{ mustToDate \"2006\" \"2023!\" }}", "extra text: \"!\"");
+        row("{{ base64encode \"~~~?\" }} {{ base64decode \"fn5-Pw==\" }}", "fn5-Pw== ~~~?");
+    }
+    static void templates()
+    {
+        using namespace halab::alertmanager;
+        QFETCH(QString, text);
+        QFETCH(QString, part);
+        MessageContext context;
+        context.routeLabels = {{"desk", "night"}};
+        const auto result = Templates::defaults(
+            {newestRelease(),
+                {}})->text(text.toStdString(), templateData(context, {}, halab::zeroTime, newestRelease()));
+        const auto said = QString::fromStdString(result ? *result : result.error().message);
+        QVERIFY2(said.contains(part), qPrintable(said));
+    }
+
+    static void silencesByState()
+    {
+        for (const auto& [release, active] : std::map<std::string, std::size_t>{{"0.33", 2}, {"0.34", 1}}) {
+            Newest lab;
+            QVERIFY(lab.startWith("", release));
+            const auto kept = lab.silence("a");
+            lab.ask("a", "DELETE", "/api/v2/silence/" + lab.silence("a"));
+            lab.wait(std::chrono::seconds{1});
+            QCOMPARE(lab.get("a", "/api/v2/silences").size(), std::size_t{2});
+            QCOMPARE(lab.get("a", "/api/v2/silences?expired=false").size(), active);
+            QCOMPARE(lab.get("a", "/api/v2/silences?active=false").at(0)["id"].text() == kept, release == "0.33");
+        }
+    }
+
+    static void refusalsHaveTheirReasons()
+    {
+        for (const auto& [status, reason] : std::map<int, std::string>{
+                 {401, "authError"}, {403, "authError"}, {404, "clientError"}, {429, "rateLimited"}}) {
+            Newest lab;
+            lab.status = status;
+            QVERIFY(lab.startWith(""));
+            lab.fire();
+            QVERIFY2(has(lab.ask("a", "GET", "/metrics").body, "{integration=\"webhook\",reason=\"" + reason + "\"} 1"),
+                reason.c_str());
+        }
+    }
+
+    static void aStop()
+    {
+        Newest lab;
+        QVERIFY(lab.startWith(""));
+        const auto id = lab.silence("a");
+        lab.events.clear();
+        QVERIFY(lab.stop("a"));
+        QVERIFY(lab.logged("msg").starts_with("Shutting down gracefully\n"));
+        QVERIFY(lab.logged("msg").ends_with("Received shutdown signal, exiting gracefully...\n"));
+        QVERIFY(lab.start("a"));
+        QCOMPARE(lab.stateOn("a", id), std::string("active"));
+    }
+
+    static void aStartThatFails()
+    {
+        Newest lab;
+        QVERIFY(!lab.startWith("mood: calm"));
+        QVERIFY(lab.logged("msg").ends_with("alertmanager exited with error\n"));
+        QVERIFY(has(lab.logged("err"), "error loading configuration file: yaml: unmarshal errors"));
+        Newest hasty;
+        hasty.change = [](auto& options) { options.cluster.peerTimeout = {}; };
+        QVERIFY(has(hasty.startWith("").error().message, "PeerTimeout must be positive"));
+        Newest older;
+        QVERIFY(has(older.startWith("labels: {a: b}", "0.33").error().message, "since 0.34, start with --like=0.34"));
+    }
+
+    static void aLaterReleaseRunsAsTheNewest()
+    {
+        using namespace halab::alertmanager;
+        QCOMPARE(closestRelease(29).name, newestComparedRelease().name);
+        QCOMPARE(likeOf(34) + " " + likeOf(35) + " " + likeOf(100), std::string("0.34 0.35 1.0"));
+        Newest lab;
+        lab.change = [](auto& options) { options.features = {"telepathy"}; };
+        QVERIFY(lab.startWith("mood: calm, labels: {a: b}", "0.36"));
+        QVERIFY(has(lab.logged("runs_as"), "0.34"));
+        QVERIFY(has(lab.logged("msg"), "alertmanager.yml:1: mood") && has(lab.logged("msg"), "telepathy"));
+        lab.fire();
+        QVERIFY(has(lab.body, "\"routeLabels\":{\"a\":\"b\"}"));
+    }
+};
+
+HALAB_TEST(NewestAlertmanagerTest, "newest_release")
+#include "newest_release_test.moc"
