@@ -216,6 +216,20 @@ private:
     QTcpSocket m_socket;
 };
 
+/// The answer to alerts whose last bytes never come, so that the server cannot be done with them.
+inline HttpAnswer answerToHalfARequest(int port)
+{
+    QTcpSocket socket;
+    socket.connectToHost(QHostAddress::LocalHost, static_cast<quint16>(port));
+    socket.waitForConnected(hangLimit);
+    socket.write("POST /api/v2/alerts HTTP/1.1\r\nHost: x\r\nConnection: close\r\n"
+                 "Content-Type: application/json\r\nContent-Length: 100\r\n\r\n[");
+    QByteArray bytes;
+    while (!bytes.endsWith(".\n") && socket.waitForReadyRead(hangLimit))
+        bytes += socket.readAll();
+    return answerOf(bytes);
+}
+
 } // namespace web_oracle
 
 class AlertmanagerWebTest : public QObject {
@@ -323,11 +337,14 @@ private Q_SLOTS:
         }
     }
 
+    /// The original chooses by chance if it finds both the answer made and the time over. So it gets a request that it
+    /// cannot finish.
     void aTimeoutThatNothingCanKeep()
     {
         start({"--web.timeout=1ns"});
+        const auto real = web_oracle::answerToHalfARequest(m_real.port);
         for (const char* target : {"/api/v2/status", "/-/healthy", "/metrics", "/api/v1/receivers"}) {
-            const auto real = halab::test::http(m_real.port, "GET", target), ours = halab::test::http(m_ours.port, "GET", target);
+            const auto ours = halab::test::http(m_ours.port, "GET", target);
             QCOMPARE(ours.status, 503);
             QCOMPARE(ours.status, real.status);
             QCOMPARE(ours.body, real.body);

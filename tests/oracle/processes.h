@@ -110,6 +110,23 @@ inline QByteArray unchunked(QByteArray bytes)
     }
 }
 
+inline HttpAnswer answerOf(const QByteArray& bytes)
+{
+    HttpAnswer answer;
+    const auto split = bytes.indexOf("\r\n\r\n");
+    const auto lines = bytes.left(split).split('\n');
+    if (split < 0 || lines.isEmpty())
+        return {};
+    answer.status = lines[0].split(' ').value(1).toInt();
+    for (int i = 1; i < lines.size(); ++i)
+        answer.headers.append(
+            {lines[i].left(lines[i].indexOf(':')).trimmed(), lines[i].mid(lines[i].indexOf(':') + 1).trimmed()});
+    answer.body = bytes.mid(split + 4);
+    if (answer.header("Transfer-Encoding") == "chunked")
+        answer.body = unchunked(answer.body);
+    return answer;
+}
+
 inline HttpAnswer http(int port, const QByteArray& method, const QByteArray& target, const QByteArray& body = {},
     QList<QPair<QByteArray, QByteArray>> headers = {}, int milliseconds = hangLimit)
 {
@@ -131,19 +148,7 @@ inline HttpAnswer http(int port, const QByteArray& method, const QByteArray& tar
         bytes += socket.readAll();
     }
     bytes += socket.readAll();
-    HttpAnswer answer;
-    const auto split = bytes.indexOf("\r\n\r\n");
-    const auto lines = bytes.left(split).split('\n');
-    if (split < 0 || lines.isEmpty())
-        return {};
-    answer.status = lines[0].split(' ').value(1).toInt();
-    for (int i = 1; i < lines.size(); ++i)
-        answer.headers.append(
-            {lines[i].left(lines[i].indexOf(':')).trimmed(), lines[i].mid(lines[i].indexOf(':') + 1).trimmed()});
-    answer.body = bytes.mid(split + 4);
-    if (answer.header("Transfer-Encoding") == "chunked")
-        answer.body = unchunked(answer.body);
-    return answer;
+    return answerOf(bytes);
 }
 
 inline HttpAnswer post(int port, const QByteArray& target, const QByteArray& json)
