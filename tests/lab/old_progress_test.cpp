@@ -36,6 +36,10 @@ private Q_SLOTS:
         QVERIFY2(guide.currentStep >= std::ssize(run->steps), lt::describe(session).constData());
         QCOMPARE(guide.score, run->score());
         QVERIFY(guide.steps.front().isReplayed);
+        for (const auto& step : guide.steps) { // one that the exercise has got since is not the student's
+            for (const auto& said : step.predictions)
+                QVERIFY2(saved.contains(('"' + said.id + "\":").c_str()), said.id.c_str());
+        }
     }
 };
 

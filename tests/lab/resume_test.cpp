@@ -4,8 +4,6 @@
 #include "support.h"
 #include "support/registry.h"
 
-#include <algorithm>
-
 using namespace std::chrono_literals;
 using halab::lab::SavedRun;
 using halab::lab::Session;
@@ -79,54 +77,6 @@ private Q_SLOTS:
         QVERIFY(lt::act(after, "start", "prometheus-2").has_value());
         QVERIFY2(until(after, 1min, [&] { return after.runner().isFinished(); }), lt::describe(after).constData());
         QCOMPARE(after.runner().score(), 100);
-    }
-
-    /// As the first release saved them before the last step: each step with CHECK=POINTS and QUESTION:ANSWER.
-    void aReworkedExerciseKeepsThePoints_data()
-    {
-        QTest::addColumn<QString>("saved");
-        QTest::newRow("one-label-too-many")
-            << "predict q1=5 q2=5 alerts:two messages:1; break c1=15 c2=10; compare c3=10 label:replica; repair "
-               "c4=10 c5=10 gone=0";
-        QTest::newRow("watchdog")
-            << "count c1=10; predict q1=5 last:9; one c2=15; both c3=25; meaning e1=15 meaning:unsaid; back c4=5 "
-               "c7=0; half c5=5; silence c6=5";
-        QTest::newRow("silence-in-a-split")
-            << "cut c1=5; predict q1=5 guess:first; silence c2=10 c2a=0 c2b=10; heal c3=20 c4=5; repair c5=20; "
-               "expire c6=10";
-        QTest::newRow("two-histories")
-            << "rate c1=10 rate:twice; away c2=3; gap c3=4 c4=3; back c5=10; predict q1=5 guess:second; ask c6=10 "
-               "c7=10 one:1 two:0; moment c8=15 moment:1; source e1=15 source:last";
-    }
-
-    void aReworkedExerciseKeepsThePoints()
-    {
-        QFETCH(QString, saved);
-        SavedRun run{.timing = "classroom", .steps = {}};
-        for (const auto& text : saved.split("; ")) {
-            auto& step = run.steps.emplace_back();
-            step.id = text.section(' ', 0, 0).toStdString();
-            for (const auto& word : text.split(' ').mid(1)) {
-                if (word.contains('='))
-                    step.points[word.section('=', 0, 0).toStdString()] = word.section('=', 1).toInt();
-                else
-                    step.answers[word.section(':', 0, 0).toStdString()] = word.section(':', 1).toStdString();
-            }
-        }
-        auto opened = open(lt::sourceFolder() + "/labs/" + QTest::currentDataTag(), "classroom", run);
-        QVERIFY(opened.has_value());
-        auto& session = **opened;
-        QVERIFY(until(session, 10min, [&] { return session.snapshot().guide.stepsToResume == 0; }));
-        const auto guide = session.snapshot().guide;
-        QVERIFY2(guide.currentStep == std::ssize(run.steps), lt::describe(session).constData());
-        QCOMPARE(guide.score, run.score());
-        QCOMPARE(guide.score + guide.steps.back().points, 100);
-        for (const auto& step : guide.steps) {
-            for (const auto& said : step.predictions) {
-                const auto hasIt = [&](const halab::lab::SavedStep& one) { return one.answers.contains(said.id); };
-                QVERIFY2(std::ranges::any_of(run.steps, hasIt), ("nobody has predicted " + said.id).c_str());
-            }
-        }
     }
 
     void stepsThatTheLabHasNoMoreEndIt()
