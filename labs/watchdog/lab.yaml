@@ -149,8 +149,8 @@ steps:
     anchor: {kind: node.stopped, node_kind: prometheus}
     solve:
       - stop: {node: prometheus-1}
-      - {stop: {node: alertmanager-1}, when: {spare: alertmanager-1}}
-      - {stop: {node: alertmanager-2}, when: {spare: alertmanager-2}}
+      - {when: {spare: alertmanager-1}, do: [{stop: {node: alertmanager-1}}]}
+      - {when: {spare: alertmanager-2}, do: [{stop: {node: alertmanager-2}}]}
       - run_until: {check: c2}
       - run_until: {check: most}
     checks:
