@@ -176,7 +176,7 @@ private Q_SLOTS:
         QCOMPARE(two.fronts[0].servers, (std::vector<std::string>{"a-1", "a-2"}));
         QCOMPARE(two.resources[0].replicas, std::optional(2));
 
-        const auto everywhere = read("{mode: global}");
+        const auto everywhere = read("{mode: global, endpoint_mode: vip}");
         QCOMPARE(told(everywhere, {"machine", "address"}), (std::vector<std::string>{"a-1:  | no", "a-2:  | no"}));
         QCOMPARE(everywhere.resources[0].replicas, std::optional<int>());
         QCOMPARE(read("{replicas: 0}").servers.size(), std::size_t{0});

@@ -102,6 +102,38 @@ private Q_SLOTS:
         QVERIFY(deploy::collectFiles(loopback::FileDisk(""), {folder.path().toStdString()})->alone.empty());
     }
 
+    // As for `kubectl apply -k`, which leaves the folder only for another kustomization.
+    void anOverlayBringsItsBases()
+    {
+        const QTemporaryDir folder;
+        put(folder.filePath("live/kustomization.yaml"), "resources: [../stage, ../private, ../private/a.yml]");
+        put(folder.filePath("stage/kustomization.yaml"), "components: [../base]");
+        put(folder.filePath("base/kustomization.yaml"), "{}");
+        put(folder.filePath("base/a.yml"), "a");
+        put(folder.filePath("private/a.yml"), "b");
+        const loopback::FileDisk disk("");
+        const auto top = folder.path().toStdString();
+        auto files = deploy::collectFiles(disk, {top + "/live"});
+        QVERIFY(files);
+        QCOMPARE(deploy::addNamedFiles(disk, std::nullopt, *files), 3U);
+        QVERIFY(files->texts.contains(top + "/base/a.yml"));
+    }
+
+    void boundsAreNamed()
+    {
+        const QTemporaryDir folder;
+        put(folder.filePath(QString("d/").repeated(40) + "a.yml"), "a");
+        put(folder.filePath("all.yml"), "rule_files: [r/*.yml]");
+        for (int i = 0; i < 201; ++i)
+            put(folder.filePath(QString("r/%1.yml").arg(i)), "a");
+        const loopback::FileDisk disk("");
+        const auto top = folder.path().toStdString();
+        QVERIFY(deploy::collectFiles(disk, {top + "/d"})->gaps.at(0).text.find("32") != std::string::npos);
+        auto files = deploy::collectFiles(disk, {top + "/all.yml"});
+        QCOMPARE(deploy::addNamedFiles(disk, std::nullopt, *files), 200U);
+        QVERIFY(files->gaps.at(0).text.find("200") != std::string::npos);
+    }
+
     void aMissingFileIsNamed()
     {
         QCOMPARE(deploy::collectFiles(loopback::FileDisk(""), {"no/such.yml"}).error().message,

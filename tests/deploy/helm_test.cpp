@@ -67,10 +67,10 @@ private Q_SLOTS:
         QVERIFY(setup.receiver("null")->integrations.empty());
     }
 
-    /// Each may be laid over the other one.
+    /// Their names do not say which lies over the other one.
     void severalFilesLeaveTheDefaultsOpen()
     {
-        const auto deployment = read({{"values.yaml", "prometheus:\n  prometheusSpec: {replicas: 2}\n"},
+        const auto deployment = read({{"values-large.yaml", "prometheus:\n  prometheusSpec: {replicas: 2}\n"},
                                          {"values-test.yaml", "prometheus:\n  prometheusSpec: {retention: 1d}\n"}})
                                     .deployment;
         QCOMPARE(deployment.resources.size(), 4U);

@@ -1,0 +1,179 @@
+// Values of a chart in several files are one deployment.
+
+#include "kubernetes_texts.h"
+#include "support/registry.h"
+
+#include <QtTest>
+
+using namespace halab;
+using namespace halab::deploy;
+using halab::test::deployed::read;
+
+namespace layered_values_test {
+
+using Texts = std::map<std::string, std::string>;
+
+const std::string lower = "prometheus:\n  prometheusSpec: {replicas: 1, retention: 9d}\n"
+                          "alertmanager:\n  config:\n    route:\n      receiver: desk\n      group_interval: 7m\n"
+                          "      routes: []\n    receivers: [{name: desk}]\n";
+const std::string upper = "prometheus:\n  prometheusSpec: {replicas: 2}\n"
+                          "alertmanager:\n  alertmanagerSpec:\n    replicas: 3\n";
+const std::string ownChart = "name: ours\ndependencies: [{name: kube-prometheus-stack, alias: eyes, version: 80.0.0}]\n";
+
+std::string below(const std::string& key, const std::string& values)
+{
+    return key + ":\n  " + QString::fromStdString(values).trimmed().replace("\n", "\n  ").toStdString() + "\n";
+}
+
+std::string application(const std::string& source)
+{
+    return "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: eyes}\nspec:\n"
+           "  destination: {namespace: quay}\n  sources:\n  - " +
+        source + "\n";
+}
+
+bool isAssumed(const Deployment& deployment)
+{
+    return std::ranges::any_of(gapsOf(deployment),
+        [](const ListedGap& one) { return one.gap.why == Gap::Why::Assumed && one.gap.aspect != Aspect::Other; });
+}
+
+} // namespace layered_values_test
+
+class LayeredValuesTest : public QObject {
+    Q_OBJECT
+
+    using Texts = layered_values_test::Texts;
+
+private Q_SLOTS:
+    static void layersAreJoined_data()
+    {
+        using namespace layered_values_test;
+        QTest::addColumn<Texts>("texts");
+        QTest::addColumn<QString>("lowerFile");
+        QTest::addColumn<bool>("isGuess");
+        const auto row = [](const char* name, const std::string& file, const std::string& text) {
+            QTest::newRow(name) << Texts{{"ops/z.yaml", lower}, {"ops/a.yaml", upper}, {file, text}} << "ops/z.yaml"
+                                << false;
+        };
+        row("Argo CD", "apps/eyes.yaml",
+            application("{chart: kube-prometheus-stack, helm: {valueFiles: [$git/ops/z.yaml, $git/ops/a.yaml]}}"));
+        row("Argo CD with parameters", "apps/eyes.yaml",
+            application("{chart: kube-prometheus-stack, helm: {valueFiles: [$git/ops/z.yaml, $git/ops/a.yaml], "
+                        "parameters: [{name: prometheus.prometheusSpec.replicas, value: '2'}]}}"));
+        row("a script", "ops/up.sh",
+            "#!/bin/sh\nhelm upgrade --install -n quay eyes repo/kube-prometheus-stack \\\n -f z.yaml --values=a.yaml\n");
+        row("a Makefile", "Makefile", "up:\n\t@helm install eyes repo/kube-prometheus-stack -f ops/z.yaml -f ops/a.yaml\n");
+        row("helmfile", "helmfile.yaml",
+            "releases:\n- {name: eyes, chart: repo/kube-prometheus-stack, values: [ops/z.yaml, ops/a.yaml]}\n");
+        row("kustomize", "ops/kustomization.yaml",
+            "helmCharts: [{name: kube-prometheus-stack, valuesFile: z.yaml, additionalValuesFiles: [a.yaml]}]\n");
+        QTest::newRow("--set") << Texts{{"z.yaml", lower},
+            {"up.sh",
+                "helm install eyes repo/kube-prometheus-stack -f z.yaml --set "
+                "prometheus.prometheusSpec.replicas=2,alertmanager.alertmanagerSpec.replicas=3\n"}}
+                               << "z.yaml" << false;
+        QTest::newRow("a chart of their own")
+            << Texts{{"eyes/Chart.yaml", ownChart}, {"eyes/values.yaml", below("eyes", lower)},
+                   {"eyes/a.yaml", below("eyes", upper)},
+                   {"app.yaml", application("{path: eyes, helm: {valueFiles: [a.yaml]}}")}}
+            << "eyes/values.yaml" << false;
+        const auto byName = [](const char* base, const char* over) {
+            QTest::newRow(over) << Texts{{base, lower}, {over, upper}} << base << true;
+        };
+        byName("values.yaml", "values-live.yaml");
+        byName("eyes-values.yaml", "eyes-values.live.yaml");
+        byName("common.yaml", "live.yaml");
+        byName("values.yaml", "stages/live/values.yaml");
+        byName("base/values.yaml", "live/values.yaml");
+    }
+    static void layersAreJoined()
+    {
+        QFETCH(Texts, texts);
+        QFETCH(QString, lowerFile);
+        const auto deployment = read(texts).deployment;
+        QCOMPARE(deployment.ofKind(Kind::Prometheus).size(), 2U);
+        QCOMPARE(deployment.ofKind(Kind::Alertmanager).size(), 3U);
+        const auto* retention = deployment.ofKind(Kind::Prometheus).front()->flag("storage.tsdb.retention.time");
+        QCOMPARE(retention->value, std::string("9d"));
+        // A finding has to point to the file that says it.
+        const Route& route = deployment.ofKind(Kind::Alertmanager).front()->alertmanager->route;
+        QCOMPARE(route.groupIntervalPlace.file, lowerFile.toStdString());
+        const auto lines = QString::fromStdString(texts.at(lowerFile.toStdString())).split('\n');
+        QVERIFY(lines.value(route.groupIntervalPlace.line - 1).contains("group_interval: 7m"));
+        QTEST(layered_values_test::isAssumed(deployment), "isGuess");
+    }
+
+    /// An export for the chart writes the user's own lines, and no one file has them all.
+    static void aConfigurationInTwoFilesIsWhole()
+    {
+        const auto deployment = read({{"values.yaml", layered_values_test::lower},
+                                         {"values-live.yaml", "alertmanager:\n  config:\n    route:\n      group_wait: 3s\n"}})
+                                    .deployment;
+        const Document& document = deployment.ofKind(Kind::Alertmanager).front()->files.back().document;
+        QVERIFY(document.source.empty());
+        QVERIFY(document.text.find("group_wait: 3s") != std::string::npos);
+        QVERIFY(document.text.find("group_interval: 7m") != std::string::npos);
+    }
+
+    static void aLayerThatIsMissingLeavesAllOpen()
+    {
+        using namespace layered_values_test;
+        const auto deployment = read({{"z.yaml", lower},
+            {"app.yaml", application("{chart: kube-prometheus-stack, helm: {valueFiles: [z.yaml, gone.yaml]}}")}})
+                                    .deployment;
+        const auto& gaps = deployment.ofKind(Kind::Alertmanager).front()->gaps;
+        const auto gap = std::ranges::find(gaps, Aspect::All, &Gap::aspect);
+        QVERIFY(gap != gaps.end() && gap->text.find("gone.yaml") != std::string::npos);
+    }
+
+    static void theChartsPolicy_data()
+    {
+        QTest::addColumn<QString>("values");
+        QTest::addColumn<QString>("open");
+        const auto row = [](const char* name, const char* values, const char* open) {
+            QTest::newRow(name) << values << open;
+        };
+        row("none", "networkPolicy: {enabled: false}", "free");
+        row("without a port", "networkPolicy: {enabled: true}", "");
+        row("with one", "networkPolicy: {enabled: true}, service: {clusterPort: 9094}", "tcp");
+        row("without the rules for peers",
+            "networkPolicy: {enabled: true, enableClusterRules: false}, service: {clusterPort: 9094}", "");
+        row("with a rule of their own",
+            "networkPolicy: {enabled: true, additionalIngress: [{ports: [{port: 9094}, {port: 9094, protocol: UDP}]}]}",
+            "tcpudp");
+        row("closed on the way out",
+            "networkPolicy: {enabled: true, policyTypes: [Ingress, Egress], additionalIngress: [{}]}", "");
+    }
+    static void theChartsPolicy()
+    {
+        QFETCH(QString, values);
+        const auto deployment =
+            read({{"values.yaml", "alertmanager: {alertmanagerSpec: {replicas: 2}, " + values.toStdString() + "}\n"}})
+                .deployment;
+        const auto& ways = deployment.ofKind(Kind::Alertmanager).front()->gossipWays;
+        const QString open =
+            ways.empty() ? QString("free") : QString(ways.front().tcp ? "tcp" : "") + (ways.front().udp ? "udp" : "");
+        QTEST(open, "open");
+    }
+
+    static void theRelease_data()
+    {
+        QTest::addColumn<QString>("spec");
+        QTest::addColumn<int>("minor");
+        QTest::newRow("the tag") << "image: {tag: v3.4.0}" << 4;
+        QTest::newRow("version beside an own image") << "image: {tag: 0.7.2}, version: v2.54.0" << 54;
+        QTest::newRow("a tag that is no Prometheus") << "image: {tag: 0.7.2}" << -1;
+    }
+    static void theRelease()
+    {
+        QFETCH(QString, spec);
+        const auto deployment =
+            read({{"values.yaml", "prometheus: {prometheusSpec: {" + spec.toStdString() + "}}\n"}}).deployment;
+        const auto& version = deployment.ofKind(Kind::Prometheus).front()->version;
+        QTEST(version ? version->minor : -1, "minor");
+    }
+};
+
+HALAB_TEST(LayeredValuesTest, "layered_values")
+#include "layered_values_test.moc"
