@@ -2,6 +2,7 @@
 
 #include "base/ascii.h"
 #include "base/letters.h"
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/source.h"
 
@@ -105,7 +106,8 @@ private:
         if (open.size() >= depthMax) {
             m_files.gaps.push_back({.why = Gap::Why::CutOff,
                 .place = {.file = path},
-                .text = "This folder was not read. HA Lab looks " + std::to_string(depthMax) + " folders deep."});
+                .text = filled(
+                    Words::tr("This folder was not read. HA Lab looks %1 folders deep."), {std::to_string(depthMax)})});
             return {};
         }
         const auto real = m_disk.follow(path);

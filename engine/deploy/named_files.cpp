@@ -1,3 +1,4 @@
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/source.h"
 #include "deploy/yaml_values.h"
@@ -136,8 +137,9 @@ std::size_t addNamedFiles(const Disk& disk, const std::optional<std::string>& fo
             if (round >= roundsMax || ++followed > besideMax) {
                 files.gaps.push_back({.why = Gap::Why::CutOff,
                     .place = {.file = by},
-                    .text = "Not all files that it names were read. HA Lab follows " + std::to_string(besideMax) +
-                        " names, " + std::to_string(roundsMax) + " steps deep. Name the whole folder."});
+                    .text = filled(Words::tr("Not all files that it names were read. HA Lab follows %1 names, %2 steps "
+                                             "deep. Name the whole folder."),
+                        {std::to_string(besideMax), std::to_string(roundsMax)})});
                 return beside;
             }
             auto found = collectFiles(disk, {path});

@@ -1,6 +1,7 @@
 // AlertmanagerConfigs become the file that the operator would write, and stay in a cluster and an export.
 
 #include "alertmanager/config/config.h"
+#include "base/text.h"
 #include "deploy/cluster/cluster.h"
 #include "deploy/targets/target.h"
 #include "kubernetes_texts.h"
@@ -13,7 +14,8 @@ using namespace halab::deploy;
 
 namespace alertmanager_configs_test {
 
-const std::string stack = "prometheus: {prometheusSpec: {replicas: 2}}\nalertmanager:\n  alertmanagerSpec:\n    replicas: 2\n";
+const std::string stack =
+    "prometheus: {prometheusSpec: {replicas: 2}}\nalertmanager:\n  alertmanagerSpec:\n    replicas: 2\n";
 
 std::string resource(const std::string& name, const std::string& spec)
 {
@@ -62,7 +64,8 @@ private Q_SLOTS:
         const std::string secret = "{name: keys, key: one}";
         row("webhook", withReceiver("webhookConfigs: [{urlSecret: " + secret + ", sendResolved: true, maxAlerts: 3}]"),
             "url_file: /etc/alertmanager/secrets/keys/one");
-        row("Slack", withReceiver("slackConfigs: [{apiURL: " + secret + ", iconURL: 'http://i.example', channel: '#a'}]"),
+        row("Slack",
+            withReceiver("slackConfigs: [{apiURL: " + secret + ", iconURL: 'http://i.example', channel: '#a'}]"),
             "icon_url:");
         row("Discord", withReceiver("discordConfigs: [{apiURL: " + secret + "}]"), "webhook_url_file:");
         row("Teams", withReceiver("msteamsv2Configs: [{webhookURL: " + secret + "}]"), "webhook_url_file:");
@@ -70,27 +73,33 @@ private Q_SLOTS:
             "chat_id: -7");
         row("Pushover", withReceiver("pushoverConfigs: [{token: " + secret + ", userKey: " + secret + "}]"),
             "user_key_file:");
-        row("Opsgenie", withReceiver("opsgenieConfigs: [{apiKey: " + secret + ", details: [{key: runBook, value: b}]}]"),
+        row("Opsgenie",
+            withReceiver("opsgenieConfigs: [{apiKey: " + secret + ", details: [{key: runBook, value: b}]}]"),
             "runBook: b");
         row("PagerDuty",
             withReceiver("pagerdutyConfigs: [{routingKey: " + secret + ", pagerDutyLinkConfigs: [{href: a, alt: b}]}]"),
             "text: b");
         row("mail",
             withReceiver("emailConfigs: [{to: a@b.example, from: c@d.example, smarthost: 'm.example:25', requireTLS: "
-                         "false, authPassword: " + secret + ", headers: [{key: Subject, value: 'a: b'}]}]"),
+                         "false, authPassword: " +
+                secret + ", headers: [{key: Subject, value: 'a: b'}]}]"),
             "require_tls: false");
         row("a client",
             withReceiver("webhookConfigs: [{url: 'https://a.example', httpConfig: {basicAuth: {username: " + secret +
                 ", password: " + secret + "}, tlsConfig: {ca: {configMap: " + secret + "}}}}]"),
             "ca_file: /etc/alertmanager/configmaps/keys/one");
         row("times",
-            "route: {receiver: desk, muteTimeIntervals: [night]}, receivers: [{name: desk}], muteTimeIntervals: [{name: "
-            "night, timeIntervals: [{times: [{startTime: '01:00', endTime: '05:00'}], daysOfMonth: [{start: 1, end: 9}]}]}]",
+            "route: {receiver: desk, muteTimeIntervals: [night]}, receivers: [{name: desk}], muteTimeIntervals: "
+            "[{name: "
+            "night, timeIntervals: [{times: [{startTime: '01:00', endTime: '05:00'}], daysOfMonth: [{start: 1, end: "
+            "9}]}]}]",
             "name: quay/team/night");
         row("a pattern with a backslash",
-            "route: {receiver: desk, matchers: [{name: code, matchType: '=~', value: '5\\d: x'}]}, receivers: [{name: desk}]",
+            "route: {receiver: desk, matchers: [{name: code, matchType: '=~', value: '5\\d: x'}]}, receivers: [{name: "
+            "desk}]",
             "code=~\"5\\\\d: x\"");
-        row("an inhibition alone", "inhibitRules: [{sourceMatch: [{name: a, value: b}], targetMatch: [{name: c, value: d}]}]",
+        row("an inhibition alone",
+            "inhibitRules: [{sourceMatch: [{name: a, value: b}], targetMatch: [{name: c, value: d}]}]",
             "namespace=\"quay\"");
     }
     static void fieldsBecomeSettings()
@@ -125,7 +134,8 @@ private Q_SLOTS:
         using namespace alertmanager_configs_test;
         const std::string base = "    alertmanagerConfiguration: {name: all, global: {smtp: {from: a@b.example, "
                                  "smartHost: {host: m.example, port: '25'}}}}\n";
-        const auto text = mergedOf(deploymentOf(resource("all", withReceiver("emailConfigs: [{to: c@d.example}]")), base));
+        const auto text =
+            mergedOf(deploymentOf(resource("all", withReceiver("emailConfigs: [{to: c@d.example}]")), base));
         QVERIFY(alertmanager::loadConfig(text, "merged", alertmanager::newestRelease()));
         QVERIFY2(text.find("namespace") == std::string::npos && text.find("null") == std::string::npos, text.c_str());
 
@@ -147,9 +157,10 @@ private Q_SLOTS:
     static void itStaysInClustersAndExports()
     {
         using namespace alertmanager_configs_test;
-        const auto deployment = deploymentOf(
-            resource("team", withReceiver("webhookConfigs: [{urlSecret: {name: keys, key: one}}]")) +
-            "---\napiVersion: v1\nkind: Secret\nmetadata: {name: keys}\nstringData: {one: 'http://a.example/hidden'}\n");
+        const auto deployment =
+            deploymentOf(resource("team", withReceiver("webhookConfigs: [{urlSecret: {name: keys, key: one}}]")) +
+                "---\napiVersion: v1\nkind: Secret\nmetadata: {name: keys}\nstringData: {one: "
+                "'http://a.example/hidden'}\n");
         const auto judge = [](const std::string& all) {
             QVERIFY(all.find("name: quay/team/desk") != std::string::npos);
             QVERIFY(all.find("a.example/hidden") == std::string::npos);
@@ -160,7 +171,7 @@ private Q_SLOTS:
         for (const auto* target : {"compose", "helm"}) {
             const auto made = exportDeployment(deployment, *targetNamed(target), {});
             QVERIFY2(made, made ? "" : made.error().message.c_str());
-            judge(joined(made->files, "", [](const auto& file) { return file.text; }));
+            judge(joined(made->files, "", [](const auto& file) { return edit::textOf(file.lines); }));
         }
     }
 };

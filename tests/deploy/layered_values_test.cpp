@@ -18,7 +18,8 @@ const std::string lower = "prometheus:\n  prometheusSpec: {replicas: 1, retentio
                           "      routes: []\n    receivers: [{name: desk}]\n";
 const std::string upper = "prometheus:\n  prometheusSpec: {replicas: 2}\n"
                           "alertmanager:\n  alertmanagerSpec:\n    replicas: 3\n";
-const std::string ownChart = "name: ours\ndependencies: [{name: kube-prometheus-stack, alias: eyes, version: 80.0.0}]\n";
+const std::string ownChart =
+    "name: ours\ndependencies: [{name: kube-prometheus-stack, alias: eyes, version: 80.0.0}]\n";
 
 std::string below(const std::string& key, const std::string& values)
 {
@@ -62,17 +63,20 @@ private Q_SLOTS:
             application("{chart: kube-prometheus-stack, helm: {valueFiles: [$git/ops/z.yaml, $git/ops/a.yaml], "
                         "parameters: [{name: prometheus.prometheusSpec.replicas, value: '2'}]}}"));
         row("a script", "ops/up.sh",
-            "#!/bin/sh\nhelm upgrade --install -n quay eyes repo/kube-prometheus-stack \\\n -f z.yaml --values=a.yaml\n");
-        row("a Makefile", "Makefile", "up:\n\t@helm install eyes repo/kube-prometheus-stack -f ops/z.yaml -f ops/a.yaml\n");
+            "#!/bin/sh\nhelm upgrade --install -n quay eyes repo/kube-prometheus-stack \\\n -f z.yaml "
+            "--values=a.yaml\n");
+        row("a Makefile", "Makefile",
+            "up:\n\t@helm install eyes repo/kube-prometheus-stack -f ops/z.yaml -f ops/a.yaml\n");
         row("helmfile", "helmfile.yaml",
             "releases:\n- {name: eyes, chart: repo/kube-prometheus-stack, values: [ops/z.yaml, ops/a.yaml]}\n");
         row("kustomize", "ops/kustomization.yaml",
             "helmCharts: [{name: kube-prometheus-stack, valuesFile: z.yaml, additionalValuesFiles: [a.yaml]}]\n");
-        QTest::newRow("--set") << Texts{{"z.yaml", lower},
-            {"up.sh",
-                "helm install eyes repo/kube-prometheus-stack -f z.yaml --set "
-                "prometheus.prometheusSpec.replicas=2,alertmanager.alertmanagerSpec.replicas=3\n"}}
-                               << "z.yaml" << false;
+        QTest::newRow("--set")
+            << Texts{{"z.yaml", lower},
+                   {"up.sh",
+                       "helm install eyes repo/kube-prometheus-stack -f z.yaml --set "
+                       "prometheus.prometheusSpec.replicas=2,alertmanager.alertmanagerSpec.replicas=3\n"}}
+            << "z.yaml" << false;
         QTest::newRow("a chart of their own")
             << Texts{{"eyes/Chart.yaml", ownChart}, {"eyes/values.yaml", below("eyes", lower)},
                    {"eyes/a.yaml", below("eyes", upper)},
@@ -107,9 +111,10 @@ private Q_SLOTS:
     /// An export for the chart writes the user's own lines, and no one file has them all.
     static void aConfigurationInTwoFilesIsWhole()
     {
-        const auto deployment = read({{"values.yaml", layered_values_test::lower},
-                                         {"values-live.yaml", "alertmanager:\n  config:\n    route:\n      group_wait: 3s\n"}})
-                                    .deployment;
+        const auto deployment =
+            read({{"values.yaml", layered_values_test::lower},
+                     {"values-live.yaml", "alertmanager:\n  config:\n    route:\n      group_wait: 3s\n"}})
+                .deployment;
         const Document& document = deployment.ofKind(Kind::Alertmanager).front()->files.back().document;
         QVERIFY(document.source.empty());
         QVERIFY(document.text.find("group_wait: 3s") != std::string::npos);
@@ -119,8 +124,9 @@ private Q_SLOTS:
     static void aLayerThatIsMissingLeavesAllOpen()
     {
         using namespace layered_values_test;
-        const auto deployment = read({{"z.yaml", lower},
-            {"app.yaml", application("{chart: kube-prometheus-stack, helm: {valueFiles: [z.yaml, gone.yaml]}}")}})
+        const auto deployment = read(
+            {{"z.yaml", lower},
+                {"app.yaml", application("{chart: kube-prometheus-stack, helm: {valueFiles: [z.yaml, gone.yaml]}}")}})
                                     .deployment;
         const auto& gaps = deployment.ofKind(Kind::Alertmanager).front()->gaps;
         const auto gap = std::ranges::find(gaps, Aspect::All, &Gap::aspect);

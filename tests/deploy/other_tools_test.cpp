@@ -17,14 +17,14 @@ private Q_SLOTS:
         const auto row = [](const char* name, const char* text, const char* said) {
             QTest::newRow(name) << std::string(name) << std::string(text) << std::string(said);
         };
-        row("alertmanager.nomad", "", "alertmanager.nomad is a Nomad job, which HA Lab does not read.");
-        row("jobs/alertmanager.hcl", "job \"alertmanager\" {}", "is a Nomad job");
-        row("main.tf", "chart = \"prometheus\"", "main.tf is a Terraform configuration");
-        row("site.yml", "- hosts: monitoring\n  roles: [prometheus]\n", "is part of an Ansible playbook");
-        row("group_vars/all.yml", "prometheus_version: 3\n", "is part of an Ansible playbook");
-        row("host.nix", "{ services.prometheus.enable = true; }", "host.nix is a NixOS configuration");
-        row("site.pp", "include prometheus::server", "site.pp is a Puppet configuration");
-        row("main.libsonnet", "{ prometheus: {} }", "Check the manifests that it renders, or the running servers");
+        row("alertmanager.nomad", "", "alertmanager.nomad: HA Lab does not read Nomad.");
+        row("jobs/alertmanager.hcl", "job \"alertmanager\" {}", "does not read Nomad");
+        row("main.tf", "chart = \"prometheus\"", "main.tf: HA Lab does not read Terraform");
+        row("site.yml", "- hosts: monitoring\n  roles: [prometheus]\n", ".yml: HA Lab does not read Ansible");
+        row("group_vars/all.yml", "prometheus_version: 3\n", ".yml: HA Lab does not read Ansible");
+        row("host.nix", "{ services.prometheus.enable = true; }", "host.nix: HA Lab does not read NixOS");
+        row("site.pp", "include prometheus::server", "site.pp: HA Lab does not read Puppet");
+        row("main.libsonnet", "{ prometheus: {} }", "that it renders, or the running servers");
         row("Vagrantfile", "a\nsh 'alertmanager --cluster.peer=b:9094'\n", "Vagrantfile:2: This looks like the start");
         const char* nothing = "no file here describes a Prometheus or an Alertmanager";
         row("notes.txt", "hosts: none\n", nothing);

@@ -1,5 +1,6 @@
 // Whatever a reader of files passes over, cuts off, assumes or cannot parse is a gap at its place.
 
+#include "base/text.h"
 #include "deploy/sources/source.h"
 #include "support/registry.h"
 
@@ -21,7 +22,8 @@ const std::string run = "docker run --name horn prom/alertmanager:v0.28.1\n";
 Texts compose(const std::string& more, Texts others = {})
 {
     others["compose.yaml"] = "services:\n  horn:\n    image: prom/alertmanager:v0.28.1\n"
-                             "    volumes: [./horn.yml:/etc/alertmanager/alertmanager.yml]\n" + more;
+                             "    volumes: [./horn.yml:/etc/alertmanager/alertmanager.yml]\n" +
+        more;
     others["horn.yml"] = route;
     return others;
 }
@@ -80,7 +82,8 @@ void rowsOfContainers()
     row("a name alone", {{"compose.yaml", "services:\n  prometheus: {image: '${IMAGE}'}\n"}},
         "passed-over other compose.yaml:2");
     row("a copy",
-        {{"up.sh", "docker run -v /srv/horn.yml:/etc/alertmanager/alertmanager.yml prom/alertmanager\n"}, {"horn.yml", route}},
+        {{"up.sh", "docker run -v /srv/horn.yml:/etc/alertmanager/alertmanager.yml prom/alertmanager\n"},
+            {"horn.yml", route}},
         "assumed configuration up.sh:1");
     row("options", {{"up.sh", "docker run $MORE prom/alertmanager\n"}}, "unknown all up.sh:1");
     row("started twice", {{"up.sh", run + run}}, "passed-over other up.sh:2");
@@ -91,21 +94,26 @@ void rowsOfContainers()
 void rowsOfKubernetes()
 {
     row("a DaemonSet", {{"a.yaml", workload("DaemonSet")}}, "assumed replicas a.yaml:3");
-    row("pods without a number", {{"a.yaml", workload("StatefulSet", "  replicas: ${N}\n")}}, "assumed replicas a.yaml:5");
+    row("pods without a number", {{"a.yaml", workload("StatefulSet", "  replicas: ${N}\n")}},
+        "assumed replicas a.yaml:5");
     row("many pods", {{"a.yaml", operated("{replicas: 51}")}}, "cut-off other a.yaml:4");
     row("no Secret", {{"a.yaml", operated("{}")}}, "unknown configuration a.yaml:3");
     row("the operator's container", {{"a.yaml", operated("{containers: [{name: alertmanager, args: [a]}]}")}},
         "passed-over flags a.yaml:4");
-    row("Cilium", {{"a.yaml", operated("{}")}, {"b.yaml", "apiVersion: cilium.io/v2\nkind: CiliumNetworkPolicy\nmetadata: {name: a}\n"}},
+    row("Cilium",
+        {{"a.yaml", operated("{}")},
+            {"b.yaml", "apiVersion: cilium.io/v2\nkind: CiliumNetworkPolicy\nmetadata: {name: a}\n"}},
         "passed-over other b.yaml:3");
-    row("a base elsewhere", kustomized("bases: ['https://git.example/a?ref=b']\n"), "unknown other kustomization.yaml:2");
+    row("a base elsewhere", kustomized("bases: ['https://git.example/a?ref=b']\n"),
+        "unknown other kustomization.yaml:2");
     row("a patch that is missing", kustomized("patches: [{path: gone.yaml}]\n"), "unknown all kustomization.yaml:2");
     row("one that cannot be applied",
         kustomized("patches: [{target: {name: horn}, patch: '[{op: move, path: /a, from: /b}]'}]\n"),
         "passed-over all kustomization.yaml:2");
     row("replacements", kustomized("replacements: [{targets: [{select: {kind: StatefulSet}}]}]\n"),
         "passed-over all kustomization.yaml:2");
-    row("a circle", {{"kustomization.yaml", "resources: [horn.yaml]\ncomponents: [.]\n"}, {"horn.yaml", workload("StatefulSet")}},
+    row("a circle",
+        {{"kustomization.yaml", "resources: [horn.yaml]\ncomponents: [.]\n"}, {"horn.yaml", workload("StatefulSet")}},
         "cut-off all kustomization.yaml:0");
     row("templates of a chart", {{"c/Chart.yaml", "name: c\n"}, {"c/templates/a.yaml", workload("StatefulSet")}},
         "passed-over other c/Chart.yaml:0");
@@ -130,7 +138,8 @@ private Q_SLOTS:
         const std::string unit = "[Service]\nExecStart=/bin/alertmanager --config.file=/etc/horn.yml\n";
         row("a unit by itself", {{"horn.service", unit}}, "assumed replicas horn.service:0");
         row("its file", {{"horn.service", unit}, {"horn.yml", route}}, "assumed configuration horn.service:2");
-        row("its variables", {{"horn.service", unit + "EnvironmentFile=/gone\n"}}, "unknown environment horn.service:3");
+        row("its variables", {{"horn.service", unit + "EnvironmentFile=/gone\n"}},
+            "unknown environment horn.service:3");
         row("a configuration by itself", {{"horn.yml", route}}, "unknown flags horn.yml:0");
         row("Ansible", compose({}, {{"roles/a/tasks/main.yml", "- name: Start Alertmanager\n"}}),
             "passed-over other roles/a/tasks/main.yml:0");
@@ -145,8 +154,9 @@ private Q_SLOTS:
         QFETCH(QString, gap);
         QStringList found;
         for (const auto& one : gapsOf(readDeployment(texts).deployment))
-            found << QString::fromStdString(std::string(keywordOf(one.gap.why)) + " " + std::string(keywordOf(one.gap.aspect)) +
-                " " + one.gap.place.file + ":" + std::to_string(one.gap.place.line));
+            found << QString::fromStdString(std::string(keywordOf(one.gap.why)) + " " +
+                std::string(keywordOf(one.gap.aspect)) + " " + one.gap.place.file + ":" +
+                std::to_string(one.gap.place.line));
         QVERIFY2(found.contains(gap), qPrintable(found.join("; ")));
     }
 
@@ -160,9 +170,12 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("text");
-        QTest::newRow("values") << "eyes.yaml" << "alertmanager:\n  alertmanagerSpec:\n\treplicas: 2\n";
-        QTest::newRow("a stack") << "stack.yml" << "services:\n  prometheus:\n\timage: a\n";
-        QTest::newRow("a kustomization") << "k/kustomization.yaml" << "resources:\n- a\n\t- b\n";
+        QTest::newRow("values") << "eyes.yaml"
+                                << "alertmanager:\n  alertmanagerSpec:\n\treplicas: 2\n";
+        QTest::newRow("a stack") << "stack.yml"
+                                 << "services:\n  prometheus:\n\timage: a\n";
+        QTest::newRow("a kustomization") << "k/kustomization.yaml"
+                                         << "resources:\n- a\n\t- b\n";
     }
     static void whatIsNoYamlIsAnError()
     {

@@ -1,5 +1,6 @@
 // Several ways to start one stack are not mixed, and a script says which one is meant.
 
+#include "base/text.h"
 #include "deploy/cluster/server_node.h"
 #include "deploy/rules/linter.h"
 #include "deploy/sources/variants.h"
@@ -16,10 +17,14 @@ using Texts = std::map<std::string, std::string>;
 
 std::string horn(const std::string& name, const std::string& peer, const std::string& more = {})
 {
-    return "  " + name + ":\n    image: prom/alertmanager:v0.28.1\n    command: [--cluster.peer=" + peer + ":9094]\n" + more;
+    return "  " + name + ":\n    image: prom/alertmanager:v0.28.1\n    command: [--cluster.peer=" + peer + ":9094]\n" +
+        more;
 }
 
-std::string overlay(int count) { return "resources: [../base]\nreplicas: [{name: horn, count: " + std::to_string(count) + "}]\n"; }
+std::string overlay(int count)
+{
+    return "resources: [../base]\nreplicas: [{name: horn, count: " + std::to_string(count) + "}]\n";
+}
 
 } // namespace variants_test
 
@@ -35,7 +40,8 @@ private Q_SLOTS:
         const std::string once = "    deploy: {replicas: 1}\n";
         const std::string stack = "networks: {default: {driver: overlay}}\nservices:\n" + horn("east", "west", once) +
             horn("west", "east", once) +
-            "  eye:\n    image: prom/prometheus:v3.5.0\n    volumes: [./eye.yml:/etc/prometheus/prometheus.yml]\n" + once;
+            "  eye:\n    image: prom/prometheus:v3.5.0\n    volumes: [./eye.yml:/etc/prometheus/prometheus.yml]\n" +
+            once;
         Texts texts{{"large.yml", stack},
             {"eye.yml", "alerting: {alertmanagers: [{static_configs: [{targets: ['east:9093', 'west:9093']}]}]}\n"}};
         const auto rulesOf = [&] {
@@ -56,17 +62,23 @@ private Q_SLOTS:
         QTest::addColumn<int>("servers");
         QTest::addColumn<QString>("leftOut");
         const std::string one = "services:\n" + horn("east", "west");
-        QTest::newRow("compose") << Texts{{"compose.yaml", one}, {"large.yaml", one + horn("west", "east")}} << 2 << "compose.yaml";
+        QTest::newRow("compose") << Texts{{"compose.yaml", one}, {"large.yaml", one + horn("west", "east")}} << 2
+                                 << "compose.yaml";
         QTest::newRow("two machines") << Texts{{"compose-1.yaml", one}, {"compose-2.yaml", one}} << 2 << "";
         QTest::newRow("peers elsewhere") << Texts{{"north.yaml", "services:\n" + horn("horn", "192.0.2.2")},
-            {"south.yaml", "services:\n" + horn("horn", "192.0.2.1")}} << 2 << "";
-        QTest::newRow("overlays") << Texts{{"base/kustomization.yaml", "resources: [horn.yaml]\n"},
-            {"base/horn.yaml", "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: horn}\nspec: {template: {spec: "
-                               "{containers: [{name: a, image: prom/alertmanager}]}}}\n"},
-            {"a/kustomization.yaml", overlay(1)}, {"b/kustomization.yaml", overlay(3)}} << 3 << "a/kustomization.yaml";
+                                                {"south.yaml", "services:\n" + horn("horn", "192.0.2.1")}}
+                                         << 2 << "";
+        QTest::newRow("overlays")
+            << Texts{{"base/kustomization.yaml", "resources: [horn.yaml]\n"},
+                   {"base/horn.yaml",
+                       "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: horn}\nspec: {template: {spec: "
+                       "{containers: [{name: a, image: prom/alertmanager}]}}}\n"},
+                   {"a/kustomization.yaml", overlay(1)}, {"b/kustomization.yaml", overlay(3)}}
+            << 3 << "a/kustomization.yaml";
         QTest::newRow("stages") << Texts{{"values.yaml", "prometheus: {prometheusSpec: {retention: 2d}}\n"},
-            {"values-live.yaml", "alertmanager: {alertmanagerSpec: {replicas: 3}}\n"},
-            {"values-test.yaml", "alertmanager: {alertmanagerSpec: {replicas: 1}}\n"}} << 3 << "values-test.yaml";
+                                       {"values-live.yaml", "alertmanager: {alertmanagerSpec: {replicas: 3}}\n"},
+                                       {"values-test.yaml", "alertmanager: {alertmanagerSpec: {replicas: 1}}\n"}}
+                                << 3 << "values-test.yaml";
     }
     static void oneIsTaken()
     {
@@ -101,7 +113,9 @@ private Q_SLOTS:
     {
         QFETCH(QString, deploy);
         QFETCH(QString, script);
-        const Texts texts{{"compose.yaml", "services:\n" + variants_test::horn("horn", "horn", "    deploy: " + deploy.toStdString() + "\n")},
+        const Texts texts{
+            {"compose.yaml",
+                "services:\n" + variants_test::horn("horn", "horn", "    deploy: " + deploy.toStdString() + "\n")},
             {"more.yaml", "services:\n  horn: {scale: 3}\n"}, {"up.sh", script.toStdString()}};
         QTEST(static_cast<int>(readDeployment(texts).deployment.servers.size()), "servers");
     }

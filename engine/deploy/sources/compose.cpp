@@ -1,5 +1,6 @@
 // Compose projects.
 
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/compose/machines.h"
 #include "deploy/sources/docker_run.h"
@@ -77,25 +78,29 @@ private:
         const std::string& main = m_project.files.front();
         if (m_isSwarmGuessed)
             assume(Aspect::Network, {.file = main},
-                "No file says how this is started. By `deploy` HA Lab assumes a Swarm.");
+                Words::tr("No file says how this is started. By `deploy` HA Lab assumes a Swarm."));
         const auto isElsewhere = [&](const Service& one) {
             return one.place.file != service.place.file && speaksOfServers(one.image.value);
         };
         if (std::ranges::find(m_project.guessed, service.place.file) != m_project.guessed.end() &&
             std::ranges::any_of(m_services, isElsewhere))
             assume(Aspect::Network, {.file = service.place.file},
-                "HA Lab assumes that this file is started together with " + main + ", on the same machine.");
+                filled(Words::tr("HA Lab assumes that this file is started together with %1, on the same machine."),
+                    {main}));
         if (service.isOnEachNode && !m_isInSwarm && m_project.isInSwarm == Answer::Unknown)
             assume(Aspect::Replicas, service.place,
-                "Only a Swarm follows `mode: global`, and nothing shows one. HA Lab assumes one container.");
+                Words::tr("Only a Swarm follows `mode: global`, and nothing shows one. HA Lab assumes one container."));
         else if (service.isOnEachNode && countOf(service) > 1)
-            assume(Aspect::Replicas, service.place, "It runs on each node of the Swarm. HA Lab assumes 2 nodes.");
+            assume(Aspect::Replicas, service.place,
+                Words::tr("It runs on each node of the Swarm. HA Lab assumes 2 nodes."));
         else if (!service.replicas && service.replicasPlace.line > 0)
-            assume(Aspect::Replicas, service.replicasPlace, "The files do not give this number. HA Lab assumes 1.");
+            assume(Aspect::Replicas, service.replicasPlace,
+                filled(Words::tr("The files do not give this number. HA Lab assumes %1."), {"1"}));
         else if (service.replicas > replicasMax)
             out.push_back({.why = Gap::Why::CutOff,
                 .place = service.replicasPlace,
-                .text = "Of these replicas HA Lab looks at " + std::to_string(replicasMax) + "."});
+                .text = filled(Words::tr("Of these %1 replicas HA Lab looks at %2."),
+                    {std::to_string(*service.replicas), std::to_string(replicasMax)})});
         return out;
     }
 

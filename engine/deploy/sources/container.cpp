@@ -1,5 +1,6 @@
 #include "deploy/sources/container.h"
 
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/programs.h"
 #include "deploy/sources/proxies.h"
@@ -69,7 +70,7 @@ bool addFolder(Reading& reading, Server& server, const Volume& volume)
             addUnknown(server, volume, volume.target);
             server.gaps.push_back({.why = Gap::Why::CutOff,
                 .place = volume.place,
-                .text = "HA Lab reads only 8 MiB of this folder, and stopped at " + it->first + "."});
+                .text = filled(Words::tr("HA Lab reads only 8 MiB of this folder, and stopped at %1."), {it->first})});
             break;
         }
         addFile(reading, server, it->first, pathOf(it->first), volume, false);
@@ -205,7 +206,7 @@ Gap assumedCopy(const std::string& path, const std::string& name, const Place& p
     return {.why = Gap::Why::Assumed,
         .aspect = Aspect::Configuration,
         .place = place,
-        .text = path + " is not among the files. HA Lab assumes that it is a copy of " + name + "."};
+        .text = filled(Words::tr("%1 is not among the files. HA Lab assumes that it is a copy of %2."), {path, name})};
 }
 
 Gap missingVariables(const Text& file)
@@ -213,7 +214,7 @@ Gap missingVariables(const Text& file)
     return {.why = Gap::Why::Unknown,
         .aspect = Aspect::Environment,
         .place = file.place,
-        .text = "The variables in " + file.value + " are not among the files."};
+        .text = filled(Words::tr("The variables in %1 are not among the files."), {file.value})};
 }
 
 void addUncounted(Deployment& deployment, Server& server)
@@ -255,8 +256,8 @@ Server makeServer(Reading& reading, const Container& container)
             server.gaps.push_back({.why = Gap::Why::Assumed,
                 .aspect = Aspect::Network,
                 .place = port.place,
-                .text =
-                    "This port has no value here, or is a range of more than 100. HA Lab assumes that it is open."});
+                .text = Words::tr(
+                    "This port has no value here, or is a range of more than 100. HA Lab assumes that it is open.")});
 
     server.flags = readFlags(command);
     server.getsFlags = startsProgram(command);

@@ -1,6 +1,7 @@
 // Packages and systemd: /etc/default files, units and drop-ins. A folder may hold several machines, each with what will
 // be copied onto its /etc.
 
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/docker_run.h"
 #include "deploy/sources/folders.h"
@@ -84,7 +85,7 @@ public:
             m_gaps.push_back({.why = Gap::Why::Assumed,
                 .aspect = Aspect::Replicas,
                 .place = firstPlace(),
-                .text = "The files do not say how often this unit runs. HA Lab assumes once."});
+                .text = Words::tr("The files do not say how often this unit runs. HA Lab assumes once.")});
         if (auto run = readDockerRun(m_reading, words, folderOf(m_files.unit)))
             addContainer(std::move(*run));
         else if (const Kind kind = kindOf({}, words); kind != Kind::Other)
@@ -275,7 +276,7 @@ private:
         if (!server.areNamesKnown)
             server.gaps.push_back({.why = Gap::Why::Unknown,
                 .place = server.place,
-                .text = "No hosts file says by which names others reach it."});
+                .text = Words::tr("No hosts file says by which names others reach it.")});
         const std::string_view kind = server.kind == Kind::Prometheus ? "prometheus" : "alertmanager";
         const auto own =
             std::ranges::find_if(server.names, [&](const std::string& name) { return name.starts_with(kind); });

@@ -1,5 +1,6 @@
 // Containers that scripts start, or Podman by units of systemd.
 
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/docker_run.h"
 #include "deploy/sources/other_tools.h"
@@ -153,7 +154,7 @@ private:
             if (same->place != container.place)
                 same->gaps.push_back({.why = Gap::Why::PassedOver,
                     .place = container.place,
-                    .text = "A container of this name is started here, too. HA Lab reads only the first."});
+                    .text = Words::tr("A container of this name is started here, too. HA Lab reads only the first.")});
             return;
         }
         const auto other = std::ranges::find_if(deployment.servers, [&](const Server& server) {
@@ -163,7 +164,8 @@ private:
             container.gaps.push_back({.why = Gap::Why::Assumed,
                 .aspect = Aspect::Placement,
                 .place = container.place,
-                .text = "HA Lab assumes that it runs on the same machine as what " + other->place.file + " starts."});
+                .text = filled(Words::tr("HA Lab assumes that it runs on the same machine as what %1 starts."),
+                    {other->place.file})});
         deployment.servers.push_back(makeServer(m_reading, container));
         // Who may run never, once or often is told apart by a part of the name that nobody knows.
         if (container.name.find("${") != std::string::npos)

@@ -1,5 +1,6 @@
 #include "deploy/sources/docker_run.h"
 
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/programs.h"
 #include "deploy/sources/shell/words.h"
@@ -246,7 +247,7 @@ void take(Reading& reading, const Options& option, const std::string& folder, Do
         container.gaps.push_back({.why = Gap::Why::PassedOver,
             .aspect = Aspect::Storage,
             .place = value.place,
-            .text = "HA Lab does not follow --volumes-from."});
+            .text = Words::tr("HA Lab does not follow --volumes-from.")});
     } else if (name == "entrypoint") {
         container.entrypoint = shell::splitWords(value);
     }
@@ -272,7 +273,7 @@ std::optional<DockerRun> readDockerRun(Reading& reading, const std::vector<Text>
         run.container.gaps.push_back({.why = Gap::Why::Unknown,
             .aspect = Aspect::All,
             .place = words.front().place,
-            .text = "A variable without a value gives this container more options."});
+            .text = Words::tr("A variable without a value gives this container more options.")});
     if (option.at() >= words.size())
         return std::nullopt;
     run.container.place = words.front().place;

@@ -1,6 +1,7 @@
 #include "deploy/sources/dockerfile.h"
 
 #include "base/ascii.h"
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/shell/words.h"
@@ -79,7 +80,7 @@ public:
             copy(words);
         } else if (instruction.name == "RUN" && speaksOfServers(rest.value) &&
             rest.value.find(".y") != std::string::npos) {
-            passOver(rest.place, "This command may change the configuration, and HA Lab does not run it.");
+            passOver(rest.place, Words::tr("This command may change the configuration, and HA Lab does not run it."));
         } else if (instruction.name == "CMD") {
             built.arguments = readCommand(rest);
         } else if (instruction.name == "ENTRYPOINT") {
@@ -91,7 +92,7 @@ public:
     Container built;
 
 private:
-    void passOver(const Place& place, const char* text)
+    void passOver(const Place& place, const std::string& text)
     {
         built.gaps.push_back(
             {.why = Gap::Why::PassedOver, .aspect = Aspect::Configuration, .place = place, .text = text});
@@ -132,7 +133,8 @@ private:
             std::ranges::any_of(words, [](const Text& word) { return word.value.starts_with("--from="); });
         if (isOfStage || !paths.back().value.starts_with('/')) {
             if (paths.front().value.find(".y") != std::string::npos || paths.back().value.starts_with("/etc/"))
-                passOver(paths.front().place, "HA Lab does not follow copies from other stages, or to relative paths.");
+                passOver(paths.front().place,
+                    Words::tr("HA Lab does not follow copies from other stages, or to relative paths."));
             return;
         }
         const std::string target = paths.back().value;
@@ -166,7 +168,7 @@ void addBuilt(Reading& reading, const std::string& dockerfile, const std::string
     if (file == reading.files.end()) {
         container.gaps.push_back({.why = Gap::Why::Unknown,
             .place = container.place,
-            .text = "Its image is built from " + dockerfile + ", which is not among the files."});
+            .text = filled(Words::tr("Its image is built from %1, which is not among the files."), {dockerfile})});
         return;
     }
     reading.used.insert(dockerfile);

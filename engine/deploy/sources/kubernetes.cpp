@@ -3,6 +3,7 @@
 // A chart makes resources of the operator, the operator makes pods, and all that a cluster knows about pods holds for
 // these: each step adds objects or servers for the next one.
 
+#include "base/words.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/sources/kubernetes/site.h"
@@ -122,8 +123,9 @@ void lend(const std::vector<Manifest>& strays, Cluster& cluster)
         if (one.group == operatorGroup && !std::exchange(isSaid, true))
             cluster.gaps.push_back({.why = Gap::Why::Assumed,
                 .place = one.place,
-                .text = "No file applies this " + one.kind +
-                    " together with the servers. HA Lab assumes that all such resources are in their cluster."});
+                .text = filled(Words::tr("No file applies this %1 together with the servers. HA Lab assumes that all "
+                                         "such resources are in their cluster."),
+                    {one.kind})});
     }
 }
 

@@ -1,6 +1,7 @@
 #include "deploy/sources/other_tools.h"
 
 #include "base/ascii.h"
+#include "base/words.h"
 #include "deploy/sources/kubernetes/manifest.h"
 
 #include <algorithm>
@@ -53,22 +54,21 @@ bool isJsonnets(std::string_view name, std::string_view)
 
 struct Tool {
     bool (*isFileOf)(std::string_view name, std::string_view text);
-    std::string_view what, rendered;
+    std::string_view name;
+    const char* advice;
 };
 
-constexpr std::string_view onMachines =
-    "the files that it writes on the machines (/etc/prometheus, /etc/systemd/system)";
+constexpr const char* onMachines =
+    Words::marked("HA Lab does not read %1. Check the files that it writes on the machines (/etc/prometheus, "
+                  "/etc/systemd/system), or the running servers: %2");
+constexpr const char* rendered = Words::marked("HA Lab does not read %1. Check the manifests, values, units or "
+                                               "configuration files that it renders, or the running servers: %2");
 
-constexpr std::array tools{
-    Tool{isNomads, "a Nomad job", "the configuration files that its templates write"},
-    Tool{isTerraforms, "a Terraform configuration", "the files or Helm values that it renders"},
-    Tool{isAnsibles, "part of an Ansible playbook", onMachines},
-    Tool{isNixs, "a NixOS configuration", "the units that it builds, with the files that they name"},
-    Tool{isPuppets, "a Puppet configuration", onMachines},
-    Tool{isJsonnets, "written in Jsonnet", "the manifests that it renders"},
-};
+constexpr std::array tools{Tool{isNomads, "Nomad", rendered}, Tool{isTerraforms, "Terraform", rendered},
+    Tool{isAnsibles, "Ansible", onMachines}, Tool{isNixs, "NixOS", rendered}, Tool{isPuppets, "Puppet", onMachines},
+    Tool{isJsonnets, "Jsonnet", rendered}};
 
-constexpr std::string_view servers = "the running servers: halab check http://PROMETHEUS:9090 http://ALERTMANAGER:9093";
+constexpr std::string_view servers = "halab check http://PROMETHEUS:9090 http://ALERTMANAGER:9093";
 
 /// The line of the first flag with which only the two programs are started; 0 = there is none.
 int lineOfStart(std::string_view text)
@@ -115,8 +115,7 @@ std::vector<Gap> gapsOfTools(const Reading& reading)
         if (!best.empty())
             out.push_back({.why = Gap::Why::PassedOver,
                 .place = {.file = best},
-                .text = "This is " + std::string(tool.what) + ", which HA Lab does not read. Check " +
-                    std::string(tool.rendered) + ", or " + std::string(servers)});
+                .text = filled(Words::tr(tool.advice), {tool.name, servers})});
     }
     return out;
 }
@@ -160,8 +159,9 @@ void noteOtherTools(Reading& reading)
         if (const int line = lineOfStart(file.second); line > 0)
             gaps.push_back({.why = Gap::Why::PassedOver,
                 .place = {.file = file.first, .line = line},
-                .text = "This looks like the start of a server, in a form that HA Lab does not read. Check " +
-                    std::string(servers)});
+                .text = filled(Words::tr("This looks like the start of a server, in a form that HA Lab does not read. "
+                                         "Check the running servers: %1"),
+                    {servers})});
     }
 }
 
@@ -169,12 +169,12 @@ std::string whyNothingIsThere(const Reading& reading)
 {
     const auto tools = other_tools::gapsOfTools(reading);
     if (!tools.empty())
-        return tools.front().place.file + tools.front().text.substr(std::string_view("This").size());
+        return asLine({.gap = tools.front(), .servers = {}});
     const auto& gaps = reading.deployment.gaps;
     const auto about = std::ranges::find_if(
         gaps, [](const Gap& gap) { return gap.why != Gap::Why::Unreadable || speaksOfServers(gap.place.file); });
     if (about != gaps.end())
-        return "no Prometheus and no Alertmanager could be read. " + asLine({.gap = *about, .servers = {}});
+        return asLine({.gap = *about, .servers = {}});
     return "no file here describes a Prometheus or an Alertmanager";
 }
 

@@ -1,6 +1,7 @@
 // Configurations by themselves: a folder with a prometheus.yml, its rules, an alertmanager.yml. Nobody knows how the
 // servers are started, how many there are, or how others call them.
 
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/container.h"
 #include "deploy/sources/folders.h"
@@ -61,7 +62,7 @@ bool isMountedElsewhere(Reading& reading, const std::string& file, Kind kind)
         if (mounted == server.files.end())
             continue;
         site = &server.site;
-        server.gaps.push_back(assumedCopy("What is mounted at " + mounted->path, file, mounted->mount));
+        server.gaps.push_back(assumedCopy(mounted->path, file, mounted->mount));
         mounted->document = documentOf(reading, file);
         mounted->isMountedAlone = true;
     }
@@ -103,8 +104,8 @@ void addServer(Reading& reading, const std::string& file, Kind kind, bool isOnly
     server.gaps.push_back({.why = Gap::Why::Unknown,
         .aspect = Aspect::Flags,
         .place = server.place,
-        .text = "Only the configuration was read. Nothing that was read says how it is started, or by which names "
-                "others reach it."});
+        .text = Words::tr("Only the configuration was read. Nothing that was read says how it is started, or by which "
+                          "names others reach it.")});
     server.areFlagsKnown = false;
     server.isEnvironmentKnown = false;
     server.areFilesKnown = false;
@@ -135,7 +136,8 @@ void addServer(Reading& reading, const std::string& file, Kind kind, bool isOnly
     if (!areAllThere && !reading.alone.contains(file))
         server.gaps.push_back({.why = Gap::Why::CutOff,
             .place = server.place,
-            .text = "Not all files beside it were read. HA Lab reads 64 MiB for all such configurations together."});
+            .text = Words::tr(
+                "Not all files beside it were read. HA Lab reads 64 MiB for all such configurations together.")});
     if (!areAllThere)
         server.files.push_back({.path = home, .document = unknown, .isMountedAlone = false, .mount = {}});
     addRulesElsewhere(lastNames, documentsOf(reading, file).front().root.get(), home, server);

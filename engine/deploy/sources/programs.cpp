@@ -1,5 +1,6 @@
 #include "deploy/sources/programs.h"
 
+#include "base/words.h"
 #include "deploy/paths.h"
 
 #include <algorithm>
@@ -162,8 +163,8 @@ void noteStart(Server& server, bool hasProgram)
     server.gaps.push_back({.why = Gap::Why::PassedOver,
         .aspect = Aspect::Flags,
         .place = server.place,
-        .text = server.getsFlags ? "The image " + server.image + " may add flags of its own."
-                                 : "A script starts the program, and may change its flags."});
+        .text = server.getsFlags ? filled(Words::tr("The image %1 may add flags of its own."), {server.image})
+                                 : Words::tr("A script starts the program, and may change its flags.")});
 }
 
 void noteRelease(Server& server)
@@ -177,8 +178,9 @@ void noteRelease(Server& server)
     server.gaps.push_back({.why = server.version ? Gap::Why::Assumed : Gap::Why::Unknown,
         .aspect = Aspect::Release,
         .place = server.place,
-        .text = server.version ? "HA Lab assumes that the tag of " + server.image + " is the program's release."
-                               : "The files do not name its release."});
+        .text = server.version
+            ? filled(Words::tr("HA Lab assumes that the tag of %1 is the program's release."), {server.image})
+            : Words::tr("The files do not name its release.")});
 }
 
 bool areAllKnown(const std::vector<Text>& arguments)

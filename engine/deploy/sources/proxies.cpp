@@ -1,5 +1,7 @@
 #include "deploy/sources/proxies.h"
 
+#include "base/words.h"
+
 #include <algorithm>
 #include <array>
 #include <set>
@@ -107,8 +109,9 @@ void addProxies(Deployment& deployment, std::size_t first)
             if (unread != server.files.end())
                 deployment.gaps.push_back({.why = Gap::Why::Unknown,
                     .place = unread->mount,
-                    .text = "The configuration of " + server.name +
-                        " is not among the files, so HA Lab does not know what stands behind it."});
+                    .text = filled(Words::tr("The configuration of %1 is not among the files, so HA Lab does not know "
+                                             "what stands behind it."),
+                        {server.name})});
             for (const File& file : server.files)
                 for (const auto group : groupsOf(file.document.text, proxy))
                     for (const Kind kind : {Kind::Prometheus, Kind::Alertmanager}) {

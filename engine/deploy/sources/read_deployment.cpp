@@ -1,3 +1,4 @@
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/folders.h"
 #include "deploy/sources/other_tools.h"
@@ -48,7 +49,8 @@ void reportUnreadable(Reading& reading)
         else if (!isMounted)
             reading.deployment.gaps.push_back({.why = Gap::Why::Unreadable,
                 .place = {.file = fault->file, .line = fault->line},
-                .text = "This is not valid YAML, so it was not read. If it is a template, check what is made of it."});
+                .text = Words::tr(
+                    "This is not valid YAML, so it was not read. If it is a template, check what is made of it.")});
     };
     for (const auto& [name, text] : reading.files)
         if (isYaml(name) && !reading.used.contains(name) && isMeantForReader(name, text))
@@ -76,9 +78,9 @@ void noteOpenFacts(Deployment& deployment)
             if (mayBeServer(server))
                 deployment.gaps.push_back({.why = Gap::Why::PassedOver,
                     .place = server.place,
-                    .text = server.name +
-                        " was not judged. Neither its image nor its command shows that it is a "
-                        "Prometheus or an Alertmanager."});
+                    .text = filled(Words::tr("%1 was not judged. Neither its image nor its command shows that it is a "
+                                             "Prometheus or an Alertmanager."),
+                        {server.name})});
             continue;
         }
         noteRelease(server);
@@ -87,7 +89,7 @@ void noteOpenFacts(Deployment& deployment)
             server.gaps.push_back({.why = Gap::Why::Unknown,
                 .aspect = Aspect::Environment,
                 .place = server.place,
-                .text = "Some of its variables come from what is not among the files."});
+                .text = Words::tr("Some of its variables come from what is not among the files.")});
     }
 }
 

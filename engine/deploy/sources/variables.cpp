@@ -1,6 +1,7 @@
 #include "deploy/sources/variables.h"
 
 #include "base/text.h"
+#include "base/words.h"
 
 #include <algorithm>
 #include <utility>
@@ -177,7 +178,8 @@ Variables readEnvironmentFile(
         gaps->push_back({.why = Gap::Why::CutOff,
             .aspect = Aspect::All,
             .place = {.file = file},
-            .text = "HA Lab reads only the first " + std::to_string(variablesMax) + " variables of this file."});
+            .text = filled(
+                Words::tr("HA Lab reads only the first %1 variables of this file."), {std::to_string(variablesMax)})});
     return out;
 }
 

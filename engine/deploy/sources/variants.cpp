@@ -1,5 +1,6 @@
 #include "deploy/sources/variants.h"
 
+#include "base/words.h"
 #include "deploy/sources/other_tools.h"
 
 #include <algorithm>
@@ -78,8 +79,10 @@ void leaveOut(Deployment& deployment, const Stack& stack, const Stack& taken)
         std::erase_if(deployment.gaps, [&](const Gap& gap) { return gap.place.file == stack.variant.file; });
     deployment.gaps.push_back({.why = Gap::Why::PassedOver,
         .place = {.file = stack.variant.file},
-        .text = "This is another variant of the servers in " + taken.variant.file +
-            ", so it is left out. To choose it, name only its files."});
+        .text = filled(
+            Words::tr(
+                "This is another variant of the servers in %1, so it is left out. To choose it, name only its files."),
+            {taken.variant.file})});
 }
 
 } // namespace variants_detail

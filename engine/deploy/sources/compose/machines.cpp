@@ -1,5 +1,6 @@
 #include "deploy/sources/compose/machines.h"
 
+#include "base/words.h"
 #include "deploy/paths.h"
 
 #include <algorithm>
@@ -73,7 +74,8 @@ std::vector<Machine> findMachines(Reading& reading, const Project& project, cons
         if (variants.size() >= machinesMax) {
             gaps = {{.why = Gap::Why::CutOff,
                 .place = {.file = name},
-                .text = "HA Lab reads only " + std::to_string(machinesMax) + " files with variables for a project."}};
+                .text = filled(Words::tr("HA Lab reads only %1 files with variables for a project."),
+                    {std::to_string(machinesMax)})}};
             return;
         }
         Machine one{.name = std::move(machine), .variables = readEnvironmentFile(file->second, name, {}, &gaps)};
@@ -106,7 +108,8 @@ std::vector<Machine> findMachines(Reading& reading, const Project& project, cons
         if (own == reading.files.end() && !variants.empty())
             gaps.push_back({.why = Gap::Why::Assumed,
                 .place = {.file = project.files.front()},
-                .text = "There is no .env. HA Lab takes the values on which the other files with variables agree."});
+                .text = Words::tr(
+                    "There is no .env. HA Lab takes the values on which the other files with variables agree.")});
     }
     for (Machine& machine : machines)
         machine.gaps = gaps;

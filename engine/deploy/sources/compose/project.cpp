@@ -1,5 +1,6 @@
 #include "deploy/sources/compose/project.h"
 
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/commands.h"
 #include "deploy/sources/other_tools.h"
@@ -178,9 +179,9 @@ std::vector<Project> projectsOf(Reading& reading, Project first, const std::vect
         } else if (changesServer(reading, services, first.files)) {
             reading.deployment.gaps.push_back({.why = Gap::Why::PassedOver,
                 .place = {.file = name},
-                .text = "These changes were not applied, because no file says that they are used. To apply them, name "
-                        "this file together with " +
-                    first.files.front() + "."});
+                .text = filled(Words::tr("These changes were not applied, because no file says that they are used. To "
+                                         "apply them, name this file together with %1."),
+                    {first.files.front()})});
         }
     }
     if (!first.files.empty())
@@ -257,8 +258,9 @@ private:
     {
         m_shared.gaps.push_back({.why = Gap::Why::Unknown,
             .place = std::move(place),
-            .text = "These included services were not read. HA Lab follows single files that are at hand, " +
-                std::to_string(extendsMax) + " steps deep."});
+            .text = filled(Words::tr("These included services were not read. HA Lab follows single files that are at "
+                                     "hand, %1 steps deep."),
+                {std::to_string(extendsMax)})});
     }
 
     void service(const yaml::Node& node, const std::string& file, Service& out, int depth)
@@ -277,8 +279,9 @@ private:
                 out.gaps.push_back({.why = Gap::Why::Unknown,
                     .aspect = Aspect::All,
                     .place = placeOf(*extends, file),
-                    .text = "The service that it extends is not among the files, or more than " +
-                        std::to_string(extendsMax) + " steps away."});
+                    .text = filled(
+                        Words::tr("The service that it extends is not among the files, or more than %1 steps away."),
+                        {std::to_string(extendsMax)})});
             }
         }
         readService(m_context, node, file, out);

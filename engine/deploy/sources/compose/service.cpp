@@ -1,5 +1,6 @@
 #include "deploy/sources/compose/service.h"
 
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/compose/volumes.h"
 #include "deploy/sources/shell/words.h"
@@ -50,7 +51,7 @@ public:
             m_service.gaps.push_back({.why = Gap::Why::PassedOver,
                 .aspect = Aspect::Storage,
                 .place = placeOf(*others, m_file),
-                .text = "HA Lab does not follow volumes_from."});
+                .text = Words::tr("HA Lab does not follow volumes_from.")});
         network();
         amount();
         profiles();
@@ -274,7 +275,7 @@ private:
             m_service.gaps.push_back({.why = Gap::Why::Assumed,
                 .aspect = Aspect::Replicas,
                 .place = own.front().place,
-                .text = "No file chooses a profile. HA Lab assumes that this service is started."});
+                .text = Words::tr("No file chooses a profile. HA Lab assumes that this service is started.")});
             return;
         }
         const std::string all = "," + chosen->second.value + ",";

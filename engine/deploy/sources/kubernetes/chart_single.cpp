@@ -1,5 +1,6 @@
 // The charts prometheus and alertmanager, which make pods without an operator.
 
+#include "base/words.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/patch.h"
 #include "deploy/yaml_values.h"
@@ -249,8 +250,8 @@ void installPrometheus(const Release& release, Cluster& cluster)
     addConfigVolume(spec, name);
     cluster.gaps.push_back({.why = Gap::Why::PassedOver,
         .place = release.place,
-        .text = "The chart makes prometheus.yml and its rule files from many values. HA Lab does not put them "
-                "together. Check the output of helm template."});
+        .text = Words::tr("The chart makes prometheus.yml and its rule files from many values. HA Lab does not put "
+                          "them together. Check the output of helm template.")});
     cluster.objects.push_back(
         madeObject(release, "apps", isNumbered ? "StatefulSet" : "Deployment", name, where, std::move(spec)));
     const bool keepsToOne = memberText(memberOf(&server, "service"), "sessionAffinity") == "ClientIP";

@@ -1,5 +1,6 @@
 // The chart kube-prometheus-stack makes resources of prometheus-operator. Its defaults are those of 88.5.3.
 
+#include "base/words.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/sources/kubernetes/patch.h"
@@ -240,9 +241,8 @@ void addChartRules(const Release& release, Cluster& cluster)
         add("general.rules", values, written(watchdog, values));
     cluster.gaps.push_back({.why = Gap::Why::PassedOver,
         .place = release.place,
-        .text =
-            "HA Lab takes the defaults of kube-prometheus-stack 88.5.3. Of the chart's own rules and scrape jobs it "
-            "knows only the Watchdog alert, and that the servers are scraped."});
+        .text = Words::tr("HA Lab takes the defaults of kube-prometheus-stack 88.5.3. Of the chart's own rules and "
+                          "scrape jobs it knows only the Watchdog alert, and that the servers are scraped.")});
 }
 
 /// Lists of the values that the chart hands on as files.
@@ -304,7 +304,8 @@ void addChartPrometheus(
     if (isTrue(memberAt(&server, "networkPolicy.enabled")))
         cluster.gaps.push_back({.why = Gap::Why::PassedOver,
             .place = placeOf(keyIn(server, "networkPolicy"), release.document.place.file),
-            .text = "HA Lab does not judge whether this policy lets Prometheus reach its targets and Alertmanagers."});
+            .text = Words::tr(
+                "HA Lab does not judge whether this policy lets Prometheus reach its targets and Alertmanagers.")});
     addBudget(release, server, labels, name, cluster);
     cluster.objects.push_back(madeObject(release, operatorGroup, "Prometheus", name, where, std::move(spec)));
 

@@ -2,6 +2,7 @@
 
 #include "deploy/sources/kubernetes/charts.h"
 
+#include "base/words.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
@@ -61,7 +62,7 @@ std::string chartOfRelease(Release& release)
         release.version.clear();
         release.gaps.push_back({.why = Gap::Why::Assumed,
             .place = release.place,
-            .text = "By its values HA Lab takes this chart for kube-prometheus-stack."});
+            .text = Words::tr("By its values HA Lab takes this chart for kube-prometheus-stack.")});
         return std::string(knownCharts.front());
     }
     return {};
@@ -93,7 +94,7 @@ void addExtraObjects(const Release& release, Cluster& cluster)
             document = embeddedDocument(release.document, object);
         if (!document.root)
             cluster.leaveOut(Gap::Why::PassedOver, placeOf(object, document.place.file),
-                "This manifest is a template, which HA Lab does not render.");
+                Words::tr("This manifest is a template, which HA Lab does not render."));
         for (Manifest& one : manifestsOf(document)) {
             one.files = filesOf(one);
             one.document = nullptr; // it ends here
@@ -114,8 +115,9 @@ void installOne(Release release, Cluster& cluster, std::vector<Ignored>& ignored
     if (isBitnamis || (!isStack && std::ranges::find(otherCharts, given) != otherCharts.end()))
         cluster.gaps.push_back({.why = Gap::Why::PassedOver,
             .place = release.place,
-            .text = "HA Lab does not know " + std::string(isBitnamis ? "Bitnami's chart " : "the chart ") + given +
-                ". To check its Prometheus or Alertmanager, render it with helm template."});
+            .text = filled(Words::tr("HA Lab does not know the chart %1. To check its Prometheus or Alertmanager, "
+                                     "render it with helm template."),
+                {(isBitnamis ? "bitnami/" + release.chart : given)})});
     if (release.chart.empty() || isBitnamis)
         return;
     if (release.name.empty())

@@ -1,5 +1,6 @@
 #include "deploy/sources/kubernetes/cluster.h"
 
+#include "base/words.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/programs.h"
 #include "deploy/yaml_values.h"
@@ -140,7 +141,8 @@ std::vector<Cluster> clustersOf(Reading& reading)
             if (speaksOfServers(text) && reading.used.insert(chart).second)
                 reading.deployment.gaps.push_back({.why = Gap::Why::PassedOver,
                     .place = {.file = chart},
-                    .text = "HA Lab does not render the templates of this chart. Check the output of helm template."});
+                    .text = Words::tr(
+                        "HA Lab does not render the templates of this chart. Check the output of helm template.")});
             continue;
         }
         for (const Document& document : documentsOf(reading, name)) {

@@ -1,6 +1,7 @@
 // What `kubectl kustomize` would make of a folder, as far as high availability depends on it.
 
 #include "base/regex.h"
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/kubernetes/cluster.h"
 #include "deploy/sources/kubernetes/generator.h"
@@ -99,14 +100,16 @@ private:
         const auto* documents = file == m_files.end() ? nullptr : &documentsOf(m_reading, file->second);
         if (documents == nullptr || documents->empty() || !documents->front().root) {
             cluster.leaveOut(documents == nullptr ? Gap::Why::Unknown : Gap::Why::Unreadable, {.file = folder},
-                "The kustomization of this folder was not read.", Aspect::All);
+                Words::tr("The kustomization of this folder was not read."), Aspect::All);
             return;
         }
         if (depth > depthMax || ++m_applied > partsMax || cluster.objects.size() > objectsMax) {
             if (std::ranges::find(cluster.gaps, Gap::Why::CutOff, &Gap::why) == cluster.gaps.end())
                 cluster.leaveOut(Gap::Why::CutOff, {.file = file->second},
-                    "This kustomization was not applied. HA Lab applies " + std::to_string(partsMax) + " of them, " +
-                        std::to_string(depthMax) + " deep, to " + std::to_string(objectsMax) + " objects.",
+                    filled(
+                        Words::tr(
+                            "This kustomization was not applied. HA Lab applies %1 of them, %2 deep, to %3 objects."),
+                        {std::to_string(partsMax), std::to_string(depthMax), std::to_string(objectsMax)}),
                     Aspect::All);
             return;
         }
@@ -131,7 +134,8 @@ private:
         for (const std::string key : {"replacements", "vars", "transformers", "generators"})
             for (const auto& item : itemsOf(memberOf(document.root.get(), key))) {
                 const Place place = placeOf(item, document.place.file);
-                const std::string text = "HA Lab does not apply " + key + ". Check the output of kustomize build.";
+                const std::string text =
+                    filled(Words::tr("HA Lab does not apply %1. Check the output of kustomize build."), {key});
                 const auto& targets = itemsOf(memberOf(&item, "targets"));
                 if (targets.empty())
                     cluster.leaveOut(Gap::Why::PassedOver, place, text, Aspect::All);
@@ -158,7 +162,8 @@ private:
         if (isRemote(name) || !m_reading.files.contains(path)) {
             // An address may hold a token.
             const auto shown = name.substr(0, name.find('?')).substr(name.substr(0, name.find('?')).rfind('@') + 1);
-            cluster.leaveOut(Gap::Why::Unknown, written.place, shown + " is not among the files.");
+            cluster.leaveOut(
+                Gap::Why::Unknown, written.place, filled(Words::tr("%1 is not among the files."), {shown}));
             return;
         }
         for (const Document& document : documentsOf(m_reading, path)) {
@@ -185,7 +190,7 @@ private:
                     patch(embeddedDocument(document, *text), target, cluster);
                 } else {
                     cluster.leaveOut(Gap::Why::Unknown, placeOf(item, document.place.file),
-                        "This patch is not among the files.", Aspect::All);
+                        Words::tr("This patch is not among the files."), Aspect::All);
                 }
             }
         }
@@ -216,7 +221,7 @@ private:
     static void patch(const Document& document, const yaml::Node* target, Cluster& cluster)
     {
         if (!document.root) {
-            cluster.leaveOut(Gap::Why::Unreadable, document.place, "This patch is not YAML.", Aspect::All);
+            cluster.leaveOut(Gap::Why::Unreadable, document.place, Words::tr("This patch is not YAML."), Aspect::All);
             return;
         }
         const bool isList = document.root->kind == yaml::Node::Kind::Sequence;
@@ -238,7 +243,8 @@ private:
             }
             if (const auto aspect = aspectOf(one); aspect && !isApplied)
                 cluster.leaveOut(Gap::Why::PassedOver, document.place,
-                    "HA Lab could not apply this patch to the " + one.kind + " " + one.name + ".", *aspect);
+                    filled(Words::tr("HA Lab could not apply this patch to the %1 %2."), {one.kind, one.name}),
+                    *aspect);
         }
         std::erase_if(
             cluster.objects, [&](const Manifest& one) { return memberText(one.root.get(), "$patch") == "delete"; });

@@ -1,5 +1,6 @@
 // Values of one release in several files, as Helm joins them: maps key by key, all else as a whole.
 
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/commands.h"
 #include "deploy/sources/kubernetes/charts.h"
@@ -66,9 +67,11 @@ void leaveOpen(Release& release, Gap::Why why, std::string text)
 void addLayer(Release& release, const Document& document, const std::string& what)
 {
     if (!document.known)
-        layers_detail::leaveOpen(release, Gap::Why::Unknown, "The values in " + what + " are not among the files.");
+        layers_detail::leaveOpen(
+            release, Gap::Why::Unknown, filled(Words::tr("The values in %1 are not among the files."), {what}));
     else if (!document.root)
-        layers_detail::leaveOpen(release, Gap::Why::Unreadable, "The values in " + what + " are not YAML.");
+        layers_detail::leaveOpen(
+            release, Gap::Why::Unreadable, filled(Words::tr("The values in %1 are not YAML."), {what}));
     else if (document.root->kind == yaml::Node::Kind::Map)
         release.layers.push_back({.document = document, .values = *document.root});
 }
@@ -87,7 +90,8 @@ void addSetting(Release& release, const std::string& path, const Text& value)
     if (path.find_first_of("[\\$") != std::string::npos || value.value.starts_with('{')) {
         release.gaps.push_back({.why = Gap::Why::PassedOver,
             .place = value.place,
-            .text = "The setting " + path + " is not applied. HA Lab reads only plain keys with one value."});
+            .text = filled(
+                Words::tr("The setting %1 is not applied. HA Lab reads only plain keys with one value."), {path})});
         return;
     }
     constexpr std::size_t keysMax = 32;

@@ -1,6 +1,7 @@
 // Values of charts that no object of a cluster names. A script or a helmfile may say how they are installed; otherwise
 // their names and what they say show it.
 
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/commands.h"
 #include "deploy/sources/kubernetes/charts.h"
@@ -59,7 +60,7 @@ void addReleasesOfScripts(Reading& reading, std::vector<Release>& out)
         release.version = last({"--version"});
         setChart(reading, release, command.folder, arguments[2]);
         if (std::ranges::find(command.words, "--reuse-values", &Text::value) != command.words.end())
-            addLayer(release, documentOf(reading, {}), "the release before it");
+            addLayer(release, documentOf(reading, {}), "--reuse-values");
         for (const Text& file : files)
             addValuesFile(reading, release, command.folder, file);
         for (const Text& settings : optionsOf(command, {"--set", "--set-string"}))
@@ -206,8 +207,9 @@ Release laidOver(const Release& base, const Release& upper)
     out.gaps.push_back({.why = Gap::Why::Assumed,
         .aspect = Aspect::Configuration,
         .place = upper.place,
-        .text = "No file says how these values are installed. HA Lab assumes that they lie over " + base.place.file +
-            ", and does not judge that file by itself."});
+        .text = filled(Words::tr("No file says how these values are installed. HA Lab assumes that they lie over %1, "
+                                 "and does not judge that file by itself."),
+            {base.place.file})});
     return out;
 }
 
@@ -243,9 +245,12 @@ void addReleasesOfFiles(Reading& reading, std::vector<Release>& out)
         release.areDefaultsKnown = std::ranges::count_if(files, isBeside) == 1;
         release.gaps.push_back({.why = Gap::Why::Assumed,
             .place = one.place,
-            .text = "No file says how these values are installed. HA Lab assumes the chart " + one.chart +
-                (release.areDefaultsKnown ? ", and no other values."
-                                          : ". The files beside them may set what they leave out.")});
+            .text = release.areDefaultsKnown ? filled(Words::tr("No file says how these values are installed. HA Lab "
+                                                                "assumes the chart %1, and no other values."),
+                                                   {one.chart})
+                                             : filled(Words::tr("No file says how these values of %1 are installed. "
+                                                                "The files beside them may set what they leave out."),
+                                                   {one.chart})});
     }
 }
 

@@ -1,6 +1,7 @@
 // What an Alertmanager of prometheus-operator is configured with: a Secret, and resources that are laid over it.
 
 #include "alertmanager/config/config.h"
+#include "base/words.h"
 #include "deploy/sources/kubernetes/alertmanager_configs.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/operator.h"
@@ -163,7 +164,9 @@ private:
         }
         if (!document.known)
             note(Gap::Why::Unknown, m_server.place,
-                "Its configuration is in the Secret " + name + ", which is not among the files, or is encrypted.");
+                filled(
+                    Words::tr("Its configuration is in the Secret %1, which is not among the files, or is encrypted."),
+                    {name}));
         if (!document.root)
             return;
         m_whole = *document.root;
@@ -176,7 +179,8 @@ private:
         const auto* base = m_cluster.find("AlertmanagerConfig", m_manifest.nameSpace, name.scalar);
         if (base == nullptr || memberAt(base->root.get(), "spec.route") == nullptr) {
             note(Gap::Why::Unknown, placeOf(name, m_manifest.place.file),
-                "Its configuration is the AlertmanagerConfig " + name.scalar + ", which is not among the files.");
+                filled(Words::tr("Its configuration is the AlertmanagerConfig %1, which is not among the files."),
+                    {name.scalar}));
             return;
         }
         m_whole = settingsOfConfig(*base, {});
@@ -184,7 +188,8 @@ private:
         if (const auto* global = memberAt(m_spec, "alertmanagerConfiguration.global"))
             memberFor(m_whole, "global") = asGlobalSettings(*global);
         if (const auto why = refusalOf(m_whole, memberOf(&m_whole, "global")); !why.empty())
-            note(Gap::Why::Unreadable, base->place, "Alertmanager refuses what this AlertmanagerConfig says: " + why);
+            note(Gap::Why::Unreadable, base->place,
+                filled(Words::tr("Alertmanager refuses what this AlertmanagerConfig says: %1"), {why}));
         m_merged.push_back(base);
     }
 
@@ -201,10 +206,12 @@ private:
                 out.push_back(&one);
             else if (isPicked == Answer::Unknown)
                 note(Gap::Why::Unknown, one.place,
-                    "This AlertmanagerConfig is left out. The files do not show whether the selectors choose it.");
+                    Words::tr(
+                        "This AlertmanagerConfig is left out. The files do not show whether the selectors choose it."));
             else
                 note(Gap::Why::PassedOver, one.place,
-                    "This AlertmanagerConfig is left out, because the Alertmanager's selectors do not choose it.",
+                    Words::tr(
+                        "This AlertmanagerConfig is left out, because the Alertmanager's selectors do not choose it."),
                     Aspect::Other);
         }
         std::ranges::stable_sort(out, {}, [](const Manifest* one) { return one->nameSpace + "/" + one->name; });
@@ -218,13 +225,19 @@ private:
         Node part = settingsOfConfig(configuration, hasMatcher ? nameSpace : std::string());
         if (const auto why = refusalOf(part, memberOf(&m_whole, "global")); !why.empty()) {
             note(Gap::Why::Unreadable, configuration.place,
-                "This AlertmanagerConfig is left out, because Alertmanager refuses what it says: " + why);
+                filled(Words::tr("This AlertmanagerConfig is left out, because Alertmanager refuses what it says: %1"),
+                    {why}));
             return;
         }
         if (hasMatcher && configuration.nameSpace.empty())
             note(Gap::Why::Assumed, configuration.place,
-                "It takes only alerts of its own namespace, which it does not name. HA Lab assumes " +
-                    (nameSpace.empty() ? "that it takes all" : nameSpace) + ".");
+                nameSpace.empty()
+                    ? Words::tr(
+                          "It takes only alerts of its own namespace, which no file names. Here it takes all alerts.")
+                    : filled(
+                          Words::tr(
+                              "It takes only alerts of its own namespace, which it does not name. HA Lab assumes %1."),
+                          {nameSpace}));
         const bool hasRoute = memberOf(&part, "route") != nullptr;
         if (auto& all = m_server.alertmanager; all && hasRoute) {
             auto one = setupOf(part, configuration.place, memberOf(&m_whole, "route"));

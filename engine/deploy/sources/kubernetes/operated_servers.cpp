@@ -1,5 +1,6 @@
 // The pods that prometheus-operator makes of its two resources.
 
+#include "base/words.h"
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/sources/kubernetes/volumes.h"
 #include "deploy/sources/programs.h"
@@ -169,14 +170,14 @@ void notePassedOver(const Manifest& manifest, const std::string& program, Server
         if (memberText(&container, "name") == program)
             for (const auto* key : {"args", "command", "image"})
                 note(memberOf(&container, key), Aspect::Flags,
-                    "HA Lab does not apply this change to the operator's container.");
+                    Words::tr("HA Lab does not apply this change to the operator's container."));
     note(memberOf(spec, "additionalAlertManagerConfigs"), Aspect::Other,
-        "HA Lab does not read the Alertmanagers in additionalAlertManagerConfigs.");
+        Words::tr("HA Lab does not read the Alertmanagers in additionalAlertManagerConfigs."));
     note(memberAt(spec, "alertmanagerConfiguration.templates"), Aspect::Other,
-        "HA Lab does not read these notification templates.");
+        Words::tr("HA Lab does not read these notification templates."));
     for (const auto& entry : itemsOf(memberAt(spec, "alerting.alertmanagers")))
         for (const std::string key : {"relabelings", "alertRelabelings"})
-            note(memberOf(&entry, key), Aspect::Other, "HA Lab does not apply these " + key + ".");
+            note(memberOf(&entry, key), Aspect::Other, filled(Words::tr("HA Lab does not apply %1."), {key}));
 }
 
 void addOperated(Site& site, const Manifest& manifest, Kind kind)

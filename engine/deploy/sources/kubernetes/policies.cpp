@@ -1,5 +1,6 @@
 // NetworkPolicies: gossip needs TCP and UDP between the members, in and out.
 
+#include "base/words.h"
 #include "deploy/sources/kubernetes/site.h"
 #include "deploy/yaml_values.h"
 
@@ -114,7 +115,7 @@ void addPolicies(Site& site)
             continue;
         const auto in = wayOf(site, pods, "Ingress", "ingress", "from");
         const auto out = wayOf(site, pods, "Egress", "egress", "to");
-        const auto note = [&](const Place& place, const char* text) {
+        const auto note = [&](const Place& place, const std::string& text) {
             for (const auto index : pods.servers)
                 site.deployment.servers[index].gaps.push_back(
                     {.why = Gap::Why::PassedOver, .place = place, .text = text});
@@ -122,14 +123,17 @@ void addPolicies(Site& site)
         for (const Manifest& one : site.cluster.objects)
             if (one.kind.ends_with("NetworkPolicy") && !isPlainPolicy(one) &&
                 mayBeSameNamespace(one.nameSpace, pods.nameSpace))
-                note(placeOfName(one), "HA Lab does not read this kind of policy. It may block gossip or alerts.");
+                note(placeOfName(one),
+                    Words::tr("HA Lab does not read this kind of policy. It may block gossip or alerts."));
         if (!in.isGuarded && !out.isGuarded)
             continue;
         // A policy that was not read may open what these leave closed.
         const bool isKnown = in.isKnown && out.isKnown && site.cluster.isWhole;
         note(in.isGuarded ? in.place : out.place,
-            isKnown ? "HA Lab judges whether this policy lets gossip through, but not alerts or notifications."
-                    : "The files do not show whether this policy lets gossip, alerts and notifications through.");
+            isKnown
+                ? Words::tr("HA Lab judges whether this policy lets gossip through, but not alerts or notifications.")
+                : Words::tr(
+                      "The files do not show whether this policy lets gossip, alerts and notifications through."));
         if (!isKnown)
             continue;
         const bool isInHalf = in.isGuarded && !(in.tcp && in.udp);

@@ -1,6 +1,7 @@
 // Objects that install a chart: HelmReleases of Flux, Applications of Argo CD, HelmCharts of k3s, and the `helmCharts`
 // of a kustomization.
 
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/commands.h"
 #include "deploy/sources/kubernetes/charts.h"
@@ -19,7 +20,7 @@ namespace {
 void addOwnValues(Release& release, const Manifest& manifest, const yaml::Node* values)
 {
     if (values != nullptr && values->kind == yaml::Node::Kind::Scalar)
-        addLayer(release, embeddedDocument(*manifest.document, *values), "this " + manifest.kind);
+        addLayer(release, embeddedDocument(*manifest.document, *values), manifest.kind + " " + manifest.name);
     else if (values != nullptr && values->kind == yaml::Node::Kind::Map)
         release.layers.push_back({.document = *manifest.document, .values = *values});
 }
@@ -58,7 +59,7 @@ Release releaseOfFlux(const Cluster& cluster, const Manifest& manifest)
                     .place = placeOf(item, manifest.place.file),
                     .known = document.known && kind != "Secret"});
         else
-            addLayer(out, document, "the " + kind + " " + name);
+            addLayer(out, document, kind + " " + name);
     }
     addOwnValues(out, manifest, memberOf(spec, "values"));
     for (const auto& [path, value] : settings)
@@ -68,7 +69,7 @@ Release releaseOfFlux(const Cluster& cluster, const Manifest& manifest)
             out.gaps.push_back({.why = Gap::Why::PassedOver,
                 .aspect = Aspect::All,
                 .place = placeOf(*more, manifest.place.file),
-                .text = "HA Lab does not apply " + std::string(path) + "."});
+                .text = filled(Words::tr("HA Lab does not apply %1."), {std::string(path)})});
     return out;
 }
 

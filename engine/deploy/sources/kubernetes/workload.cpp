@@ -1,3 +1,4 @@
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/kubernetes/site.h"
 #include "deploy/sources/kubernetes/volumes.h"
@@ -42,14 +43,15 @@ Count countOf(const Cluster& cluster, const Manifest& manifest)
         const Gap gap{.why = Gap::Why::Assumed,
             .aspect = Aspect::Replicas,
             .place = placeOfName(manifest),
-            .text = why + " HA Lab assumes " + std::to_string(pods) + "."};
+            .text = filled(why, {std::to_string(pods)})};
         return Count{.replicas = std::nullopt, .pods = pods, .gaps = {gap}};
     };
     if (manifest.kind == "DaemonSet")
-        return assumed(2, "A DaemonSet has a pod on each node, and the files do not count the nodes.");
+        return assumed(2,
+            Words::tr("A DaemonSet has a pod on each node, and the files do not count the nodes. HA Lab assumes %1."));
     if (const auto* scaler = autoscalerOf(cluster, manifest))
         return assumed(std::clamp(numberOf(memberOf(scaler, "minReplicas")).value_or(1), 1, podsMax),
-            "An autoscaler chooses the number of pods.");
+            Words::tr("An autoscaler chooses the number of pods. HA Lab assumes %1."));
     const auto* written = memberAt(manifest.root.get(), "spec.replicas");
     const auto replicas = written == nullptr ? std::optional(1) : numberOf(written);
     const int pods = std::clamp(replicas.value_or(1), 0, podsMax);
@@ -248,9 +250,10 @@ std::vector<Gap> gapsOfCount(const yaml::Node* written, int shown, const std::st
     return {{.why = number ? Gap::Why::CutOff : Gap::Why::Assumed,
         .aspect = number ? Aspect::Other : Aspect::Replicas,
         .place = placeOf(*written, file),
-        .text = (number ? "Of these " + std::to_string(*number) + " HA Lab looks at "
-                        : "The files do not give this number of pods. HA Lab assumes ") +
-            std::to_string(shown) + "."}};
+        .text = number
+            ? filled(Words::tr("Of these %1 replicas HA Lab looks at %2."),
+                  {std::to_string(*number), std::to_string(shown)})
+            : filled(Words::tr("The files do not give this number. HA Lab assumes %1."), {std::to_string(shown)})}};
 }
 
 Place placeOfName(const Manifest& manifest)

@@ -1,5 +1,6 @@
 #include "deploy/sources/shell/script.h"
 
+#include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/shell/tokens.h"
 #include "deploy/sources/shell/words.h"
@@ -40,8 +41,9 @@ public:
             m_gaps.push_back({.why = Gap::Why::CutOff,
                 .aspect = Aspect::All,
                 .place = {.file = m_file},
-                .text = "This script was not read to its end. HA Lab follows " + std::to_string(commandsMax) +
-                    " commands, in blocks " + std::to_string(blocksMax) + " deep."});
+                .text = filled(
+                    Words::tr("This script was not read to its end. HA Lab follows %1 commands, in blocks %2 deep."),
+                    {std::to_string(commandsMax), std::to_string(blocksMax)})});
         return std::move(m_gaps);
     }
 
