@@ -211,7 +211,7 @@ texts:
     de: Der Dienst von außen schlägt Alarm, wenn eine Zeit lang kein Heartbeat kam. Du wählst diese Zeit. Hier ist alle {{beat}} ein Heartbeat fällig.
   - en: About three heartbeat intervals
     de: Etwa drei Heartbeat-Abstände
-  - en: Yes. With these settings, a crash of one Alertmanager leaves a gap of at most two intervals. The third is a margin.
-    de: Ja. Mit diesen Einstellungen lässt der Absturz eines Alertmanagers eine Lücke von höchstens zwei Abständen. Der dritte ist Reserve.
   - en: The limit has to be longer than the gap after the crash, and short enough to be of use.
     de: Die Grenze muss länger sein als die Lücke nach dem Absturz, und kurz genug, um zu nützen.
+  - en: Yes. In our tests, the longest gap after the crash of one Alertmanager was a little more than two intervals. Three leave a margin.
+    de: Ja. In unseren Tests war die längste Lücke nach dem Absturz eines Alertmanagers etwas länger als zwei Abstände. Drei lassen eine Reserve.

@@ -211,7 +211,7 @@ texts:
     fr: Le service extérieur donne l'alarme quand aucun signal de vie n'est arrivé depuis un certain temps. Vous choisissez ce temps. Ici, un signal est dû toutes les {{beat}}.
   - en: About three heartbeat intervals
     fr: Environ trois intervalles de signal
-  - en: Yes. With these settings, a crash of one Alertmanager leaves a gap of at most two intervals. The third is a margin.
-    fr: Oui. Avec ces réglages, le plantage d'un Alertmanager laisse un écart de deux intervalles au plus. Le troisième est une marge.
   - en: The limit has to be longer than the gap after the crash, and short enough to be of use.
     fr: La limite doit dépasser l'écart après le plantage, et rester assez courte pour être utile.
+  - en: Yes. In our tests, the longest gap after the crash of one Alertmanager was a little more than two intervals. Three leave a margin.
+    fr: Oui. Dans nos essais, le plus long écart après le plantage d'un Alertmanager dépassait un peu deux intervalles. Trois laissent une marge.

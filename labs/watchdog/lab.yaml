@@ -313,6 +313,8 @@ steps:
             say: An Alertmanager is still running. Stop both.
           - say: The webhook has received a notification. Press “Try this step again”.
 
+  # The longest gap after a kill of one Alertmanager, at moments drawn by chance. classroom: 9.0 s, simulated (60 kills)
+  # and with Alertmanager 0.33 (6 kills). workshop: 90 s, simulated (18 kills). A kill of one Prometheus made no gap.
   - id: limit
     title: Choose the limit
     text: The service outside raises an alarm when no heartbeat has arrived for some time. You choose that time. Here a heartbeat is due every {{beat}}.
@@ -335,7 +337,7 @@ steps:
             beat: Then it raises an alarm whenever a heartbeat arrives a moment late.
             day: Then a whole day can pass without any alerts before somebody notices.
           was: {one beat: beat, four resend delays and two beats: enough, a day: day}
-        pass: Yes. With these settings, a crash of one Alertmanager leaves a gap of at most two intervals. The third is a margin.
+        pass: Yes. In our tests, the longest gap after the crash of one Alertmanager was a little more than two intervals. Three leave a margin.
     hints:
       - {after: 30s, say: "The limit has to be longer than the gap after the crash, and short enough to be of use."}
 
