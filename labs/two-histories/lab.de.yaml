@@ -125,10 +125,6 @@ texts:
     de: prometheus-2 zeichnet den Ausfall auf
   - en: prometheus-2 is stopped, so it cannot record the failure. Press “Try this step again”.
     de: prometheus-2 ist gestoppt, also kann er den Ausfall nicht aufzeichnen. Klick auf „Schritt wiederholen“.
-  - en: The app is back, and prometheus-1 has missed it all
-    de: Die App ist zurück, und prometheus-1 hat alles verpasst
-  - en: Only the strip of prometheus-2 has crosses for this failure.
-    de: Nur der Streifen von prometheus-2 hat Kreuze für diesen Ausfall.
   - en: prometheus-1 was running and has recorded a failed scrape. Press “Try this step again”, and choose another order.
     de: prometheus-1 lief und hat einen gescheiterten Scrape aufgezeichnet. Klick auf „Schritt wiederholen“ und wähle eine andere Reihenfolge.
   - en: A server that is stopped scrapes nothing. Stop **prometheus-1**, then stop **app**, and start **app** again a few seconds later.
@@ -239,3 +235,11 @@ texts:
       Wenn du einen vollständigen Verlauf brauchst, schick die Messwerte beider Server an einen Speicher, der sie vereinen kann.
 
       Der zweite Server verdoppelt die Scrapes. Um zu sehen, was das kostet, klick auf *Details*, dann auf den Hintergrund des Bildes, und öffne *Zahlen*.
+  - en: prometheus-1 does not record it
+    de: prometheus-1 zeichnet ihn nicht auf
+  - en: It has made no failed scrape.
+    de: Er hat keinen gescheiterten Scrape gemacht.
+  - en: The app is back
+    de: Die App ist zurück
+  - en: The crosses in the strip of prometheus-2 are its failed scrapes.
+    de: Die Kreuze im Streifen von prometheus-2 sind seine gescheiterten Scrapes.

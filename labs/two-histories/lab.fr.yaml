@@ -125,10 +125,6 @@ texts:
     fr: prometheus-2 enregistre la panne
   - en: prometheus-2 is stopped, so it cannot record the failure. Press “Try this step again”.
     fr: prometheus-2 est arrêté, il ne peut donc pas enregistrer la panne. Cliquez sur « Recommencer cette étape ».
-  - en: The app is back, and prometheus-1 has missed it all
-    fr: L'app est de retour, et prometheus-1 a tout manqué
-  - en: Only the strip of prometheus-2 has crosses for this failure.
-    fr: Seule la bande de prometheus-2 a des croix pour cette panne.
   - en: prometheus-1 was running and has recorded a failed scrape. Press “Try this step again”, and choose another order.
     fr: prometheus-1 était en marche et a enregistré une collecte échouée. Cliquez sur « Recommencer cette étape » et choisissez un autre ordre.
   - en: A server that is stopped scrapes nothing. Stop **prometheus-1**, then stop **app**, and start **app** again a few seconds later.
@@ -239,3 +235,11 @@ texts:
       S'il vous faut un historique complet, envoyez les échantillons des deux serveurs à un stockage capable de les fusionner.
 
       Le second serveur double les collectes. Pour voir ce que cela coûte, cliquez sur *Détails*, puis sur le fond de l'image, et ouvrez *Chiffres*.
+  - en: prometheus-1 does not record it
+    fr: prometheus-1 ne l'enregistre pas
+  - en: It has made no failed scrape.
+    fr: Il n'a fait aucune collecte échouée.
+  - en: The app is back
+    fr: L'app est de retour
+  - en: The crosses in the strip of prometheus-2 are its failed scrapes.
+    fr: Les croix dans la bande de prometheus-2 sont ses collectes échouées.

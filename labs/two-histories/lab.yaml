@@ -130,20 +130,26 @@ steps:
           - when: {all: [{event: {kind: node.started, at: app}}, {node: {name: app, state: running}}]}
             say: The app was back before the next scrape. Stop it again, and wait until prometheus-2 has noticed.
           - say: No scrape of prometheus-2 has failed in time. Press “Try this step again”.
+      - id: blind
+        title: prometheus-1 does not record it
+        points: 0
+        event: {kind: target.down, at: prometheus-1}
+        never: {until: {workshop: 20s, classroom: 2s}}
+        guard: true
+        pass: It has made no failed scrape.
+        fail:
+          - say: prometheus-1 was running and has recorded a failed scrape. Press “Try this step again”, and choose another order.
       - id: c4
-        title: The app is back, and prometheus-1 has missed it all
+        title: The app is back
         points: 3
         all:
           - event: {kind: target.down, at: prometheus-2}
           - event: {kind: node.started, at: app}
           - prom.target: {at: prometheus-2, instance: "app:8080", health: up}
           - node: {name: prometheus-1, state: stopped}
-          - not: {event: {kind: target.down, at: prometheus-1}}
           - not: {event: {kind: node.started, at: prometheus-1}} # it may have seen the app down
-        pass: Only the strip of prometheus-2 has crosses for this failure.
+        pass: The crosses in the strip of prometheus-2 are its failed scrapes.
         fail:
-          - when: {event: {kind: target.down, at: prometheus-1}}
-            say: prometheus-1 was running and has recorded a failed scrape. Press “Try this step again”, and choose another order.
           - when: {all: [{event: {kind: node.started, at: prometheus-1}}, {event: {kind: node.stopped, at: app}}]}
             say: prometheus-1 was started too early and may have seen the failure. Try this step again, and leave prometheus-1 stopped.
     hints:

@@ -25,7 +25,7 @@
   name: prometheus-1 is stopped too late
   do: [{stop: app}, {wait: 3s}, {stop: prometheus-1}, {start: app}]
   for: 5s
-  not: [c4]
+  not: [blind]
   says: prometheus-1 was running and has recorded a failed scrape
 - step: back
   name: the other Prometheus is restarted
