@@ -15,7 +15,7 @@ namespace reader_gaps_test {
 
 using Texts = std::map<std::string, std::string>;
 
-const std::string route = "route: {receiver: desk}\nreceivers: [{name: desk}]\n";
+const std::string deskRoute = "route: {receiver: desk}\nreceivers: [{name: desk}]\n";
 const std::string run = "docker run --name horn prom/alertmanager:v0.28.1\n";
 
 /// `more` begins in line 5.
@@ -24,7 +24,7 @@ Texts compose(const std::string& more, Texts others = {})
     others["compose.yaml"] = "services:\n  horn:\n    image: prom/alertmanager:v0.28.1\n"
                              "    volumes: [./horn.yml:/etc/alertmanager/alertmanager.yml]\n" +
         more;
-    others["horn.yml"] = route;
+    others["horn.yml"] = deskRoute;
     return others;
 }
 
@@ -83,7 +83,7 @@ void rowsOfContainers()
         "passed-over other compose.yaml:2");
     row("a copy",
         {{"up.sh", "docker run -v /srv/horn.yml:/etc/alertmanager/alertmanager.yml prom/alertmanager\n"},
-            {"horn.yml", route}},
+            {"horn.yml", deskRoute}},
         "assumed configuration up.sh:1");
     row("options", {{"up.sh", "docker run $MORE prom/alertmanager\n"}}, "unknown all up.sh:1");
     row("started twice", {{"up.sh", run + run}}, "passed-over other up.sh:2");
@@ -137,10 +137,10 @@ private Q_SLOTS:
         rowsOfKubernetes();
         const std::string unit = "[Service]\nExecStart=/bin/alertmanager --config.file=/etc/horn.yml\n";
         row("a unit by itself", {{"horn.service", unit}}, "assumed replicas horn.service:0");
-        row("its file", {{"horn.service", unit}, {"horn.yml", route}}, "assumed configuration horn.service:2");
+        row("its file", {{"horn.service", unit}, {"horn.yml", deskRoute}}, "assumed configuration horn.service:2");
         row("its variables", {{"horn.service", unit + "EnvironmentFile=/gone\n"}},
             "unknown environment horn.service:3");
-        row("a configuration by itself", {{"horn.yml", route}}, "unknown flags horn.yml:0");
+        row("a configuration by itself", {{"horn.yml", deskRoute}}, "unknown flags horn.yml:0");
         row("Ansible", compose({}, {{"roles/a/tasks/main.yml", "- name: Start Alertmanager\n"}}),
             "passed-over other roles/a/tasks/main.yml:0");
         row("a start without Docker", compose({}, {{"up.sh", "cd /opt\n./alertmanager --cluster.peer=a:9094 &\n"}}),
