@@ -11,7 +11,6 @@
 
 #include <random>
 
-using namespace halab;
 using namespace halab::test;
 
 class DamagedDeploymentTest : public QObject {
@@ -88,11 +87,11 @@ private Q_SLOTS:
             QVERIFY(theirs.code >= 0);
             auto texts = sound;
             texts[name] = text.toStdString();
-            const auto reading = deploy::readDeployment(texts);
-            const bool isRefused = std::ranges::any_of(deploy::lint::check(reading), [&](const auto& one) {
+            const auto reading = halab::deploy::readDeployment(texts);
+            const bool isRefused = std::ranges::any_of(halab::deploy::lint::check(reading), [&](const auto& one) {
                 const bool isMissing = one.rule == "rule-file-missing" && theirs.code != 0;
-                return one.severity == deploy::lint::Severity::Error && one.place.file == name &&
-                    (deploy::lint::isOfLoader(one) || isMissing);
+                return one.severity == halab::deploy::lint::Severity::Error && one.place.file == name &&
+                    (halab::deploy::lint::isOfLoader(one) || isMissing);
             });
             QVERIFY2(isRefused == (theirs.code != 0),
                 ("seed " + QByteArray::number(seed) + ", case " + QByteArray::number(i) + "\ntheirs: " + theirs.out +
