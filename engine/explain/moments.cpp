@@ -312,6 +312,7 @@ void Moments::tell(const std::vector<const GroupHistory*>& matter, Story& story)
         choice.addFirstRound(*matter.front());
     write(choice, story);
     story.moments.resize(story.moments.size() - story.leftOut);
+    story.moments.shrink_to_fit();
     if (!story.moments.empty())
         notePositions(story.moments.back().at, story);
 }

@@ -152,7 +152,8 @@ private Q_SLOTS:
     {
         Newest lab;
         QVERIFY(!lab.startWith("mood: calm"));
-        QVERIFY(lab.logged("msg").ends_with("alertmanager exited with error\n"));
+        QVERIFY(has(lab.logged("msg"), "alertmanager exited with error\n"));
+        QCOMPARE(QString::fromStdString(lab.logged("level")).count("error"), 1);
         QVERIFY(has(lab.logged("err"), "error loading configuration file: yaml: unmarshal errors"));
         Newest hasty;
         hasty.change = [](auto& options) { options.cluster.peerTimeout = {}; };

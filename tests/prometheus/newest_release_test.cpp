@@ -102,6 +102,7 @@ private Q_SLOTS:
     {
         Bench bench;
         auto options = optionsOf("3.17");
+        QVERIFY(prometheus::checkRelease(options));
         std::string level;
         options.onLogLevel = [&level](const std::string& inForce) { level = inForce; };
         QVERIFY(bench.prometheus("p",

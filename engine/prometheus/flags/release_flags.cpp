@@ -170,7 +170,7 @@ Status checkRelease(const Options& options)
     for (std::size_t i = 0; i < given.size() && i < usual.size(); ++i) {
         const auto& [name, value] = given[i];
         const FlagRow* row = rowOf(name);
-        if (value == usual[i].second || row == nullptr || row->isOf(traits.number))
+        if (value == usual[i].second || row == nullptr || row->isOurs() || row->isOf(traits.number))
             continue;
         const std::string hint = traits.knows(row->since) ? "" : ": " + knownSinceText(row->since);
         return fail(ErrorKind::InvalidInput, "unknown long flag '--" + name + "'" + hint);
