@@ -1,6 +1,7 @@
 #include "running/twin.h"
 
 #include "base/file_path.h"
+#include "base/gotext.h"
 #include "base/words.h"
 #include "deploy/cluster/server_node.h"
 #include "deploy/rules/expressions.h"
@@ -51,6 +52,7 @@ private:
     std::vector<TwinMember> m_members; ///< the Alertmanagers
     std::set<std::string> m_told; ///< addresses to which alerts get through
     std::set<std::string> m_real; ///< labels of the alerts that are pending or firing
+    std::set<std::string> m_down; ///< the label of each target that is down, as alerts about it have it
     std::set<std::string> m_names;
     std::vector<std::string> m_notes;
 };
@@ -71,6 +73,10 @@ void Twin::noteReal(const PrometheusFacts& facts)
 {
     for (const AlertFact& alert : facts.alerts)
         m_real.insert(alert.labels.toString());
+    for (const auto& entry : facts.targets)
+        for (const TargetFact& target : entry.second)
+            if (target.health == "down")
+                m_down.insert("instance=" + goQuote(target.instance));
     for (const std::string& address : facts.alertmanagers)
         if (!doRequestsFail(facts, address))
             m_told.insert(address);
@@ -209,7 +215,6 @@ void Twin::connect()
     const auto isAtHome = [](const SeenServer& seen) { return deploy::lint::isLoopback(seen.address.host()); };
     for (Server& server : m_deployment.servers) {
         server.areNamesKnown = server.areFlagsKnown = true; // what is missing is filled in
-        std::erase_if(server.gaps, [](const deploy::Gap& gap) { return gap.aspect == deploy::Aspect::Other; });
         server.machine = std::ranges::all_of(m_observation.servers, isAtHome) ? thisMachine : "";
     }
     if (m_told.empty()) // for some seconds after a start or a reload
@@ -266,7 +271,8 @@ Result<deploy::ClusterFiles> Twin::make(const std::string& title)
     keepSilences(m_members, m_observation.begun, *cluster);
     const auto constant = alertsWithoutSeries(m_deployment);
     deploy::silenceInvented(*cluster, [&](const std::string& alert, const std::string& labels) {
-        return !constant.contains(alert) && !m_real.contains(labels);
+        const auto isAbout = [&](const std::string& label) { return labels.find(label) != std::string::npos; };
+        return !constant.contains(alert) && !m_real.contains(labels) && std::ranges::none_of(m_down, isAbout);
     });
     cluster->notes.insert(cluster->notes.end(), notes.begin(), notes.end());
     return deploy::labFolderOf(*cluster, title);

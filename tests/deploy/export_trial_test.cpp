@@ -175,7 +175,7 @@ private Q_SLOTS:
         row("itself in a container", "compose", "[eye-east:9090]", "[localhost:9090]", "[localhost:9090",
             "`localhost:9090` now");
         row("its neighbour on a machine", "debian", "[horn-east:9093]", "[localhost:9093]",
-            "[horn-east:9093, horn-west:9093]", "\n    - targets: [localhost");
+            "[\"horn-east:9093\", \"horn-west:9093\"]", "\n    - targets: [localhost");
         row("a bridge at home", "kubernetes", "bell.example", "localhost:8060",
             "`localhost:8060` now means the container", "`ledger`");
         const char* const beat = "  group_interval: 1m\n  routes:\n  - {matchers: [alertname=Watchdog], receiver: "

@@ -20,7 +20,7 @@ using Texts = std::map<std::string, std::string>;
 
 const std::string routes = "route: {receiver: crew, group_wait: 2s, group_by: [alertname]}\n"
                            "receivers: [{name: crew, webhook_configs: [{url: 'http://bell.example/'}]}]\n";
-const std::string rules = "groups: [{name: sea, rules: [{alert: Tide, expr: vector(1)}]}]\n";
+const std::string rules = "groups: [{name: sea, rules: [{alert: Tide, expr: vector(1), for: 10s}]}]\n";
 
 /// A Prometheus `eye`, and Alertmanagers `horn-0` and so on.
 struct Harbour {

@@ -97,7 +97,8 @@ test::Pages hornPages(const std::string& name)
 {
     auto pages = alertmanagerPages(name, peer("one", "10.0.0.1:9094") + "," + peer("two", "10.0.0.2:9094"));
     replaceAll(pages["/api/v2/status"], "receivers:\\n- name: team\\n",
-        "  group_wait: 2s\\nreceivers:\\n- name: team\\n  webhook_configs:\\n  - url: <secret>\\n");
+        "  group_by: [alertname]\\n  group_wait: 2s\\nreceivers:\\n- name: team\\n  webhook_configs:\\n  - url: "
+        "<secret>\\n");
     replaceAll(pages["/api/v2/status"], "0.28.1", "0.33.1");
     pages["/api/v2/alerts"] = "[]";
     pages["/api/v2/silences"] = "[ ]";

@@ -159,9 +159,10 @@ void silenceInvented(ClusterNodes& cluster, const IsInvented& isInvented)
     const auto lasting = addSilences(cluster, fired.lasting, isInvented, silenceSpan);
     const auto passing = addSilences(cluster, fired.passing, isInvented, cluster.settling);
     if (!lasting.empty())
-        cluster.notes.push_back(
-            filled(Words::tr("These alerts fire here for lack of the real metrics, so they are silenced: %1."),
-                {someOf(lasting)}));
+        cluster.notes.push_back(filled(
+            Words::tr("These alerts fire here for lack of the real metrics, so they are silenced: %1. They can still "
+                      "delay other alerts of their group."),
+            {someOf(lasting)}));
     if (!passing.empty())
         cluster.notes.push_back(
             filled(Words::tr("These alerts may fire here before the first scrape, so they are silenced at first: %1."),

@@ -592,6 +592,18 @@ Result<ClusterNodes> Translation::run(const std::vector<std::string>& known)
     return out;
 }
 
+/// One note for each rule, with all its places.
+void addHealed(const std::vector<lint::Finding>& findings, std::vector<std::string>& notes)
+{
+    std::map<std::string, std::pair<std::set<std::string>, std::string>> byRule;
+    for (const lint::Finding& finding : findings)
+        if (isHealedInLab(finding))
+            byRule.try_emplace(finding.rule, std::set<std::string>(), finding.message)
+                .first->second.first.insert(placeText(finding.place));
+    for (const auto& [rule, one] : byRule)
+        notes.push_back(filled(Words::tr("%1: The lab does not show this fault: %2"), {someOf(one.first), one.second}));
+}
+
 /// What nobody has read, as far as it matters to a lab.
 void addGaps(Deployment deployment, std::vector<std::string>& notes)
 {
@@ -618,10 +630,7 @@ Result<ClusterNodes> nodesOf(const Deployment& deployment)
     namespace detail = of_deployment_detail;
     auto findings = deployment.isRunning ? std::vector<lint::Finding>() : lint::check(detail::readingOf(deployment));
     std::vector<std::string> notes;
-    for (const lint::Finding& finding : findings)
-        if (isHealedInLab(finding))
-            notes.push_back(filled(
-                Words::tr("%1: The lab does not show this fault: %2"), {placeText(finding.place), finding.message}));
+    detail::addHealed(findings, notes);
     detail::addGaps(deployment, notes);
     auto withFiles = withOperatorsFiles(deployment, notes);
     return detail::Translation(std::move(withFiles), std::move(findings)).run(notes);
@@ -637,7 +646,7 @@ ClusterFiles labFolderOf(const ClusterNodes& cluster, const std::string& title)
     std::string setup;
     for (const ClusterSilence& silence : cluster.silences)
         setup += "- silence.create:\n    at: " + silence.at + "\n    matchers: " + yaml::quoteScalar(silence.matchers) +
-            "\n    for: " + formatDuration(silence.lasts) + "\n    comment: " + yaml::quoteScalar(silence.comment) +
+            "\n    for: " + formatGoDuration(silence.lasts) + "\n    comment: " + yaml::quoteScalar(silence.comment) +
             "\n";
     const lab::ClusterHead head{
         .title = title, .timings = {}, .notes = notes, .setup = setup.empty() ? setup : "setup:\n" + setup};

@@ -1,8 +1,8 @@
 // The servers move, and their neighbours stay behind.
 
-#include "base/text.h"
 #include "deploy/rules/server_facts.h"
 #include "deploy/targets/plan.h"
+#include "deploy/targets/reasons.h"
 
 #include <algorithm>
 #include <cctype>
@@ -20,7 +20,9 @@ std::set<std::string> wordsOf(const Fleet& fleet)
     };
     std::set<std::string> out;
     const auto add = [&](const Line& line) {
-        const std::string text = edit::isComment(line.text) ? "" : line.text.substr(0, line.text.find(" #"));
+        // An address that has become a secret is still the same.
+        const std::string& whole = line.reason.says == reasons::secret.says ? line.before : line.text;
+        const std::string text = edit::isComment(whole) ? "" : whole.substr(0, whole.find(" #"));
         for (auto begin = text.begin(); begin != text.end();) {
             const auto end = std::find_if_not(begin, text.end(), isOfWord);
             out.emplace(begin, end);
