@@ -27,6 +27,14 @@ bool hasForeignAction(std::string_view text)
     return false;
 }
 
+/// "a: {{ name }}" is YAML by chance: a map whose key is a map.
+bool hasMapAsKey(const yaml::Node& node)
+{
+    return std::ranges::any_of(node.items, hasMapAsKey) ||
+        std::ranges::any_of(node.members,
+            [](const yaml::Member& one) { return one.key.kind == yaml::Node::Kind::Map || hasMapAsKey(one.value); });
+}
+
 using Path = std::vector<std::string_view>; ///< the keys above a value
 
 /// What a placeholder hides there; nothing where the server itself gives such texts a meaning.
@@ -103,8 +111,8 @@ bool isTemplateFile(const Document& document)
     static const Regex variable = *Regex::compile(R"((?m)^\s*\$[{A-Z]|^[^#'"\n]*[\[{,]\s*[^\s'"]*\$\{)");
     static const Regex comment = *Regex::compile(R"((?m)^\s*#.*$)");
     const std::string text = comment.replaceAll(document.text, "");
-    return control.matches(text) ||
-        (!document.root && (variable.matches(text) || placeholders::hasForeignAction(text)));
+    return control.matches(text) || (!document.root && variable.matches(text)) ||
+        ((!document.root || placeholders::hasMapAsKey(*document.root)) && placeholders::hasForeignAction(text));
 }
 
 std::vector<Gap> placeholdersIn(const Document& document, FileRole role)

@@ -79,6 +79,8 @@ bool isReadable(Server& server, const Document& document, FileRole role, const T
         : role == FileRole::Jobs                  ? Aspect::Jobs
                                                   : Aspect::Configuration;
     std::vector<Gap> gaps = placeholdersIn(document, role);
+    if (!document.known && server.isOperated) // its reader has named the Secret
+        return false;
     if (!document.known)
         gaps.push_back({.why = Gap::Why::Unreadable,
             .aspect = aspect,

@@ -19,7 +19,7 @@ const std::string lower = "prometheus:\n  prometheusSpec: {replicas: 1, retentio
 const std::string upper = "prometheus:\n  prometheusSpec: {replicas: 2}\n"
                           "alertmanager:\n  alertmanagerSpec:\n    replicas: 3\n";
 const std::string ownChart =
-    "name: ours\ndependencies: [{name: kube-prometheus-stack, alias: eyes, version: 80.0.0}]\n";
+    "name: kube-prometheus-stack\ndependencies: [{name: kube-prometheus-stack, alias: eyes, version: 80.0.0}]\n";
 
 std::string below(const std::string& key, const std::string& values)
 {
@@ -82,6 +82,9 @@ private Q_SLOTS:
                    {"eyes/a.yaml", below("eyes", upper)},
                    {"app.yaml", application("{path: eyes, helm: {valueFiles: [a.yaml]}}")}}
             << "eyes/values.yaml" << false;
+        QTest::newRow("one that nobody names") << Texts{{"Chart.yaml", ownChart}, {"values.yaml", below("eyes", lower)},
+                                                      {"values-live.yaml", below("eyes", upper)}}
+                                               << "values.yaml" << true;
         const auto byName = [](const char* base, const char* over) {
             QTest::newRow(over) << Texts{{base, lower}, {over, upper}} << base << true;
         };

@@ -1,6 +1,7 @@
 // Whatever a reader of files passes over, cuts off, assumes or cannot parse is a gap at its place.
 
 #include "base/text.h"
+#include "deploy/rules/linter.h"
 #include "deploy/sources/source.h"
 #include "support/registry.h"
 
@@ -63,6 +64,7 @@ void rowsOfContainers()
     row("the tag of an own image", {{"up.sh", "docker run us/alertmanager:0.28.1\n"}}, "assumed release up.sh:1");
     row("an own image", {{"up.sh", "docker run us/alertmanager\n"}}, "passed-over flags up.sh:1");
     row("a wrapper", compose("    entrypoint: [/start.sh]\n"), "passed-over flags compose.yaml:3");
+    row("no --config.file", compose("    command: [--log.level=info]\n"), "assumed configuration compose.yaml:3");
     row("variables", compose("    env_file: gone.env\n"), "unknown environment compose.yaml:5");
     row("too many", compose("    env_file: a.env\n", {{"a.env", manyVariables()}}), "cut-off all a.env:0");
     row("extends", compose("    extends: {file: gone.yaml, service: a}\n"), "unknown all compose.yaml:5");
@@ -97,6 +99,10 @@ void rowsOfKubernetes()
     row("pods without a number", {{"a.yaml", workload("StatefulSet", "  replicas: ${N}\n")}},
         "assumed replicas a.yaml:5");
     row("many pods", {{"a.yaml", operated("{replicas: 51}")}}, "cut-off other a.yaml:4");
+    row("no namespace", {{"a.yaml", operated("{}")}}, "unknown other a.yaml:0");
+    row("a fork in a chart",
+        {{"a.yaml", "prometheus: {prometheusSpec: {image: {repository: us/fast, tag: 2.53.1}}}\n"}},
+        "assumed release a.yaml:1");
     row("no Secret", {{"a.yaml", operated("{}")}}, "unknown configuration a.yaml:3");
     row("the operator's container", {{"a.yaml", operated("{containers: [{name: alertmanager, args: [a]}]}")}},
         "passed-over flags a.yaml:4");
@@ -164,6 +170,26 @@ private Q_SLOTS:
     {
         const auto gaps = gapsOf(readDeployment(reader_gaps_test::compose({})).deployment);
         QCOMPARE(joined(gaps, "; ", asLine), std::string());
+    }
+
+    static void aGuessIsNoError_data()
+    {
+        using namespace reader_gaps_test;
+        QTest::addColumn<Texts>("texts");
+        QTest::newRow("a variable of Jinja that is YAML by chance") << Texts{{"horn.yml",
+            "route: {receiver: desk}\nreceivers:\n- name: desk\n  webhook_configs:\n  - url: http://a.example\n    "
+            "max_alerts: {{ most }}\n"}};
+        QTest::newRow("a Service that peers do not use") << Texts{{"a.yaml",
+            "apiVersion: v1\nkind: Pod\nmetadata: {name: horn, labels: {a: b}}\nspec: {containers: [{name: a, image: "
+            "prom/alertmanager, args: [--cluster.peer=other:9094]}]}\n---\n"
+            "apiVersion: v1\nkind: Service\nmetadata: {name: horn}\nspec: {type: NodePort, selector: {a: b}, ports: "
+            "[{port: 9094}]}\n"}};
+    }
+    static void aGuessIsNoError()
+    {
+        QFETCH(Texts, texts);
+        for (const auto& one : lint::check(readDeployment(texts)))
+            QVERIFY2(one.severity != lint::Severity::Error, one.message.c_str());
     }
 
     static void whatIsNoYamlIsAnError_data()

@@ -167,9 +167,10 @@ void tellRelease(const Server& server, const NodeSpec& node, std::vector<std::st
 /// Without a file of its own.
 void configure(const Server& server, NodeSpec& node, std::vector<std::string>& notes)
 {
-    const auto usual = lab::workshopNode(node.kind, {});
-    node.files = usual.files;
-    node.originalFiles = usual.originalFiles;
+    auto usual = lab::workshopNode(node.kind, {});
+    for (auto& file : usual.files) // it scrapes itself: a name that nobody has would make an alert fire
+        replaceAll(file.second, usual.name + ":9090", "localhost:9090");
+    node.files = node.originalFiles = usual.files;
     node.sources = usual.sources;
     setFlag(node, "config.file", {usual.files.begin()->first});
     notes.push_back(

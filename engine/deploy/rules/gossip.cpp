@@ -182,6 +182,10 @@ std::vector<Published> waysTo(const View& view, const Server& server)
 {
     if (!server.gossipWays.empty())
         return server.gossipWays;
+    // Peers go straight to a pod's own address, whatever its Service lets in.
+    if (const auto* resource = view.resourceOf(server);
+        resource != nullptr && resource->isKubernetes && server.flag("cluster.advertise-address") == nullptr)
+        return {};
     const auto peers = server.flagsNamed("cluster.peer");
     const bool hasPeersElsewhere = std::ranges::any_of(
         peers, [&](const Text* peer) { return view.reach(server, *peer, Kind::Alertmanager).leavesSiteOf(server); });

@@ -271,6 +271,13 @@ Server makeServer(Reading& reading, const Container& container)
             addUsualFlags(*usual, server);
         else if (!container.arguments && !container.entrypoint)
             server.areFlagsKnown = false;
+        if (server.areFlagsKnown && server.flag("config.file") == nullptr)
+            server.gaps.push_back({.why = Gap::Why::Assumed,
+                .aspect = Aspect::Configuration,
+                .place = server.place,
+                .text = filled(Words::tr("The command has no --config.file, so the program looks in its working "
+                                         "folder, and may not start. HA Lab assumes that it finds %1."),
+                    {fileNameOf(usual->configuration)})});
         const Text* folder = server.flag(usual->dataFlag);
         const std::string path = folder == nullptr ? "data" : folder->value;
         if ((folder != nullptr && folder->known && path.starts_with('/')) || server.areFilesKnown)

@@ -169,7 +169,7 @@ void noteStart(Server& server, bool hasProgram)
 
 void noteRelease(Server& server)
 {
-    const bool isOwnImage = !server.isOperated && !startsPlainly(server.image);
+    const bool isOwnImage = !startsPlainly(server.image) && versionOfImage(server.image) == server.version;
     if (const auto& version = server.version; version &&
         (server.kind == Kind::Prometheus ? version->major < (isOwnImage ? 2 : 1) : isOwnImage && version->major > 0))
         server.version.reset();
@@ -180,7 +180,7 @@ void noteRelease(Server& server)
         .place = server.place,
         .text = server.version
             ? filled(Words::tr("HA Lab assumes that the tag of %1 is the program's release."), {server.image})
-            : Words::tr("The files do not name its release.")});
+            : Words::tr("The files do not name the release.")});
 }
 
 bool areAllKnown(const std::vector<Text>& arguments)

@@ -301,7 +301,8 @@ std::vector<Project> findProjects(Reading& reading)
     for (const auto& [name, text] : reading.files)
         if (servicesOf(reading, name) != nullptr)
             names.push_back(name);
-    auto taken = takenIn(reading, names);
+    const auto taken = takenIn(reading, names);
+    std::set<std::string> layered; // by a script
     const auto siteOf = [](const std::string& folder) { return "compose project " + (folder.empty() ? "." : folder); };
     const auto starts = names.empty() ? std::vector<Start>() : startsOf(reading);
     std::vector<Project> out;
@@ -312,18 +313,19 @@ std::vector<Project> findProjects(Reading& reading)
         out.push_back({.folder = folder,
             .site = siteOf(folder) + ", " + joined(start.files, " + ", fileNameOf),
             .files = start.files});
-        taken.insert(start.files.begin(), start.files.end());
+        layered.insert(start.files.begin(), start.files.end());
     }
     for (const Start& start : starts) // it is also started by itself
         if (start.files.size() < 2)
             for (const std::string& name : start.files.empty() ? mainFiles(reading, start.folder, names) : start.files)
-                taken.erase(name);
+                layered.erase(name);
     std::map<std::string, std::vector<std::string>> folders;
     for (const std::string& name : names)
-        if (!taken.contains(name))
+        if (!layered.contains(name))
             folders[folderOf(name)].push_back(name);
-    for (const auto& [folder, all] : folders) {
+    for (auto& [folder, all] : folders) {
         const auto main = mainFiles(reading, folder, all);
+        std::erase_if(all, [&](const std::string& name) { return taken.contains(name); });
         std::ranges::move(projectsOf(reading, {.folder = folder, .site = siteOf(folder), .files = main}, all),
             std::back_inserter(out));
     }

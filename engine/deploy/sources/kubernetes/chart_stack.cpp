@@ -107,8 +107,11 @@ std::string fullName(const Release& release)
 void tidySpec(Node& spec)
 {
     const std::string tag = memberText(memberOf(&spec, "image"), "tag");
+    const std::string repository = memberText(memberOf(&spec, "image"), "repository");
     std::erase_if(
         spec.members, [](const yaml::Member& one) { return one.key.text() == "image" || !isGiven(&one.value); });
+    if (!repository.empty())
+        setText(memberFor(spec, "image"), repository + (tag.empty() ? "" : ":" + tag));
     if (!tag.empty() && memberOf(&spec, "version") == nullptr) // the tag of an own image may count otherwise
         setText(memberFor(spec, "version"), tag);
 }
@@ -326,14 +329,17 @@ void installStack(const Release& release, Cluster& cluster)
     const Node& values = whole.values;
     const std::string name = fullName(whole);
     const bool hasAlertmanager = memberText(memberOf(&values, "alertmanager"), "enabled") != "false";
-    const std::string alertmanager = hasAlertmanager ? name + "-alertmanager" : "";
+    const auto nameFor = [&](const char* server) {
+        return isTrue(memberOf(&values, "cleanPrometheusOperatorObjectNames")) ? name : name + "-" + server;
+    };
+    const std::string alertmanager = hasAlertmanager ? nameFor("alertmanager") : "";
     if (hasAlertmanager) {
         addChartAlertmanager(placedAt(release, "alertmanager.alertmanagerSpec.replicas"), alertmanager, cluster);
         addChartConfiguration(release, alertmanager, cluster);
         addChartPolicy(placedAt(release, "alertmanager.networkPolicy.enabled"), alertmanager, cluster);
     }
     if (memberText(memberOf(&values, "prometheus"), "enabled") != "false")
-        addChartPrometheus(whole, name + "-prometheus", alertmanager, cluster);
+        addChartPrometheus(whole, nameFor("prometheus"), alertmanager, cluster);
     const bool hasMap = memberOf(&values, "additionalPrometheusRulesMap") != nullptr;
     addChartRules(placedAt(release, hasMap ? "additionalPrometheusRulesMap" : "additionalPrometheusRules"), cluster);
     // The chart finds its own servers by looking them up.

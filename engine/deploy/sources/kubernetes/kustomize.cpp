@@ -137,8 +137,12 @@ private:
                 const std::string text =
                     filled(Words::tr("HA Lab does not apply %1. Check the output of kustomize build."), {key});
                 const auto& targets = itemsOf(memberOf(&item, "targets"));
+                const std::string variable = "$(" + memberText(&item, "name") + ")";
+                const bool mayMatter = key != "vars" || std::ranges::any_of(cluster.objects, [&](const Manifest& one) {
+                    return aspectOf(one) && settingsOf(*one.root).find(variable) != std::string::npos;
+                });
                 if (targets.empty())
-                    cluster.leaveOut(Gap::Why::PassedOver, place, text, Aspect::All);
+                    cluster.leaveOut(Gap::Why::PassedOver, place, text, mayMatter ? Aspect::All : Aspect::Other);
                 for (const auto& target : targets)
                     for (const Manifest& one : cluster.objects)
                         if (const auto aspect = aspectOf(one); aspect && isMeant(one, memberOf(&target, "select")))

@@ -134,7 +134,10 @@ void leaveNameOpen(yaml::Node& node, bool isSelector = false)
 bool isTheChartItself(Reading& reading, const std::string& folder)
 {
     const auto& documents = documentsOf(reading, pathFrom(folder, "Chart.yaml"));
-    return !documents.empty() && !knownChart(memberText(documents.front().root.get(), "name")).empty();
+    const auto own = documents.empty() ? std::string() : knownChart(memberText(documents.front().root.get(), "name"));
+    // A chart around it is often called the same.
+    return !own.empty() &&
+        std::ranges::none_of(partsOf(reading, folder), [&](const Part& part) { return part.chart == own; });
 }
 
 /// A file of values by itself. Its chart is empty where it does not show one.
@@ -220,9 +223,16 @@ void addReleasesOfFiles(Reading& reading, std::vector<Release>& out)
         if ((name.ends_with(".yaml") || name.ends_with(".yml")) && !reading.used.contains(name) && mayHoldValues(text))
             names.push_back(name);
     std::vector<Release> files;
-    for (const std::string& name : names)
-        if (auto one = releaseOfFile(reading, name); !one.layers.empty() && !isTheChartItself(reading, folderOf(name)))
+    for (const std::string& name : names) {
+        auto one = releaseOfFile(reading, name);
+        if (!one.layers.empty() && (fileNameOf(name) != "values.yaml" || !isTheChartItself(reading, folderOf(name))) &&
+            !(fileNameOf(folderOf(name)) == "ci" && isTheChartItself(reading, folderOf(folderOf(name)))))
             files.push_back(std::move(one));
+        else if (!one.chart.empty() && fileNameOf(name) == "values.yaml")
+            reading.deployment.gaps.push_back({.why = Gap::Why::PassedOver,
+                .place = one.place,
+                .text = Words::tr("HA Lab takes these for the chart's own values, and does not judge them.")});
+    }
     std::set<std::string> layered;
     for (const Release& upper : files) {
         const Release* nearest = nullptr;

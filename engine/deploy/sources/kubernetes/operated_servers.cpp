@@ -166,6 +166,11 @@ void notePassedOver(const Manifest& manifest, const std::string& program, Server
                 .place = placeOf(*node, manifest.place.file),
                 .text = text});
     };
+    if (manifest.nameSpace.empty())
+        server.gaps.push_back({.why = Gap::Why::Unknown,
+            .place = {.file = manifest.place.file},
+            .text = Words::tr(
+                "No file names the namespace. It is missing from the labels and names that the operator makes.")});
     for (const auto& container : itemsOf(memberOf(spec, "containers")))
         if (memberText(&container, "name") == program)
             for (const auto* key : {"args", "command", "image"})
