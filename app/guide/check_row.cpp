@@ -54,7 +54,8 @@ QString timeSentence(const lab::CheckView& check)
 {
     constexpr auto generous = std::chrono::minutes{10}; // a limit, not how long it takes
     if (check.verdict == lab::Verdict::Pass) {
-        const bool isWorthIt = check.elapsed >= std::chrono::seconds{1} && check.windowTo < generous;
+        const bool isWorthIt = check.elapsed >= std::chrono::seconds{1} && check.windowTo < generous &&
+            check.elapsed < check.windowTo; // else nothing came, and the time is that of the window
         if (!isTimed(check) || (!isWorthIt && check.sum.empty()))
             return {};
         const auto after = CheckRow::tr("after %1").arg(secondsText(check.elapsed));

@@ -9,6 +9,7 @@
 
 #include <QGridLayout>
 #include <QLabel>
+#include <QRegularExpression>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -149,9 +150,14 @@ QString PredictionAnswers::sentenceOf(const lab::QuestionView& question)
 {
     const bool isRight = question.answer == question.truth;
     if (!question.choices.empty()) {
-        const auto said = shownLine(question.shown(question.answer));
+        const auto quotable = [&](const std::string& choice) { // no quotes within quotes
+            static const QRegularExpression quotes(
+                QStringLiteral("[“”„]|«\\s?|\\s?»"), QRegularExpression::UseUnicodePropertiesOption);
+            return shownLine(question.shown(choice)).remove(quotes);
+        };
+        const auto said = quotable(question.answer);
         return isRight ? tr("You said “%1”. That was right.").arg(said)
-                       : tr("You said “%1”. The result was “%2”.").arg(said, shownLine(question.shown(question.truth)));
+                       : tr("You said “%1”. The result was “%2”.").arg(said, quotable(question.truth));
     }
     const auto said = valueText(question, question.answer);
     return isRight ? tr("You said %1. That was right.").arg(said)

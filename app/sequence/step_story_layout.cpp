@@ -35,8 +35,14 @@ public:
         std::vector<Line> lines(1);
         std::vector<qreal> ends{m_scale.left}; // of the last bar in each line
         std::map<std::string, std::size_t> usual; // what is about the same thing stays in its line
+        bool wasLongAway = true;
         for (const auto& block : row.blocks) {
             auto one = shaped(block);
+            if (lab::isAbsence(block.kind))
+                wasLongAway = one.shape == Shape::Bar;
+            // A node's return ends the bar of its absence, and leaves the place of its time to what comes of it.
+            if (block.kind == Kind::Back && wasLongAway)
+                one.box.moveLeft(std::max(one.box.left() - m_sizes.mark, m_scale.left));
             const bool isEarlier = (one.shape == Shape::Bar ? endOf(block) : block.from) < m_scale.from;
             if (isEarlier || block.from > m_scale.to)
                 continue;
@@ -74,9 +80,7 @@ private:
             const qreal left = std::max(x, m_scale.left);
             return placed(Shape::Bar, left, std::max(0.0, m_scale.xOf(std::min(endOf(block), m_scale.to)) - left));
         }
-        // A node's return ends its absence, and leaves the place of its time to what comes of it.
-        return placed(
-            Shape::Mark, block.kind == Kind::Back ? std::max(x - m_sizes.mark, m_scale.left) : x, m_sizes.mark);
+        return placed(Shape::Mark, x, m_sizes.mark);
     }
 
     /// Marks that would touch stand side by side or become one with a number, and ticks become one.

@@ -188,7 +188,7 @@ void StatePainter::paintStrip(const QRectF& ground, const SampleStrip& strip, in
     const qreal size = std::min(ground.width() / 28, m_form.em() * 0.62);
     const QRectF axis = ground.adjusted(size, ground.height() * 0.3, -size, -ground.height() * 0.28);
     const auto xOf = [&](double share) { return axis.left() + axis.width() * share; };
-    for (const double fold : strip.folds) {
+    for (const double fold : strip.samples.empty() ? std::vector<double>() : strip.folds) {
         m_painter.setPen(QPen(colors.muted, 1));
         for (const qreal x : {xOf(fold) - 1.5, xOf(fold) + 1.5})
             m_painter.drawLine(QPointF(x + 1.5, ground.top() + 3), QPointF(x - 1.5, ground.bottom() - 3));
@@ -292,7 +292,7 @@ void StatePainter::paintPhone(const QRectF& box, const lab::NodeView& node)
         earlier -= call.kind == PhoneCall::Kind::Failed ? 0 : 1;
     }
     if (earlier > 0)
-        write(lowered(rest, -m.air), StateText::earlier(earlier), m.plain, muted, Qt::AlignHCenter);
+        write(lowered(rest, 2 - m.air), StateText::earlier(earlier), m.plain, muted, Qt::AlignHCenter);
 }
 
 /// Arcs at its upper corners. They stand still: nothing has to be painted while it rings.

@@ -132,7 +132,10 @@ QString StateText::received(int count)
 
 QString StateText::callTitle(const PhoneCall& call)
 {
-    return call.title.empty() ? tr("Notification") : shownLine(call.title);
+    using enum PhoneCall::Kind;
+    const bool kindSaysIt = call.kind == Resolved || call.kind == FalseResolved;
+    return (call.saysResolved && !kindSaysIt ? QStringLiteral("resolved: ") : QString()) +
+        (call.title.empty() ? tr("Notification") : shownLine(call.title));
 }
 
 QString StateText::callKind(const PhoneCall& call, const PictureState& state)

@@ -438,6 +438,11 @@ Account explainTrace(std::span<const Event> events)
             if (const auto found = kinds.lower_bound(key); found != kinds.end() && found->first == key)
                 message.kind = kinds.extract(found).mapped();
         }
+        // Of two that came at the same instant, a story may name the duplicate first.
+        for (std::size_t i = 1; i < story.messages.size(); ++i)
+            if (auto &before = story.messages[i - 1], &next = story.messages[i];
+                before.at == next.at && before.kind == NotificationKind::Duplicate)
+                std::swap(before.kind, next.kind);
     }
     return out;
 }

@@ -57,12 +57,12 @@ texts:
     de: Es ist noch kein „resolved“ angekommen.
   - en: Make it a pair
     de: Ein Paar daraus machen
-  - en: 'Any one of the four programs may fail. Change the configuration so that two things are true even then: - The webhook receives exactly one notification about the app. - An alert reports the program that is down. Open *Configuration* of the four nodes. While you type, the linter shows what is still missing. Press **Reload** after you change a file, and **Restart** after you change a flag. There is more than one good solution.'
+  - en: "Any one of the four programs may fail. Change the configuration so that two things are true even then: - The webhook receives exactly one notification about the app. - Another alert reports the program that is down. Open *Configuration* of the four nodes. While you type, the linter shows what is still missing. Press **Reload** after you change a file, and **Restart** after you change a flag. There is more than one good solution."
     de: |-
       Jedes einzelne der vier Programme darf ausfallen. Ändere die Konfiguration so, dass auch dann beides stimmt:
 
       - Der Webhook bekommt genau eine Benachrichtigung über die App.
-      - Ein Alarm meldet das ausgefallene Programm.
+      - Ein anderer Alarm meldet das ausgefallene Programm.
 
       Öffne *Konfiguration* der vier Knoten. Während du tippst, zeigt der Linter, was noch fehlt. Drücke **Neu laden**, wenn du eine Datei geändert hast, und **Neu starten** nach einem Flag. Es gibt mehr als eine gute Lösung.
   - en: The linter finds nothing
@@ -158,3 +158,5 @@ texts:
       Der Knopf *Für echte Server exportieren* schreibt so ein Paar als Dateien für Compose oder systemd. Neben jeder Zeile steht ihre Begründung. Vergleiche sie mit deiner Lösung.
 
       Wiederhole den Probelauf dann auf deinen eigenen Maschinen: Stoppe jedes Programm einmal, während etwas ausgefallen ist, und zähle die Benachrichtigungen. Sende einen Heartbeat an einen Dienst außerhalb, auf demselben Weg wie deine Benachrichtigungen.
+  - en: The webhook received {{count}} notifications about the app in this round. Another alert is in the same group, so each change of the group notifies again. Give the alert about the four programs a name of its own.
+    de: Der Webhook hat in dieser Runde {{count}} Benachrichtigungen über die App erhalten. In derselben Gruppe ist noch ein Alarm, also benachrichtigt jede Änderung der Gruppe erneut. Gib dem Alarm über die vier Programme einen eigenen Namen.

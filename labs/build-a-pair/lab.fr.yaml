@@ -57,12 +57,12 @@ texts:
     fr: Aucun « resolved » n'est encore arrivé.
   - en: Make it a pair
     fr: En faire une paire
-  - en: 'Any one of the four programs may fail. Change the configuration so that two things are true even then: - The webhook receives exactly one notification about the app. - An alert reports the program that is down. Open *Configuration* of the four nodes. While you type, the linter shows what is still missing. Press **Reload** after you change a file, and **Restart** after you change a flag. There is more than one good solution.'
+  - en: "Any one of the four programs may fail. Change the configuration so that two things are true even then: - The webhook receives exactly one notification about the app. - Another alert reports the program that is down. Open *Configuration* of the four nodes. While you type, the linter shows what is still missing. Press **Reload** after you change a file, and **Restart** after you change a flag. There is more than one good solution."
     fr: |-
       N'importe lequel des quatre programmes peut tomber en panne. Changez la configuration pour que, même alors, deux choses soient vraies :
 
       - Le webhook reçoit exactement une notification sur l'app.
-      - Une alerte signale le programme en panne.
+      - Une autre alerte signale le programme en panne.
 
       Ouvrez *Configuration* des quatre nœuds. Pendant que vous écrivez, le linter montre ce qui manque encore. Appuyez sur **Recharger** après un changement de fichier, et sur **Redémarrer** après un changement d'option. Il y a plus d'une bonne solution.
   - en: The linter finds nothing
@@ -158,3 +158,5 @@ texts:
       Le bouton *Exporter pour de vrais serveurs* écrit une telle paire sous forme de fichiers pour Compose ou systemd. Chaque ligne a sa raison à côté. Comparez-les à votre solution.
 
       Refaites ensuite l'essai sur vos propres machines : arrêtez chaque programme une fois pendant que quelque chose est en panne, et comptez les notifications. Envoyez un signal de vie à un service extérieur, par le même chemin que vos notifications.
+  - en: The webhook received {{count}} notifications about the app in this round. Another alert is in the same group, so each change of the group notifies again. Give the alert about the four programs a name of its own.
+    fr: Le webhook a reçu {{count}} notifications sur l'app à ce tour. Une autre alerte est dans le même groupe, donc chaque changement du groupe notifie de nouveau. Donnez un nom propre à l'alerte sur les quatre programmes.

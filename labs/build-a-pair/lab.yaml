@@ -149,7 +149,7 @@ steps:
       Any one of the four programs may fail. Change the configuration so that two things are true even then:
 
       - The webhook receives exactly one notification about the app.
-      - An alert reports the program that is down.
+      - Another alert reports the program that is down.
 
       Open *Configuration* of the four nodes. While you type, the linter shows what is still missing. Press **Reload** after you change a file, and **Restart** after you change a flag. There is more than one good solution.
     kind: repair
@@ -243,6 +243,8 @@ steps:
         fail:
           - when: {not: {lint: {except: [no-dead-mans-switch, peer-timeout-too-short], in_use: true}}}
             say: "You changed the configuration after the linter had found nothing. Repair what it finds now, and start the trial again."
+          - when: {notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}, alerts: 2}}
+            say: "The webhook received {{count}} notifications about the app in this round. Another alert is in the same group, so each change of the group notifies again. Give the alert about the four programs a name of its own."
           - say: "The webhook received {{count}} notifications in this round instead of 1. Which Alertmanagers had the alert?"
       - id: clear
         title: “resolved” arrives

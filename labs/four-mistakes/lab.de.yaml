@@ -270,3 +270,5 @@ texts:
       `promtool check config` und `amtool check-config` lesen immer nur eine Datei. Sie finden keinen der vier Fehler, denn jede Datei ist gültig.
 
       `halab check` liest alle Dateien zusammen und findet drei davon. Dass niemand einen node_exporter installiert hat, kann kein Programm wissen.
+  - en: The new flag is in use. Wait until both Alertmanagers are ready.
+    de: Das neue Flag wird benutzt. Warte, bis beide Alertmanager bereit sind.

@@ -270,3 +270,5 @@ texts:
       `promtool check config` et `amtool check-config` lisent un fichier à la fois. Ils ne trouvent aucune des quatre erreurs, car chaque fichier est valide.
 
       `halab check` lit tous les fichiers ensemble et en trouve trois. Qu'aucun node_exporter ne soit installé, aucun programme ne peut le savoir.
+  - en: The new flag is in use. Wait until both Alertmanagers are ready.
+    fr: La nouvelle option est utilisée. Attendez que les deux Alertmanagers soient prêts.

@@ -121,7 +121,7 @@ steps:
         guard: true
         pass: A pair should survive the loss of one Alertmanager.
         fail:
-          - when: {all: [{node: {name: [alertmanager-2, prometheus-1, prometheus-2], state: running}}, {node: {name: alertmanager-1, state: stopped}}]}
+          - when: {all: [{node: {name: [alertmanager-2, prometheus-1, prometheus-2], state: running}}, {node: {name: app, state: stopped}}]}
             say: You stopped app first, so alertmanager-1 was still running. Try this step again, and stop alertmanager-1 first.
           - say: This test needs all programs except alertmanager-1. Try this step again, and stop only alertmanager-1 and app.
 
@@ -414,6 +414,8 @@ steps:
         fail:
           - when: {any: [{config: {at: alertmanager-1, flag: cluster.peer, has: ":9093"}}, {config: {at: alertmanager-2, flag: cluster.peer, has: ":9093"}}]}
             say: Port 9093 is for the web page and for alerts. Alertmanagers reach each other on port 9094.
+          - when: {any: [{config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-2:9094", in_use: true}}, {config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-1:9094", in_use: true}}]}
+            say: The new flag is in use. Wait until both Alertmanagers are ready.
           - when: {any: [{config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-2:9094"}}, {config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-1:9094"}}]}
             say: The flag is right. Restart this Alertmanager, and wait until it is ready.
           - say: Each Alertmanager still sees only 1 member.

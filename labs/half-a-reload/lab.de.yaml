@@ -13,10 +13,6 @@ texts:
     de: prometheus-1 scrapt die App und beide Alertmanager
   - en: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
     de: Diese Übung braucht beide Alertmanager und die Verbindung zwischen ihnen. Starte sie und stelle die Verbindung wieder her.
-  - en: alertmanager-1 has a new file. It keeps using the old configuration until it reloads.
-    de: alertmanager-1 hat eine neue Datei. Bis er neu lädt, benutzt er die alte Konfiguration.
-  - en: alertmanager-2 has a new file. It keeps using the old configuration until it reloads.
-    de: alertmanager-2 hat eine neue Datei. Bis er neu lädt, benutzt er die alte Konfiguration.
   - en: alertmanager-2 uses the new file. alertmanager-1 does not know about it, because configuration is not gossiped.
     de: alertmanager-2 benutzt die neue Datei. alertmanager-1 weiß davon nichts, denn Konfigurationen reisen nicht per Gossip.
   - en: alertmanager-1 uses the new file.
@@ -167,8 +163,8 @@ texts:
     de: Ja. Aus einem abgelehnten Neuladen wird beim nächsten Neustart ein Ausfall.
   - en: A harmless difference
     de: Ein harmloser Unterschied
-  - en: Another day, you change one Alertmanager an hour before the other. Which change still lets each find the notifications of the other in the log?
-    de: An einem anderen Tag änderst du einen Alertmanager eine Stunde vor dem anderen. Bei welcher Änderung findet jeder die Benachrichtigungen des anderen noch im Protokoll?
+  - en: Suppose that only one Alertmanager gets a change. After which change do both still use the same entries of the notification log?
+    de: Angenommen, nur ein Alertmanager bekommt eine Änderung. Nach welcher Änderung benutzen beide noch dieselben Einträge im Benachrichtigungsprotokoll?
   - en: A longer group_wait
     de: Ein längeres group_wait
   - en: A new name for the receiver

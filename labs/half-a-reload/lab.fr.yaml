@@ -13,10 +13,6 @@ texts:
     fr: prometheus-1 collecte les métriques de l'app et des deux Alertmanagers
   - en: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
     fr: Cet exercice a besoin des deux Alertmanagers et du lien entre eux. Démarrez-les et rétablissez le lien.
-  - en: alertmanager-1 has a new file. It keeps using the old configuration until it reloads.
-    fr: alertmanager-1 a un nouveau fichier. Il garde l'ancienne configuration jusqu'à son rechargement.
-  - en: alertmanager-2 has a new file. It keeps using the old configuration until it reloads.
-    fr: alertmanager-2 a un nouveau fichier. Il garde l'ancienne configuration jusqu'à son rechargement.
   - en: alertmanager-2 uses the new file. alertmanager-1 does not know about it, because configuration is not gossiped.
     fr: alertmanager-2 utilise le nouveau fichier. alertmanager-1 n'en sait rien, car la configuration ne passe pas par gossip.
   - en: alertmanager-1 uses the new file.
@@ -167,8 +163,8 @@ texts:
     fr: Oui. Un rechargement refusé devient une panne au prochain redémarrage.
   - en: A harmless difference
     fr: Une différence sans danger
-  - en: Another day, you change one Alertmanager an hour before the other. Which change still lets each find the notifications of the other in the log?
-    fr: Un autre jour, vous modifiez un Alertmanager une heure avant l'autre. Avec quel changement chacun trouve-t-il encore les notifications de l'autre dans le journal ?
+  - en: Suppose that only one Alertmanager gets a change. After which change do both still use the same entries of the notification log?
+    fr: Supposez qu'un seul Alertmanager soit modifié. Après quel changement les deux utilisent-ils encore les mêmes entrées du journal des notifications ?
   - en: A longer group_wait
     fr: Un group_wait plus long
   - en: A new name for the receiver

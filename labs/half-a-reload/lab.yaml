@@ -66,10 +66,6 @@ invariants:
     say: This exercise needs both Alertmanagers and the link between them. Start them, and restore the link.
 
 narration:
-  - on: {kind: config.changed, at: alertmanager-1}
-    say: alertmanager-1 has a new file. It keeps using the old configuration until it reloads.
-  - on: {kind: config.changed, at: alertmanager-2}
-    say: alertmanager-2 has a new file. It keeps using the old configuration until it reloads.
   - on: {kind: config.reloaded, at: alertmanager-2, match: {ok: "true"}}
     when: {config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job, in_use: true}}
     once: false
@@ -313,7 +309,7 @@ steps:
         points: 10
         answer:
           id: harmless
-          ask: Another day, you change one Alertmanager an hour before the other. Which change still lets each find the notifications of the other in the log?
+          ask: Suppose that only one Alertmanager gets a change. After which change do both still use the same entries of the notification log?
           choices:
             group-wait: A longer group_wait
             receiver: A new name for the receiver

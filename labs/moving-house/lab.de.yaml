@@ -23,8 +23,8 @@ texts:
     de: '**alertmanager-2** muss auf eine neue Maschine mit anderer Adresse umziehen. Dort heißt er **alertmanager-3**. Nichts darf verloren gehen. Um das zu prüfen, lege auf **alertmanager-2** eine Silence für `alertname="Backup"` an.'
   - en: alertmanager-2 has the silence
     de: alertmanager-2 hat die Silence
-  - en: An alert is firing, too. Watch which of the two reaches the new machine first.
-    de: Außerdem feuert ein Alarm. Achte darauf, was von beidem zuerst auf der neuen Maschine ankommt.
+  - en: An alert is firing, too. Watch whether the silence and the alert both reach the new machine.
+    de: Außerdem feuert ein Alarm. Achte darauf, ob die Silence und der Alarm beide auf der neuen Maschine ankommen.
   - en: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence.
     de: Eine Silence verbirgt den Alarm AppDown, und diese Übung braucht seine Benachrichtigungen. Beende diese Silence.
   - en: There is a silence, but not for alertname="Backup". Compare its matcher letter by letter.

@@ -23,8 +23,8 @@ texts:
     fr: '**alertmanager-2** doit passer sur une nouvelle machine, à une autre adresse. Là-bas, il s''appellera **alertmanager-3**. Rien ne doit se perdre. Pour le vérifier, créez un silence pour `alertname="Backup"` sur **alertmanager-2**.'
   - en: alertmanager-2 has the silence
     fr: alertmanager-2 a le silence
-  - en: An alert is firing, too. Watch which of the two reaches the new machine first.
-    fr: Une alerte est firing aussi. Regardez lequel des deux atteint la nouvelle machine en premier.
+  - en: An alert is firing, too. Watch whether the silence and the alert both reach the new machine.
+    fr: Une alerte est firing aussi. Regardez si le silence et l'alerte atteignent tous deux la nouvelle machine.
   - en: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence.
     fr: Un silence cache l'alerte AppDown, et cet exercice a besoin de ses notifications. Terminez ce silence.
   - en: There is a silence, but not for alertname="Backup". Compare its matcher letter by letter.

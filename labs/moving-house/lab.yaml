@@ -104,7 +104,7 @@ steps:
           - am.silence: {at: alertmanager-2, covers: {alertname: Backup}, state: active}
           - not: {am.silence: {at: alertmanager-2, covers: &appDown {alertname: AppDown, job: app, instance: "app:8080", severity: page}, state: active}}
         eventually: {within: 15m}
-        pass: An alert is firing, too. Watch which of the two reaches the new machine first.
+        pass: An alert is firing, too. Watch whether the silence and the alert both reach the new machine.
         fail:
           - when: {am.silence: {at: any, covers: *appDown, state: active}}
             say: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence.

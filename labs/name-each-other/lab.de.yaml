@@ -127,8 +127,8 @@ texts:
     de: Port 9093 ist für die Webseite und für Alarme. Untereinander sprechen Alertmanager auf Port 9094.
   - en: The flags are right, but they are not in use yet. Kill both Alertmanagers if they are running, then start both.
     de: Die Flags sind richtig, aber noch nicht in Gebrauch. Wenn die Alertmanager laufen, schieß beide ab. Dann starte beide.
-  - en: Only one of them knows the other's address. That fails as soon as the other one has to ask first. Add the missing address.
-    de: Nur einer kennt die Adresse des anderen. Das geht schief, sobald der andere zuerst fragen muss. Ergänze die fehlende Adresse.
+  - en: Only one of them knows the other's address. So the other one is alone after each start, until its peer connects to it. Add the missing address.
+    de: Nur einer kennt die Adresse des anderen. Der andere ist also nach jedem Start allein, bis sein Peer sich bei ihm meldet. Ergänze die fehlende Adresse.
   - en: Neither of them knows the other's address yet.
     de: Noch kennt keiner die Adresse des anderen.
   - en: They are one cluster

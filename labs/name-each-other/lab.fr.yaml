@@ -127,8 +127,8 @@ texts:
     fr: Le port 9093 sert à la page web et aux alertes. Entre eux, les Alertmanagers utilisent le port 9094.
   - en: The flags are right, but they are not in use yet. Kill both Alertmanagers if they are running, then start both.
     fr: Les options sont bonnes, mais pas encore utilisées. Si les Alertmanagers tournent, tuez les deux. Puis démarrez les deux.
-  - en: Only one of them knows the other's address. That fails as soon as the other one has to ask first. Add the missing address.
-    fr: Un seul connaît l'adresse de l'autre. Cela échoue dès que l'autre doit demander le premier. Ajoutez l'adresse qui manque.
+  - en: Only one of them knows the other's address. So the other one is alone after each start, until its peer connects to it. Add the missing address.
+    fr: Un seul connaît l'adresse de l'autre. L'autre reste donc seul après chaque démarrage, jusqu'à ce que son pair le contacte. Ajoutez l'adresse qui manque.
   - en: Neither of them knows the other's address yet.
     fr: Aucun ne connaît encore l'adresse de l'autre.
   - en: They are one cluster

@@ -291,7 +291,7 @@ steps:
           - when: {all: [{config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-3:9094"}}, {config: {at: alertmanager-3, flag: cluster.peer, equals: "alertmanager-2:9094"}}]}
             say: The flags are right, but they are not in use yet. Kill both Alertmanagers if they are running, then start both.
           - when: {any: [{config: {at: alertmanager-2, flag: cluster.peer, equals: "alertmanager-3:9094"}}, {config: {at: alertmanager-3, flag: cluster.peer, equals: "alertmanager-2:9094"}}]}
-            say: Only one of them knows the other's address. That fails as soon as the other one has to ask first. Add the missing address.
+            say: Only one of them knows the other's address. So the other one is alone after each start, until its peer connects to it. Add the missing address.
           - when: {event: {kind: node.started, node_kind: alertmanager}}
             say: You started an Alertmanager with its old flags. Add the addresses, then kill both and start them again.
           - say: Neither of them knows the other's address yet.

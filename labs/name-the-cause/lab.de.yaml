@@ -203,3 +203,5 @@ texts:
       - ein Absender: Es liegt nicht am Gossip, also lies die Konfiguration
 
       Beginne von vorn, und das Lab versteckt vielleicht eine andere Ursache.
+  - en: "Flags and files are on the page *Configuration*. A cut link may have no line in the picture: right-click a node to see all its links."
+    de: "Flags und Dateien stehen auf der Seite *Konfiguration*. Eine getrennte Verbindung hat vielleicht keine Linie im Bild: Klicke mit rechts auf einen Knoten, um alle seine Verbindungen zu sehen."

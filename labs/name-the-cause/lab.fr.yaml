@@ -203,3 +203,5 @@ texts:
       - un seul expéditeur : le gossip n'est pas en cause, lisez donc la configuration
 
       Recommencez, et le lab cachera peut-être une autre cause.
+  - en: "Flags and files are on the page *Configuration*. A cut link may have no line in the picture: right-click a node to see all its links."
+    fr: "Les options et les fichiers sont sur la page *Configuration*. Une liaison coupée n'a peut-être pas de ligne dans l'image : faites un clic droit sur un nœud pour voir toutes ses liaisons."

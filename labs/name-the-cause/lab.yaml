@@ -385,6 +385,8 @@ steps:
         pass: All programs kept running, so you did not just switch something off.
         fail:
           - say: With fewer programs you get fewer notifications, but the cause is still there. Start all of them, and play the outage again.
+    hints:
+      - {after: 90s, say: "Flags and files are on the page *Configuration*. A cut link may have no line in the picture: right-click a node to see all its links."}
 
   - id: watch
     title: Which alert would have told you?

@@ -141,8 +141,8 @@ texts:
     de: Die Benachrichtigungen kommen von zwei Alertmanagern
   - en: The Alertmanagers saw each other all the time. They received different reports from the Prometheus servers.
     de: Die Alertmanager haben einander die ganze Zeit gesehen. Die Prometheus-Server haben ihnen Verschiedenes gemeldet.
-  - en: That is a sign of Alertmanagers that cannot reach each other. Here they could.
-    de: Das ist ein Zeichen für Alertmanager, die einander nicht erreichen. Hier konnten sie es.
+  - en: That also happens when the Alertmanagers cannot reach each other. So it does not point to the Prometheus servers.
+    de: Das passiert auch, wenn die Alertmanager einander nicht erreichen. Es weist also nicht auf die Prometheus-Server hin.
   - en: Right. Compare the alerts of both servers before you look for a fault in the app.
     de: Richtig. Vergleiche die Alarme beider Server, bevor du in der App nach einem Fehler suchst.
   - en: |-

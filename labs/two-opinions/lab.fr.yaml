@@ -141,8 +141,8 @@ texts:
     fr: Les notifications viennent de deux Alertmanagers
   - en: The Alertmanagers saw each other all the time. They received different reports from the Prometheus servers.
     fr: Les Alertmanagers se voyaient tout ce temps. Les serveurs Prometheus leur ont envoyé des messages différents.
-  - en: That is a sign of Alertmanagers that cannot reach each other. Here they could.
-    fr: C'est le signe d'Alertmanagers qui ne peuvent pas se joindre. Ici, ils le pouvaient.
+  - en: That also happens when the Alertmanagers cannot reach each other. So it does not point to the Prometheus servers.
+    fr: Cela arrive aussi quand les Alertmanagers ne peuvent pas se joindre. Cela ne désigne donc pas les serveurs Prometheus.
   - en: Right. Compare the alerts of both servers before you look for a fault in the app.
     fr: Exact. Comparez les alertes des deux serveurs avant de chercher une panne dans l'app.
   - en: |-

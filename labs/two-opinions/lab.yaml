@@ -308,7 +308,7 @@ steps:
           is: alerts
           wrong:
             members: The Alertmanagers saw each other all the time. They received different reports from the Prometheus servers.
-            senders: That is a sign of Alertmanagers that cannot reach each other. Here they could.
+            senders: That also happens when the Alertmanagers cannot reach each other. So it does not point to the Prometheus servers.
           was:
             the pages of alerts of the two servers differ: alerts
             the Alertmanagers see one member only: members

@@ -51,10 +51,10 @@ texts:
     de: Eine Regel feuert. Sie hört nach der nächsten Auswertung auf, wenn die neuen Ausdrücke stimmen.
   - en: No alert is firing
     de: Kein Alarm feuert
-  - en: Nothing is broken, and no rule fires.
-    de: Nichts ist kaputt, und keine Regel feuert.
-  - en: A rule fires for app, which is not part of the monitoring. Select the job ha, and reload.
-    de: Eine Regel feuert wegen app, die nicht zur Überwachung gehört. Wähle den Job ha aus und lade neu.
+  - en: No rule has started to fire since the reload.
+    de: Seit dem Neuladen hat keine Regel angefangen zu feuern.
+  - en: A rule fires for app, which is not part of the monitoring. Limit it to job="ha", and reload.
+    de: Eine Regel feuert wegen app, die nicht zur Überwachung gehört. Beschränke sie auf job="ha" und lade neu.
   - en: A rule fires although nothing is broken. Check its comparison, and reload.
     de: Eine Regel feuert, obwohl nichts kaputt ist. Prüfe ihren Vergleich und lade neu.
   - en: At least one rule still has the old expression. Complete it, and reload.
@@ -231,3 +231,5 @@ texts:
     de: prometheus-1 ist gestoppt, also wertet niemand die Regeln aus. Starte ihn und klick auf „Schritt wiederholen“.
   - en: You restored the link before the Alertmanagers had noticed the cut. Cut it again, and leave it cut.
     de: Du hast die Verbindung wiederhergestellt, bevor die Alertmanager die Trennung bemerkt haben. Trenne sie noch einmal und lass sie getrennt.
+  - en: No new alert fires
+    de: Kein neuer Alarm feuert

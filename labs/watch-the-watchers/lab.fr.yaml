@@ -51,10 +51,10 @@ texts:
     fr: Une règle est « firing ». Elle s'arrête après la prochaine évaluation si les nouvelles expressions sont justes.
   - en: No alert is firing
     fr: Aucune alerte « firing »
-  - en: Nothing is broken, and no rule fires.
-    fr: Rien n'est en panne, et aucune règle ne se déclenche.
-  - en: A rule fires for app, which is not part of the monitoring. Select the job ha, and reload.
-    fr: Une règle se déclenche pour app, qui ne fait pas partie de la surveillance. Sélectionnez le job ha et rechargez.
+  - en: No rule has started to fire since the reload.
+    fr: Aucune règle ne s'est déclenchée depuis le rechargement.
+  - en: A rule fires for app, which is not part of the monitoring. Limit it to job="ha", and reload.
+    fr: Une règle se déclenche pour app, qui ne fait pas partie de la surveillance. Limitez-la à job="ha" et rechargez.
   - en: A rule fires although nothing is broken. Check its comparison, and reload.
     fr: Une règle se déclenche alors que rien n'est en panne. Vérifiez sa comparaison et rechargez.
   - en: At least one rule still has the old expression. Complete it, and reload.
@@ -231,3 +231,5 @@ texts:
     fr: prometheus-1 est arrêté, donc aucune règle n’est évaluée. Démarrez-le et cliquez sur « Recommencer cette étape ».
   - en: You restored the link before the Alertmanagers had noticed the cut. Cut it again, and leave it cut.
     fr: Vous avez rétabli la liaison avant que les Alertmanagers remarquent la coupure. Coupez-la de nouveau et laissez-la coupée.
+  - en: No new alert fires
+    fr: Aucune nouvelle alerte

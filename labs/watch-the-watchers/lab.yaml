@@ -70,6 +70,7 @@ narration:
     when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
     say: All four programs still answer. Only the two Alertmanagers cannot reach each other.
   - on: {kind: alert.firing, match: {alertname: ClusterTooSmall}}
+    when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
     say: Each Alertmanager publishes how many members it sees. This number is too small now.
 
 steps:
@@ -117,7 +118,7 @@ steps:
             say: prometheus-1 read the rules when it started. Press “Reload” once, so that they are checked.
           - say: A rule is firing. It stops after the next evaluation if the new expressions are right.
       - id: c2
-        title: No alert is firing
+        title: No new alert fires
         points: 5
         any:
           - event: {kind: alert.firing, at: prometheus-1}
@@ -125,12 +126,12 @@ steps:
           - node: {name: prometheus-1, state: stopped}
         never: {until: {workshop: 45s, classroom: 10s}}
         guard: true
-        pass: Nothing is broken, and no rule fires.
+        pass: No rule has started to fire since the reload.
         fail:
           - when: {node: {name: prometheus-1, state: stopped}}
             say: prometheus-1 is stopped, so no rule is evaluated. Start it, and press “Try this step again”.
           - when: {prom.alert: {at: prometheus-1, match: {instance: "app:8080"}, state: firing}}
-            say: A rule fires for app, which is not part of the monitoring. Select the job ha, and reload.
+            say: A rule fires for app, which is not part of the monitoring. Limit it to job="ha", and reload.
           - when: {prom.alert: {at: prometheus-1, state: firing}}
             say: A rule fires although nothing is broken. Check its comparison, and reload.
           - when: {config: {at: prometheus-1, file: /etc/prometheus/rules.yml, path: groups, has: vector(0)}}

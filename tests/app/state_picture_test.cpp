@@ -89,11 +89,13 @@ private Q_SLOTS:
         auto later = std::make_shared<lab::Snapshot>(*snapshot);
         later->now += std::chrono::hours{24};
         TopologyView plain, view;
-        for (auto* one : {&plain, &view})
-            one->resize(430, 280);
+        for (auto* one : {&plain, &view}) {
+            one->setMinimumSize(1, 1);
+            one->resize(430, 130);
+        }
         plain.showSnapshot(later);
         view.showSnapshot(later, history.at(*later, {.samples = true, .log = true, .silences = true, .phone = true}));
-        QVERIFY(!view.showsState());
+        QVERIFY(!view.showsState() && !view.showsBands());
         QCOMPARE(view.grab().toImage(), plain.grab().toImage());
         const auto told = QAccessible::queryAccessibleInterface(&view)->child(4)->text(QAccessible::Description);
         QVERIFY2(told.contains(u"1 notification. <b>%1") && !told.contains(u'\n'), qPrintable(told));

@@ -326,6 +326,10 @@ private Q_SLOTS:
                 QVERIFY2(stretch.member != "am-1" || stretch.doing != Stretch::Doing::Waits, "position 0 never waits");
             QCOMPARE(std::ranges::count(page->lanes()->picture().stretches(), Stretch::Doing::Retries, &Stretch::doing),
                 name == u"down" ? 2 : 0);
+            for (const auto& fold : page->lanes()->picture().folds())
+                for (const auto& label : page->lanes()->picture().labels())
+                    QVERIFY2(!label.box.intersects(fold.box), qPrintable(label.text));
+            QVERIFY2(name != u"routes" || drawn(*page).contains(u"(duplicate)"), qPrintable(drawn(*page)));
             const auto* table = page->moments();
             for (int row = 0; row < table->model()->rowCount(); ++row) {
                 const auto cell = table->model()->index(row, MomentModel::What);

@@ -194,6 +194,20 @@ private Q_SLOTS:
         QCOMPARE(m_session->runner().score(), 90);
     }
 
+    /// Each round is told its own count, and not what later rounds have added.
+    void oneRuleForEverything()
+    {
+        open();
+        auto answer = ours();
+        answer.rules = lt::with(fileOfLab("rules.yml"), "up{job=\"app\"}", "up");
+        build(answer);
+        QVERIFY(m_session->play());
+        m_session->world().runUntil([] { return false; }, 4min);
+        const auto round = m_session->runner().view().steps[3].rounds.front();
+        QVERIFY2(round.told == 2 && round.text.starts_with("The webhook received 2 notifications about the app"),
+            round.text.c_str());
+    }
+
     /// What is wrong is told at its place, and no longer when it is mended.
     void theLinterReadsAlong()
     {

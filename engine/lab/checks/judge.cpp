@@ -1,6 +1,7 @@
 #include "lab/checks/judge.h"
 
 #include "base/words.h"
+#include "lab/exercise/vocabulary.h"
 #include "lab/evidence/absence.h"
 #include "lab/evidence/general_causes.h"
 #include "lab/evidence/given_answers.h"
@@ -309,7 +310,10 @@ void Judge::noteLater(const Evidence& evidence)
     const auto* occurrence = m_check->predicate->occurrence();
     if (!occurrence || (time.kind != T::Count && time.kind != T::Eventually))
         return;
-    const auto all = occurrence->all(judge_detail::scopeOf(time, m_anchor), evidence);
+    auto all = occurrence->all(judge_detail::scopeOf(time, m_anchor), evidence);
+    const auto isAny = [](const Event& /*event*/) { return true; };
+    if (const auto* next = evidence.events().first(kind::roundStarted, m_anchor.event, isAny))
+        std::erase_if(all, [&](const Event* event) { return event->id > next->id; }); // they are of another round
     if (std::ssize(all) <= m_counted)
         return;
     m_facts["count"] = std::to_string(all.size());
