@@ -46,6 +46,8 @@ deploy::Export exportOf(const char* target, const std::string& before = {}, cons
 deploy::Export triedFor(deploy::Export what, Promise promise)
 {
     what.trial.promises = {promise};
+    if (promise == Promise::PrometheusReturns)
+        what.trial.promises.insert(Promise::PrometheusStops);
     return deploy::tried(std::move(what));
 }
 
@@ -114,6 +116,8 @@ private Q_SLOTS:
             "PrometheusDown goes to the receiver nobody, which notifies nobody");
         row("the reloader counts", "helm", ", endpoint=\"http-web\"", "", Promise::PrometheusStops,
             "PrometheusDown does not reach an Alertmanager");
+        row("no end", "compose", "{url_file:", "{send_resolved: false, url_file:", Promise::PrometheusReturns,
+            "send_resolved of the receiver crew");
         row("no heartbeat", "docker", "receiver: heartbeat", "receiver: nobody", Promise::Heartbeat, "notifies nobody");
     }
     void aDamageIsFound()
@@ -127,7 +131,7 @@ private Q_SLOTS:
         export_trial::damage(made, before.toStdString(), after.toStdString());
         made = export_trial::triedFor(std::move(made), Promise(promise));
         const auto readme = QString::fromStdString(textsOf(made).at("README.md"));
-        QVERIFY2(made.outcomes.at(0).verdict == Verdict::Failed, qPrintable(readme));
+        QVERIFY2(made.outcomes.back().verdict == Verdict::Failed, qPrintable(readme));
         QVERIFY2(readme.contains("DOES NOT HOLD") && readme.contains(says), qPrintable(readme));
     }
 

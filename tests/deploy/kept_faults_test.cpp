@@ -227,6 +227,54 @@ private Q_SLOTS:
         QVERIFY2(cluster.notes("peers of the Alertmanagers are not known"), cluster.said());
     }
 
+    void aNameIsLookedUp_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<bool>("isEachTold");
+        QTest::newRow("the tasks of a service") << "tasks.horn" << true;
+        QTest::newRow("its one address") << "horn" << false;
+    }
+    void aNameIsLookedUp()
+    {
+        QFETCH(const QString, name);
+        QFETCH(const bool, isEachTold);
+        OpenedCluster cluster(kept_faults::clusterFrom(
+            {{"stack.yml",
+                 "services:\n  eye: {image: 'prom/prometheus:v3.5.0', volumes: ['./eye:/etc/prometheus']}\n"
+                 "  horn: {image: 'prom/alertmanager:v0.28.1', volumes: ['./horn:/etc/alertmanager'], deploy: "
+                 "{replicas: 2}}\n"
+                 "networks: {default: {driver: overlay}}\n"},
+                {"eye/prometheus.yml",
+                    "global: {evaluation_interval: 5s}\nrule_files: [rules.yml]\nalerting: {alertmanagers: "
+                    "[{dns_sd_configs: [{names: [" +
+                        name.toStdString() + "], type: A, port: 9093}]}]}\n"},
+                {"eye/rules.yml", kept_faults::rules}, {"horn/alertmanager.yml", kept_faults::routes}}));
+        cluster.pass(40s);
+        QVERIFY2(cluster.count(kind::alertReceived) == (isEachTold ? 2 : 1), cluster.said());
+    }
+
+    void aPrometheusWithoutItsFileWatchesTheOthers()
+    {
+        auto texts = Harbour{}.sound().texts();
+        texts.erase("eye/prometheus.yml");
+        OpenedCluster cluster(kept_faults::clusterFrom(texts));
+        cluster.pass(40s);
+        QVERIFY2(cluster.count(kind::targetUp) == 3 && cluster.count(kind::targetDown) == 0, cluster.said());
+        QVERIFY2(cluster.notes("configuration of eye was not read"), cluster.said());
+    }
+
+    void aWrongBlockIsRefused()
+    {
+        auto cluster = kept_faults::clusterFrom(Harbour{.isKubernetes = true, .policy = " "}.sound().texts()).value();
+        replaceAll(cluster.files.at("lab.yaml"), "{horn-1: all}", "{horn-9: tcp}");
+        const QTemporaryDir folder;
+        const auto machine = makeMachineHost();
+        QVERIFY(deploy::writeCluster(machine->host().disk(), folder.path().toStdString(), cluster));
+        const auto opened = lab::Session::open({.labFolder = folder.path().toStdString(), .runtime = "simulated"});
+        const auto said = QString::fromStdString(opened ? "" : opened.error().toString());
+        QVERIFY2(said.contains("another node of this lab") && said.contains("all or udp"), qPrintable(said));
+    }
+
     void noAlertIsInvented()
     {
         auto texts = Harbour{}.sound().texts();

@@ -14,6 +14,7 @@
 #include "deploy/cluster/ways.h"
 #include "deploy/rules/linter.h"
 #include "deploy/rules/server_facts.h"
+#include "deploy/targets/plan.h"
 #include "lab/cluster/lab_text.h"
 #include "lab/cluster/workshop.h"
 #include "lab/nodes/kinds.h"
@@ -49,7 +50,7 @@ bool speaksOf(const Server& server, const std::string& host)
     const auto hasIt = [&](const Flag& flag) {
         return flag.name != "cluster.peer" && lint::hostAndPort(flag.value.value).host == host;
     };
-    return isMachine || std::ranges::any_of(server.flags, hasIt) ||
+    return isMachine || host == server.name || std::ranges::any_of(server.flags, hasIt) ||
         std::ranges::find(server.published, host, &Published::address) != server.published.end();
 }
 
@@ -104,6 +105,7 @@ private:
     Met meet(const Server& from, const Text& address, Kind wanted, Errand errand);
     void name(
         NodeSpec& node, const Server& from, const Endpoint& place, std::uint16_t inside, const std::string& machine);
+    void giveWorkshopFiles(NodeSpec& prometheus) const;
     void addMissing();
     void addPublished();
     void tidyNames();
@@ -258,6 +260,8 @@ Met Translation::meet(const Server& from, const Text& address, Kind wanted, Erra
     const auto place = endpointOf(address.value);
     const auto reach = m_view.reach(from, address, wanted);
     const auto servers = serversAt(reach, place.host, wanted);
+    if (!reach.isKnown && errand == Errand::Gossip && servers == std::vector{&from} && !speaksOf(from, place.host))
+        return Met::Unknown; // a peer at another site
     if (servers.empty())
         return reach.isNobody() && !m_reading.deployment.isRunning ? Met::Nobody : Met::Unknown;
     Met out = Met::Closed;
@@ -461,6 +465,20 @@ void Translation::keepClosed(const Closed& closed)
         {placeText(closed.address.place), closed.address.value}));
 }
 
+/// They name the nodes that are there.
+void Translation::giveWorkshopFiles(NodeSpec& prometheus) const
+{
+    auto nodes = m_nodes;
+    const auto first = std::ranges::find(nodes, NodeKind::Prometheus, &NodeSpec::kind);
+    const std::string usual(lab::kindOf(NodeKind::Prometheus).firstName), own = first->name;
+    if (std::ranges::find(nodes, usual, &NodeSpec::name) == nodes.end()) // else the workshop adds one of that name
+        first->name = usual;
+    prometheus.files = lab::workshopNode(NodeKind::Prometheus, nodes).files;
+    for (auto& [path, text] : prometheus.files)
+        replaceAll(text, "- " + first->name + ":", "- " + own + ":");
+    prometheus.originalFiles = prometheus.files;
+}
+
 /// Who is named and not among the files, and what is needed for something to happen.
 void Translation::addMissing()
 {
@@ -487,6 +505,9 @@ void Translation::addMissing()
     for (NodeSpec& node : m_nodes)
         if (peers.size() > 1 && std::ranges::find(peers, node.name + ":" + std::to_string(gossipPort)) != peers.end())
             setFlag(node, "cluster.peer", peers);
+    for (const Server* server : m_reading.deployment.ofKind(Kind::Prometheus))
+        if (mainFile(*server) == nullptr)
+            giveWorkshopFiles(*nodesOf(*server).front());
     if (has(NodeKind::Prometheus))
         return;
     const std::string app = add(NodeKind::Target).name;

@@ -121,8 +121,9 @@ void addOperatorsProofs(const Plan& plan, Export& out, const std::string& up, co
     if (count == 0)
         return;
     const std::string amtool = " -c alertmanager -- " + detail::amtool(plan);
-    out.proofs.push_back({kubectl + "exec " + pod + "0" + amtool + "cluster show -o extended",
-        "You see the status ready, and " + detail::counted(count, "address", "addresses") + ".", Promise::Cluster});
+    if (count > 1) // else the operator switches gossip off
+        out.proofs.push_back({kubectl + "exec " + pod + "0" + amtool + "cluster show -o extended",
+            "You see the status ready, and " + detail::counted(count, "address", "addresses") + ".", Promise::Cluster});
     std::string numbers = "0";
     for (std::size_t i = 1; i < count; ++i)
         numbers += " " + std::to_string(i);

@@ -2,6 +2,7 @@
 
 #include "base/durations.h"
 #include "base/json.h"
+#include "base/rfc3339.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "deploy/cluster/cluster_nodes.h"
@@ -202,7 +203,7 @@ Outcome Trial::awaitFirst(const News& news, Time since)
     if (!waitFor([&] { return m_received.contains(news) && m_received[news] >= since; }, firingMax))
         return failed(
             filled(Words::tr("%1 does not reach an Alertmanager within %2."), {alert, formatDuration(firingMax)}));
-    auto receivers = receiversOf(alert);
+    const auto receivers = news.second ? std::set<std::string>() : receiversOf(alert);
     const auto isMute = [&](const std::string& name) {
         const Receiver* receiver = m_setup.receiver(name);
         return receiver != nullptr && receiver->integrations.empty();
@@ -214,9 +215,10 @@ Outcome Trial::awaitFirst(const News& news, Time since)
     const bool isSent = waitFor([&] { return !sentSince(news, since).empty(); }, limit);
     if (isSent)
         return {.verdict = Verdict::Held, .waited = sentSince(news, since).front().at - since};
-    for (const Sent& before : m_sent[{alert, false}]) // the API no longer shows one that is resolved
-        receivers.insert(before.receiver);
     std::string why = filled(Words::tr("No notification for %1 comes within %2."), {alert, formatDuration(limit)});
+    if (news.second)
+        why += " " +
+            filled(Words::tr("Look at send_resolved of the receiver %1."), {m_sent[{alert, false}].front().receiver});
     for (const std::string& receiver : receivers) {
         if (m_refused.contains(receiver))
             return notTried(
@@ -251,7 +253,10 @@ Outcome Trial::post(const std::string& alert)
 {
     json::Writer writer;
     writer.beginArray().beginObject().key("labels").beginObject();
-    writer.field("alertname", alert).field("severity", m_plan.severity).endObject().endObject().endArray();
+    writer.field("alertname", alert).field("severity", m_plan.severity).endObject();
+    if (alert == secondTestAlert) // as long as a real one: its group may be there already, and wait
+        writer.field("endsAt", formatRfc3339Milli(m_stage.now() + notifyingMax));
+    writer.endObject().endArray();
     const std::string body = writer.take();
     const Time since = m_stage.now();
     for (const std::string& node : m_alertmanagers)
