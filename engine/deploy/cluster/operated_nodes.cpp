@@ -90,7 +90,10 @@ std::string chartsJobs(const Deployment& deployment, const ScrapeJob& job)
 {
     std::string servers, reloaders, path;
     for (const Server& one : deployment.servers) {
-        if (!one.isOperated || !one.resource.ends_with("/" + job.name.value) || !job.targets.fixed.empty())
+        // With cleanPrometheusOperatorObjectNames only the monitor's name ends in that of the program.
+        const bool isIts = one.resource.ends_with("/" + job.name.value) ||
+            (one.resource + "-" + one.resource.substr(0, one.resource.find('/'))).ends_with("/" + job.name.value);
+        if (!one.isOperated || !isIts || !job.targets.fixed.empty())
             continue;
         const auto item = [&](const std::string& more) {
             return "  - targets: [" + scalar(addressOf(one)) + "]\n    labels: {job: " + scalar(job.name.value) +

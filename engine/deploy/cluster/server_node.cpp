@@ -6,7 +6,9 @@
 #include "base/words.h"
 #include "deploy/cluster/job_targets.h"
 #include "deploy/paths.h"
+#include "deploy/placeholders.h"
 #include "deploy/rules/server_facts.h"
+#include "deploy/sources/programs.h"
 #include "deploy/targets/plan.h"
 #include "host/address.h"
 #include "lab/cluster/workshop.h"
@@ -162,6 +164,9 @@ void tellRelease(const Server& server, const NodeSpec& node, std::vector<std::st
         notes.push_back(filled(Words::tr("The release of %1 is not known. Here it runs as %2."), {program, here}));
     else if (own != here)
         notes.push_back(filled(Words::tr("The lab has no %1 %2. Here it runs as %3."), {program, own, here}));
+    if (!server.image.empty() && !startsPlainly(server.image))
+        notes.push_back(filled(
+            Words::tr("The image %1 does not run here. The lab's own %2 takes its place."), {server.image, program}));
 }
 
 /// Without a file of its own.
@@ -326,7 +331,10 @@ Result<lab::NodeSpec> nodeOf(const Server& server, std::set<std::string>& taken,
     if (const File* main = mainFile(server)) {
         const bool isPrometheus = server.kind == Kind::Prometheus;
         const auto text = isPrometheus ? main->document.text : withFilledAddresses(main->document.text, notes);
-        HALAB_TRY(chooseRelease(server, *main, text, node, notes));
+        auto chosen = chooseRelease(server, *main, text, node, notes);
+        if (!chosen && isTemplateFile(main->document))
+            chosen.error().message = Words::tr("This file is a template. Check the file that is made of it.");
+        HALAB_TRY(chosen);
         give(node, main->path, text, pathInLab(*main, main->path));
         for (const File* file : filesNamedBy(server, *main))
             if (!isPrometheus || isRules(*file) || isJobs(*file) || isTargetFile(*file))
