@@ -127,8 +127,6 @@ texts:
     de: „Resolved“ kam zu spät, weil die App gestoppt war. Klick auf „Schritt wiederholen“ und lass die App laufen.
   - en: No “resolved” notification came. It comes only if all silences for AppDown end within 15 minutes after the alert. Press “Try this step again”.
     de: Es kam kein „resolved“. Es kommt nur, wenn alle Silences für AppDown binnen 15 Minuten nach dem Alarm enden. Klick auf „Schritt wiederholen“.
-  - en: You cut a link of prometheus-1. Restore it, and cut the link between the Alertmanagers.
-    de: Du hast eine Verbindung von prometheus-1 getrennt. Stelle sie wieder her und trenne die Verbindung zwischen den Alertmanagern.
   - en: alertmanager-1 has not received the alert. Press “Try this step again”. If its link to prometheus-1 is cut, restore it before you stop app.
     de: alertmanager-1 hat den Alarm nicht bekommen. Klicke auf „Schritt wiederholen“. Ist seine Verbindung zu prometheus-1 getrennt, stelle sie wieder her, bevor du app stoppst.
   - en: The app is running again, but the next step needs it stopped. Press “Try this step again”, and only restore the link.

@@ -127,8 +127,6 @@ texts:
     fr: « Resolved » est arrivé trop tard, car l'application était arrêtée. Cliquez sur « Recommencer cette étape » et laissez tourner l'application.
   - en: No “resolved” notification came. It comes only if all silences for AppDown end within 15 minutes after the alert. Press “Try this step again”.
     fr: Aucune notification « resolved » n'est arrivée. Elle n'arrive que si tous les silences pour AppDown finissent dans les 15 minutes après l'alerte. Cliquez sur « Recommencer cette étape ».
-  - en: You cut a link of prometheus-1. Restore it, and cut the link between the Alertmanagers.
-    fr: Vous avez coupé une liaison de prometheus-1. Rétablissez-la, et coupez la liaison entre les Alertmanagers.
   - en: alertmanager-1 has not received the alert. Press “Try this step again”. If its link to prometheus-1 is cut, restore it before you stop app.
     fr: alertmanager-1 n'a pas reçu l'alerte. Cliquez sur « Recommencer cette étape ». Si sa liaison avec prometheus-1 est coupée, rétablissez-la avant d'arrêter app.
   - en: The app is running again, but the next step needs it stopped. Press “Try this step again”, and only restore the link.

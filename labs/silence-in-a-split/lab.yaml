@@ -111,8 +111,6 @@ steps:
         eventually: {within: {workshop: 15s, classroom: 8s}}
         pass: Both Alertmanagers have noticed the split after {{elapsed}}.
         fail:
-          - when: {event: {kind: link.changed, match: {state: cut, from: prometheus-1}}}
-            say: You cut a link of prometheus-1. Restore it, and cut the link between the Alertmanagers.
           - say: The Alertmanagers still see each other. Cut the link between them in both directions.
     hints:
       - {after: 30s, say: "You can also right-click **alertmanager-1**. Its menu lists its links."}

@@ -171,8 +171,6 @@ texts:
     de: Eine Lücke beginnt erst 5 Minuten nach dem letzten Messwert. Sieh dir die Zeit gleich nach dem Stopp an.
   - en: The chart of prometheus-1 shows something else there. Check the server and the range, and draw it again.
     de: Die Grafik von prometheus-1 zeigt dort etwas anderes. Prüfe Server und Zeitraum und zeichne sie noch einmal.
-  - en: Right. That is what it draws, although it has no samples for that time.
-    de: Richtig. Das zeichnet er, obwohl er für diese Zeit keine Messwerte hat.
   - en: The chart of prometheus-2
     de: Die Grafik von prometheus-2
   - en: What is the lowest value of “up” on prometheus-2?
@@ -243,3 +241,5 @@ texts:
     de: Die App ist zurück
   - en: The crosses in the strip of prometheus-2 are its failed scrapes.
     de: Die Kreuze im Streifen von prometheus-2 sind seine gescheiterten Scrapes.
+  - en: A chart shows what a query answers for each moment. That need not be a sample of that moment.
+    de: Eine Grafik zeigt, was eine Abfrage für jeden Moment antwortet. Das muss kein Messwert dieses Moments sein.

@@ -171,8 +171,6 @@ texts:
     fr: Un trou ne s'ouvre que 5 minutes après le dernier échantillon. Regardez le moment juste après l'arrêt.
   - en: The chart of prometheus-1 shows something else there. Check the server and the range, and draw it again.
     fr: Le graphique de prometheus-1 montre autre chose à cet endroit. Vérifiez le serveur et la période, et tracez-le de nouveau.
-  - en: Right. That is what it draws, although it has no samples for that time.
-    fr: Exact. C'est ce qu'il trace, bien qu'il n'ait aucun échantillon pour cette période.
   - en: The chart of prometheus-2
     fr: Le graphique de prometheus-2
   - en: What is the lowest value of “up” on prometheus-2?
@@ -243,3 +241,5 @@ texts:
     fr: L'app est de retour
   - en: The crosses in the strip of prometheus-2 are its failed scrapes.
     fr: Les croix dans la bande de prometheus-2 sont ses collectes échouées.
+  - en: A chart shows what a query answers for each moment. That need not be a sample of that moment.
+    fr: Un graphique montre ce qu'une requête répond pour chaque instant. Ce n'est pas forcément un échantillon de cet instant.

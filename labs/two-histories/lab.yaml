@@ -230,7 +230,7 @@ steps:
             gap: A gap opens only 5 minutes after the last sample. Look at the time right after the stop.
             zero: &otherChart The chart of prometheus-1 shows something else there. Check the server and the range, and draw it again.
             one: *otherChart
-        pass: Right. That is what it draws, although it has no samples for that time.
+        pass: A chart shows what a query answers for each moment. That need not be a sample of that moment.
       - id: c7
         title: The chart of prometheus-2
         points: 10

@@ -200,7 +200,7 @@ private Q_SLOTS:
         m_lab->page().setDetails(true);
         hasRoom(QStringLiteral("details"), 18);
         QVERIFY(m_lab->page().history()->isVisible());
-        editor().replaceText(wrong);
+        editor().replaceText(wrong + u'\n'); // the node has got the same before
         QVERIFY(says("A reload would fail"));
         hasRoom(QStringLiteral("details-error"), 18);
         m_student->click(find("configurationReload"));

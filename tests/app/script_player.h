@@ -9,7 +9,7 @@
 //     stop app-1                Stop, Kill, Pause, Resume, Restart, Reload, Start: in the node's menu
 //     cut alertmanager-1 alertmanager-2      also restore
 //     page alertmanager-1 silences           a click on the node, and on the tab of its panel
-//     click again               any control, by its object's name, or by its text
+//     click again               any control, by its object's name, its text, or what a screen reader calls it
 //     number 2 10               into the fields of a question, one after the other
 //     silence AppDown           New silence… on the page that is open; also with matchers: silence job="ha"
 //     replace OLD => NEW        by keys, in the file that is open; \n breaks the line
@@ -219,7 +219,7 @@ private:
         const auto isThere = [&] {
             for (auto* button : m_lab->window().findChildren<QAbstractButton*>()) {
                 if (!found && button->isVisible() &&
-                    (button->objectName() == what || button->text().remove(u'&') == what))
+                    (button->objectName() == what || button->accessibleName() == what || button->text().remove(u'&') == what))
                     found = button;
             }
             return found != nullptr;
