@@ -73,32 +73,12 @@ texts:
     de: alertmanager-1 hat keine Benachrichtigung geschickt. Klick auf „Schritt wiederholen“ und starte den Webhook sofort.
   - en: What alertmanager-2 does
     de: Was alertmanager-2 tut
-  - en: alertmanager-2 notified, too, {{elapsed}} after the start. It had found no entry in the notification log, so both kept trying until webhook was back.
-    de: alertmanager-2 benachrichtigte auch, {{elapsed}} nach dem Start. Er hatte keinen Eintrag im Benachrichtigungsprotokoll gefunden, also versuchten es beide, bis der Webhook zurück war.
   - en: alertmanager-2 has sent no notification. That can happen when webhook is down for long. Press “Try this step again” and start it at once.
     de: alertmanager-2 hat keine Benachrichtigung geschickt. Das kann passieren, wenn der Webhook lange weg ist. Klick auf „Schritt wiederholen“ und starte ihn sofort.
   - en: Both Alertmanagers have tried, and both will try again. Start webhook now, then press “Continue”.
     de: Beide Alertmanager haben es versucht, und beide versuchen es wieder. Starte jetzt den Webhook und klick dann auf „Weiter“.
   - en: The notification log
     de: Das Benachrichtigungsprotokoll
-  - en: Before alertmanager-2 sends a notification, it looks into the notification log. Usually it finds there what alertmanager-1 has sent, because gossip copies new entries at once. This time it found nothing.
-    de: Bevor alertmanager-2 eine Benachrichtigung schickt, schaut er ins Benachrichtigungsprotokoll. Dort findet er normalerweise, was alertmanager-1 geschickt hat, denn Gossip kopiert neue Einträge sofort. Diesmal fand er nichts.
-  - en: Why the log was empty
-    de: Warum das Protokoll leer war
-  - en: Why was there no entry from alertmanager-1?
-    de: Warum gab es keinen Eintrag von alertmanager-1?
-  - en: The receiver had not accepted any notification yet
-    de: Der Empfänger hatte noch keine Benachrichtigung angenommen
-  - en: Gossip had lost the entry
-    de: Gossip hatte den Eintrag verloren
-  - en: alertmanager-1 shares its entries only on request
-    de: alertmanager-1 teilt seine Einträge nur auf Anfrage
-  - en: Gossip worked, but there was no entry to copy. When does Alertmanager write one?
-    de: Gossip hat funktioniert, aber es gab keinen Eintrag zum Kopieren. Wann schreibt Alertmanager einen?
-  - en: It sends each new entry to its peer at once. When does it write one?
-    de: Er schickt jeden neuen Eintrag sofort an seinen Peer. Wann schreibt er einen?
-  - en: Yes. Alertmanager writes an entry only when the receiver has accepted the notification.
-    de: Ja. Alertmanager schreibt erst dann einen Eintrag, wenn der Empfänger die Benachrichtigung angenommen hat.
   - en: A receiver that is slow
     de: Ein Empfänger, der langsam ist
   - en: |-
@@ -205,9 +185,35 @@ texts:
       Ein längerer Peer-Timeout vermeidet Duplikate, wenn ein Empfänger langsam ist oder kürzer als diese Zeit ausfällt. Aber er verzögert die Benachrichtigung nach einem Absturz, und ein Empfänger kann immer länger ausfallen. Ein Empfänger sollte also mit Duplikaten rechnen: Sie haben denselben `groupKey`.
   - en: webhook was running and received the notification. Press “Try this step again” and stop webhook first.
     de: Der Webhook lief und hat die Benachrichtigung bekommen. Klick auf „Schritt wiederholen“ und stopp zuerst den Webhook.
-  - en: What had alertmanager-1 achieved when alertmanager-2 looked into the log?
-    de: Was hatte alertmanager-1 erreicht, als alertmanager-2 ins Protokoll sah?
   - en: The peer timeout is how long position 1 waits for position 0. When does that wait matter?
     de: Das Peer-Timeout ist die Zeit, die Position 1 auf Position 0 wartet. Wann fällt dieses Warten auf?
   - en: Which peer timeout is long enough for the slow webhook?
     de: Welcher Peer-Timeout ist lang genug für den langsamen Webhook?
+  - en: alertmanager-2 notified the webhook {{elapsed}} after the start. It had found no entry in the notification log, so both kept trying until webhook was back.
+    de: alertmanager-2 benachrichtigte den Webhook {{elapsed}} nach dem Start. Er hatte keinen Eintrag im Benachrichtigungsprotokoll gefunden, also versuchten es beide weiter, bis webhook zurück war.
+  - en: |-
+      Before an Alertmanager sends a notification, it looks into the notification log. This time both found nothing there, because an entry is written only when the receiver has accepted the notification.
+
+      A colleague suggests writing the entry before sending. That would have prevented the duplicate.
+    de: |-
+      Bevor ein Alertmanager eine Benachrichtigung schickt, sieht er ins Benachrichtigungsprotokoll. Diesmal fanden beide dort nichts, denn ein Eintrag wird erst geschrieben, wenn der Empfänger die Benachrichtigung angenommen hat.
+
+      Ein Kollege schlägt vor, den Eintrag vor dem Senden zu schreiben. Das hätte das Duplikat verhindert.
+  - en: An earlier entry
+    de: Ein früherer Eintrag
+  - en: What could go wrong then?
+    de: Was könnte dann schiefgehen?
+  - en: If the sender never gets through, nobody is notified
+    de: Kommt der Absender nie durch, wird niemand benachrichtigt
+  - en: Gossip could no longer copy the entry
+    de: Gossip könnte den Eintrag nicht mehr kopieren
+  - en: Every notification would arrive later
+    de: Jede Benachrichtigung käme später an
+  - en: Gossip copies an entry whenever it is written. What does the peer do when it finds one?
+    de: Gossip kopiert einen Eintrag, wann immer er geschrieben wird. Was tut der Peer, wenn er einen findet?
+  - en: Writing an entry takes almost no time. What does the peer do when it finds one?
+    de: Einen Eintrag zu schreiben kostet fast keine Zeit. Was tut der Peer, wenn er einen findet?
+  - en: Yes. The peer would find the entry and stay quiet. Alertmanager prefers a duplicate to a lost notification.
+    de: Ja. Der Peer fände den Eintrag und bliebe still. Alertmanager nimmt lieber ein Duplikat in Kauf als eine verlorene Benachrichtigung.
+  - en: Imagine that alertmanager-1 writes the entry, and crashes before it has sent anything.
+    de: Stell dir vor, alertmanager-1 schreibt den Eintrag und stürzt ab, bevor er etwas gesendet hat.

@@ -73,32 +73,12 @@ texts:
     fr: alertmanager-1 n'a pas envoyé de notification. Cliquez sur « Recommencer cette étape » et démarrez le webhook tout de suite.
   - en: What alertmanager-2 does
     fr: Ce que fait alertmanager-2
-  - en: alertmanager-2 notified, too, {{elapsed}} after the start. It had found no entry in the notification log, so both kept trying until webhook was back.
-    fr: alertmanager-2 a notifié aussi, {{elapsed}} après le démarrage. Il n'avait trouvé aucune entrée dans le journal des notifications, les deux ont donc réessayé jusqu'au retour du webhook.
   - en: alertmanager-2 has sent no notification. That can happen when webhook is down for long. Press “Try this step again” and start it at once.
     fr: alertmanager-2 n'a pas envoyé de notification. Cela peut arriver quand le webhook reste longtemps absent. Cliquez sur « Recommencer cette étape » et démarrez-le tout de suite.
   - en: Both Alertmanagers have tried, and both will try again. Start webhook now, then press “Continue”.
     fr: Les deux Alertmanagers ont essayé, et les deux vont réessayer. Démarrez le webhook maintenant, puis cliquez sur « Continuer ».
   - en: The notification log
     fr: Le journal des notifications
-  - en: Before alertmanager-2 sends a notification, it looks into the notification log. Usually it finds there what alertmanager-1 has sent, because gossip copies new entries at once. This time it found nothing.
-    fr: Avant d'envoyer une notification, alertmanager-2 consulte le journal des notifications. D'habitude, il y trouve ce qu'alertmanager-1 a envoyé, car le gossip copie aussitôt les nouvelles entrées. Cette fois, il n'a rien trouvé.
-  - en: Why the log was empty
-    fr: Pourquoi le journal était vide
-  - en: Why was there no entry from alertmanager-1?
-    fr: Pourquoi n'y avait-il pas d'entrée d'alertmanager-1 ?
-  - en: The receiver had not accepted any notification yet
-    fr: Le destinataire n'avait encore accepté aucune notification
-  - en: Gossip had lost the entry
-    fr: Le gossip avait perdu l'entrée
-  - en: alertmanager-1 shares its entries only on request
-    fr: alertmanager-1 ne partage ses entrées que sur demande
-  - en: Gossip worked, but there was no entry to copy. When does Alertmanager write one?
-    fr: Le gossip fonctionnait, mais il n'y avait pas d'entrée à copier. Quand Alertmanager en écrit-il une ?
-  - en: It sends each new entry to its peer at once. When does it write one?
-    fr: Il envoie aussitôt chaque nouvelle entrée à son pair. Quand en écrit-il une ?
-  - en: Yes. Alertmanager writes an entry only when the receiver has accepted the notification.
-    fr: Oui. Alertmanager n'écrit une entrée que lorsque le destinataire a accepté la notification.
   - en: A receiver that is slow
     fr: Un destinataire lent
   - en: |-
@@ -205,9 +185,35 @@ texts:
       Un « peer timeout » plus long évite les doublons quand un destinataire est lent, ou en panne moins longtemps que ce délai. Mais il retarde la notification après un plantage, et une panne peut toujours durer plus longtemps. Un destinataire doit donc s'attendre à des doublons : ils ont le même `groupKey`.
   - en: webhook was running and received the notification. Press “Try this step again” and stop webhook first.
     fr: Le webhook tournait et a reçu la notification. Cliquez sur « Recommencer cette étape » et arrêtez d'abord le webhook.
-  - en: What had alertmanager-1 achieved when alertmanager-2 looked into the log?
-    fr: Qu'avait obtenu alertmanager-1 quand alertmanager-2 a consulté le journal ?
   - en: The peer timeout is how long position 1 waits for position 0. When does that wait matter?
     fr: Le peer timeout est le temps pendant lequel la position 1 attend la position 0. Quand cette attente compte-t-elle ?
   - en: Which peer timeout is long enough for the slow webhook?
     fr: Quel délai des pairs est assez long pour le webhook lent ?
+  - en: alertmanager-2 notified the webhook {{elapsed}} after the start. It had found no entry in the notification log, so both kept trying until webhook was back.
+    fr: alertmanager-2 a notifié le webhook {{elapsed}} après le démarrage. Il n'avait trouvé aucune entrée dans le journal des notifications, les deux ont donc réessayé jusqu'au retour de webhook.
+  - en: |-
+      Before an Alertmanager sends a notification, it looks into the notification log. This time both found nothing there, because an entry is written only when the receiver has accepted the notification.
+
+      A colleague suggests writing the entry before sending. That would have prevented the duplicate.
+    fr: |-
+      Avant d'envoyer une notification, un Alertmanager consulte le journal des notifications. Cette fois, aucun n'y a rien trouvé, car une entrée n'est écrite que lorsque le destinataire a accepté la notification.
+
+      Un collègue propose d'écrire l'entrée avant l'envoi. Cela aurait évité le doublon.
+  - en: An earlier entry
+    fr: Une entrée plus tôt
+  - en: What could go wrong then?
+    fr: Qu'est-ce qui pourrait alors mal tourner ?
+  - en: If the sender never gets through, nobody is notified
+    fr: Si l'expéditeur n'aboutit jamais, personne n'est notifié
+  - en: Gossip could no longer copy the entry
+    fr: Le gossip ne pourrait plus copier l'entrée
+  - en: Every notification would arrive later
+    fr: Chaque notification arriverait plus tard
+  - en: Gossip copies an entry whenever it is written. What does the peer do when it finds one?
+    fr: Le gossip copie une entrée dès qu'elle est écrite. Que fait le pair quand il en trouve une ?
+  - en: Writing an entry takes almost no time. What does the peer do when it finds one?
+    fr: Écrire une entrée ne prend presque pas de temps. Que fait le pair quand il en trouve une ?
+  - en: Yes. The peer would find the entry and stay quiet. Alertmanager prefers a duplicate to a lost notification.
+    fr: Oui. Le pair trouverait l'entrée et se tairait. Alertmanager préfère un doublon à une notification perdue.
+  - en: Imagine that alertmanager-1 writes the entry, and crashes before it has sent anything.
+    fr: Imaginez qu'alertmanager-1 écrive l'entrée, et plante avant d'avoir rien envoyé.

@@ -150,7 +150,7 @@ steps:
         notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}, from: alertmanager-2}
         eventually: {within: {workshop: 60s, classroom: 20s}}
         tolerance: 3s
-        pass: alertmanager-2 notified, too, {{elapsed}} after the start. It had found no entry in the notification log, so both kept trying until webhook was back.
+        pass: alertmanager-2 notified the webhook {{elapsed}} after the start. It had found no entry in the notification log, so both kept trying until webhook was back.
         fail:
           - say: alertmanager-2 has sent no notification. That can happen when webhook is down for long. Press “Try this step again” and start it at once.
     pauses:
@@ -161,29 +161,31 @@ steps:
   - id: why
     title: The notification log
     text: |-
-      Before alertmanager-2 sends a notification, it looks into the notification log. Usually it finds there what alertmanager-1 has sent, because gossip copies new entries at once. This time it found nothing.
+      Before an Alertmanager sends a notification, it looks into the notification log. This time both found nothing there, because an entry is written only when the receiver has accepted the notification.
+
+      A colleague suggests writing the entry before sending. That would have prevented the duplicate.
     kind: explain
     solve:
       - answer: {id: why, value: unconfirmed}
     checks:
       - id: e1
-        title: Why the log was empty
+        title: An earlier entry
         points: 15
         answer:
           id: why
-          ask: Why was there no entry from alertmanager-1?
+          ask: What could go wrong then?
           choices:
-            unconfirmed: The receiver had not accepted any notification yet
-            gossip: Gossip had lost the entry
-            request: alertmanager-1 shares its entries only on request
+            unconfirmed: If the sender never gets through, nobody is notified
+            gossip: Gossip could no longer copy the entry
+            request: Every notification would arrive later
           is: unconfirmed
           wrong:
-            gossip: Gossip worked, but there was no entry to copy. When does Alertmanager write one?
-            request: It sends each new entry to its peer at once. When does it write one?
+            gossip: Gossip copies an entry whenever it is written. What does the peer do when it finds one?
+            request: Writing an entry takes almost no time. What does the peer do when it finds one?
           was: {nobody had said yes to a message yet: unconfirmed, gossip did not bring it over: gossip, alertmanager-1 tells only when it is asked: request}
-        pass: Yes. Alertmanager writes an entry only when the receiver has accepted the notification.
+        pass: Yes. The peer would find the entry and stay quiet. Alertmanager prefers a duplicate to a lost notification.
     hints:
-      - {after: 30s, say: "What had alertmanager-1 achieved when alertmanager-2 looked into the log?"}
+      - {after: 30s, say: "Imagine that alertmanager-1 writes the entry, and crashes before it has sent anything."}
 
   - id: slow
     title: A receiver that is slow

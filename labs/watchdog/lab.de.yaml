@@ -127,8 +127,6 @@ texts:
     de: Beide Prometheus-Server fallen aus. Was kommt an?
   - en: Nothing more
     de: Nichts mehr
-  - en: Heartbeats for a while, then “resolved”
-    de: Eine Weile Heartbeats, dann „resolved“
   - en: Heartbeats, as before
     de: Heartbeats wie bisher
   - en: The last notification
@@ -215,3 +213,5 @@ texts:
     de: Die Grenze muss länger sein als die Lücke nach dem Absturz, und kurz genug, um zu nützen.
   - en: Yes. In our tests, the longest gap after the crash of one Alertmanager was a little more than two intervals. Three leave a margin.
     de: Ja. In unseren Tests war die längste Lücke nach dem Absturz eines Alertmanagers etwas länger als zwei Abstände. Drei lassen eine Reserve.
+  - en: Some more heartbeats, then a “resolved” notification
+    de: Noch ein paar Heartbeats, dann eine Benachrichtigung „resolved“

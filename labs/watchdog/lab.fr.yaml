@@ -127,8 +127,6 @@ texts:
     fr: Les deux serveurs Prometheus tombent. Qu'arrive-t-il ?
   - en: Nothing more
     fr: Plus rien
-  - en: Heartbeats for a while, then “resolved”
-    fr: Des signaux de vie un moment, puis « resolved »
   - en: Heartbeats, as before
     fr: Des signaux de vie, comme avant
   - en: The last notification
@@ -215,3 +213,5 @@ texts:
     fr: La limite doit dépasser l'écart après le plantage, et rester assez courte pour être utile.
   - en: Yes. In our tests, the longest gap after the crash of one Alertmanager was a little more than two intervals. Three leave a margin.
     fr: Oui. Dans nos essais, le plus long écart après le plantage d'un Alertmanager dépassait un peu deux intervalles. Trois laissent une marge.
+  - en: Some more heartbeats, then a “resolved” notification
+    fr: Encore quelques signaux, puis une notification « resolved »

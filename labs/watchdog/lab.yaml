@@ -121,7 +121,7 @@ steps:
           ask: Both Prometheus servers fail. What arrives?
           choices: &ends
             nothing: Nothing more
-            resolved: Heartbeats for a while, then “resolved”
+            resolved: Some more heartbeats, then a “resolved” notification
             forever: Heartbeats, as before
           one_of: [nothing, resolved, forever]
           truth: {choice: resolved, check: c3}

@@ -219,13 +219,15 @@ private:
         const auto isThere = [&] {
             for (auto* button : m_lab->window().findChildren<QAbstractButton*>()) {
                 if (!found && button->isVisible() &&
-                    (button->objectName() == what || button->accessibleName() == what || button->text().remove(u'&') == what))
+                    (button->objectName() == what || button->accessibleName() == what ||
+                        button->text().remove(u'&') == what))
                     found = button;
             }
             return found != nullptr;
         };
-        if (!isThere() && settle())
-            isThere();
+        const auto& controller = m_lab->window().controller();
+        if (!isThere() && settle()) // also while the lab waits for the next step, the picture catches up
+            m_student->waitFor([&] { return isThere() || !controller.isBehind(); });
         press(found);
     }
 
