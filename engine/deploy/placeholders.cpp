@@ -37,10 +37,42 @@ bool hasMapAsKey(const yaml::Node& node)
 
 using Path = std::vector<std::string_view>; ///< the keys above a value
 
+/// In what starts a server. The readers themselves know what a single flag or variable may be; these keys have lists,
+/// or names by which things find each other.
+std::optional<Aspect> aspectOfStart(const Path& path)
+{
+    static const Regex environment = *Regex::compileAnchored("environment|env|env_file|envFrom");
+    static const Regex network = *Regex::compileAnchored(
+        "ports|port|targetPort|containerPort|published|protocol|networks|network_mode|aliases|hostname|container_name|"
+        "serviceName|clusterIP|selector|podSelector|policyTypes|from|to");
+    static const Regex anything = *Regex::compileAnchored(
+        "kind|apiVersion|spec|metadata|template|containers|deploy|volumes|volumeMounts|configs|target|mountPath|subPath|"
+"statefulSet|extraArgs");
+    const std::string_view last = path.empty() ? "spec" : path.back();
+    const std::string_view above = path.size() < 2 ? "" : path[path.size() - 2];
+    if (environment.matches(last) || (last == "name" && above == "env"))
+        return Aspect::Environment;
+    const bool isOfPods = std::ranges::find(path, "template") != path.end() && (last == "labels" || above == "labels");
+    const bool isSelector = last == "matchLabels" || above == "matchLabels" || above == "selector";
+    if (network.matches(last) || isOfPods || isSelector || (last == "name" && (above == "metadata" || above == "ports")) ||
+        (above == "spec" && (last == "ingress" || last == "egress")))
+        return Aspect::Network;
+    if (anything.matches(last) || above == "statefulSet")
+        return Aspect::All;
+    static const Regex readElsewhere = *Regex::compileAnchored("annotations|args|command|config|data|grafana|rules|stringData");
+    const auto isRead = [](std::string_view key) { return readElsewhere.matches(key); };
+    return std::ranges::any_of(path, isRead) ? std::nullopt : std::optional(Aspect::Other);
+}
+
 /// What a placeholder hides there; nothing where the server itself gives such texts a meaning.
 std::optional<Aspect> aspectAt(FileRole role, const Path& path, std::string_view text)
 {
     const auto isBelow = [&](std::string_view key) { return std::ranges::find(path, key) != path.end(); };
+    if (role == FileRole::ComposeService || role == FileRole::Manifest) {
+        // Compose fills in ${NAME} itself, and Kubernetes $(NAME).
+        const bool isOwn = role == FileRole::ComposeService || text.find("$(") != std::string_view::npos;
+        return (isOwn ? hasForeignAction(text) : hasPlaceholder(text)) ? aspectOfStart(path) : std::nullopt;
+    }
     const bool hasOwnTemplates = isBelow("receivers") ||
         (role == FileRole::Rules && path.size() > 2 && !isBelow("expr")) ||
         (role == FileRole::AlertmanagerConfiguration && isBelow("labels"));
@@ -72,14 +104,16 @@ struct Found {
 
 void search(const yaml::Node& node, FileRole role, const std::string& file, Path& path, std::map<Aspect, Found>& all)
 {
-    if (node.kind == yaml::Node::Kind::Scalar)
-        if (const auto aspect = aspectAt(role, path, node.scalar))
+    const bool isBare = isBarePlaceholder(node);
+    if (node.kind == yaml::Node::Kind::Scalar || isBare)
+        if (const auto aspect = aspectAt(role, path, isBare ? std::string_view("{{ name }}") : node.scalar))
             if (Found& found = all[*aspect]; found.count++ == 0)
                 found = {.place = placeOf(node, file), .key = std::string(path.empty() ? "" : path.back()), .count = 1};
     for (const auto& item : node.items)
         search(item, role, file, path, all);
     for (const auto& member : node.members) {
-        search(member.key, role, file, path, all);
+        if (role != FileRole::ComposeService && role != FileRole::Manifest)
+            search(member.key, role, file, path, all);
         path.push_back(member.key.text());
         search(member.value, role, file, path, all);
         path.pop_back();
@@ -102,6 +136,13 @@ bool mayBePlaceholder(std::string_view text)
         R"(\{\{|^\$[a-z_]|<[A-Za-z][\w .:/#@-]*>|^[A-Z][A-Z0-9]*([_-][A-Z0-9]+)+$|^\(\(.*\)\)$|^(ref\+|vault:|op://)|)"
         R"((?i:change.?me|replace.?me|your[-_ ]|xxx|placeholder|redacted))");
     return look.matches(text) || hasPlaceholder(text);
+}
+
+bool isBarePlaceholder(const yaml::Node& node)
+{
+    if (node.members.size() != 1 || node.members.front().key.members.empty())
+        return false;
+    return placeholders::hasForeignAction("{{" + node.members.front().key.members.front().key.scalar + "}}");
 }
 
 bool isTemplateFile(const Document& document)

@@ -17,7 +17,10 @@ bool mayBePlaceholder(std::string_view text);
 /// Whether a whole file is made into YAML by somebody else.
 bool isTemplateFile(const Document& document);
 
-enum class FileRole { PrometheusConfiguration, AlertmanagerConfiguration, Rules, Jobs };
+/// `key: {{ name }}`, which YAML takes for a map in a map.
+bool isBarePlaceholder(const yaml::Node& node);
+
+enum class FileRole { PrometheusConfiguration, AlertmanagerConfiguration, Rules, Jobs, ComposeService, Manifest };
 
 /// One gap for each aspect that placeholders in a file hide, at the first of them.
 std::vector<Gap> placeholdersIn(const Document& document, FileRole role);

@@ -98,6 +98,16 @@ bool isReadable(Server& server, const Document& document, FileRole role, const T
     return document.root != nullptr;
 }
 
+/// Of a server whose setup an operator makes.
+void notePlaceholders(Server& server)
+{
+    if (server.prometheus)
+        for (const Document& rules : server.prometheus->ruleResources)
+            isReadable(server, rules, FileRole::Rules, {});
+    else if (const File* file = configurationFile(server); file != nullptr && file->document.root)
+        isReadable(server, file->document, FileRole::AlertmanagerConfiguration, {});
+}
+
 const Document& notAtHand()
 {
     static const Document none{.text = {}, .place = {}, .root = nullptr, .known = false};
@@ -175,8 +185,12 @@ std::vector<const Document*> documentsNamed(const Server& server, const File& co
 void readSetups(Deployment& deployment)
 {
     for (Server& server : deployment.servers) {
-        if (server.kind == Kind::Other || server.prometheus || server.alertmanager)
+        if (server.kind == Kind::Other)
             continue;
+        if (server.prometheus || server.alertmanager) {
+            setups::notePlaceholders(server);
+            continue;
+        }
         const bool isPrometheus = server.kind == Kind::Prometheus;
         const File* file = configurationFile(server);
         const Text* given = server.flag("config.file");

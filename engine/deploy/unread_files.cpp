@@ -1,9 +1,11 @@
-// Files that are there and could not be read, as gaps of the deployment.
+// Files that are there and could not be read, or not in full, as gaps of the deployment.
 
 #include "base/words.h"
 #include "deploy/paths.h"
+#include "deploy/placeholders.h"
 #include "deploy/sources/folders.h"
 #include "deploy/sources/source.h"
+#include "deploy/yaml_values.h"
 
 #include <algorithm>
 #include <array>
@@ -54,11 +56,71 @@ void add(Deployment& deployment, const Place& place, const std::string& text)
         deployment.gaps.push_back(std::move(gap));
 }
 
+void addNew(Server& server, const std::vector<Gap>& gaps)
+{
+    for (const Gap& gap : gaps)
+        if (std::ranges::find(server.gaps, gap.place, &Gap::place) == server.gaps.end())
+            server.gaps.push_back(gap);
+}
+
+/// Placeholders in the services of a compose file.
+void searchServices(const Document& document, const yaml::Node& services, const std::vector<Server*>& beside)
+{
+    for (const auto& member : services.members) {
+        const Document service{.text = {}, .place = document.place, .root = {document.root, &member.value}};
+        for (Server* server : beside)
+            if (std::ranges::find(server->names, member.key.text()) != server->names.end() ||
+                server->name.starts_with(member.key.scalar + "-"))
+                addNew(*server, placeholdersIn(service, FileRole::ComposeService));
+    }
+}
+
+/// Placeholders in a manifest or in values that have a server, or that may say how it is reached.
+void searchManifest(const Document& document, const std::vector<Server*>& beside)
+{
+    const auto gaps = placeholdersIn(document, FileRole::Manifest);
+    const Text kind = textOf(memberOf(document.root.get(), "kind"), {});
+    const bool isAround = !kind.known || kind.value == "Service" || kind.value == "PodDisruptionBudget";
+    const auto lastLine = document.place.line + std::ranges::count(document.text, '\n');
+    const bool namesOne = std::ranges::any_of(beside, [&](const Server* server) {
+        return document.text.find(server->name.substr(0, server->name.find('-'))) != std::string::npos;
+    });
+    for (Server* server : beside) {
+        const Place& place = server->place;
+        const bool hasIt = place.file == document.place.file && place.line >= document.place.line && place.line < lastLine;
+        if (hasIt || kind.value == "NetworkPolicy" || (isAround && namesOne))
+            addNew(*server, gaps);
+    }
+}
+
+void notePlaceholders(Reading& reading)
+{
+    for (const auto& entry : reading.documents) {
+        std::vector<Server*> beside;
+        for (Server& server : reading.deployment.servers)
+            if (server.kind != Kind::Other && isNear(entry.first, server))
+                beside.push_back(&server);
+        if (beside.empty())
+            continue;
+        const auto isOfKubernetes = [&](const Document& document) { // a manifest, or the values of a chart
+            return memberOf(document.root.get(), "apiVersion") != nullptr ||
+                std::ranges::any_of(reading.deployment.resources, [&](const Resource& one) { return one.isKubernetes && one.place.file == entry.first; });
+        };
+        for (const Document& document : entry.second) {
+            if (const auto* services = memberOf(document.root.get(), "services"))
+                searchServices(document, *services, beside);
+            else if (isOfKubernetes(document))
+                searchManifest(document, beside);
+        }
+    }
+}
+
 } // namespace unread_files
 
 void noteUnread(Reading& reading)
 {
     constexpr std::size_t namedMax = 100;
+    unread_files::notePlaceholders(reading);
     std::size_t count = 0;
     for (const Error& error : reading.errors)
         if (++count <= namedMax)

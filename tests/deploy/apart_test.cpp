@@ -142,7 +142,7 @@ constexpr std::array mistakes{
     Mistake{"told where they gossip", "'10.7.0.1:9093', '10.7.0.2:9093']}]}]\nrule",
         "'10.7.0.1:9094', '10.7.0.2:9094']}]}]\nrule", "gossip-port-as-target"},
     Mistake{"no peers", " --cluster.peer=10.7.0.", " --log.level=", "cluster-not-connected"},
-    Mistake{"other receivers", "crew", "pager", "alertmanager-configs-differ", "quay2"},
+    Mistake{"other receivers", "receiver: crew", "receiver: beat", "alertmanager-configs-differ", "quay2"},
     Mistake{"a short round", "group_interval: 5m", "group_interval: 10s", "flush-before-last-in-line"},
     Mistake{"equal labels", "'${REPLICA}'", "a", "same-external-labels"},
     Mistake{"other rules", "up == 0", "up < 1", "prometheus-servers-differ", "quay2"},

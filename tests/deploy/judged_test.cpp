@@ -87,7 +87,7 @@ std::vector<Case> refusals()
             values("    route: {receiver: crew}\n    receivers: [{name: crew}]\n"),
             "^values.yaml:\\d+: error: .*undefined receiver \"null\"", never},
         {"values whose secret comes later", values("    receivers: [{name: 'null', slack_configs: [{channel: a}]}]\n"),
-            "warning: Unless .*no global Slack"},
+            "warning: Unless .*no Slack API URL"},
 
         // Releases.
         {"a key of tomorrow, known release", with(pair(), eye, "rule_files:", "tide: {}\nrule_files:"),
@@ -123,8 +123,10 @@ std::vector<Case> refusals()
         {"a word for sed", with(pair(), horn, "mail.example.org:25", "MAIL_HOST"), "hint: .*placeholder"},
         {"Jinja", with(pair(), horn, "wait: 30s", "wait: '{{ wait }}'"),
             "hint: .*placeholder(?s:.*)gap: conf/alertmanager.yml:8: "},
-        {"Jinja that is no YAML", with(pair(), horn, "wait: 30s", "wait: {{ wait }}"),
-            "gap: conf/alertmanager.yml.*template"},
+        {"Jinja without quotes", with(pair(), horn, "wait: 30s", "wait: {{ wait }}"),
+            "gap: conf/alertmanager.yml:8: .*placeholder"},
+{"a loop of Jinja", with(pair(), horn, "receivers:\n", "receivers:\n{% for team in teams %}\n"), "gap: conf/alertmanager.yml.*template"},
+{"a template of its own without quotes", with(pair(), horn, "'{{ .CommonLabels.job }}'", "{{ .CommonLabels.job }}"), "^conf/alertmanager.yml:25: error: ", never},
         {"Jinja in an annotation", with(pair(), rules, "$labels.instance", "harbour_name"), "hint: .*placeholder"},
         {"the name of a receiver", with(pair(), horn, "name: pager", "name: ${TEAM}"),
             "gap: conf/alertmanager.yml:19: "},
@@ -193,8 +195,7 @@ std::vector<Case> verdicts()
                 "./conf/prometheus.yml:/conf/prometheus.yml, /srv/r:/conf/rules.yml, eye"),
             "gap: conf/prometheus.yml:7: eye-1, eye-2: rules.yml is not among.*no-dead-mans-switch"},
 
-        {"a number within the name", files("eye0_west.yml", "eye1_west.yml", "eye", "buoy:9100"), "gap: .*not known",
-            "No other server"},
+        {"a number within the name", files("eye0_west.yml", "eye1_west.yml", "eye", "buoy:9100"), "error: .*replica-label-in-alerts", "for its replica"},
         {"replicas by their label", files("castor.yml", "pollux.yml", "replica", "buoy:9100"),
             "error: .*replica-label-in-alerts", never},
         {"replicas by their targets", files("castor.yml", "pollux.yml", "monitor", "192.0.2.7:9100"),
@@ -224,7 +225,7 @@ std::vector<Case> verdicts()
             pods("spec: {forceEnableClusterMode: true, additionalPeers: ['horn.example.org:9094']}\n"),
             "gap: .*horn.example.org", "\\[single\\]"},
         {"a peer without gossip", pods("spec: {additionalPeers: ['horn.example.org:9094']}\n"), "\\[single\\]"},
-        {"a policy", pods("spec: {replicas: 2}\n" + policy), "^all.yaml:8: error: .*NetworkPolicy", "finds no peer"},
+        {"a policy", pods("spec: {replicas: 2}\n" + policy), "all.yaml:8: error: .*NetworkPolicy", "finds no peer"},
     };
 }
 

@@ -206,7 +206,7 @@ const std::vector<Practice>& practices()
                 "  podDisruptionBudget: {enabled: true}\n  config:\n    route: {receiver: crew, repeat_interval: 1h}\n"
                 "    receivers: [{name: crew, webhook_configs: [{url: 'https://crew.example.org/'}]}]\n"
                 "prometheus: {enabled: false}\n"}},
-            "chart-ignores-it same-node"},
+            "chart-ignores-it file-refused same-node"}, // the receiver of the chart's own route is gone, too
 
         {"a chart of another house with the same name",
             {{"values.yaml",

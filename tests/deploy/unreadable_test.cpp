@@ -28,7 +28,8 @@ class UnreadableTest : public QObject {
         const auto reading = deploy::readDeployment(files);
         Verdict out;
         for (const auto& one : deploy::lint::check(reading)) {
-            out.findings.insert(one.rule);
+            if (!deploy::lint::isOfLoader(one) || one.severity != deploy::lint::Severity::Hint) // names the gap itself
+                out.findings.insert(one.rule);
             if (one.severity == deploy::lint::Severity::Error)
                 out.errors.insert(one.rule);
         }
@@ -122,10 +123,10 @@ private Q_SLOTS:
             text.replace(at, size, "'{{ hidden }}'");
             const auto after = verdictOn(files);
             if (!std::ranges::includes(before.errors, after.errors))
-                failures += failure("\na new error: " + what, files);
+                failures += "\na new error: " + what;
             // A value that no rule asks for leaves no gap.
             else if (after.hasServers && after.findings != before.findings && after.gaps == before.gaps)
-                failures += failure("\nno gap is named: " + what, files);
+                failures += "\nno gap is named: " + what;
         }
         QVERIFY2(failures.empty(), failures.c_str());
     }

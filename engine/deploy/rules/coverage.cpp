@@ -43,7 +43,7 @@ private:
     void add(Aspect aspect, const std::string& key, const Place& place, std::string text)
     {
         const bool isSaid = std::ranges::any_of(m_gaps, [&](const Gap& gap) {
-            return gap.aspect == aspect && (gap.key == key || (gap.key.empty() && gap.place == place));
+            return gap.aspect == aspect && (gap.key == key || (gap.key.empty() && gap.place == place && key != "pair"));
         });
         if (!isSaid)
             m_gaps.push_back(
@@ -174,7 +174,7 @@ Coverage coverageOf(const Reading& reading)
         const Gap& gap = entry.first;
         Coverage::Unchecked one{.listed = {.gap = gap, .servers = entry.second.servers}, .rules = {}};
         for (const Rule& rule : rules())
-            if (std::ranges::any_of(entry.second.kinds, [&](Kind kind) { return isHindered(rule, kind, gap); }))
+            if ((rule.look != nullptr || reading.deployment.isRunning) && std::ranges::any_of(entry.second.kinds, [&](Kind kind) { return isHindered(rule, kind, gap); }))
                 one.rules.emplace_back(rule.id);
         // The value of a flag that no rule asks for changes no verdict.
         if (gap.key.empty() || !one.rules.empty())

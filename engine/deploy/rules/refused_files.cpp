@@ -63,7 +63,7 @@ const Spot* spotOf(const std::vector<Spot>& spots, const Complaint& complaint)
             return 3;
         const bool isQuoted = spot.isScalar() && !spot.value->scalar.empty() &&
             complaint.words.find(spot.value->scalar.substr(0, shown)) != std::string::npos;
-        return isQuoted ? 2 : 1;
+        return isQuoted || isBarePlaceholder(*spot.value) ? 2 : 1;
     };
     const auto best = std::ranges::max_element(spots, {}, rankOf);
     return best == spots.end() || rankOf(*best) == 0 ? nullptr : &*best;
@@ -82,6 +82,8 @@ bool blamesPlaceholder(const Complaint& complaint, const Spot* spot, const std::
         return hasPlaceholder(complaint.unknownKey);
     if (spot == nullptr)
         return hasPlaceholder(complaint.words);
+    if (isBarePlaceholder(*spot->value))
+        return true;
     if (spot->isScalar())
         return spot->name() == "expr" ? hasPlaceholder(spot->value->scalar) : mayBePlaceholder(spot->value->scalar);
     const auto isBlamed = [&](const yaml::Node& value) {
@@ -264,7 +266,7 @@ private:
     {
         static const Regex unknown = *Regex::compile(
             R"(unknown (function|relabel action|scrape protocol|.*role)|is not enabled|is experimental|function "\w+" not defined)");
-        static const Regex missing = *Regex::compile("^no global |^missing |must be (configured|provided)|^one of ");
+        static const Regex missing = *Regex::compile("^no (global|Slack|discord) |^missing .*(URL|url|key|token|chat_id|authorization)|^(either|one of) ");
         if (!m_isTemplate)
             m_isTemplate = isTemplateFile(m_document);
         if (*m_isTemplate || blamesPlaceholder(complaint, spot, spots))

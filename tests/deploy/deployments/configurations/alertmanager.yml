@@ -1,3 +1,4 @@
+global: {smtp_smarthost: mail.example.org:25, smtp_from: alerts@example.org}
 route:
   receiver: team
   routes:
