@@ -68,6 +68,11 @@ std::optional<Aspect> aspectOfStart(const Path& path)
 std::optional<Aspect> aspectAt(FileRole role, const Path& path, std::string_view text)
 {
     const auto isBelow = [&](std::string_view key) { return std::ranges::find(path, key) != path.end(); };
+    // Most values have none of the marks, and there may be very many.
+    if (text.find_first_of("${<%@[") == std::string_view::npos && text.find("__") == std::string_view::npos)
+        return std::nullopt;
+    if (role == FileRole::Rules && isBelow("annotations"))
+        return std::nullopt;
     if (role == FileRole::ComposeService || role == FileRole::Manifest) {
         // Compose fills in ${NAME} itself, and Kubernetes $(NAME).
         const bool isOwn = role == FileRole::ComposeService || text.find("$(") != std::string_view::npos;
@@ -78,7 +83,7 @@ std::optional<Aspect> aspectAt(FileRole role, const Path& path, std::string_view
         (role == FileRole::AlertmanagerConfiguration && isBelow("labels"));
     const bool hasBraces = !hasOwnTemplates && text.find("{{") != std::string_view::npos;
     if (!hasBraces &&
-        (!hasPlaceholder(text) || isBelow("annotations") || (isBelow("external_labels") && path.size() > 2)))
+        (!hasPlaceholder(text) || (isBelow("external_labels") && path.size() > 2)))
         return std::nullopt;
     if (role == FileRole::Rules || isBelow("rule_files"))
         return Aspect::Rules;

@@ -188,6 +188,24 @@ private Q_SLOTS:
         QCOMPARE(OwnFolder::read(configuration), before);
     }
 
+    /// A configuration alone does not say how its server is started.
+    void whatWasNotCheckedIsSaid()
+    {
+        const OwnFolder folder;
+        QFile file(folder.path() + QStringLiteral("/alertmanager.yml"));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write("route: {receiver: a}\nreceivers: [{name: a, webhook_configs: [{url: 'https://a.example.org/'}]}]\n");
+        file.close();
+        LabWindow lab;
+        Student student(lab.window());
+        lab.window().files().open({file.fileName()});
+        QVERIFY2(student.waitFor([&] { return has(student, "alertmanager"); }), student.story());
+        const auto textOf = [&](const char* name) { return lab.window().findChild<QLabel*>(QString::fromLatin1(name))->text(); };
+        QVERIFY2(textOf("noFindings").contains("not everything"), qPrintable(textOf("noFindings")));
+        QVERIFY2(textOf("coverage").contains("Not checked"), qPrintable(textOf("coverage")));
+        lab.pictures(QStringLiteral("cluster-not-checked"));
+    }
+
     /// Saved, it is a lab that any editor can read, and opens as it was when it was saved.
     void itIsSavedAndExported()
     {

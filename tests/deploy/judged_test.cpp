@@ -70,6 +70,7 @@ std::vector<Case> refusals()
             "^conf/rules.yml:13: error: .*\"loud\" not defined", never},
         {"a job twice", with(pair(), eye, "name: buoys", "name: watchers"),
             "^conf/prometheus.yml:20: error: .*multiple scrape configs", never},
+        {"a key twice, with a template", with(pair(), horn, "    text:", "    text: a\n    text:"), "^conf/alertmanager.yml:26: error: .*already set", never},
         {"a slip in a discovery", with(pair(), eye, "  honor_labels: true", "  dnss_sd_configs: []"),
             "^conf/prometheus.yml:22: error: .*key-refused", never},
         {"a template of notifications", withTemplate("\n{{ define \"page\" }}{{ .Status }\n"),

@@ -20,7 +20,7 @@ class DamagedDeploymentTest : public QObject {
     static QByteArray damaged(const QByteArray& text, std::mt19937& random)
     {
         static const QByteArrayList values{"30", "15 s", "", "[a]", "{a: b}", "Pager", "true", "-1", "0s", "1.5h", "2h",
-            "up = 0", "rate(up)", "'('", "a-b", "watchers", "pager", "'{{ $value | loud }}'", "ftp://host/", "'a",
+            "up = 0", "rate(up)", "'('", "a-b", "watchers", "pager", "ftp://host/", "'a",
             "null"};
         const auto below = [&](qsizetype count) {
             return static_cast<qsizetype>(random() % static_cast<unsigned>(count));
@@ -29,6 +29,8 @@ class DamagedDeploymentTest : public QObject {
         const auto at = below(lines.size() - 1);
         const QByteArray line = lines[at];
         const auto colon = line.indexOf(": ");
+        // Elsewhere, double braces are a placeholder of somebody else.
+        const QByteArray value = line.contains("{{") ? "'{{ $value | loud }}'" : values[below(values.size())];
         switch (below(9)) {
         case 0:
             lines.removeAt(at);
@@ -49,7 +51,7 @@ class DamagedDeploymentTest : public QObject {
             lines = lines.mid(0, at);
             break;
         default:
-            lines[at] = (colon < 0 ? line : line.left(colon + 1)) + " " + values[below(values.size())];
+            lines[at] = (colon < 0 ? line : line.left(colon + 1)) + " " + value;
         }
         return lines.join('\n');
     }

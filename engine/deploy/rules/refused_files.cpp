@@ -80,6 +80,8 @@ bool blamesPlaceholder(const Complaint& complaint, const Spot* spot, const std::
         });
     if (!complaint.unknownKey.empty())
         return hasPlaceholder(complaint.unknownKey);
+    if (complaint.words.find(" already ") != std::string::npos) // a key that stands there twice
+        return false;
     if (spot == nullptr)
         return hasPlaceholder(complaint.words);
     if (isBarePlaceholder(*spot->value))
