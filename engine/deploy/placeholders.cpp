@@ -45,21 +45,23 @@ std::optional<Aspect> aspectOfStart(const Path& path)
     static const Regex network = *Regex::compileAnchored(
         "ports|port|targetPort|containerPort|published|protocol|networks|network_mode|aliases|hostname|container_name|"
         "serviceName|clusterIP|selector|podSelector|policyTypes|from|to");
-    static const Regex anything = *Regex::compileAnchored(
-        "kind|apiVersion|spec|metadata|template|containers|deploy|volumes|volumeMounts|configs|target|mountPath|subPath|"
-"statefulSet|extraArgs");
+    static const Regex anything = *Regex::compileAnchored("kind|apiVersion|spec|metadata|template|containers|deploy|"
+                                                          "volumes|volumeMounts|configs|target|mountPath|subPath|"
+                                                          "statefulSet|extraArgs");
     const std::string_view last = path.empty() ? "spec" : path.back();
     const std::string_view above = path.size() < 2 ? "" : path[path.size() - 2];
     if (environment.matches(last) || (last == "name" && above == "env"))
         return Aspect::Environment;
     const bool isOfPods = std::ranges::find(path, "template") != path.end() && (last == "labels" || above == "labels");
     const bool isSelector = last == "matchLabels" || above == "matchLabels" || above == "selector";
-    if (network.matches(last) || isOfPods || isSelector || (last == "name" && (above == "metadata" || above == "ports")) ||
+    if (network.matches(last) || isOfPods || isSelector ||
+        (last == "name" && (above == "metadata" || above == "ports")) ||
         (above == "spec" && (last == "ingress" || last == "egress")))
         return Aspect::Network;
     if (anything.matches(last) || above == "statefulSet")
         return Aspect::All;
-    static const Regex readElsewhere = *Regex::compileAnchored("annotations|args|command|config|data|grafana|rules|stringData");
+    static const Regex readElsewhere =
+        *Regex::compileAnchored("annotations|args|command|config|data|grafana|rules|stringData");
     const auto isRead = [](std::string_view key) { return readElsewhere.matches(key); };
     return std::ranges::any_of(path, isRead) ? std::nullopt : std::optional(Aspect::Other);
 }
@@ -82,8 +84,7 @@ std::optional<Aspect> aspectAt(FileRole role, const Path& path, std::string_view
         (role == FileRole::Rules && path.size() > 2 && !isBelow("expr")) ||
         (role == FileRole::AlertmanagerConfiguration && isBelow("labels"));
     const bool hasBraces = !hasOwnTemplates && text.find("{{") != std::string_view::npos;
-    if (!hasBraces &&
-        (!hasPlaceholder(text) || (isBelow("external_labels") && path.size() > 2)))
+    if (!hasBraces && (!hasPlaceholder(text) || (isBelow("external_labels") && path.size() > 2)))
         return std::nullopt;
     if (role == FileRole::Rules || isBelow("rule_files"))
         return Aspect::Rules;

@@ -87,7 +87,8 @@ void searchManifest(const Document& document, const std::vector<Server*>& beside
     });
     for (Server* server : beside) {
         const Place& place = server->place;
-        const bool hasIt = place.file == document.place.file && place.line >= document.place.line && place.line < lastLine;
+        const bool hasIt =
+            place.file == document.place.file && place.line >= document.place.line && place.line < lastLine;
         if (hasIt || kind.value == "NetworkPolicy" || (isAround && namesOne))
             addNew(*server, gaps);
     }
@@ -104,7 +105,8 @@ void notePlaceholders(Reading& reading)
             continue;
         const auto isOfKubernetes = [&](const Document& document) { // a manifest, or the values of a chart
             return memberOf(document.root.get(), "apiVersion") != nullptr ||
-                std::ranges::any_of(reading.deployment.resources, [&](const Resource& one) { return one.isKubernetes && one.place.file == entry.first; });
+                std::ranges::any_of(reading.deployment.resources,
+                    [&](const Resource& one) { return one.isKubernetes && one.place.file == entry.first; });
         };
         for (const Document& document : entry.second) {
             if (const auto* services = memberOf(document.root.get(), "services"))

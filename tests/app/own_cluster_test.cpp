@@ -194,13 +194,16 @@ private Q_SLOTS:
         const OwnFolder folder;
         QFile file(folder.path() + QStringLiteral("/alertmanager.yml"));
         QVERIFY(file.open(QIODevice::WriteOnly));
-        file.write("route: {receiver: a}\nreceivers: [{name: a, webhook_configs: [{url: 'https://a.example.org/'}]}]\n");
+        file.write(
+            "route: {receiver: a}\nreceivers: [{name: a, webhook_configs: [{url: 'https://a.example.org/'}]}]\n");
         file.close();
         LabWindow lab;
         Student student(lab.window());
         lab.window().files().open({file.fileName()});
-        QVERIFY2(student.waitFor([&] { return has(student, "alertmanager"); }), student.story());
-        const auto textOf = [&](const char* name) { return lab.window().findChild<QLabel*>(QString::fromLatin1(name))->text(); };
+        QVERIFY2(student.waitFor([&] { return has(student, "alertmanager-1"); }), student.story());
+        const auto textOf = [&](const char* name) {
+            return lab.window().findChild<QLabel*>(QString::fromLatin1(name))->text();
+        };
         QVERIFY2(textOf("noFindings").contains("not everything"), qPrintable(textOf("noFindings")));
         QVERIFY2(textOf("coverage").contains("Not checked"), qPrintable(textOf("coverage")));
         lab.pictures(QStringLiteral("cluster-not-checked"));

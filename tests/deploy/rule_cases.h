@@ -412,9 +412,12 @@ inline const std::vector<RuleCase>& ruleCases()
         {"a flag of old", {}, flagOf("prom-1", "storage.tsdb.retention", "15d"), "flag-refused"},
         {"a flag of today", {}, flagOf("prom-1", "storage.tsdb.retention.time", "15d"), ""},
         {"a flag of the other program", {}, flagOf("prom-1", "cluster.label", "a"), "flag-refused"},
-        {"a flag of a release that nobody here knows", {}, [](Deployment& d) {
- setFlag(serverIn(d, "prom-1"), "storage.tsdb.next-idea", "1");
- serverIn(d, "prom-1").version = Version{.major = 3, .minor = 99}; }, ""},
+        {"a flag of a release that nobody here knows", {},
+            [](Deployment& d) {
+                setFlag(serverIn(d, "prom-1"), "storage.tsdb.next-idea", "1");
+                serverIn(d, "prom-1").version = Version{.major = 3, .minor = 99};
+            },
+            ""},
         {"a flag for a wrapper", {},
             [](Deployment& d) {
                 setFlag(serverIn(d, "prom-1"), "storage.tsdb.retention", "15d");

@@ -20,8 +20,7 @@ class DamagedDeploymentTest : public QObject {
     static QByteArray damaged(const QByteArray& text, std::mt19937& random)
     {
         static const QByteArrayList values{"30", "15 s", "", "[a]", "{a: b}", "Pager", "true", "-1", "0s", "1.5h", "2h",
-            "up = 0", "rate(up)", "'('", "a-b", "watchers", "pager", "ftp://host/", "'a",
-            "null"};
+            "up = 0", "rate(up)", "'('", "a-b", "watchers", "pager", "ftp://host/", "'a", "null"};
         const auto below = [&](qsizetype count) {
             return static_cast<qsizetype>(random() % static_cast<unsigned>(count));
         };

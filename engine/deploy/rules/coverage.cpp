@@ -174,7 +174,8 @@ Coverage coverageOf(const Reading& reading)
         const Gap& gap = entry.first;
         Coverage::Unchecked one{.listed = {.gap = gap, .servers = entry.second.servers}, .rules = {}};
         for (const Rule& rule : rules())
-            if ((rule.look != nullptr || reading.deployment.isRunning) && std::ranges::any_of(entry.second.kinds, [&](Kind kind) { return isHindered(rule, kind, gap); }))
+            if ((rule.look != nullptr || reading.deployment.isRunning) &&
+                std::ranges::any_of(entry.second.kinds, [&](Kind kind) { return isHindered(rule, kind, gap); }))
                 one.rules.emplace_back(rule.id);
         // The value of a flag that no rule asks for changes no verdict.
         if (gap.key.empty() || !one.rules.empty())

@@ -145,7 +145,8 @@ bool makesUncertain(const Rule& rule, Kind kind, const Gap& gap, std::optional<A
     return isAnyOpen(rule, kind, gap, [&](const Need& need) {
         if (need.keys == "loader") // which asks all releases that it may be
             return false;
-        return gap.why == Gap::Why::Assumed || gap.aspect == Aspect::All || (need.isWhole && need.aspect == compared.value_or(need.aspect));
+        return gap.why == Gap::Why::Assumed || gap.aspect == Aspect::All ||
+            (need.isWhole && need.aspect == compared.value_or(need.aspect));
     });
 }
 

@@ -268,7 +268,8 @@ private:
     {
         static const Regex unknown = *Regex::compile(
             R"(unknown (function|relabel action|scrape protocol|.*role)|is not enabled|is experimental|function "\w+" not defined)");
-        static const Regex missing = *Regex::compile("^no (global|Slack|discord) |^missing .*(URL|url|key|token|chat_id|authorization)|^(either|one of) ");
+        static const Regex missing = *Regex::compile(
+            "^no (global|Slack|discord) |^missing .*(URL|url|key|token|chat_id|authorization)|^(either|one of) ");
         if (!m_isTemplate)
             m_isTemplate = isTemplateFile(m_document);
         if (*m_isTemplate || blamesPlaceholder(complaint, spot, spots))
