@@ -60,6 +60,16 @@ const Fact* objection(const Repeat& repeat, const Change& change)
     return own != earlier.rend() && !saysFiring(**own) && wasFiringAt(**last, change.flush.at) ? *last : nullptr;
 }
 
+/// A log calls a resolved alert active if the clock of its Prometheus is a little ahead. Prometheus sends it again
+/// every minute, and then the log has it right.
+bool mayHaveEnded(const Repeat& repeat, const Change& change)
+{
+    constexpr Duration twoResends = std::chrono::minutes{2};
+    const auto later = repeat.reports.after(change.flush, change.alert);
+    return change.believed.source.event == 0 && !later.empty() && !saysFiring(*later.front()) &&
+        later.front()->at - change.believed.at <= twoResends;
+}
+
 } // namespace reports_detail
 
 Ruling serversDisagree(const Repeat& repeat)
@@ -95,7 +105,7 @@ Ruling ranOut(const Repeat& repeat)
         const auto& last = change.believed;
         const auto sender = last.peer.empty() ? std::string("Prometheus") : last.peer;
         const bool wasRenewed = change.latest.at > last.at && repeat.again.at - repeat.before.at <= oneRound;
-        if (!saysFiring(last) || (change.alert.isFiring && !wasRenewed))
+        if (!saysFiring(last) || (change.alert.isFiring && !wasRenewed) || mayHaveEnded(repeat, change))
             continue;
         Ruling out{.is = Answer::Yes,
             .answer = filled(change.alert.isFiring

@@ -112,7 +112,8 @@ private Q_SLOTS:
             {{"a.log", member("A", "B").sent(71).flush(3672, appGroup, down).sent(3672).text()},
                 {"b.log", member("B", "A").entry(71.2, 71, appGroup).entry(3672.2, 3672, appGroup).text()}},
             "reminder", "is a reminder: the alerts were still firing after repeat_interval, 1h.");
-        row("it is over", {{"a.log", member("A", "B").sent(71).flush(370, appGroup, over).sent(370).text()}}, "news",
+        row("it is over",
+            {{"a.log", member("A", "B").sent(71).alert(300, over).flush(370, appGroup, over).sent(370).text()}}, "news",
             "The second notification says that all alerts");
         row("one more alert",
             {{"a.log",
@@ -230,11 +231,12 @@ private Q_SLOTS:
                         .text()}},
             "forgotten", "all Alertmanagers had restarted");
         row("a round that was overtaken",
-            {{"a.log", member("A", "B").sent(71).flush(76, appGroup, over).sent(76.1).text()},
+            {{"a.log", member("A", "B").sent(71).alert(75.5, over).flush(76, appGroup, over).sent(76.1).text()},
                 {"b.log",
                     member("B", "A")
                         .entry(71.2, 71, appGroup)
                         .flush(75, appGroup, down)
+                        .alert(75.5, over)
                         .entry(76.2, 76.1, appGroup, "team", "resolved_alerts:17276406486253991185 ")
                         .sent(78)
                         .text()}},

@@ -80,6 +80,8 @@ private Q_SLOTS:
             {"cluster label \"blue\"", "prevent this: Give all Alertmanagers of one cluster the same --cluster.label"});
         const auto resolved = [](Log log) { return log.flush(300, shop, fast).sentAbout(300, shop); };
         row("it ran out", {resolved(notified().alert(60, slow))}, {"only ran out", "last received it 4m"});
+        row("the clock of Prometheus is ahead", {resolved(notified().alert(290, slow)).alert(350, fast)},
+            {"are resolved", "!ran out"});
         row("it was resolved", {resolved(notified().alert(200, fast))}, {"are resolved", "!ran out"});
         row("a failure without a group", {Log().start(1, "").line(40, halab::test::unreachable)},
             {"gave up notifying team (webhook[0])", "connection refused", "!no notification and"});
