@@ -107,7 +107,7 @@ QWidget* LintList::row(const lab::LintFinding& finding)
     column->setSpacing(1);
     auto* text = new WrapLabel(box);
     text->setTextFormat(Qt::PlainText);
-    text->setText(shownText(finding.message));
+    text->setText(shownText(finding.message).remove(u'`'));
     column->addWidget(text);
     if (finding.node.empty())
         return box;

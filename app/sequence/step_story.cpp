@@ -135,6 +135,8 @@ void StepStory::read(int step)
     if (std::exchange(m_read, step) == step)
         return;
     m_toldAt = zeroTime;
+    if (m_snapshot)
+        noteQuestion();
     refresh();
 }
 
@@ -163,7 +165,7 @@ void StepStory::noteQuestion()
     if (!isAsked) {
         m_heldAt = zeroTime;
         m_heldStep.clear();
-    } else if (m_heldStep != step->id) {
+    } else if (m_heldStep != step->id && m_read < 0) { // from the moment at which the question is shown
         m_heldStep = step->id;
         m_heldAt = m_snapshot->now;
     }

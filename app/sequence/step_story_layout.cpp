@@ -158,7 +158,8 @@ private:
             if (other.shape != Shape::Mark && other.block().kind != Kind::Scrape)
                 continue;
             addGap(other.box.left());
-            left = std::max(left, other.label.isEmpty() ? other.box.right() : other.labelBox.right());
+            left = std::max(
+                left, other.label.isEmpty() ? other.box.right() : other.labelBox.right() + 2 * m_sizes.padding);
         }
         addGap(bar.box.right());
         if (fit(bar, gaps))

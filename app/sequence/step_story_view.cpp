@@ -163,8 +163,12 @@ void StepStoryView::followNews()
         if (one.shape != PlacedBlock::Shape::Tick && (!newest || one.block().event > newest->block().event))
             newest = &one;
     m_newest = newest ? newest->block().event : 0;
-    if (newest && m_newest != m_scrolledAt)
-        scrollTo(newest->line);
+    if (!newest || m_newest == m_scrolledAt)
+        return;
+    for (const auto& one : shown()) // what the receivers got stays in sight, too, if there is room for both
+        if (one.block().kind == lab::StoryBlock::Kind::Received)
+            scrollTo(one.line);
+    scrollTo(newest->line);
 }
 
 void StepStoryView::scrollTo(int line)

@@ -19,8 +19,8 @@ texts:
     de: Ausfall abspielen
   - en: More than one notification
     de: Mehr als eine Benachrichtigung
-  - en: The webhook received {{count}} notifications. The first and the last were {{apart}} apart, and that is your first clue.
-    de: Der Webhook hat {{count}} Benachrichtigungen erhalten. Zwischen der ersten und der letzten lagen {{apart}}. Das ist deine erste Spur.
+  - en: The webhook received “firing” {{count}} times. The first and the last were {{apart}} apart, and that is your first clue.
+    de: Der Webhook hat {{count}}-mal „firing“ erhalten. Zwischen dem ersten und dem letzten lagen {{apart}}. Das ist deine erste Spur.
   - en: You changed something before you knew the cause. Try this step again, and only watch.
     de: Du hast etwas geändert, bevor du die Ursache kanntest. Wiederhole den Schritt, und sieh nur zu.
   - en: You stopped shop. Start it again, then press “Play the outage”.

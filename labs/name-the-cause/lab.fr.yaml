@@ -19,8 +19,8 @@ texts:
     fr: Rejouer la panne
   - en: More than one notification
     fr: Plus d'une notification
-  - en: The webhook received {{count}} notifications. The first and the last were {{apart}} apart, and that is your first clue.
-    fr: Le webhook a reçu {{count}} notifications. La première et la dernière étaient à {{apart}} d'intervalle, c'est votre premier indice.
+  - en: The webhook received “firing” {{count}} times. The first and the last were {{apart}} apart, and that is your first clue.
+    fr: Le webhook a reçu « firing » {{count}} fois. Le premier et le dernier étaient à {{apart}} d'intervalle, c'est votre premier indice.
   - en: You changed something before you knew the cause. Try this step again, and only watch.
     fr: Vous avez changé quelque chose avant de connaître la cause. Recommencez cette étape et observez seulement.
   - en: You stopped shop. Start it again, then press “Play the outage”.

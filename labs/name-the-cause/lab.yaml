@@ -153,7 +153,7 @@ steps:
         points: 3
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
         count: {min: 2, max: 20, window: {workshop: [20s, 255s], classroom: [2s, 26s]}}
-        pass: "The webhook received {{count}} notifications. The first and the last were {{apart}} apart, and that is your first clue."
+        pass: "The webhook received “firing” {{count}} times. The first and the last were {{apart}} apart, and that is your first clue."
         fail:
           - when: {any: [{event: {kind: config.changed}}, {event: {kind: flags.changed}}]}
             say: You changed something before you knew the cause. Try this step again, and only watch.

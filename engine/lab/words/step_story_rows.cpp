@@ -66,6 +66,8 @@ void nameGroups(std::vector<StoryBlock>& blocks)
     if (groups.size() < 2)
         return;
     auto names = groupNames(groups);
+    if (std::ranges::all_of(names, [&](const auto& one) { return one.second == names.begin()->second; }))
+        return; // two routes to one receiver: the name would tell nothing apart
     for (auto& block : blocks)
         if (isOfGroup(block.kind))
             block.group = names[block.about];
