@@ -140,7 +140,7 @@ private Q_SLOTS:
         QVERIFY(!page().link().snapshot()); // the running servers are left alone
         const auto* notes = m_lab->page().findChild<WrapLabel*>(QStringLiteral("clusterNotes"));
         QVERIFY(notes->isVisible());
-        QVERIFY2(notes->text().remove(QChar(0x200B)).contains(QStringLiteral("does not tell its flags")),
+        QVERIFY2(notes->text().remove(QChar(0x200B)).contains(QStringLiteral("does not report its flags")),
             qPrintable(notes->text()));
         m_lab->pictures(QStringLiteral("watching-twin"));
         m_lab->window().resize(1024, 640);

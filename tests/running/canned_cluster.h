@@ -38,15 +38,18 @@ public:
     Prometheus p1{.name = "prometheus-1"}, p2{.name = "prometheus-2"};
     Alertmanager a1{.name = "alertmanager-1", .id = "01A"}, a2{.name = "alertmanager-2", .id = "01B"};
     std::string refused = {}; ///< the path that all servers answer with status 429
+    running::Absence absence = running::Absence::Down; ///< of those that have trouble
 
     /// Looks `seconds` after 10:00.
     void look(running::Watcher& watcher, int seconds) const
     {
         const Time at = Time(std::chrono::seconds(1797588000 + seconds));
         running::Observation seen{.begun = at, .servers = {of(p1), of(p2), of(a1), of(a2)}};
-        for (auto& server : seen.servers)
+        for (auto& server : seen.servers) {
+            server.absence = absence;
             if (server.answers.contains(refused))
                 server.answers[refused] = {.status = 429};
+        }
         watcher.take(seen, at);
     }
 

@@ -139,6 +139,10 @@ class OnCallTest : public QObject {
         row("alertmanager-not-reached", "of all attempts", "error", "100 of 1000 attempts", [](ChangedPair& pair) {
             pair.dropped({0, 100});
         });
+        row("alertmanager-not-told", "it has just started", "", "", [](ChangedPair& pair) {
+            pair.change("prometheus-1", "/api/v1/status/runtimeinfo", "2025-12-31T00:00:00Z", "2025-12-31T23:59:58Z");
+            pair.servers["prometheus-1"]["/api/v1/alertmanagers"] = "{\"data\":{\"activeAlertmanagers\":[]}}";
+        });
         row("alerts-dropped", "nobody is discovered", "error", "finds no Alertmanager", [](ChangedPair& pair) {
             pair.change("prometheus", "/api/v1/status/config", "  - static_configs:", "  - dns_sd_configs:");
             pair.servers["prometheus-1"]["/api/v1/alertmanagers"] = "{\"data\":{\"activeAlertmanagers\":[]}}";

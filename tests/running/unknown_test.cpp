@@ -80,6 +80,44 @@ private Q_SLOTS:
             QVERIFY2(state["servers"].at(0)[field].isNull(), field);
     }
 
+    static void aServerThatStartsIsNotDown()
+    {
+        CannedCluster cluster;
+        cluster.p1.trouble = "connection refused";
+        Watcher watcher;
+        cluster.look(watcher, 0);
+        cluster.p1.trouble = "it is starting";
+        cluster.absence = Absence::Starting;
+        cluster.look(watcher, 5);
+        QCOMPARE(watcher.takeEvents().at(0).fieldText("error"), cluster.p1.trouble);
+        QVERIFY(watcher.snapshot()->nodes.at(0).state == lab::NodeState::Starting);
+        QVERIFY(!says(watcher, "does not answer"));
+    }
+
+    /// Since 3.10 the drops are counted for each Alertmanager.
+    static void alertsAreLostOnlyIfNobodyTookThem()
+    {
+        const auto look = [](int second, int takenByOne, int droppedForOne, int droppedForOther) {
+            SeenServer server{.name = "p", .kind = deploy::Kind::Prometheus, .release = "3.13.2"};
+            const auto line = [](const std::string& name, const std::string& to, int value) {
+                return "prometheus_notifications_" + name + "_total{alertmanager=\"" + to + "\"} " +
+                    std::to_string(value) + "\n";
+            };
+            server.answers["/metrics"] = {.status = 200,
+                .body = line("sent", "a", takenByOne) + line("sent", "b", 0) + line("dropped", "a", droppedForOne) +
+                    line("dropped", "b", droppedForOther)};
+            return Observation{.begun = Time(std::chrono::seconds{1000 + second}), .servers = {server}};
+        };
+        Watcher watcher;
+        const auto losses = [&](const Observation& seen) {
+            watcher.take(seen, seen.begun);
+            return std::ranges::count(watcher.takeEvents(), kind::alertLost, &Event::kind);
+        };
+        QCOMPARE(losses(look(0, 0, 0, 0)), 0);
+        QCOMPARE(losses(look(5, 4, 0, 4)), 0);
+        QCOMPARE(losses(look(10, 4, 3, 7)), 1);
+    }
+
     static void countersOfBeforeARestartAreNoDeliveries()
     {
         CannedCluster cluster;

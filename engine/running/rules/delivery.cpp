@@ -42,7 +42,6 @@ double droppedForEach(const PrometheusFacts& facts)
 /// Its discovery finds nobody. Since 3.10 it does not count what it drops then.
 bool hasFoundNobody(const Member& member)
 {
-    constexpr Duration discoveryTime = std::chrono::seconds{15};
     const auto& facts = *member.facts.prometheus;
     const auto& setup = member.server->prometheus;
     const auto asksSomebody = [](const deploy::AlertmanagerTargets& one) { return !one.targets.discovered.empty(); };
@@ -154,7 +153,8 @@ void lookForNotTold(const Cluster& cluster, Report& report)
     const auto members = cluster.alertmanagers.size();
     for (const Member& member : cluster.prometheus) {
         const auto& told = member.facts.prometheus->alertmanagers;
-        if (!member.facts.prometheus->areAlertmanagersKnown || told.size() >= members)
+        const bool isStillLooking = told.empty() && isFresh(member, discoveryTime);
+        if (!member.facts.prometheus->areAlertmanagersKnown || isStillLooking || told.size() >= members)
             continue;
         const auto isMissing = [&](const Member& one) {
             return std::ranges::find(told, one.seen->address.text()) == told.end();

@@ -41,6 +41,7 @@ struct LiveRule {
 std::span<const LiveRule> liveRules();
 
 inline constexpr Duration gossipTime = std::chrono::seconds{10}; ///< by then all members have heard of a change
+inline constexpr Duration discoveryTime = std::chrono::seconds{15}; ///< from a start until all targets are found
 /// By then every Prometheus has sent an alert again that fires.
 Duration resendTime(const Cluster& cluster);
 /// The time on a server's own clock when it was asked.

@@ -68,7 +68,6 @@ std::optional<Difference> differenceIn(const std::string& job, const Member& a, 
 
 bool hasTargets(const Member& member)
 {
-    constexpr Duration discoveryTime = std::chrono::seconds{15};
     const auto& facts = *member.facts.prometheus;
     return facts.areTargetsKnown && !(facts.targets.empty() && isFresh(member, discoveryTime));
 }
