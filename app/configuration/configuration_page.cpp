@@ -107,7 +107,6 @@ void ConfigurationPage::show(const Inspected& what)
     if (isOther) {
         const char* settings = lookOf(node.kind).settings;
         const bool hasFiles = !settings;
-        m_files->setVisible(hasFiles);
         m_given->setText(hasFiles ? tr("Reset all") : tr("Reset flags"));
         m_about->setVisible(!hasFiles);
         m_about->setText(
@@ -305,11 +304,11 @@ void ConfigurationPage::goToStep()
 void ConfigurationPage::showFile()
 {
     auto& kept = m_kept[QString::fromStdString(m_node.name)];
-    const bool isOfFlags = m_files->current() == flagsTab || m_files->isHidden();
+    const bool hasFiles = !lookOf(m_node.kind).settings, isOfFlags = m_files->current() == flagsTab || !hasFiles;
     m_editor->setVisible(!isOfFlags);
     m_flags->setVisible(isOfFlags);
     if (isOfFlags) { // the editor keeps its file, with the cursor and what can be undone
-        if (!m_files->isHidden())
+        if (hasFiles)
             m_lookedAt = flagsTab;
         return;
     }

@@ -159,7 +159,7 @@ texts:
     de: Beide Verläufe zeichnen
   - en: |-
       1. Click **prometheus-1**, open *Expression*, and choose *Chart*.
-      2. Set the field *last* to `{{range}}`. Type `up` as the expression, and press Enter.
+      2. Set the field *last* to `{{range}}`. Write the expression `up`, and press Enter.
       3. Draw the same chart on **prometheus-2**.
     de: |-
       1. Klick auf **prometheus-1**, öffne *Ausdruck* und wähle *Grafik*.

@@ -159,7 +159,7 @@ texts:
     fr: Tracer les deux historiques
   - en: |-
       1. Click **prometheus-1**, open *Expression*, and choose *Chart*.
-      2. Set the field *last* to `{{range}}`. Type `up` as the expression, and press Enter.
+      2. Set the field *last* to `{{range}}`. Write the expression `up`, and press Enter.
       3. Draw the same chart on **prometheus-2**.
     fr: |-
       1. Cliquez sur **prometheus-1**, ouvrez *Expression* et choisissez *Graphique*.

@@ -202,7 +202,7 @@ steps:
     title: Draw both histories
     text: |-
       1. Click **prometheus-1**, open *Expression*, and choose *Chart*.
-      2. Set the field *last* to `{{range}}`. Type `up` as the expression, and press Enter.
+      2. Set the field *last* to `{{range}}`. Write the expression `up`, and press Enter.
       3. Draw the same chart on **prometheus-2**.
     kind: observe
     production: promtool query instant http://127.0.0.1:9090 'min_over_time(up{job="app"}[{{range}}])'

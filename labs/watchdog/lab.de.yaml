@@ -131,12 +131,12 @@ texts:
     de: Heartbeats wie bisher
   - en: The last notification
     de: Die letzte Benachrichtigung
-  - en: Seconds from that failure to the last notification
-    de: Sekunden von diesem Ausfall bis zur letzten Benachrichtigung
+  - en: Seconds from the failure of both Prometheus servers to the last notification
+    de: Sekunden vom Ausfall beider Prometheus-Server bis zur letzten Benachrichtigung
   - en: Without Alertmanager
     de: Ohne Alertmanager
-  - en: Both Alertmanagers fail instead. What arrives?
-    de: Stattdessen fallen beide Alertmanager aus. Was kommt an?
+  - en: Both Alertmanagers fail. What arrives?
+    de: Beide Alertmanager fallen aus. Was kommt an?
   - en: How much can fail?
     de: Wie viel darf ausfallen?
   - en: |-

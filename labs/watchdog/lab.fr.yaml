@@ -131,12 +131,12 @@ texts:
     fr: Des signaux de vie, comme avant
   - en: The last notification
     fr: La dernière notification
-  - en: Seconds from that failure to the last notification
-    fr: Secondes entre cette panne et la dernière notification
+  - en: Seconds from the failure of both Prometheus servers to the last notification
+    fr: Secondes entre la panne des deux Prometheus et la dernière notification
   - en: Without Alertmanager
     fr: Sans Alertmanager
-  - en: Both Alertmanagers fail instead. What arrives?
-    fr: Ce sont les deux Alertmanagers qui tombent. Qu'arrive-t-il ?
+  - en: Both Alertmanagers fail. What arrives?
+    fr: Les deux Alertmanagers tombent. Qu'arrive-t-il ?
   - en: How much can fail?
     fr: Combien peuvent tomber ?
   - en: |-

@@ -126,17 +126,17 @@ steps:
           one_of: [nothing, resolved, forever]
           truth: {choice: resolved, check: c3}
         pass: Noted.
-      - {id: q1, title: The last notification, points: 5, answer: {id: last, ask: Seconds from that failure to the last notification, range: [0, 600], truth: {time: c3}}, pass: Noted.}
       - id: q2
         title: Without Alertmanager
         points: 0
         answer:
           id: notifiers
-          ask: Both Alertmanagers fail instead. What arrives?
+          ask: Both Alertmanagers fail. What arrives?
           choices: *ends
           one_of: [nothing, resolved, forever]
           truth: {choice: nothing, check: c6}
         pass: Noted.
+      - {id: q1, title: The last notification, points: 5, answer: {id: last, ask: Seconds from the failure of both Prometheus servers to the last notification, range: [0, 600], truth: {time: c3}}, pass: Noted.}
 
   - id: one
     title: How much can fail?

@@ -22,13 +22,13 @@ texts:
   - en: Predict
     de: Vorhersagen
   - en: |-
-      Two apps will fail, and Alertmanager puts both alerts into one group. Each of these steps answers one question:
+      Two apps will fail, and Alertmanager puts both alerts into one group. Use one item of this list for each question:
 
       1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.
       2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.
       3. After that nothing changes. A reminder is due after {{repeat}}.
     de: |-
-      Zwei Apps fallen aus, und Alertmanager legt beide Alarme in eine Gruppe. Jeder dieser Schritte beantwortet eine Frage:
+      Zwei Apps fallen aus, und Alertmanager legt beide Alarme in eine Gruppe. Nimm für jede Frage einen Punkt dieser Liste:
 
       1. Du stoppst app-1. Prometheus schickt den Alarm etwa {{noticed}} später. Dann wartet Alertmanager {{group_wait}} auf weitere Alarme.
       2. Genau bei der ersten Benachrichtigung stoppst du app-2. Ab da macht Alertmanager alle {{group_interval}} einen *Flush*: Hat sich etwas geändert, benachrichtigt er.

@@ -22,13 +22,13 @@ texts:
   - en: Predict
     fr: Prédire
   - en: |-
-      Two apps will fail, and Alertmanager puts both alerts into one group. Each of these steps answers one question:
+      Two apps will fail, and Alertmanager puts both alerts into one group. Use one item of this list for each question:
 
       1. You stop app-1. Prometheus sends its alert about {{noticed}} later. Alertmanager then waits {{group_wait}} for further alerts.
       2. Right at the first notification, you stop app-2. From then on Alertmanager *flushes* the group every {{group_interval}}: it notifies if something has changed.
       3. After that nothing changes. A reminder is due after {{repeat}}.
     fr: |-
-      Deux applications vont tomber en panne, et Alertmanager met les deux alertes dans un même groupe. Chacune de ces étapes répond à une question :
+      Deux applications vont tomber en panne, et Alertmanager met les deux alertes dans un même groupe. Utilisez un point de cette liste pour chaque question :
 
       1. Vous arrêtez app-1. Prometheus envoie son alerte environ {{noticed}} plus tard. Alertmanager attend alors d'autres alertes pendant {{group_wait}}.
       2. Dès la première notification, vous arrêtez app-2. Alertmanager fait désormais un *flush* du groupe toutes les {{group_interval}} : il notifie si quelque chose a changé.
