@@ -26,7 +26,7 @@ constexpr char about[] =
 /// RFC 3339, or as much of it as people write: what is missing is 0, and UTC.
 void bindTime(Flags& flags, const std::string& name, Time& out, const std::string& help)
 {
-    const auto read = [name, &out](std::string_view given) -> Status {
+    const auto read = [&out](std::string_view given) -> Status {
         static constexpr std::string_view whole = "0000-00-00T00:00:00";
         std::string text(given);
         std::ranges::replace(text, ' ', 'T');
@@ -34,8 +34,8 @@ void bindTime(Flags& flags, const std::string& name, Time& out, const std::strin
             text += whole.substr(text.size());
         const auto time = parseRfc3339(text).or_else([&](const Error&) { return parseRfc3339(text + "Z"); });
         if (!time)
-            return fail(ErrorKind::InvalidInput,
-                "--" + name + " must be a time such as 2026-03-02T14:30 (UTC) or 2026-03-02T15:30:00+01:00");
+            return fail(
+                ErrorKind::InvalidInput, "expected a time such as 2026-03-02T14:30 (UTC) or 2026-03-02T15:30:00+01:00");
         out = time->instant;
         return {};
     };
