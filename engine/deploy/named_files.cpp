@@ -66,6 +66,8 @@ std::vector<std::string> namedBy(
             {"/etc/prometheus/", "/etc/alertmanager/"}) // of the server, not of this machine
             if (word.starts_with(home))
                 word.remove_prefix(home.size());
+        if (word.starts_with('$') && text.find("valueFiles") != std::string::npos) // Argo CD's "$values/prod.yaml"
+            word.remove_prefix(word.find('/') + 1);
         const bool isWay = word != "." && word != ".." && word != "/" && word != "./" &&
             (word.find('.') != std::string_view::npos || word.find('/') != std::string_view::npos);
         const auto path = isWay ? pathFrom(folderOf(file), word) : std::string();

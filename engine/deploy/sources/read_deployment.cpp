@@ -1,6 +1,7 @@
 #include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/folders.h"
+#include "deploy/sources/kubernetes/manifest.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/programs.h"
 #include "deploy/sources/source.h"
@@ -31,7 +32,8 @@ bool isMeantForReader(std::string_view name, std::string_view text)
             (has("alertmanager:") || (has("config:") && holds("receivers:"))));
     return isValues || last.find("compose") != std::string_view::npos || last.starts_with("kustomization.") ||
         has("scrape_configs:") || has("rule_files:") || (has("route:") && has("receivers:")) ||
-        ((has("services:") || has("apiVersion:")) && speaksOfServers(text));
+        ((has("services:") || (has("apiVersion:") && !kubernetes::holdsOnlyDefinitions(text))) &&
+            speaksOfServers(text));
 }
 
 /// Tells about files that a source would read, and that are no YAML. A template is none, and need not be: it is a gap.

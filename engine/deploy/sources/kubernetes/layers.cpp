@@ -8,6 +8,7 @@
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace halab::deploy::kubernetes {
@@ -47,9 +48,9 @@ void placeLike(Node& node, const Node* own, const Node& parent)
 const Layer& homeOf(const std::vector<Layer>& layers, std::string_view path)
 {
     while (!path.empty()) {
-        for (auto layer = layers.rbegin(); layer != layers.rend(); ++layer)
-            if (memberAt(&layer->values, path) != nullptr)
-                return *layer;
+        for (const Layer& layer : layers | std::views::reverse)
+            if (memberAt(&layer.values, path) != nullptr)
+                return layer;
         const auto dot = path.rfind('.');
         path = path.substr(0, dot == std::string_view::npos ? 0 : dot);
     }
