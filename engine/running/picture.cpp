@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 namespace halab::running {
 
@@ -259,17 +260,18 @@ void Picture::addNotified(const std::string& name, const WatchedServer& before, 
     }
 }
 
-/// For the past of the run; the same text stays the same object.
+/// Of this look alone, for the comparison and the past of the run; the same text stays the same object.
 void Picture::keepAnswers(const Observation& seen)
 {
+    auto before = std::exchange(m_answers, {});
     for (const auto& server : seen.servers)
         for (const auto& [path, answer] : server.answers) {
             const auto plain = path.substr(0, path.find('?'));
-            if (!answer.isGood() || plain == "/metrics")
+            if (!answer.isGood() || !server.answered() || plain == "/metrics")
                 continue;
-            auto& kept = m_answers[{server.name, plain}];
-            if (!kept || *kept != answer.body)
-                kept = std::make_shared<const std::string>(answer.body);
+            const auto& kept = before[{server.name, plain}];
+            m_answers[{server.name, plain}] =
+                kept && *kept == answer.body ? kept : std::make_shared<const std::string>(answer.body);
         }
     m_out.answers.reserve(m_answers.size());
     for (const auto& [asked, body] : m_answers)

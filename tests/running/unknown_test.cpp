@@ -78,6 +78,7 @@ private Q_SLOTS:
         const auto state = json::parse(stateJson(watcher)).value();
         for (const char* field : {"alerts_firing", "peers", "silences_active", "notifications"})
             QVERIFY2(state["servers"].at(0)[field].isNull(), field);
+        QCOMPARE(std::ranges::count(watcher.snapshot()->answers, cluster.a1.name, &lab::AnswerView::node), 0);
     }
 
     static void aServerThatStartsIsNotDown()
