@@ -168,6 +168,11 @@ class OnCallTest : public QObject {
             otherReplica(pair);
             pair.isBehindProxy = true;
         });
+        row("targets-differ", "each has a file of its own", "error", "finds no target", [=](ChangedPair& pair) {
+            otherReplica(pair);
+            pair.change("prometheus-2", "/api/v1/status/config", "t.yml", "other.yml");
+            pair.targets("prometheus-2", {});
+        });
         const auto relabelled = [=](const char* name, const char* level, const std::string& replacement) {
             row("replica-label-in-alerts", name, level, "", [=](ChangedPair& pair) {
                 otherReplica(pair);

@@ -198,6 +198,8 @@ bool standInForEachOther(const Candidate& a, const Candidate& b, bool areNamedTo
 {
     if (!a.server->resource.empty() && a.server->resource == b.server->resource)
         return true;
+    if (areNamedTogether && areReplicas(*a.server, *b.server))
+        return true; // their labels say so, whatever each of them has found
     const bool areNumbered = areNamedTogether || (!a.stem.empty() && a.stem == b.stem);
     if (!areNumbered && !mayBePair(a, b))
         return false;
