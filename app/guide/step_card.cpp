@@ -44,7 +44,7 @@ lab::StepView withoutReasons(lab::StepView step)
 {
     for (const auto& prediction : step.predictions) {
         for (auto& check : step.checks) {
-            if (check.text == prediction.because)
+            if (prediction.because.find(check.text) != std::string::npos)
                 check.text.clear();
             if (!check.sum.empty() && !prediction.sum.empty() && check.sum.back().to == prediction.sum.back().to)
                 check.sum.clear();

@@ -95,6 +95,7 @@ LabPanes::LabPanes(QWidget* guide, QWidget* picture, QWidget* inspector, History
     m_edge->setObjectName(QStringLiteral("edge:node"));
     m_edge->hide();
     auto* beside = new QHBoxLayout;
+    beside->setObjectName(QStringLiteral("beside"));
     beside->setSpacing(0);
     beside->addWidget(m_rows, 1);
     beside->addWidget(m_edge);
@@ -165,8 +166,9 @@ void LabPanes::setCover(QWidget* cover)
     if (m_cover)
         m_cover->hide();
     m_cover = cover;
-    if (cover && m_restColumn->indexOf(cover) < 0)
-        m_restColumn->addWidget(cover, 1);
+    auto* beside = m_rest->findChild<QHBoxLayout*>(QStringLiteral("beside"));
+    if (cover && beside->indexOf(cover) < 0)
+        beside->insertWidget(0, cover, 1);
     if (cover)
         m_edge->setChecked(false);
     showPanes();

@@ -1,5 +1,6 @@
 #include "runs/variation_view.h"
 
+#include "host/vocabulary.h"
 #include "link/past_messages.h"
 #include "sequence/step_story_view.h"
 #include "theme/theme.h"
@@ -78,8 +79,10 @@ void VariationView::showPlayed(const PlayedVariationPtr& played, const Texts& te
     m_state.clear();
     m_state.add(played->events);
     m_reader.clear();
-    for (const auto& event : played->events)
-        m_reader.take(event);
+    for (const auto& event : played->events) {
+        if (event.kind != kind::stepStarted && event.kind != kind::stepPassed) // they are not the student's steps
+            m_reader.take(event);
+    }
     m_title->setText(tr("Simulation: %1").arg(texts.title));
     m_back->setText(texts.back);
     showEnd();

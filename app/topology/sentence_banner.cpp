@@ -124,7 +124,8 @@ void SentenceBanner::showSnapshot(const lab::Snapshot& snapshot)
         m_isOver = false;
         return tell();
     }
-    if (m_narration.empty() || m_isOver || m_controller.isPaused() || snapshot.now - m_toldAt < settles)
+    const bool isHeld = m_controller.isPaused() && !m_controller.waitsBeforeStep();
+    if (m_narration.empty() || m_isOver || isHeld || snapshot.now - m_toldAt < settles)
         return;
     const auto situation = situationOf(snapshot, m_narration);
     if (m_situation.empty()) {

@@ -164,7 +164,7 @@ steps:
       at: [alertmanager-1, alertmanager-2]
       file: /etc/alertmanager/config.yml
       path: route.group_interval
-      values: {workshop: [15s, 30s, 45s, 1m, 90s, 2m], classroom: [2s, 3s, 4s, 5s, 7s, 10s]}
+      values: {workshop: [15s, 1m, 75s, 90s, 2m], classroom: [2s, 4s, 5s, 7s, 10s]}
       do: [{stop: app-1}, {run_until: {check: c1}}, {stop: app-2}]
       for: {workshop: 200s, classroom: 18s}
 

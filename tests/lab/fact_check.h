@@ -174,7 +174,7 @@ private:
         const std::string begins = "(?:^|[.:] |, (?:and|but|so) )";
         claim(text, "guide: node", begins + "@ (?:is|was) (?:still )?(not )?(stopped|running|paused|killed)\\b(?! and)",
             [&](const auto& said) {
-                const auto state = m_trace.stateOf(said[1]);
+                const auto state = m_trace.stateOf(said[1]) == "stopping" ? "running" : m_trace.stateOf(said[1]);
                 const bool isPast = said[0].find(" was ") != std::string::npos && said[3] != "killed";
                 return isPast || (state == said[3] || (said[3] == "stopped" && state == "killed")) == said[2].empty();
             });
@@ -352,7 +352,7 @@ private:
     const Event* arrivalOf(const explain::Message& message) const
     {
         return m_trace.last({kind::notificationReceived}, {}, [&](const Event& event) {
-            return event.at == message.cameAt() && event.fieldText("from") == message.member;
+            return event.at == message.cameAt() && event.fieldText("from") == message.member && event.fieldText("group") == message.sent->target.group;
         });
     }
 
@@ -372,7 +372,7 @@ private:
         if (cause == "forgotten")
             return happened({kind::nodeStarted}, sender, first.id);
         if (cause == "two-configurations" || cause == "regrouped" || cause == "two-routes" || cause == "two-alerts")
-            return differs("group") || differs("receiver");
+            return differs("group") || differs("receiver") || (cause == "two-alerts" && differs("firing"));
         if (cause == "servers-disagree" || cause == "ran-out" || cause == "resolved-missed" || cause == "overtaken")
             return differs("status") || differs("firing");
         if (cause == "reminder")

@@ -93,6 +93,9 @@ private Q_SLOTS:
             << "node: {name: hook, state: running}, always: {for: 2s}, fail: [{say: Away.}]"
             << "Away."
             << "This is true again";
+        QTest::newRow("a node that was missed")
+            << "notification: {receiver: hook}, never: {until: 2s}, fail: [{say: One came.}]"
+            << "hook is stopped, but this check needs it." << "The cause is gone";
         QTest::newRow("an event") << "event: {kind: node.started}, eventually: {within: 2s}, fail: [{say: None.}]"
                                   << "None."
                                   << "It came too late";

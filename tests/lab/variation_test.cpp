@@ -49,14 +49,14 @@ private Q_SLOTS:
         const auto row = [](const char* lab, const char* timing, const char* start, const char* outcomes) {
             QTest::addRow("%s, %s", lab, timing) << lab << timing << start << outcomes;
         };
-        row("when-will-it-ring", "classroom", "5s", "2 in 4, 2 in 3, 2 in 4, 2 in 5, 2 in 7, 2 in 10");
-        row("when-will-it-ring", "workshop", "1m", "");
+        row("when-will-it-ring", "classroom", "5s", "2 in 4, 2 in 4, 2 in 5, 2 in 7, 2 in 10");
+        row("when-will-it-ring", "workshop", "1m", "2 in 60, 2 in 60, 2 in 75, 2 in 90, 2 in 120");
         row("ill-pager", "classroom", "1s", "2 in 0, 2 in 1, 2 in 1, 1 in 0, 1 in 0, 1 in 0");
         row("ill-pager", "workshop", "10s", "2 in 5, 2 in 10, 2 in 15, 1 in 0, 1 in 0, 1 in 0");
         row("split-brain", "classroom", "3s", "2 in 1, 2 in 2, 2 in 3, 2 in 5, 2 in 10, 2 in 15");
         row("split-brain", "workshop", "15s", "2 in 1, 2 in 5, 2 in 10, 2 in 15, 2 in 30, 2 in 45");
-        row("ghost", "classroom", "3s", "");
-        row("ghost", "workshop", "7s", "");
+        row("ghost", "classroom", "3s", "4 in 5, 4 in 5, 4 in 6, 2 in 6, 2 in 8, 2 in 10");
+        row("ghost", "workshop", "7s", "4 in 12, 4 in 12, 4 in 13, 4 in 16, 2 in 13, 2 in 15, 2 in 20");
     }
 
     static void eachValueShowsTheLesson()

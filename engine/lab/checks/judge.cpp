@@ -18,6 +18,9 @@ namespace judge_detail {
 /// other is half a second, and gossip has to travel within a few.
 constexpr Duration excuseForCommands = std::chrono::seconds{1};
 
+/// Among the facts of a check that has failed because a node was away.
+constexpr char missedFact[] = "missed";
+
 /// The next lower speed that the window offers, from half of this one down.
 int lowerSpeed(double speed)
 {
@@ -241,6 +244,8 @@ void Judge::decideSilence(const Now& now, Duration elapsed)
     const auto missed = judge_detail::whoIsMissed(m_check->predicate->silentWithout(), now.evidence);
     decide(missed.empty() ? Verdict::Pass : Verdict::Fail, elapsed, true);
     m_ownWords = missed;
+    if (!missed.empty())
+        m_facts[judge_detail::missedFact] = missed;
 }
 
 void Judge::never(const Now& now)
@@ -307,6 +312,10 @@ void Judge::noteLater(const Evidence& evidence)
 {
     using T = Temporal::Kind;
     const auto& time = m_check->temporal;
+    if (m_facts.contains(judge_detail::missedFact)) {
+        const auto missed = judge_detail::whoIsMissed(m_check->predicate->silentWithout(), evidence);
+        m_ownWords = missed.empty() ? Words::tr("The cause is gone. Press “Try this step again”.") : missed;
+    }
     const auto* occurrence = m_check->predicate->occurrence();
     if (!occurrence || (time.kind != T::Count && time.kind != T::Eventually))
         return;

@@ -15,7 +15,7 @@ namespace variation_run_detail {
 constexpr Duration slice = std::chrono::seconds{2};
 constexpr Duration timeMax = std::chrono::hours{2}; ///< of the whole run
 constexpr int framesWanted = 40;
-constexpr int toldMax = 6; ///< notifications
+constexpr std::size_t toldMax = 6; ///< notifications
 
 /// One alert on its way to the last Alertmanager, and another one that follows from it.
 Duration effectsIn(const Exercise& exercise)
@@ -27,18 +27,22 @@ Duration effectsIn(const Exercise& exercise)
 void tell(PlayedVariation& played)
 {
     const auto from = played.frames.front()->now;
-    int count = 0;
+    std::vector<Time> times;
     for (const auto& event : played.events) {
-        if (event.kind != kind::notificationReceived || event.at < from || ++count > toldMax)
+        if (event.kind != kind::notificationReceived || event.at < from)
             continue;
+        times.push_back(event.at);
         const auto text = event.fieldText("status") == "resolved" ? Words::tr("“resolved” after %1 from %2")
                                                                   : Words::tr("“firing” after %1 from %2");
-        played.details +=
-            (count > 1 ? " · " : "") + filled(text, {spokenDuration(event.at - from), event.fieldText("from")});
+        if (times.size() <= toldMax)
+            played.details += (times.size() > 1 ? " · " : "") +
+                filled(text, {spokenDuration(event.at - from), event.fieldText("from")});
     }
-    played.details += count > toldMax ? " · …" : "";
-    played.summary = filled(Words::tr("%n notification in %1|%n notifications in %1", nullptr, count),
-        {spokenDuration(played.frames.back()->now - from)});
+    played.details += times.size() > toldMax ? " · …" : "";
+    played.summary = times.size() == 2
+        ? filled(Words::tr("2 notifications, %1 apart"), {spokenDuration(times.back() - times.front())})
+        : filled(Words::tr("%n notification in %1|%n notifications in %1", nullptr, static_cast<int>(times.size())),
+              {spokenDuration(played.frames.back()->now - from)});
 }
 
 } // namespace variation_run_detail

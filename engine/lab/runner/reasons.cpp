@@ -125,7 +125,14 @@ std::string reasonFor(LaterTruth::Kind truth, const std::vector<const Judge*>& j
     const auto read = evidence.tells(kind::notifyWait)
         ? detail::fromTrace(truth, detail::counted(judges, evidence), evidence.events())
         : std::string();
-    return read.empty() && judges.back()->verdict() == Verdict::Pass ? judges.back()->text() : read;
+    if (!read.empty())
+        return read;
+    std::string out;
+    for (const auto* judge : judges) {
+        if (judge->verdict() == Verdict::Pass && !judge->text().empty())
+            out += (out.empty() ? "" : " ") + judge->text();
+    }
+    return out;
 }
 
 } // namespace halab::lab
