@@ -132,8 +132,12 @@ void LabPage::connectGuide()
     connect(m_variations, &Variations::said, m_announcer, &Announcer::say);
     connect(m_variations, &Variations::refused, m_message, &MessageBar::say);
     connect(m_guide, &GuidePanel::stepShown, &m_controller, &LabController::noteShown);
-    connect(&m_controller, &LabController::pauseChanged, m_guide,
-        [this] { m_guide->setTimeWaits(m_controller.waitsBeforeStep()); });
+    const auto showWait = [this] { // the guide hears of the step when the last message has landed
+        m_guide->setTimeWaits(m_controller.waitsBeforeStep() && m_snapshot &&
+            m_snapshot->guide.currentStep >= m_controller.pauseReason().beforeStep);
+    };
+    connect(&m_controller, &LabController::pauseChanged, m_guide, showWait);
+    connect(&m_controller, &LabController::snapshotChanged, m_guide, showWait);
     connect(m_guide, &GuidePanel::homeWanted, this, &LabPage::backWanted);
     connect(m_guide, &GuidePanel::pictureWanted, m_run, &RunPanes::focusPicture);
     connect(m_guide, &GuidePanel::hintWanted, &m_controller, &LabController::showHint);

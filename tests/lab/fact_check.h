@@ -352,7 +352,8 @@ private:
     const Event* arrivalOf(const explain::Message& message) const
     {
         return m_trace.last({kind::notificationReceived}, {}, [&](const Event& event) {
-            return event.at == message.cameAt() && event.fieldText("from") == message.member && event.fieldText("group") == message.sent->target.group;
+            return event.at == message.cameAt() && event.fieldText("from") == message.member &&
+                event.fieldText("group") == message.sent->target.group;
         });
     }
 

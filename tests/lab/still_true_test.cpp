@@ -95,7 +95,8 @@ private Q_SLOTS:
             << "This is true again";
         QTest::newRow("a node that was missed")
             << "notification: {receiver: hook}, never: {until: 2s}, fail: [{say: One came.}]"
-            << "hook is stopped, but this check needs it." << "The cause is gone";
+            << "hook is stopped, but this check needs it."
+            << "The cause is gone";
         QTest::newRow("an event") << "event: {kind: node.started}, eventually: {within: 2s}, fail: [{say: None.}]"
                                   << "None."
                                   << "It came too late";

@@ -159,8 +159,8 @@ void deliveryMarks(const explain::GroupState& group, const Event& end, const Eve
         out.push_back({settled, Words::marked("wait for the cluster"), "gossip"});
 }
 
-/// Why an earlier flush did not bring the notification.
-const char* inVain(const explain::GroupState& earlier)
+/// What the time up to an earlier flush was spent on, or why that flush did not bring the notification.
+const char* inVain(const explain::GroupState& earlier, const explain::GroupState& group)
 {
     for (const auto& [integration, delivery] : earlier.deliveries) {
         if (std::ranges::any_of(delivery.attempts, [](const auto& attempt) { return attempt->isFailed(); }))
@@ -170,7 +170,11 @@ const char* inVain(const explain::GroupState& earlier)
             why == reason::outsideActiveTime)
             return Words::marked("while muted");
     }
-    return Words::marked("earlier flushes");
+    const auto& created = earlier.created;
+    if (created && seconds(earlier.flush->at - created->at) < created->fieldNumber("group_wait") + 0.1)
+        return Words::marked("group wait");
+    const bool hasEnded = earlier.flush->fieldInteger("firing") > 0 && group.flush->fieldInteger("firing") == 0;
+    return hasEnded ? Words::marked("alert still firing") : Words::marked("earlier flushes");
 }
 
 /// A new group waits for more alerts, from its creation on; an older one for the interval after its last flush.
@@ -181,7 +185,7 @@ void groupMarks(const explain::GroupState& group, std::vector<Mark>& out)
     const auto* earlier = group.before && group.before->flush ? group.before.get() : nullptr;
     if (earlier && !(created && created->id > earlier->flush->id)) {
         out.push_back({&*group.flush, Words::marked("group interval"), "notification"});
-        out.push_back({&*earlier->flush, inVain(*earlier), "pending"});
+        out.push_back({&*earlier->flush, inVain(*earlier, group), "pending"});
         return;
     }
     const bool isDelayed = created && created->field("start_delay");
