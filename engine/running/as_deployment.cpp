@@ -1,6 +1,7 @@
 #include "running/as_deployment.h"
 
 #include "base/file_path.h"
+#include "base/gotext.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "deploy/rules/server_facts.h"
@@ -35,6 +36,18 @@ std::string configurationPath(const PrometheusFacts& facts)
     return path.starts_with('/') ? path : joinPath(facts.folder, std::string(fileNameOf(path)));
 }
 
+/// Prometheus shows paths with the folder of its configuration, which may be another one on each machine. What its
+/// files of targets hold is compared by the targets themselves.
+void forgetOwnPaths(const PrometheusFacts& facts, deploy::ScrapeJob& job)
+{
+    for (const std::string& file : job.targets.files)
+        replaceAll(job.settings, goQuote(file), "FILE");
+    const std::string key = "_file\":\"";
+    const auto given = facts.flags.find("config.file");
+    if (const auto folder = given == facts.flags.end() ? std::string() : folderOf(given->second); !folder.empty())
+        replaceAll(job.settings, key + folder + "/", key);
+}
+
 void describe(const SeenServer& seen, const PrometheusFacts& facts, bool areFlagsRead, Server& server)
 {
     const auto path = configurationPath(facts);
@@ -53,6 +66,8 @@ void describe(const SeenServer& seen, const PrometheusFacts& facts, bool areFlag
     server.prometheus = deploy::readPrometheusSetup(server.files.front().document);
     server.prometheus->areRulesKnown = facts.areRulesKnown;
     server.prometheus->areJobsKnown = facts.configuration.find("\nscrape_config_files:") == std::string::npos;
+    for (deploy::ScrapeJob& job : server.prometheus->jobs)
+        forgetOwnPaths(facts, job);
     for (const RuleFile& rules : facts.rules) {
         server.files.push_back(fileAt(joinPath(facts.folder, rules.path), rules.text, pageOf(seen, "/rules")));
         if (const auto& root = server.files.back().document.root)

@@ -173,6 +173,17 @@ class OnCallTest : public QObject {
             pair.change("prometheus-2", "/api/v1/status/config", "t.yml", "other.yml");
             pair.targets("prometheus-2", {});
         });
+        const auto inFolders = [=](const char* name, const char* level, const std::string& second) {
+            row("prometheus-servers-differ", name, level, "scrape job node", [=](ChangedPair& pair) {
+                const char* page = "/api/v1/status/config";
+                otherReplica(pair);
+                pair.change("prometheus-2", "/api/v1/status/flags", "conf/", "/opt/");
+                pair.change("prometheus-1", page, "[t.yml]", "[conf/a.yml]\\n  bearer_token_file: conf/token");
+                pair.change("prometheus-2", page, "[t.yml]", "[/opt/b.yml]\\n  " + second);
+            });
+        };
+        inFolders("only their paths differ", "", "bearer_token_file: /opt/token");
+        inFolders("their settings differ", "error", "scheme: https");
         const auto relabelled = [=](const char* name, const char* level, const std::string& replacement) {
             row("replica-label-in-alerts", name, level, "", [=](ChangedPair& pair) {
                 otherReplica(pair);
