@@ -57,9 +57,9 @@ QWidget* VariationView::makeHead()
     m_summary->setObjectName(QStringLiteral("variationSummary"));
     m_summary->setFont(Theme::font(1.38, QFont::DemiBold));
     row->addLayout(texts, 1);
-    m_play = new QPushButton(head);
+    m_play = new QPushButton(this);
     m_play->setObjectName(QStringLiteral("variationPlay"));
-    m_back = new QPushButton(head);
+    m_back = new QPushButton(this);
     m_back->setObjectName(QStringLiteral("variationBack"));
     auto* buttons = new QVBoxLayout;
     buttons->setSpacing(4);
@@ -84,7 +84,7 @@ void VariationView::showPlayed(const PlayedVariationPtr& played, const Texts& te
             m_reader.take(event);
     }
     m_title->setText(tr("Simulation: %1").arg(texts.title));
-    m_back->setText(texts.back);
+    m_back->setText(shownName(texts.back));
     showEnd();
 }
 

@@ -497,8 +497,12 @@ private Q_SLOTS:
         QVERIFY(!window.find<QFrame>("predictionAnswers"));
         auto count = guide.steps[0].checks[0].questions[0];
         count.truth = "2";
-        const lab::QuestionView choice{
-            .id = "c", .ask = "Who sends?", .choices = {"both", "one"}, .answer = "one", .truth = "one"};
+        const lab::QuestionView choice{.id = "c",
+            .ask = "Who sends?",
+            .choices = {"both", "one"},
+            .answer = "one",
+            .truth = "one",
+            .because = "One waited."};
         guide.steps[1].predictions = {count, guide.steps[0].checks[1].questions[0], choice};
         const auto said = [&] {
             QStringList out;
@@ -509,7 +513,8 @@ private Q_SLOTS:
             return out.join(u'|');
         };
         const auto all = QStringLiteral("How many?|You said 1. It was 2.|After how many seconds?|You said 3 s. It was "
-                                        "6.7 s.|Who sends?|You said “one”. That was right.");
+                                        "6.7 s.|6.7 s = 0.5 scrape fails + 0.2 rules look + 4.0 the rule holds + 2.0 "
+                                        "the group waits|Who sends?|You said “one”. That was right.|One waited.");
         window.show(guide);
         QCOMPARE(said(), all);
         guide.steps[1].state = lab::StepState::Passed;
