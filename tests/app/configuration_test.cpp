@@ -341,8 +341,8 @@ private:
         m_lab->page().inspector()->tabs()->setCurrent(QStringLiteral("config"));
         QVERIFY(m_student->waitFor([&] {
             const auto* file = page().files()->button(page().files()->current());
-            const bool isShown = file && file->isVisible() && !page().editor()->text().isEmpty();
-            return page().isVisible() && (isShown || !page().editor()->isVisible());
+            const bool isShown = !page().editor()->text().isEmpty() || page().flags()->isVisible();
+            return file && file->isVisible() && isShown;
         }));
     }
 
