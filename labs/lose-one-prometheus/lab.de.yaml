@@ -107,18 +107,6 @@ texts:
     de: 'Zähl die Zeiten zusammen: bis zu {{scrape}}, bis ein Scrape fehlschlägt, bis zu {{evaluation}} bis zur Auswertung der Regeln, {{hold}} pending und {{group_wait}} im Alertmanager.'
   - en: The other Alertmanager
     de: Der andere Alertmanager
-  - en: |-
-      Both Alertmanagers had the alert, but {{not-sender}} did not send a notification.
-
-      The Alertmanager at position 0 acts first. The one at position 1 waits another {{position_wait}} and then decides. Each has its alerts, its silences and a *notification log*: a list of notifications that were sent.
-
-      Click **{{not-sender}}** and read its last entry under *Decisions*.
-    de: |-
-      Beide Alertmanager hatten den Alarm, aber {{not-sender}} hat keine Benachrichtigung geschickt.
-
-      Der Alertmanager auf Position 0 handelt zuerst. Der auf Position 1 wartet weitere {{position_wait}} und entscheidet dann. Jeder hat seine Alarme, seine Silences und ein *Benachrichtigungsprotokoll*: eine Liste der geschickten Benachrichtigungen.
-
-      Klick auf **{{not-sender}}** und lies den letzten Eintrag unter *Entscheidungen*.
   - en: The other Alertmanager decides not to send
     de: Der andere Alertmanager schickt bewusst nichts
   - en: '{{not-sender}} decided {{elapsed}} after the notification.'
@@ -131,24 +119,6 @@ texts:
     de: Sein eigener Zähler für Benachrichtigungen an den Webhook steht auf 0.
   - en: Its own counter says that it has sent a notification.
     de: Sein eigener Zähler sagt, dass er eine Benachrichtigung geschickt hat.
-  - en: Its reason
-    de: Sein Grund
-  - en: Why did the other Alertmanager not send a notification?
-    de: Warum hat der andere Alertmanager keine Benachrichtigung geschickt?
-  - en: It found the notification in its notification log
-    de: Er fand sie schon in seinem Benachrichtigungsprotokoll
-  - en: It never received the alert
-    de: Er hat den Alarm nie bekommen
-  - en: The alert was silenced
-    de: Der Alarm war stummgeschaltet
-  - en: It could not reach the webhook
-    de: Er konnte den Webhook nicht erreichen
-  - en: Prometheus sends each alert to every Alertmanager. This one has it, too. Look at its page “Alerts”.
-    de: Prometheus schickt jeden Alarm an jeden Alertmanager. Auch dieser hat ihn. Schau auf seine Seite „Alarme“.
-  - en: Nobody has created a silence. Look at the page “Silences” of this Alertmanager.
-    de: Niemand hat eine Silence angelegt. Schau auf die Seite „Silences“ dieses Alertmanagers.
-  - en: It did not even try. Read the reason on its page “Decisions”.
-    de: Er hat es gar nicht versucht. Lies den Grund auf seiner Seite „Entscheidungen“.
   - en: Yes. The sender writes each notification into its notification log, and gossip copies the entry to the other Alertmanager.
     de: Ja. Der Absender schreibt jede Benachrichtigung in sein Benachrichtigungsprotokoll, und Gossip kopiert den Eintrag zum anderen Alertmanager.
   - en: No second notification follows
@@ -195,3 +165,33 @@ texts:
     de: Der zweite Alertmanager wartet {{position_wait}} auf den ersten. Wird der Webhook trotzdem benachrichtigt, und wann?
   - en: '{{not-sender}} is not running, so it cannot notify. Press “Try this step again”.'
     de: '{{not-sender}} läuft nicht, kann also nicht benachrichtigen. Klick auf „Schritt wiederholen“.'
+  - en: |-
+      Both Alertmanagers had the alert, but {{not-sender}} did not send a notification.
+
+      The Alertmanager at position 0 acts first. The one at position 1 waits another {{position_wait}} and then decides. It looks into its *notification log*, a list of notifications that were sent. Here it found an entry, although it had sent nothing itself.
+
+      Click **{{not-sender}}** and read its last entry under *Decisions*.
+    de: |-
+      Beide Alertmanager hatten den Alarm, aber {{not-sender}} hat keine Benachrichtigung geschickt.
+
+      Der Alertmanager auf Position 0 handelt zuerst. Der auf Position 1 wartet weitere {{position_wait}} und entscheidet dann. Er sieht in sein *Benachrichtigungsprotokoll*, eine Liste der gesendeten Benachrichtigungen. Hier fand er einen Eintrag, obwohl er selbst nichts gesendet hatte.
+
+      Klick auf **{{not-sender}}** und lies seinen letzten Eintrag unter *Entscheidungen*.
+  - en: The entry in its log
+    de: Der Eintrag in seinem Protokoll
+  - en: How did the entry get into its notification log?
+    de: Wie kam der Eintrag in sein Benachrichtigungsprotokoll?
+  - en: The sender copied it there by gossip
+    de: Der Absender hat ihn per Gossip dorthin kopiert
+  - en: Prometheus sent it along with the alert
+    de: Prometheus hat ihn mit dem Alarm geschickt
+  - en: Both Alertmanagers read the same file
+    de: Beide Alertmanager lesen dieselbe Datei
+  - en: The webhook reported it
+    de: Der Webhook hat ihn gemeldet
+  - en: Prometheus sends only alerts. It never learns about notifications. Look at the entry on the card.
+    de: Prometheus schickt nur Alarme. Von Benachrichtigungen erfährt er nie. Sieh dir den Eintrag auf der Karte an.
+  - en: Each Alertmanager has its own disk. Look at the entry on the card.
+    de: Jeder Alertmanager hat seine eigene Platte. Sieh dir den Eintrag auf der Karte an.
+  - en: The webhook answers only the Alertmanager that has called it. Look at the entry on the card.
+    de: Der Webhook antwortet nur dem Alertmanager, der ihn aufgerufen hat. Sieh dir den Eintrag auf der Karte an.

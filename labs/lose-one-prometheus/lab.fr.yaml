@@ -107,18 +107,6 @@ texts:
     fr: 'Additionnez les délais : jusqu''à {{scrape}} avant qu''une collecte échoue, jusqu''à {{evaluation}} avant l''évaluation des règles, {{hold}} en pending et {{group_wait}} dans Alertmanager.'
   - en: The other Alertmanager
     fr: L'autre Alertmanager
-  - en: |-
-      Both Alertmanagers had the alert, but {{not-sender}} did not send a notification.
-
-      The Alertmanager at position 0 acts first. The one at position 1 waits another {{position_wait}} and then decides. Each has its alerts, its silences and a *notification log*: a list of notifications that were sent.
-
-      Click **{{not-sender}}** and read its last entry under *Decisions*.
-    fr: |-
-      Les deux Alertmanagers avaient l'alerte, mais {{not-sender}} n'a pas envoyé de notification.
-
-      L'Alertmanager en position 0 agit le premier. Celui en position 1 attend encore {{position_wait}}, puis décide. Chacun a ses alertes, ses silences et un *journal des notifications* : la liste des notifications envoyées.
-
-      Cliquez sur **{{not-sender}}** et lisez sa dernière entrée sous *Décisions*.
   - en: The other Alertmanager decides not to send
     fr: L'autre Alertmanager décide de ne rien envoyer
   - en: '{{not-sender}} decided {{elapsed}} after the notification.'
@@ -131,24 +119,6 @@ texts:
     fr: Son propre compteur de notifications au webhook est à 0.
   - en: Its own counter says that it has sent a notification.
     fr: Son propre compteur indique qu'il a envoyé une notification.
-  - en: Its reason
-    fr: Sa raison
-  - en: Why did the other Alertmanager not send a notification?
-    fr: Pourquoi l'autre Alertmanager n'a-t-il pas envoyé de notification ?
-  - en: It found the notification in its notification log
-    fr: Il a trouvé la notification dans son journal des notifications
-  - en: It never received the alert
-    fr: Il n'a jamais reçu l'alerte
-  - en: The alert was silenced
-    fr: L'alerte était sous silence
-  - en: It could not reach the webhook
-    fr: Il ne pouvait pas joindre le webhook
-  - en: Prometheus sends each alert to every Alertmanager. This one has it, too. Look at its page “Alerts”.
-    fr: Prometheus envoie chaque alerte à chaque Alertmanager. Celui-ci l'a aussi. Regardez sa page « Alertes ».
-  - en: Nobody has created a silence. Look at the page “Silences” of this Alertmanager.
-    fr: Personne n'a créé de silence. Regardez la page « Silences » de cet Alertmanager.
-  - en: It did not even try. Read the reason on its page “Decisions”.
-    fr: Il n'a même pas essayé. Lisez la raison sur sa page « Décisions ».
   - en: Yes. The sender writes each notification into its notification log, and gossip copies the entry to the other Alertmanager.
     fr: Oui. L'expéditeur inscrit chaque notification dans son journal des notifications, et le gossip copie l'entrée chez l'autre Alertmanager.
   - en: No second notification follows
@@ -195,3 +165,33 @@ texts:
     fr: Le second Alertmanager attend le premier pendant {{position_wait}}. Le webhook est-il quand même notifié, et quand ?
   - en: '{{not-sender}} is not running, so it cannot notify. Press “Try this step again”.'
     fr: '{{not-sender}} ne tourne pas, il ne peut donc pas notifier. Cliquez sur « Recommencer cette étape ».'
+  - en: |-
+      Both Alertmanagers had the alert, but {{not-sender}} did not send a notification.
+
+      The Alertmanager at position 0 acts first. The one at position 1 waits another {{position_wait}} and then decides. It looks into its *notification log*, a list of notifications that were sent. Here it found an entry, although it had sent nothing itself.
+
+      Click **{{not-sender}}** and read its last entry under *Decisions*.
+    fr: |-
+      Les deux Alertmanagers avaient l'alerte, mais {{not-sender}} n'a pas envoyé de notification.
+
+      L'Alertmanager en position 0 agit le premier. Celui en position 1 attend encore {{position_wait}}, puis décide. Il consulte son *journal des notifications*, la liste des notifications envoyées. Ici, il y a trouvé une entrée, bien qu'il n'ait rien envoyé lui-même.
+
+      Cliquez sur **{{not-sender}}** et lisez sa dernière entrée sous *Décisions*.
+  - en: The entry in its log
+    fr: L'entrée dans son journal
+  - en: How did the entry get into its notification log?
+    fr: Comment l'entrée est-elle arrivée dans son journal des notifications ?
+  - en: The sender copied it there by gossip
+    fr: L'expéditeur l'y a copiée par gossip
+  - en: Prometheus sent it along with the alert
+    fr: Prometheus l'a envoyée avec l'alerte
+  - en: Both Alertmanagers read the same file
+    fr: Les deux Alertmanagers lisent le même fichier
+  - en: The webhook reported it
+    fr: Le webhook l'a signalée
+  - en: Prometheus sends only alerts. It never learns about notifications. Look at the entry on the card.
+    fr: Prometheus n'envoie que des alertes. Il ne sait rien des notifications. Regardez l'entrée sur la carte.
+  - en: Each Alertmanager has its own disk. Look at the entry on the card.
+    fr: Chaque Alertmanager a son propre disque. Regardez l'entrée sur la carte.
+  - en: The webhook answers only the Alertmanager that has called it. Look at the entry on the card.
+    fr: Le webhook ne répond qu'à l'Alertmanager qui l'a appelé. Regardez l'entrée sur la carte.

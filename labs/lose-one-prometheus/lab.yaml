@@ -206,7 +206,7 @@ steps:
     text: |-
       Both Alertmanagers had the alert, but {{not-sender}} did not send a notification.
 
-      The Alertmanager at position 0 acts first. The one at position 1 waits another {{position_wait}} and then decides. Each has its alerts, its silences and a *notification log*: a list of notifications that were sent.
+      The Alertmanager at position 0 acts first. The one at position 1 waits another {{position_wait}} and then decides. It looks into its *notification log*, a list of notifications that were sent. Here it found an entry, although it had sent nothing itself.
 
       Click **{{not-sender}}** and read its last entry under *Decisions*.
     kind: explain
@@ -235,21 +235,21 @@ steps:
         fail:
           - say: Its own counter says that it has sent a notification.
       - id: c6c
-        title: Its reason
+        title: The entry in its log
         points: 5
         answer:
           id: why
-          ask: Why did the other Alertmanager not send a notification?
-          choices:
-            log: It found the notification in its notification log
-            no-alert: It never received the alert
-            silence: The alert was silenced
-            unreachable: It could not reach the webhook
+          ask: How did the entry get into its notification log?
+          choices: # the ids are those of saved runs
+            log: The sender copied it there by gossip
+            no-alert: Prometheus sent it along with the alert
+            silence: Both Alertmanagers read the same file
+            unreachable: The webhook reported it
           is: log
           wrong:
-            no-alert: Prometheus sends each alert to every Alertmanager. This one has it, too. Look at its page “Alerts”.
-            silence: Nobody has created a silence. Look at the page “Silences” of this Alertmanager.
-            unreachable: It did not even try. Read the reason on its page “Decisions”.
+            no-alert: Prometheus sends only alerts. It never learns about notifications. Look at the entry on the card.
+            silence: Each Alertmanager has its own disk. Look at the entry on the card.
+            unreachable: The webhook answers only the Alertmanager that has called it. Look at the entry on the card.
           was: {"its peer's log entry said it was done": log, it never got the alert: no-alert, the alert was silenced: silence, it could not reach the webhook: unreachable}
         pass: Yes. The sender writes each notification into its notification log, and gossip copies the entry to the other Alertmanager.
       - id: c7

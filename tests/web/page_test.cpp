@@ -73,7 +73,7 @@ private Q_SLOTS:
         QVERIFY(sees("STEP 1"));
         play({"One more", "Answer", "Next step"}); // one notification; when it comes is a guess
         play({"prometheus-2", "Stop prometheus-2", "Continue", "Next step"});
-        play({"alertmanager-2", "Decisions", "Why did the other Alertmanager not send a notification? It found",
+        play({"alertmanager-2", "Decisions", "How did the entry get into its notification log? The sender",
             "Next step"});
         play({"prometheus-2", "Start prometheus-2", "Show the result"});
         QVERIFY(sees("Passed: 100 of 100 points"));
