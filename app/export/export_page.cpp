@@ -124,13 +124,13 @@ void ExportPage::showExport()
     for (const auto& one : m_export.changed)
         said << tr("Changed: %1").arg(shownText(one));
     m_questions->complain(aboutReceiver);
-    QStringList outcomes;
+    QStringList held, doubts;
     for (const auto& outcome : m_export.outcomes)
-        outcomes << shownText(deploy::sentenceOf(outcome));
-    m_notes->setText((outcomes + said).join(u'\n'));
+        (outcome.verdict == deploy::Outcome::Verdict::Held ? held : doubts) << shownText(deploy::sentenceOf(outcome));
+    said = doubts + said;
+    m_notes->setText((said + held).join(QStringLiteral("\n\n")));
     m_notes->setVisible(!m_notes->text().isEmpty());
-    const auto held = std::ranges::count(m_export.outcomes, deploy::Outcome::Verdict::Held, &deploy::Outcome::verdict);
-    said.prepend(isTried() ? tr("%1 of %2 promises held in the trial").arg(held).arg(m_export.outcomes.size())
+    said.prepend(isTried() ? tr("%1 of %2 promises held in the trial").arg(held.size()).arg(m_export.outcomes.size())
                            : tr("The files are tried before they are saved"));
     said.prepend(errors == 0 ? tr("No errors found") : tr("Errors found: %1").arg(errors));
     m_checked->setText(said.join(QStringLiteral("  ·  ")));
