@@ -800,6 +800,10 @@
         <source>A flag has a value, but no name. Write it as --name=value.</source>
         <translation>Ein Flag hat einen Wert, aber keinen Namen. Schreib es als --Name=Wert.</translation>
     </message>
+    <message>
+        <source>With --%1 the program only prints a text and exits. Remove this row.</source>
+        <translation>Mit --%1 gibt das Programm nur einen Text aus und endet. Entferne diese Zeile.</translation>
+    </message>
 </context>
 <context>
     <name>Forecast</name>
@@ -1333,6 +1337,14 @@
     <message>
         <source>At the end of the chart.</source>
         <translation>Am Ende des Diagramms.</translation>
+    </message>
+    <message>
+        <source>The oldest sample of each series in the range.</source>
+        <translation>Der älteste Messwert jeder Zeitreihe im Zeitraum.</translation>
+    </message>
+    <message>
+        <source>The time of the oldest sample in the range.</source>
+        <translation>Der Zeitpunkt des ältesten Messwerts im Zeitraum.</translation>
     </message>
 </context>
 <context>
@@ -3132,22 +3144,6 @@
 <context>
     <name>StateText</name>
     <message>
-        <source>heartbeat</source>
-        <translation>Heartbeat</translation>
-    </message>
-    <message>
-        <source>reminder</source>
-        <translation>Erinnerung</translation>
-    </message>
-    <message>
-        <source>duplicate</source>
-        <translation>Duplikat</translation>
-    </message>
-    <message>
-        <source>false “resolved”</source>
-        <translation>falsches „resolved“</translation>
-    </message>
-    <message>
         <source>failed %1×</source>
         <translation>%1× gescheitert</translation>
     </message>
@@ -3249,6 +3245,15 @@
         <source>%1 on the way to %2</source>
         <translation>%1 auf dem Weg zu %2</translation>
     </message>
+    <message>
+        <source>its scrapes of itself</source>
+        <translation>seine Scrapes von sich selbst</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <comment>a silence</comment>
+        <translation>abgelaufen</translation>
+    </message>
 </context>
 <context>
     <name>Story</name>
@@ -3347,6 +3352,10 @@
     <message>
         <source>waits for its turn</source>
         <translation>wartet, bis er an der Reihe ist</translation>
+    </message>
+    <message>
+        <source>%1 left out</source>
+        <translation>%1 ausgelassen</translation>
     </message>
 </context>
 <context>
@@ -5991,14 +6000,6 @@
         <translation>Die %1 Benachrichtigung</translation>
     </message>
     <message>
-        <source>more than 256 MiB of files: keep only the hours that you need</source>
-        <translation>mehr als 256 MiB Dateien: Behalte nur die Stunden, die du brauchst</translation>
-    </message>
-    <message>
-        <source>too many events: keep only the hours that you need</source>
-        <translation>zu viele Ereignisse: Behalte nur die Stunden, die du brauchst</translation>
-    </message>
-    <message>
         <source>this is not a log or a snapshot (nflog, silences) of an Alertmanager</source>
         <translation>das ist kein Log und kein Snapshot (nflog, silences) eines Alertmanagers</translation>
     </message>
@@ -6362,10 +6363,6 @@
         <translation>Nimm %1.</translation>
     </message>
     <message>
-        <source>There is no such key here.</source>
-        <translation>Diesen Schlüssel gibt es hier nicht.</translation>
-    </message>
-    <message>
         <source>%1 scrapes %2 at %3, but its metrics are at %4. The target is always down.</source>
         <translation>%1 scrapt %2 unter %3, aber die Metriken liegen unter %4. Das Target ist immer down.</translation>
     </message>
@@ -6498,10 +6495,6 @@
         <source>unpacked, this file is over 1,000 times as large. No log is like that</source>
         <translation>entpackt ist diese Datei über 1000-mal so groß. So ist kein Log</translation>
     </message>
-    <message>
-        <source>unpacked, this file is too large: keep only the hours that you need</source>
-        <translation>entpackt ist diese Datei zu groß: Behalte nur die Stunden, die du brauchst</translation>
-    </message>
     <message numerus="yes">
         <source>%n more notification|%n more notifications</source>
         <translation>
@@ -6519,10 +6512,6 @@
     <message>
         <source>Add --cluster.reconnect-timeout=5m.</source>
         <translation>Ergänze --cluster.reconnect-timeout=5m.</translation>
-    </message>
-    <message>
-        <source>%1 does not start, because update_message needs api_url: %2.</source>
-        <translation>%1 startet nicht, weil update_message die Einstellung api_url: %2 braucht.</translation>
     </message>
     <message>
         <source>%1 keeps %2 in a volume without a name. After `docker compose down`, it starts without them.</source>
@@ -6663,14 +6652,6 @@
     <message>
         <source>no answer within %1</source>
         <translation>keine Antwort innerhalb von %1</translation>
-    </message>
-    <message>
-        <source>%1 did not answer to %2. Rules that need it stayed silent.</source>
-        <translation>%1 hat auf %2 nicht geantwortet. Regeln, die das brauchen, haben nichts gemeldet.</translation>
-    </message>
-    <message>
-        <source>Alertmanager does not tell its flags, so rules about them stayed silent. To check them, too, run halab check on your files.</source>
-        <translation>Alertmanager nennt seine Flags nicht, also haben die Regeln dazu nichts gemeldet. Um auch sie zu prüfen, führ halab check auf deinen Dateien aus.</translation>
     </message>
     <message>
         <source>it wants a password or a token, or does not accept yours (status %1). Name a file that has it: --http.config.file</source>
@@ -6829,10 +6810,6 @@
         <translation>Synchronisier die Uhren aller Maschinen, zum Beispiel mit chrony oder systemd-timesyncd.</translation>
     </message>
     <message>
-        <source>The alerts that fired on %1 fire here, too, by the rules in firing-now.yml.</source>
-        <translation>Die Alarme, die auf %1 gefeuert haben, feuern auch hier, durch die Regeln in firing-now.yml.</translation>
-    </message>
-    <message>
         <source>%1 does not show its templates. Here they only say which alert fires.</source>
         <translation>%1 zeigt seine Vorlagen nicht. Hier sagen sie nur, welcher Alarm feuert.</translation>
     </message>
@@ -6841,16 +6818,8 @@
         <translation>„%1“ führt hier zu %2. Die Server sagen nicht, welcher Alertmanager es ist.</translation>
     </message>
     <message>
-        <source>Alertmanager does not tell its flags. The peers are those that it saw. All other flags have their defaults here, such as --cluster.peer-timeout and --data.retention.</source>
-        <translation>Alertmanager nennt seine Flags nicht. Die Peers sind die, die er gesehen hat. Alle anderen Flags haben hier ihre Standardwerte, etwa --cluster.peer-timeout und --data.retention.</translation>
-    </message>
-    <message>
         <source>%1 is missing here, because it could not be asked: %2.</source>
         <translation>%1 fehlt hier, weil er sich nicht abfragen ließ: %2.</translation>
-    </message>
-    <message>
-        <source>%1 has the targets that it had when you copied it, because nobody answers its service discovery here. Jobs: %2.</source>
-        <translation>%1 hat die Targets, die er beim Kopieren hatte, weil hier niemand seiner Service Discovery antwortet. Jobs: %2.</translation>
     </message>
     <message>
         <source>does not answer: %1</source>
@@ -7270,6 +7239,1358 @@
         <source>%1: %2</source>
         <comment>a group, and what happens to it</comment>
         <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>What is different here, and which faults are kept:</source>
+        <translation>Was hier anders ist und welche Fehler erhalten bleiben:</translation>
+    </message>
+    <message>
+        <source>Fires here for lack of the real metrics.</source>
+        <translation>Feuert hier, weil die echten Metriken fehlen.</translation>
+    </message>
+    <message>
+        <source>Each stand-in for a target has the series whose absence these alerts report, with the value 1: %1.</source>
+        <translation>Jeder Stellvertreter eines Targets hat mit dem Wert 1 die Zeitreihen, deren Fehlen diese Alarme melden: %1.</translation>
+    </message>
+    <message>
+        <source>These alerts fire here for lack of the real metrics, so they are silenced: %1. They can still delay other alerts of their group.</source>
+        <translation>Diese Alarme feuern hier, weil die echten Metriken fehlen, und haben darum eine Silence: %1. Sie können andere Alarme ihrer Gruppe trotzdem verzögern.</translation>
+    </message>
+    <message>
+        <source>These alerts may fire here before the first scrape, so they are silenced at first: %1.</source>
+        <translation>Diese Alarme können hier vor dem ersten Scrape feuern und haben darum anfangs eine Silence: %1.</translation>
+    </message>
+    <message>
+        <source>%1 Alertmanagers use %2, because your files do not say how many you have.</source>
+        <translation>%1 Alertmanager verwenden %2, weil deine Dateien nicht sagen, wie viele du hast.</translation>
+    </message>
+    <message>
+        <source>%1 servers use %2, because your files name that many.</source>
+        <translation>%1 Server verwenden %2, weil deine Dateien so viele nennen.</translation>
+    </message>
+    <message>
+        <source>The peers of the Alertmanagers are not known. Here they form one cluster.</source>
+        <translation>Die Peers der Alertmanager sind nicht bekannt. Hier bilden sie einen Cluster.</translation>
+    </message>
+    <message>
+        <source>It is not known which server “%1” is. Here it leads to %2.</source>
+        <translation>Es ist nicht bekannt, welcher Server „%1“ ist. Hier führt die Adresse zu %2.</translation>
+    </message>
+    <message>
+        <source>%1 stands in for the load balancer at %2.</source>
+        <translation>%1 vertritt den Load Balancer unter %2.</translation>
+    </message>
+    <message>
+        <source>%1: Prometheus finds Alertmanagers by %2, which finds nobody here. To send alerts, list the Alertmanagers there.</source>
+        <translation>%1: Prometheus findet Alertmanager über %2, und das findet hier niemanden. Um Alarme zu senden, liste die Alertmanager dort auf.</translation>
+    </message>
+    <message>
+        <source>The job %1 has %2 targets. Only the first %3 answer here.</source>
+        <translation>Der Job %1 hat %2 Targets. Hier antworten nur die ersten %3.</translation>
+    </message>
+    <message>
+        <source>Service discovery finds nothing here, so these jobs miss their targets: %1.</source>
+        <translation>Die Service Discovery findet hier nichts, darum fehlen diesen Jobs ihre Targets: %1.</translation>
+    </message>
+    <message>
+        <source>%1 stores no samples here, so they wait in the queue of Prometheus.</source>
+        <translation>%1 speichert hier keine Samples, darum warten sie in der Warteschlange von Prometheus.</translation>
+    </message>
+    <message>
+        <source>The peer %1 is left out, because it is not in your files.</source>
+        <translation>Der Peer %1 fällt weg, weil er nicht in deinen Dateien steht.</translation>
+    </message>
+    <message>
+        <source>Nobody answers at the peer %1 in your deployment, so it is left out.</source>
+        <translation>Unter dem Peer %1 antwortet in deinem Deployment niemand, darum fällt er weg.</translation>
+    </message>
+    <message>
+        <source>%1: Peers cannot reach the gossip port of %2, so their links to it are cut here.</source>
+        <translation>%1: Peers erreichen den Gossip-Port von %2 nicht, darum sind ihre Verbindungen dorthin hier getrennt.</translation>
+    </message>
+    <message>
+        <source>%1: The gossip port of %2 is closed for UDP, so links to it lose all UDP packets here.</source>
+        <translation>%1: Der Gossip-Port von %2 ist für UDP geschlossen, darum verlieren Verbindungen dorthin hier alle UDP-Pakete.</translation>
+    </message>
+    <message>
+        <source>%1: Nobody answers at %2 in your deployment, and nobody does here.</source>
+        <translation>%1: Unter %2 antwortet in deinem Deployment niemand, und hier auch nicht.</translation>
+    </message>
+    <message>
+        <source>%1: Nobody answers at %2 in your deployment, but a node does here.</source>
+        <translation>%1: Unter %2 antwortet in deinem Deployment niemand, hier aber ein Knoten.</translation>
+    </message>
+    <message>
+        <source>The Alertmanager at “%1” was not read. %2 takes its place here, with the workshop&apos;s configuration.</source>
+        <translation>Der Alertmanager unter „%1“ wurde nicht gelesen. %2 nimmt hier seinen Platz ein, mit der Konfiguration des Workshops.</translation>
+    </message>
+    <message>
+        <source>No Prometheus was read, so %1 runs with the workshop&apos;s rules. Stop %2 to make an alert fire.</source>
+        <translation>Es wurde kein Prometheus gelesen, darum läuft %1 mit den Regeln des Workshops. Stoppe %2, damit ein Alarm feuert.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an address, so nobody answers there.</source>
+        <translation>„%1“ ist keine Adresse, darum antwortet dort niemand.</translation>
+    </message>
+    <message>
+        <source>%1: The lab does not show this fault: %2</source>
+        <translation>%1: Das Lab zeigt diesen Fehler nicht: %2</translation>
+    </message>
+    <message>
+        <source>%1: HA Lab cannot tell exactly where this entry sends which alerts. Here they go to: %2.</source>
+        <translation>%1: HA Lab kann nicht genau sagen, wohin dieser Eintrag welche Alarme sendet. Hier gehen sie an: %2.</translation>
+    </message>
+    <message>
+        <source>Kubernetes removes a deleted pod from the targets. A stopped node stays a target here, with up equal to 0.</source>
+        <translation>Kubernetes entfernt einen gelöschten Pod aus den Targets. Ein gestoppter Knoten bleibt hier ein Target, mit up gleich 0.</translation>
+    </message>
+    <message>
+        <source>These jobs and monitors find their targets in Kubernetes, so they are left out: %1.</source>
+        <translation>Diese Jobs und Monitore finden ihre Targets in Kubernetes und fallen darum weg: %1.</translation>
+    </message>
+    <message>
+        <source>The rules cannot be loaded as they are written. Here the alerts have no annotations, and recording rules and rules with placeholders are left out.</source>
+        <translation>Die Regeln lassen sich so nicht laden. Hier haben die Alarme keine Annotationen, und Recording Rules und Regeln mit Platzhaltern fallen weg.</translation>
+    </message>
+    <message>
+        <source>Remote write and the Thanos sidecar are left out.</source>
+        <translation>Remote Write und der Thanos-Sidecar fallen weg.</translation>
+    </message>
+    <message>
+        <source>%1 has no effect here, because the lab&apos;s program does not support it.</source>
+        <translation>%1 hat hier keine Wirkung, weil das Programm des Labs es nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>%1 runs as %2 here, because %3 refuses its files: %4</source>
+        <translation>%1 läuft hier als %2, weil %3 seine Dateien ablehnt: %4</translation>
+    </message>
+    <message>
+        <source>The release of %1 is not known. Here it runs as %2.</source>
+        <translation>Die Version von %1 ist nicht bekannt. Hier läuft er als %2.</translation>
+    </message>
+    <message>
+        <source>The lab has no %1 %2. Here it runs as %3.</source>
+        <translation>Das Lab hat keinen %1 %2. Hier läuft er als %3.</translation>
+    </message>
+    <message>
+        <source>The image %1 does not run here. The lab&apos;s own %2 takes its place.</source>
+        <translation>Das Image %1 läuft hier nicht. Der eigene %2 des Labs tritt an seine Stelle.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 was not read, so it runs with the workshop&apos;s.</source>
+        <translation>Die Konfiguration von %1 wurde nicht gelesen, darum läuft er mit der des Workshops.</translation>
+    </message>
+    <message>
+        <source>The nodes use no TLS and no passwords, so --web.config.file has no effect.</source>
+        <translation>Die Knoten verwenden weder TLS noch Passwörter, darum hat --web.config.file keine Wirkung.</translation>
+    </message>
+    <message>
+        <source>The flag --%1 is left out, because the lab&apos;s %2 does not accept it.</source>
+        <translation>Das Flag --%1 fällt weg, weil der %2 des Labs es nicht annimmt.</translation>
+    </message>
+    <message>
+        <source>The variable %1 in the address of a receiver has no value here. It leads to a stand-in.</source>
+        <translation>Die Variable %1 in der Adresse eines Empfängers hat hier keinen Wert. Sie führt zu einem Stellvertreter.</translation>
+    </message>
+    <message>
+        <source>This file is a template. Check the file that is made of it.</source>
+        <translation>Diese Datei ist eine Vorlage. Prüf die Datei, die daraus entsteht.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n target|%n targets</source>
+        <translation>
+            <numerusform>%n Target</numerusform>
+            <numerusform>%n Targets</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 stands in for %2. It accepts everything, and nothing leaves this machine.</source>
+        <translation>%1 vertritt %2. Er nimmt alles an, und nichts verlässt diesen Rechner.</translation>
+    </message>
+    <message>
+        <source>Stand-ins have no certificates, so nodes connect to them without TLS.</source>
+        <translation>Stellvertreter haben keine Zertifikate, darum verbinden sich Knoten ohne TLS mit ihnen.</translation>
+    </message>
+    <message>
+        <source>%1 of the job %2</source>
+        <translation>%1 des Jobs %2</translation>
+    </message>
+    <message>
+        <source>%1 of other jobs</source>
+        <translation>%1 anderer Jobs</translation>
+    </message>
+    <message>
+        <source>%1 stands in for %2. It answers scrapes until you stop it, without the real metrics.</source>
+        <translation>%1 vertritt %2. Er beantwortet Scrapes, bis du ihn stoppst, ohne die echten Metriken.</translation>
+    </message>
+    <message>
+        <source>This folder was not read. HA Lab looks %1 folders deep.</source>
+        <translation>Dieser Ordner wurde nicht gelesen. HA Lab sucht %1 Ordner tief.</translation>
+    </message>
+    <message>
+        <source>The value of %1 is assumed.</source>
+        <translation>Der Wert von %1 ist angenommen.</translation>
+    </message>
+    <message>
+        <source>The value of %1 is not known.</source>
+        <translation>Der Wert von %1 ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>Not all flags are known.</source>
+        <translation>Nicht alle Flags sind bekannt.</translation>
+    </message>
+    <message>
+        <source>The configuration was not read.</source>
+        <translation>Die Konfiguration wurde nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>Not all rule files were read.</source>
+        <translation>Nicht alle Regeldateien wurden gelesen.</translation>
+    </message>
+    <message>
+        <source>Not all scrape jobs were read.</source>
+        <translation>Nicht alle Scrape-Jobs wurden gelesen.</translation>
+    </message>
+    <message>
+        <source>The number of replicas is not known.</source>
+        <translation>Die Zahl der Replikate ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>Not all files that it names were read. HA Lab follows %1 names, %2 steps deep. Name the whole folder.</source>
+        <translation>Nicht alle Dateien, die sie nennt, wurden gelesen. HA Lab folgt %1 Namen, %2 Schritte tief. Nenn den ganzen Ordner.</translation>
+    </message>
+    <message>
+        <source>This file has a placeholder.</source>
+        <translation>Diese Datei enthält einen Platzhalter.</translation>
+    </message>
+    <message>
+        <source>The value of %1 has a placeholder.</source>
+        <translation>Der Wert von %1 enthält einen Platzhalter.</translation>
+    </message>
+    <message>
+        <source>Further values with one: %1.</source>
+        <translation>Weitere Werte mit Platzhalter: %1.</translation>
+    </message>
+    <message>
+        <source>The label %1 of %2 contains the alert&apos;s value. Each new value is a new alert, and replicas send different ones.</source>
+        <translation>Das Label %1 von %2 enthält den Wert des Alarms. Jeder neue Wert ist ein neuer Alarm, und Replikate senden verschiedene.</translation>
+    </message>
+    <message>
+        <source>Move the value to an annotation.</source>
+        <translation>Verschieb den Wert in eine Annotation.</translation>
+    </message>
+    <message>
+        <source>The image has no fixed release. HA Lab takes it for the newest one.</source>
+        <translation>Das Image hat keine feste Version. HA Lab nimmt die neueste an.</translation>
+    </message>
+    <message>
+        <source>The release is not known.</source>
+        <translation>Die Version ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not know %1.</source>
+        <translation>HA Lab kennt %1 nicht.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads the files of %1 as release %2 does.</source>
+        <translation>HA Lab liest die Dateien von %1 wie Version %2.</translation>
+    </message>
+    <message>
+        <source>It is not known where the data is kept.</source>
+        <translation>Es ist nicht bekannt, wo die Daten liegen.</translation>
+    </message>
+    <message>
+        <source>It is not known whether the pods are kept apart and protected from eviction.</source>
+        <translation>Es ist nicht bekannt, ob die Pods getrennt laufen und vor Verdrängung geschützt sind.</translation>
+    </message>
+    <message>
+        <source>No other server was taken for its replica, so it was compared with none.</source>
+        <translation>Kein anderer Server gilt als sein Replikat, also wurde er mit keinem verglichen.</translation>
+    </message>
+    <message>
+        <source>It is not known which server answers at %1.</source>
+        <translation>Es ist nicht bekannt, welcher Server unter %1 antwortet.</translation>
+    </message>
+    <message>
+        <source>A rule in alert_relabel_configs is not understood.</source>
+        <translation>Eine Regel in alert_relabel_configs wurde nicht verstanden.</translation>
+    </message>
+    <message>
+        <source>The value of an external label is not known.</source>
+        <translation>Der Wert eines externen Labels ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>Service discovery or relabelling decides which Alertmanagers get the alerts.</source>
+        <translation>Service Discovery oder Relabeling entscheidet, welche Alertmanager die Alarme bekommen.</translation>
+    </message>
+    <message>
+        <source>Service discovery decides which targets are scraped.</source>
+        <translation>Service Discovery entscheidet, welche Targets gescrapt werden.</translation>
+    </message>
+    <message>
+        <source>The expression of %1 is not understood.</source>
+        <translation>Der Ausdruck von %1 wurde nicht verstanden.</translation>
+    </message>
+    <message>
+        <source>The matchers of a route are not understood.</source>
+        <translation>Die Matcher einer Route wurden nicht verstanden.</translation>
+    </message>
+    <message>
+        <source>%1 were checked as replicas of each other.</source>
+        <translation>%1 wurden als Replikate voneinander geprüft.</translation>
+    </message>
+    <message>
+        <source>%1 were checked as one cluster.</source>
+        <translation>%1 wurden als ein Cluster geprüft.</translation>
+    </message>
+    <message>
+        <source>Rules that could not be applied in full: %1.</source>
+        <translation>Regeln, die sich nicht ganz anwenden ließen: %1.</translation>
+    </message>
+    <message>
+        <source>%1 This NetworkPolicy does not let them reach each other on port %2.</source>
+        <translation>%1 Diese NetworkPolicy lässt sie einander auf Port %2 nicht erreichen.</translation>
+    </message>
+    <message>
+        <source>In the policy, allow port %1 for TCP and UDP between the Alertmanager pods.</source>
+        <translation>Erlaube in der Policy Port %1 für TCP und UDP zwischen den Alertmanager-Pods.</translation>
+    </message>
+    <message>
+        <source>This is not certain: %1</source>
+        <translation>Das ist nicht sicher: %1</translation>
+    </message>
+    <message>
+        <source>%1 drops the alert %2 by alert_relabel_configs. If %3 fails, nobody is notified of it.</source>
+        <translation>%1 verwirft den Alarm %2 durch alert_relabel_configs. Fällt %3 aus, wird niemand darüber benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>This looks like a placeholder. If nothing fills it in, %1 refuses it: %2</source>
+        <translation>Das sieht nach einem Platzhalter aus. Füllt ihn nichts aus, lehnt %1 ihn ab: %2</translation>
+    </message>
+    <message>
+        <source>Check the file after it is filled in. For a secret, use the key that ends in _file.</source>
+        <translation>Prüf die Datei, nachdem sie ausgefüllt ist. Nimm für ein Geheimnis den Schlüssel, der auf _file endet.</translation>
+    </message>
+    <message>
+        <source>%1 %2, the newest release that HA Lab knows, refuses this: %3</source>
+        <translation>%1 %2, die neueste Version, die HA Lab kennt, lehnt das ab: %3</translation>
+    </message>
+    <message>
+        <source>Check the spelling. A later release may accept it.</source>
+        <translation>Prüf die Schreibweise. Eine spätere Version nimmt es vielleicht an.</translation>
+    </message>
+    <message>
+        <source>Unless a script or further values change this file, %1 refuses it: %2</source>
+        <translation>Wenn kein Skript und keine weiteren Values diese Datei ändern, lehnt %1 sie ab: %2</translation>
+    </message>
+    <message>
+        <source>%1 gets none of the rules of this resource, because %2 refuses them: %3</source>
+        <translation>%1 bekommt keine Regel dieser Ressource, denn %2 lehnt sie ab: %3</translation>
+    </message>
+    <message>
+        <source>Add a receiver with name: &quot;null&quot;. Helm replaces the chart&apos;s list of receivers, but keeps its route for Watchdog.</source>
+        <translation>Füg einen Empfänger mit name: &quot;null&quot; hinzu. Helm ersetzt die Empfängerliste des Charts, behält aber dessen Route für Watchdog.</translation>
+    </message>
+    <message>
+        <source>Correct the file. promtool check config and amtool check-config report the same.</source>
+        <translation>Berichtige die Datei. promtool check config und amtool check-config melden dasselbe.</translation>
+    </message>
+    <message>
+        <source>%1 is not among the files that were read.</source>
+        <translation>%1 ist nicht unter den gelesenen Dateien.</translation>
+    </message>
+    <message>
+        <source>This file is not valid YAML.</source>
+        <translation>Diese Datei ist kein gültiges YAML.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads only %1 files with variables for a project.</source>
+        <translation>HA Lab liest für ein Projekt nur %1 Dateien mit Variablen.</translation>
+    </message>
+    <message>
+        <source>There is no .env. HA Lab takes the values on which the other files with variables agree.</source>
+        <translation>Es gibt keine .env. HA Lab nimmt die Werte, in denen die anderen Dateien mit Variablen übereinstimmen.</translation>
+    </message>
+    <message>
+        <source>These changes were not applied, because no file says that they are used. To apply them, name this file together with %1.</source>
+        <translation>Diese Änderungen wurden nicht angewendet, weil keine Datei sagt, dass sie benutzt werden. Um sie anzuwenden, nenn diese Datei zusammen mit %1.</translation>
+    </message>
+    <message>
+        <source>These included services were not read. HA Lab follows single files that are at hand, %1 steps deep.</source>
+        <translation>Diese eingebundenen Dienste wurden nicht gelesen. HA Lab folgt einzelnen vorhandenen Dateien, %1 Schritte tief.</translation>
+    </message>
+    <message>
+        <source>The service that it extends is not among the files, or more than %1 steps away.</source>
+        <translation>Der Dienst, den er erweitert, ist nicht unter den Dateien oder mehr als %1 Schritte entfernt.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not follow volumes_from.</source>
+        <translation>HA Lab folgt volumes_from nicht.</translation>
+    </message>
+    <message>
+        <source>No file chooses a profile. HA Lab assumes that this service is started.</source>
+        <translation>Keine Datei wählt ein Profil. HA Lab nimmt an, dass dieser Dienst gestartet wird.</translation>
+    </message>
+    <message>
+        <source>No file says how this is started. By `deploy` HA Lab assumes a Swarm.</source>
+        <translation>Keine Datei sagt, wie das gestartet wird. Wegen `deploy` nimmt HA Lab einen Swarm an.</translation>
+    </message>
+    <message>
+        <source>HA Lab assumes that this file is started together with %1, on the same machine.</source>
+        <translation>HA Lab nimmt an, dass diese Datei zusammen mit %1 auf derselben Maschine gestartet wird.</translation>
+    </message>
+    <message>
+        <source>Only a Swarm follows `mode: global`, and nothing shows one. HA Lab assumes one container.</source>
+        <translation>Nur ein Swarm befolgt `mode: global`, und nichts deutet auf einen hin. HA Lab nimmt einen Container an.</translation>
+    </message>
+    <message>
+        <source>It runs on each node of the Swarm. HA Lab assumes 2 nodes.</source>
+        <translation>Er läuft auf jedem Knoten des Swarms. HA Lab nimmt 2 Knoten an.</translation>
+    </message>
+    <message>
+        <source>The files do not give this number. HA Lab assumes %1.</source>
+        <translation>Die Dateien nennen diese Zahl nicht. HA Lab nimmt %1 an.</translation>
+    </message>
+    <message>
+        <source>Of these %1 replicas HA Lab looks at %2.</source>
+        <translation>Von diesen %1 Replikaten betrachtet HA Lab %2.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads only 8 MiB of this folder, and stopped at %1.</source>
+        <translation>HA Lab liest nur 8 MiB dieses Ordners und hat bei %1 aufgehört.</translation>
+    </message>
+    <message>
+        <source>%1 is not among the files. HA Lab assumes that it is a copy of %2.</source>
+        <translation>%1 ist nicht unter den Dateien. HA Lab nimmt an, dass es eine Kopie von %2 ist.</translation>
+    </message>
+    <message>
+        <source>The variables in %1 are not among the files.</source>
+        <translation>Die Variablen in %1 sind nicht unter den Dateien.</translation>
+    </message>
+    <message>
+        <source>This port has no value here, or is a range of more than 100. HA Lab assumes that it is open.</source>
+        <translation>Dieser Port hat hier keinen Wert oder ist ein Bereich von mehr als 100. HA Lab nimmt an, dass er offen ist.</translation>
+    </message>
+    <message>
+        <source>The command has no --config.file, so the program looks in its working folder, and may not start. HA Lab assumes that it finds %1.</source>
+        <translation>Der Befehl hat kein --config.file, also sucht das Programm in seinem Arbeitsordner und startet vielleicht nicht. HA Lab nimmt an, dass es %1 findet.</translation>
+    </message>
+    <message>
+        <source>The files do not say how often this unit runs. HA Lab assumes once.</source>
+        <translation>Die Dateien sagen nicht, wie oft diese Unit läuft. HA Lab nimmt einmal an.</translation>
+    </message>
+    <message>
+        <source>No hosts file says by which names others reach it.</source>
+        <translation>Keine hosts-Datei sagt, unter welchen Namen andere ihn erreichen.</translation>
+    </message>
+    <message>
+        <source>A container of this name is started here, too. HA Lab reads only the first.</source>
+        <translation>Ein Container dieses Namens wird auch hier gestartet. HA Lab liest nur den ersten.</translation>
+    </message>
+    <message>
+        <source>HA Lab assumes that it runs on the same machine as what %1 starts.</source>
+        <translation>HA Lab nimmt an, dass er auf derselben Maschine läuft wie das, was %1 startet.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not follow --volumes-from.</source>
+        <translation>HA Lab folgt --volumes-from nicht.</translation>
+    </message>
+    <message>
+        <source>A variable without a value gives this container more options.</source>
+        <translation>Eine Variable ohne Wert gibt diesem Container weitere Optionen.</translation>
+    </message>
+    <message>
+        <source>This command may change the configuration, and HA Lab does not run it.</source>
+        <translation>Dieser Befehl kann die Konfiguration ändern, und HA Lab führt ihn nicht aus.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not follow copies from other stages, or to relative paths.</source>
+        <translation>HA Lab folgt keinen Kopien aus anderen Stufen oder in relative Pfade.</translation>
+    </message>
+    <message>
+        <source>Its image is built from %1, which is not among the files.</source>
+        <translation>Sein Image wird aus %1 gebaut, das nicht unter den Dateien ist.</translation>
+    </message>
+    <message>
+        <source>The chart makes prometheus.yml and its rule files from many values. HA Lab does not put them together. Check the output of helm template.</source>
+        <translation>Das Chart macht prometheus.yml und die Regeldateien aus vielen Werten. HA Lab setzt sie nicht zusammen. Prüf die Ausgabe von helm template.</translation>
+    </message>
+    <message>
+        <source>HA Lab takes the defaults of kube-prometheus-stack 88.5.3. Of the chart&apos;s own rules and scrape jobs it knows only the Watchdog alert, and that the servers are scraped.</source>
+        <translation>HA Lab nimmt die Vorgaben von kube-prometheus-stack 88.5.3. Von den eigenen Regeln und Scrape-Jobs des Charts kennt es nur den Alarm Watchdog, und dass die Server gescrapt werden.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not judge whether this policy lets Prometheus reach its targets and Alertmanagers.</source>
+        <translation>HA Lab beurteilt nicht, ob diese Policy Prometheus zu seinen Targets und Alertmanagern durchlässt.</translation>
+    </message>
+    <message>
+        <source>By its values HA Lab takes this chart for kube-prometheus-stack.</source>
+        <translation>Nach seinen Werten hält HA Lab dieses Chart für kube-prometheus-stack.</translation>
+    </message>
+    <message>
+        <source>This manifest is a template, which HA Lab does not render.</source>
+        <translation>Dieses Manifest ist ein Template, das HA Lab nicht rendert.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not know the chart %1. To check its Prometheus or Alertmanager, render it with helm template.</source>
+        <translation>HA Lab kennt das Chart %1 nicht. Um seinen Prometheus oder Alertmanager zu prüfen, rendere es mit helm template.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not render the templates of this chart. Check the output of helm template.</source>
+        <translation>HA Lab rendert die Templates dieses Charts nicht. Prüf die Ausgabe von helm template.</translation>
+    </message>
+    <message>
+        <source>The kustomization of this folder was not read.</source>
+        <translation>Die Kustomization dieses Ordners wurde nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>This kustomization was not applied. HA Lab applies %1 of them, %2 deep, to %3 objects.</source>
+        <translation>Diese Kustomization wurde nicht angewendet. HA Lab wendet %1 davon an, %2 Ebenen tief, auf %3 Objekte.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not apply %1. Check the output of kustomize build.</source>
+        <translation>HA Lab wendet %1 nicht an. Prüf die Ausgabe von kustomize build.</translation>
+    </message>
+    <message>
+        <source>%1 is not among the files.</source>
+        <translation>%1 ist nicht unter den Dateien.</translation>
+    </message>
+    <message>
+        <source>This patch is not among the files.</source>
+        <translation>Dieser Patch ist nicht unter den Dateien.</translation>
+    </message>
+    <message>
+        <source>This patch is not YAML.</source>
+        <translation>Dieser Patch ist kein YAML.</translation>
+    </message>
+    <message>
+        <source>HA Lab could not apply this patch to the %1 %2.</source>
+        <translation>HA Lab konnte diesen Patch nicht auf %1 %2 anwenden.</translation>
+    </message>
+    <message>
+        <source>The values in %1 are not among the files.</source>
+        <translation>Die Werte in %1 sind nicht unter den Dateien.</translation>
+    </message>
+    <message>
+        <source>The values in %1 are not YAML.</source>
+        <translation>Die Werte in %1 sind kein YAML.</translation>
+    </message>
+    <message>
+        <source>The setting %1 is not applied. HA Lab reads only plain keys with one value.</source>
+        <translation>Die Einstellung %1 wird nicht angewendet. HA Lab liest nur einfache Schlüssel mit einem Wert.</translation>
+    </message>
+    <message>
+        <source>No file says how these values are installed. HA Lab assumes that they lie over %1, and does not judge that file by itself.</source>
+        <translation>Keine Datei sagt, wie diese Werte installiert werden. HA Lab nimmt an, dass sie über %1 liegen, und beurteilt jene Datei nicht für sich.</translation>
+    </message>
+    <message>
+        <source>HA Lab takes these for the chart&apos;s own values, and does not judge them.</source>
+        <translation>HA Lab hält das für die eigenen Werte des Charts und beurteilt sie nicht.</translation>
+    </message>
+    <message>
+        <source>No file says how these values are installed. HA Lab assumes the chart %1, and no other values.</source>
+        <translation>Keine Datei sagt, wie diese Werte installiert werden. HA Lab nimmt das Chart %1 an, und keine weiteren Werte.</translation>
+    </message>
+    <message>
+        <source>No file says how these values of %1 are installed. The files beside them may set what they leave out.</source>
+        <translation>Keine Datei sagt, wie diese Werte von %1 installiert werden. Die Dateien daneben können setzen, was hier fehlt.</translation>
+    </message>
+    <message>
+        <source>Its configuration is in the Secret %1, which is not among the files, or is encrypted.</source>
+        <translation>Seine Konfiguration steht im Secret %1, das nicht unter den Dateien oder verschlüsselt ist.</translation>
+    </message>
+    <message>
+        <source>Its configuration is the AlertmanagerConfig %1, which is not among the files.</source>
+        <translation>Seine Konfiguration ist die AlertmanagerConfig %1, die nicht unter den Dateien ist.</translation>
+    </message>
+    <message>
+        <source>Alertmanager refuses what this AlertmanagerConfig says: %1</source>
+        <translation>Alertmanager lehnt ab, was diese AlertmanagerConfig sagt: %1</translation>
+    </message>
+    <message>
+        <source>This AlertmanagerConfig is left out. The files do not show whether the selectors choose it.</source>
+        <translation>Diese AlertmanagerConfig wird weggelassen. Die Dateien zeigen nicht, ob die Selektoren sie wählen.</translation>
+    </message>
+    <message>
+        <source>This AlertmanagerConfig is left out, because the Alertmanager&apos;s selectors do not choose it.</source>
+        <translation>Diese AlertmanagerConfig wird weggelassen, weil die Selektoren des Alertmanagers sie nicht wählen.</translation>
+    </message>
+    <message>
+        <source>This AlertmanagerConfig is left out, because Alertmanager refuses what it says: %1</source>
+        <translation>Diese AlertmanagerConfig wird weggelassen, weil Alertmanager ablehnt, was sie sagt: %1</translation>
+    </message>
+    <message>
+        <source>It takes only alerts of its own namespace, which no file names. Here it takes all alerts.</source>
+        <translation>Sie nimmt nur Alarme ihres eigenen Namespace, den keine Datei nennt. Hier nimmt sie alle Alarme.</translation>
+    </message>
+    <message>
+        <source>It takes only alerts of its own namespace, which it does not name. HA Lab assumes %1.</source>
+        <translation>Sie nimmt nur Alarme ihres eigenen Namespace, den sie nicht nennt. HA Lab nimmt %1 an.</translation>
+    </message>
+    <message>
+        <source>No file names the namespace. It is missing from the labels and names that the operator makes.</source>
+        <translation>Keine Datei nennt den Namespace. Er fehlt in den Labels und Namen, die der Operator erzeugt.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not apply this change to the operator&apos;s container.</source>
+        <translation>HA Lab wendet diese Änderung am Container des Operators nicht an.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read the Alertmanagers in additionalAlertManagerConfigs.</source>
+        <translation>HA Lab liest die Alertmanager in additionalAlertManagerConfigs nicht.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read these notification templates.</source>
+        <translation>HA Lab liest diese Templates für Benachrichtigungen nicht.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not apply %1.</source>
+        <translation>HA Lab wendet %1 nicht an.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read this kind of policy. It may block gossip or alerts.</source>
+        <translation>HA Lab liest diese Art von Policy nicht. Sie kann Gossip oder Alarme blockieren.</translation>
+    </message>
+    <message>
+        <source>HA Lab judges whether this policy lets gossip through, but not alerts or notifications.</source>
+        <translation>HA Lab beurteilt, ob diese Policy Gossip durchlässt, aber nicht Alarme oder Benachrichtigungen.</translation>
+    </message>
+    <message>
+        <source>The files do not show whether this policy lets gossip, alerts and notifications through.</source>
+        <translation>Die Dateien zeigen nicht, ob diese Policy Gossip, Alarme und Benachrichtigungen durchlässt.</translation>
+    </message>
+    <message>
+        <source>A DaemonSet has a pod on each node, and the files do not count the nodes. HA Lab assumes %1.</source>
+        <translation>Ein DaemonSet hat auf jedem Knoten einen Pod, und die Dateien zählen die Knoten nicht. HA Lab nimmt %1 an.</translation>
+    </message>
+    <message>
+        <source>An autoscaler chooses the number of pods. HA Lab assumes %1.</source>
+        <translation>Ein Autoscaler wählt die Zahl der Pods. HA Lab nimmt %1 an.</translation>
+    </message>
+    <message>
+        <source>No file applies this %1 together with the servers. HA Lab assumes that all such resources are in their cluster.</source>
+        <translation>Keine Datei wendet diese Ressource (%1) zusammen mit den Servern an. HA Lab nimmt an, dass alle solchen Ressourcen in deren Cluster sind.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read %1. Check the files that it writes on the machines (/etc/prometheus, /etc/systemd/system), or the running servers: %2</source>
+        <translation>HA Lab liest %1 nicht. Prüf die Dateien, die es auf die Maschinen schreibt (/etc/prometheus, /etc/systemd/system), oder die laufenden Server: %2</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read %1. Check the manifests, values, units or configuration files that it renders, or the running servers: %2</source>
+        <translation>HA Lab liest %1 nicht. Prüf die Manifeste, Werte, Units oder Konfigurationsdateien, die es erzeugt, oder die laufenden Server: %2</translation>
+    </message>
+    <message>
+        <source>This looks like the start of a server, in a form that HA Lab does not read. Check the running servers: %1</source>
+        <translation>Das sieht wie der Start eines Servers aus, in einer Form, die HA Lab nicht liest. Prüf die laufenden Server: %1</translation>
+    </message>
+    <message>
+        <source>Only the configuration was read. Nothing that was read says how it is started, or by which names others reach it.</source>
+        <translation>Nur die Konfiguration wurde gelesen. Nichts Gelesenes sagt, wie er gestartet wird oder unter welchen Namen andere ihn erreichen.</translation>
+    </message>
+    <message>
+        <source>Not all files beside it were read. HA Lab reads 64 MiB for all such configurations together.</source>
+        <translation>Nicht alle Dateien daneben wurden gelesen. HA Lab liest 64 MiB für alle solchen Konfigurationen zusammen.</translation>
+    </message>
+    <message>
+        <source>The image %1 may add flags of its own.</source>
+        <translation>Das Image %1 kann eigene Flags hinzufügen.</translation>
+    </message>
+    <message>
+        <source>A script starts the program, and may change its flags.</source>
+        <translation>Ein Skript startet das Programm und kann seine Flags ändern.</translation>
+    </message>
+    <message>
+        <source>HA Lab assumes that the tag of %1 is the program&apos;s release.</source>
+        <translation>HA Lab nimmt an, dass der Tag von %1 die Version des Programms ist.</translation>
+    </message>
+    <message>
+        <source>The files do not name the release.</source>
+        <translation>Die Dateien nennen die Version nicht.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 is not among the files, so HA Lab does not know what stands behind it.</source>
+        <translation>Die Konfiguration von %1 ist nicht unter den Dateien, also weiß HA Lab nicht, was dahinter steht.</translation>
+    </message>
+    <message>
+        <source>This is not valid YAML, so it was not read. If it is a template, check what is made of it.</source>
+        <translation>Das ist kein gültiges YAML und wurde nicht gelesen. Wenn es ein Template ist, prüf das, was daraus entsteht.</translation>
+    </message>
+    <message>
+        <source>%1 was not judged. Neither its image nor its command shows that it is a Prometheus or an Alertmanager.</source>
+        <translation>%1 wurde nicht beurteilt. Weder sein Image noch sein Befehl zeigt, dass es ein Prometheus oder ein Alertmanager ist.</translation>
+    </message>
+    <message>
+        <source>Some of its variables come from what is not among the files.</source>
+        <translation>Einige seiner Variablen kommen aus etwas, das nicht unter den Dateien ist.</translation>
+    </message>
+    <message>
+        <source>This script was not read to its end. HA Lab follows %1 commands, in blocks %2 deep.</source>
+        <translation>Dieses Skript wurde nicht bis zum Ende gelesen. HA Lab folgt %1 Befehlen, in Blöcken bis zur Tiefe %2.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads only the first %1 variables of this file.</source>
+        <translation>HA Lab liest nur die ersten %1 Variablen dieser Datei.</translation>
+    </message>
+    <message>
+        <source>This is another variant of the servers in %1, so it is left out. To choose it, name only its files.</source>
+        <translation>Das ist eine andere Variante der Server in %1 und wird deshalb weggelassen. Um sie zu wählen, nenn nur ihre Dateien.</translation>
+    </message>
+    <message>
+        <source>The servers start with these files.</source>
+        <translation>Die Server starten mit diesen Dateien.</translation>
+    </message>
+    <message>
+        <source>The Alertmanagers form one cluster.</source>
+        <translation>Die Alertmanager bilden einen Cluster.</translation>
+    </message>
+    <message>
+        <source>Prometheus scrapes every server.</source>
+        <translation>Prometheus scrapt jeden Server.</translation>
+    </message>
+    <message>
+        <source>A test alert gives one notification.</source>
+        <translation>Ein Testalarm ergibt eine Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>When a Prometheus stops, you get one notification.</source>
+        <translation>Wenn ein Prometheus stoppt, bekommst du eine Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>When it starts again, you get one notification that the alert is resolved.</source>
+        <translation>Wenn er wieder startet, bekommst du eine Benachrichtigung, dass der Alarm resolved ist.</translation>
+    </message>
+    <message>
+        <source>When an Alertmanager stops, a test alert still gives one notification.</source>
+        <translation>Wenn ein Alertmanager stoppt, ergibt ein Testalarm weiterhin eine Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>The heartbeat arrives.</source>
+        <translation>Der Heartbeat kommt an.</translation>
+    </message>
+    <message>
+        <source>DOES NOT HOLD: %1</source>
+        <translation>HÄLT NICHT: %1</translation>
+    </message>
+    <message>
+        <source>Not tried: %1</source>
+        <translation>Nicht ausprobiert: %1</translation>
+    </message>
+    <message>
+        <source>Holds: %1</source>
+        <translation>Hält: %1</translation>
+    </message>
+    <message>
+        <source>Holds after %1: %2</source>
+        <translation>Hält nach %1: %2</translation>
+    </message>
+    <message>
+        <source>The export does not set this variable, so it writes its value.</source>
+        <translation>Der Export setzt diese Variable nicht, darum schreibt er ihren Wert.</translation>
+    </message>
+    <message>
+        <source>%1 does not see all the others.</source>
+        <translation>%1 sieht nicht alle anderen.</translation>
+    </message>
+    <message>
+        <source>These targets are down: %1.</source>
+        <translation>Diese Targets sind down: %1.</translation>
+    </message>
+    <message>
+        <source>%1 does not scrape %2.</source>
+        <translation>%1 scrapt %2 nicht.</translation>
+    </message>
+    <message>
+        <source>%1 does not reach an Alertmanager within %2.</source>
+        <translation>%1 erreicht innerhalb von %2 keinen Alertmanager.</translation>
+    </message>
+    <message>
+        <source>%1 goes to the receiver %2, which notifies nobody. Add a route for it.</source>
+        <translation>%1 geht an den Empfänger %2, der niemanden benachrichtigt. Füge eine Route dafür hinzu.</translation>
+    </message>
+    <message>
+        <source>No notification for %1 comes within %2.</source>
+        <translation>Innerhalb von %2 kommt keine Benachrichtigung für %1.</translation>
+    </message>
+    <message>
+        <source>Look at send_resolved of the receiver %1.</source>
+        <translation>Sieh dir send_resolved des Empfängers %1 an.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 does not work in the trial: %2</source>
+        <translation>Der Empfänger %1 funktioniert im Probelauf nicht: %2</translation>
+    </message>
+    <message>
+        <source>The receiver %1 gets %2 notifications for %3.</source>
+        <translation>Der Empfänger %1 bekommt %2 Benachrichtigungen für %3.</translation>
+    </message>
+    <message>
+        <source>%1 goes to the receiver %2.</source>
+        <translation>%1 geht an den Empfänger %2.</translation>
+    </message>
+    <message>
+        <source>No notification came before.</source>
+        <translation>Vorher kam keine Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>It goes to the receiver %1, with pauses of up to %2.</source>
+        <translation>Er geht an den Empfänger %1, mit Pausen von bis zu %2.</translation>
+    </message>
+    <message>
+        <source>It goes to the receiver %1. The next one does not come within %2.</source>
+        <translation>Er geht an den Empfänger %1. Der nächste kommt nicht innerhalb von %2.</translation>
+    </message>
+    <message>
+        <source>These files do not contain all the servers that it needs.</source>
+        <translation>Diese Dateien enthalten nicht alle Server, die dafür nötig sind.</translation>
+    </message>
+    <message>
+        <source>A server does not start.</source>
+        <translation>Ein Server startet nicht.</translation>
+    </message>
+    <message>
+        <source>The trial was ended.</source>
+        <translation>Der Probelauf wurde beendet.</translation>
+    </message>
+    <message>
+        <source>The servers of HA Lab refuse a file: %1</source>
+        <translation>Die Server von HA Lab lehnen eine Datei ab: %1</translation>
+    </message>
+    <message>
+        <source>HA Lab finds %1 of the %2 servers when it reads these files back.</source>
+        <translation>HA Lab findet %1 der %2 Server, wenn es diese Dateien wieder einliest.</translation>
+    </message>
+    <message>
+        <source>This file could not be read: %1.</source>
+        <translation>Diese Datei ließ sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>This file was not read. It is protected, binary, larger than 16 MiB, or behind a link that leads out of the folder.</source>
+        <translation>Diese Datei wurde nicht gelesen. Sie ist geschützt, binär, größer als 16 MiB oder liegt hinter einem Link, der aus dem Ordner führt.</translation>
+    </message>
+    <message>
+        <source>Further files that were not read: %1.</source>
+        <translation>Weitere nicht gelesene Dateien: %1.</translation>
+    </message>
+    <message>
+        <source>at least %1 by %2</source>
+        <comment>2 attempts, a server</comment>
+        <translation>mindestens %1 von %2</translation>
+    </message>
+    <message>
+        <source>the files have more than %1 events, without those that only repeat others. Read fewer hours with --since and --until</source>
+        <translation>die Dateien haben mehr als %1 Ereignisse, bloße Wiederholungen nicht gezählt. Lies mit --since und --until weniger Stunden</translation>
+    </message>
+    <message>
+        <source>the files are too large: more than %1 MiB together, when unpacked. Keep only the hours that you need</source>
+        <translation>die Dateien sind zu groß: entpackt zusammen mehr als %1 MiB. Behalte nur die Stunden, die du brauchst</translation>
+    </message>
+    <message>
+        <source>more than 64 MiB from a pipe: save it as a file first</source>
+        <translation>mehr als 64 MiB aus einer Pipe: Speichere sie zuerst als Datei</translation>
+    </message>
+    <message>
+        <source>heartbeat</source>
+        <translation>Heartbeat</translation>
+    </message>
+    <message>
+        <source>out of date</source>
+        <translation>veraltet</translation>
+    </message>
+    <message>
+        <source>false “resolved”</source>
+        <translation>falsches „resolved“</translation>
+    </message>
+    <message>
+        <source>Logged at %1 (UTC): %2</source>
+        <translation>Protokolliert um %1 (UTC): %2</translation>
+    </message>
+    <message>
+        <source>Logged %1 times from %2 to %3 (UTC), last in %4</source>
+        <translation>%1-mal protokolliert von %2 bis %3 (UTC), zuletzt in %4</translation>
+    </message>
+    <message>
+        <source>What to do: %1</source>
+        <translation>Was zu tun ist: %1</translation>
+    </message>
+    <message>
+        <source>%1 more problems are not shown. `halab explain --format=json` lists all.</source>
+        <translation>%1 weitere Probleme werden nicht angezeigt. `halab explain --format=json` nennt alle.</translation>
+    </message>
+    <message>
+        <source>The alerts were sent again because %1 loaded a configuration in which their route leads to %2. Before, they had been sent to %3.</source>
+        <translation>Die Alarme wurden erneut gesendet, weil %1 eine Konfiguration geladen hat, in der ihre Route zu %2 führt. Vorher gingen sie an %3.</translation>
+    </message>
+    <message>
+        <source>The notification log knows a receiver by its name, so a renamed receiver is a new one.</source>
+        <translation>Das Benachrichtigungsprotokoll kennt einen Empfänger nur am Namen. Ein umbenannter Empfänger ist also ein neuer.</translation>
+    </message>
+    <message>
+        <source>Rename a receiver when few alerts are firing.</source>
+        <translation>Benenne einen Empfänger um, wenn wenige Alarme feuern.</translation>
+    </message>
+    <message>
+        <source>The group is older than this time range, so the notification may have been sent before.</source>
+        <translation>Die Gruppe ist älter als dieser Zeitraum. Die Benachrichtigung kann also vorher gesendet worden sein.</translation>
+    </message>
+    <message>
+        <source>Another kind of server answers at %1, such as the web port of an Alertmanager. Put the cluster port into --cluster.peer: 9094 by default.</source>
+        <translation>Unter %1 antwortet eine andere Art von Server, etwa der Web-Port eines Alertmanagers. In --cluster.peer gehört der Cluster-Port, normalerweise 9094.</translation>
+    </message>
+    <message>
+        <source>The name in %1 does not resolve. Check its spelling in --cluster.peer, and DNS.</source>
+        <translation>Der Name in %1 lässt sich nicht auflösen. Prüfe die Schreibweise in --cluster.peer und das DNS.</translation>
+    </message>
+    <message>
+        <source>Nothing listens at %1. Check that this Alertmanager is running, and its --cluster.listen-address.</source>
+        <translation>Unter %1 lauscht nichts. Prüfe, ob dieser Alertmanager läuft und ob seine --cluster.listen-address stimmt.</translation>
+    </message>
+    <message>
+        <source>TLS with %1 fails. Compare the files of --cluster.tls-config on both sides.</source>
+        <translation>TLS mit %1 schlägt fehl. Vergleiche die Dateien von --cluster.tls-config auf beiden Seiten.</translation>
+    </message>
+    <message>
+        <source>%1 closes the connection. Compare --cluster.label and --cluster.tls-config on both sides.</source>
+        <translation>%1 schließt die Verbindung. Vergleiche --cluster.label und --cluster.tls-config auf beiden Seiten.</translation>
+    </message>
+    <message>
+        <source>Check the address %1, and that no firewall or NetworkPolicy blocks it for TCP or UDP.</source>
+        <translation>Prüfe die Adresse %1, und ob eine Firewall oder NetworkPolicy sie für TCP oder UDP sperrt.</translation>
+    </message>
+    <message>
+        <source>%1 gave up notifying %2: %3</source>
+        <translation>%1 hat es aufgegeben, %2 zu benachrichtigen: %3</translation>
+    </message>
+    <message>
+        <source>%1 failed to notify %2: %3</source>
+        <translation>%1 konnte %2 nicht benachrichtigen: %3</translation>
+    </message>
+    <message>
+        <source>The log does not say about which group of alerts, nor whether a later attempt succeeded.</source>
+        <translation>Das Log sagt weder, um welche Gruppe von Alarmen es ging, noch ob ein späterer Versuch gelang.</translation>
+    </message>
+    <message>
+        <source>Correct what the error names. From version 0.33 on, the log names the group of each failure.</source>
+        <translation>Behebe, was der Fehler nennt. Ab Version 0.33 nennt das Log die Gruppe jedes Fehlers.</translation>
+    </message>
+    <message>
+        <source>All Alertmanagers share this queue. One that hangs holds it up, so the healthy ones miss these alerts, too.</source>
+        <translation>Alle Alertmanager teilen sich diese Warteschlange. Hängt einer, hält er sie auf, und auch den gesunden fehlen diese Alarme.</translation>
+    </message>
+    <message>
+        <source>This queue is only for %1. The other Alertmanagers have their own.</source>
+        <translation>Diese Warteschlange gilt nur für %1. Die anderen Alertmanager haben ihre eigene.</translation>
+    </message>
+    <message>
+        <source>The Prometheus %1 dropped %2 that were still waiting in its queue.</source>
+        <translation>Der Prometheus %1 hat %2 aus seiner Warteschlange verworfen.</translation>
+    </message>
+    <message>
+        <source>The Prometheus %1 dropped %2, because its queue was full.</source>
+        <translation>Der Prometheus %1 hat %2 verworfen, weil seine Warteschlange voll war.</translation>
+    </message>
+    <message>
+        <source>Remove --no-alertmanager.drain-notification-queue-on-shutdown.</source>
+        <translation>Entferne --no-alertmanager.drain-notification-queue-on-shutdown.</translation>
+    </message>
+    <message>
+        <source>Repair a slow Alertmanager, or shorten its timeout below `alerting`. If all are fast, raise --alertmanager.notification-queue-capacity.</source>
+        <translation>Repariere einen langsamen Alertmanager, oder verkürze sein timeout unter `alerting`. Sind alle schnell, erhöhe --alertmanager.notification-queue-capacity.</translation>
+    </message>
+    <message>
+        <source>%1 could not join the peer %2: %3</source>
+        <translation>%1 konnte sich nicht mit dem Peer %2 verbinden: %3</translation>
+    </message>
+    <message>
+        <source>Alertmanagers that are not in one cluster each send every notification.</source>
+        <translation>Alertmanager, die nicht in einem Cluster sind, senden jeder für sich jede Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>%1 refused gossip with the cluster label %2, which is not its own.</source>
+        <translation>%1 hat Gossip mit dem Cluster-Label %2 abgelehnt, das nicht sein eigenes ist.</translation>
+    </message>
+    <message>
+        <source>If it came from an Alertmanager of another cluster, that is what the label is for.</source>
+        <translation>Kam es von einem Alertmanager eines anderen Clusters, hat das Label seinen Zweck erfüllt.</translation>
+    </message>
+    <message>
+        <source>The Prometheus %1 could not send %2 to %3: %4</source>
+        <translation>Der Prometheus %1 konnte %2 nicht an %3 senden: %4</translation>
+    </message>
+    <message>
+        <source>Prometheus does not repeat a request. It sends firing alerts again at their next resend, after a minute by default.</source>
+        <translation>Prometheus wiederholt keine Anfrage. Feuernde Alarme sendet es turnusmäßig erneut, normalerweise nach einer Minute.</translation>
+    </message>
+    <message>
+        <source>Check that this Alertmanager is running, and that Prometheus can reach it.</source>
+        <translation>Prüfe, ob dieser Alertmanager läuft und ob Prometheus ihn erreicht.</translation>
+    </message>
+    <message>
+        <source>Give all Alertmanagers of one cluster the same --cluster.label.</source>
+        <translation>Alle Alertmanager eines Clusters brauchen dasselbe --cluster.label.</translation>
+    </message>
+    <message>
+        <source>This is true again, but it was not true all the time. Press “Try this step again”.</source>
+        <translation>Das stimmt jetzt wieder, aber es stimmte nicht die ganze Zeit. Klick auf „Schritt wiederholen“.</translation>
+    </message>
+    <message>
+        <source>This is true now, but it came too late. Press “Try this step again”.</source>
+        <translation>Das stimmt jetzt, aber es kam zu spät. Klick auf „Schritt wiederholen“.</translation>
+    </message>
+    <message>
+        <source>received %1, last: %2</source>
+        <translation>%1 empfangen, zuletzt: %2</translation>
+    </message>
+    <message>
+        <source>“resolved” after %1 from %2</source>
+        <translation>„resolved“ nach %1 von %2</translation>
+    </message>
+    <message>
+        <source>“firing” after %1 from %2</source>
+        <translation>„firing“ nach %1 von %2</translation>
+    </message>
+    <message>
+        <source>2 notifications, %1 apart</source>
+        <translation>2 Benachrichtigungen im Abstand von %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n notification in %1|%n notifications in %1</source>
+        <translation>
+            <numerusform>%n Benachrichtigung in %1</numerusform>
+            <numerusform>%n Benachrichtigungen in %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The link between them was cut.</source>
+        <translation>Die Verbindung zwischen ihnen war getrennt.</translation>
+    </message>
+    <message>
+        <source>It was paused when the entry was written.</source>
+        <translation>Er war angehalten, als der Eintrag geschrieben wurde.</translation>
+    </message>
+    <message>
+        <source>%1 had not accepted any notification yet, so there was no entry.</source>
+        <translation>%1 hatte noch keine Benachrichtigung angenommen, also gab es keinen Eintrag.</translation>
+    </message>
+    <message>
+        <source>%1 found no entry from %2 in its notification log, so it notified, too.</source>
+        <translation>%1 fand in seinem Benachrichtigungsprotokoll keinen Eintrag von %2 und hat deshalb auch benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>%1 found this notification in its notification log, so it sent none.</source>
+        <translation>%1 fand diese Benachrichtigung in seinem Benachrichtigungsprotokoll und hat deshalb keine gesendet.</translation>
+    </message>
+    <message>
+        <source>%1 sent at once, and %2 first waited %3 for its turn.</source>
+        <translation>%1 hat sofort gesendet, und %2 hat erst %3 gewartet, bis er an der Reihe war.</translation>
+    </message>
+    <message>
+        <source>alert still firing</source>
+        <translation>Alarm noch aktiv</translation>
+    </message>
+    <message>
+        <source>%1: heartbeat</source>
+        <comment>notifies webhook</comment>
+        <translation>%1: Heartbeat</translation>
+    </message>
+    <message>
+        <source>No server reports whether this Prometheus has a replica. If it has one, name both.</source>
+        <translation>Kein Server meldet, ob dieser Prometheus ein Replikat hat. Hat er eines, nenne beide.</translation>
+    </message>
+    <message>
+        <source>the answer is larger than %1</source>
+        <translation>die Antwort ist größer als %1</translation>
+    </message>
+    <message>
+        <source>The configuration could not be read: %1.</source>
+        <translation>Die Konfiguration ließ sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The flags could not be read: %1.</source>
+        <translation>Die Flags ließen sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The rules could not be read: %1.</source>
+        <translation>Die Regeln ließen sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The result of the last reload could not be read: %1.</source>
+        <translation>Das Ergebnis des letzten Neuladens ließ sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The list of its Alertmanagers could not be read: %1.</source>
+        <translation>Die Liste seiner Alertmanager ließ sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The targets could not be read: %1.</source>
+        <translation>Die Targets ließen sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The alerts could not be read: %1.</source>
+        <translation>Die Alarme ließen sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The silences could not be read: %1.</source>
+        <translation>Die Silences ließen sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The counters could not be read: %1.</source>
+        <translation>Die Zähler ließen sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The metrics do not count attempts to notify, so a receiver that fails now would not show.</source>
+        <translation>Die Metriken zählen keine Zustellversuche. Ein Empfänger, der gerade ausfällt, bliebe also unbemerkt.</translation>
+    </message>
+    <message>
+        <source>The metrics do not count failures to save silences and the notification log.</source>
+        <translation>Die Metriken zählen keine Fehler beim Speichern der Silences und des Benachrichtigungsprotokolls.</translation>
+    </message>
+    <message>
+        <source>The metrics show no gossip over UDP yet. Check that the gossip port is open for UDP, too.</source>
+        <translation>Die Metriken zeigen noch kein Gossip über UDP. Prüf, ob der Gossip-Port auch für UDP offen ist.</translation>
+    </message>
+    <message>
+        <source>Alertmanager does not report its flags. To check them, too, run halab check on your files.</source>
+        <translation>Alertmanager meldet seine Flags nicht. Um auch sie zu prüfen, führe halab check mit deinen Dateien aus.</translation>
+    </message>
+    <message>
+        <source>This Alertmanager is a part of %1, which does not report its replicas.</source>
+        <translation>Dieser Alertmanager ist ein Teil von %1, das seine Replikate nicht meldet.</translation>
+    </message>
+    <message>
+        <source>Gossip is still settling, so peers may be missing.</source>
+        <translation>Das Gossip pendelt sich noch ein, also können Peers fehlen.</translation>
+    </message>
+    <message>
+        <source>No server reports whether its data outlives a restart.</source>
+        <translation>Kein Server meldet, ob seine Daten einen Neustart überstehen.</translation>
+    </message>
+    <message>
+        <source>Prometheus does not show the jobs of scrape_config_files.</source>
+        <translation>Prometheus zeigt die Jobs aus scrape_config_files nicht.</translation>
+    </message>
+    <message>
+        <source>This server could not be asked, so it was not compared with the others.</source>
+        <translation>Dieser Server ließ sich nicht abfragen und wurde deshalb nicht mit den anderen verglichen.</translation>
+    </message>
+    <message>
+        <source>%1, named by %2, was not asked. Its port is a guess. Add --follow to ask it, too.</source>
+        <translation>%1, genannt von %2, wurde nicht abgefragt. Sein Port ist geraten. Mit --follow wird auch er abgefragt.</translation>
+    </message>
+    <message>
+        <source>%1, named by %2, was not asked. Add --follow to ask it, too.</source>
+        <translation>%1, genannt von %2, wurde nicht abgefragt. Mit --follow wird auch er abgefragt.</translation>
+    </message>
+    <message>
+        <source>The cluster also has an Alertmanager that gossips at %1. It was not asked. Name its web address to check it, too.</source>
+        <translation>Der Cluster hat auch einen Alertmanager mit der Gossip-Adresse %1. Er wurde nicht abgefragt. Nenne seine Webadresse, um auch ihn zu prüfen.</translation>
+    </message>
+    <message>
+        <source>The cluster has an Alertmanager that gossips at %1. It may be one that gave no answer: %2.</source>
+        <translation>Der Cluster hat einen Alertmanager mit der Gossip-Adresse %1. Es kann einer sein, der nicht geantwortet hat: %2.</translation>
+    </message>
+    <message>
+        <source>it allows no more requests at the moment (status %1). Try again later</source>
+        <translation>er erlaubt im Moment keine weiteren Anfragen (Status %1). Versuch es später noch einmal</translation>
+    </message>
+    <message>
+        <source>it answers with an error (status %1)</source>
+        <translation>er antwortet mit einem Fehler (Status %1)</translation>
+    </message>
+    <message>
+        <source>a program such as Thanos or Cortex</source>
+        <translation>ein Programm wie Thanos oder Cortex</translation>
+    </message>
+    <message>
+        <source>it is starting or stopping, and its API is not ready (status 503). Prometheus can take minutes to read its write-ahead log</source>
+        <translation>er startet oder stoppt gerade, und seine API ist nicht bereit (Status 503). Prometheus kann Minuten brauchen, um sein Write-Ahead-Log zu lesen</translation>
+    </message>
+    <message>
+        <source>%1 answers here, and no Prometheus. Name the Prometheus servers and Alertmanagers themselves</source>
+        <translation>hier antwortet %1 und kein Prometheus. Nenne die Prometheus-Server und Alertmanager selbst</translation>
+    </message>
+    <message>
+        <source>a program with the same API</source>
+        <translation>ein Programm mit derselben API</translation>
+    </message>
+    <message>
+        <source>%1 was not asked</source>
+        <translation>%1 wurde nicht abgefragt</translation>
+    </message>
+    <message>
+        <source>the answer of %1 has an unknown form</source>
+        <translation>die Antwort von %1 hat eine unbekannte Form</translation>
+    </message>
+    <message>
+        <source>%1 answers with status %2</source>
+        <translation>%1 antwortet mit Status %2</translation>
+    </message>
+    <message>
+        <source>these are %1 addresses, and HA Lab asks at most %2 servers at once</source>
+        <translation>das sind %1 Adressen, und HA Lab fragt höchstens %2 Server auf einmal ab</translation>
+    </message>
+    <message>
+        <source>alerts unknown</source>
+        <translation>Alarme unbekannt</translation>
+    </message>
+    <message>
+        <source>targets unknown</source>
+        <translation>Targets unbekannt</translation>
+    </message>
+    <message>
+        <source>%1 could not be asked: %2.</source>
+        <translation>%1 ließ sich nicht abfragen: %2.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 lead to the same server, so it counts once.</source>
+        <translation>%1 und %2 führen zum selben Server, also zählt er einmal.</translation>
+    </message>
+    <message>
+        <source>%1 could not save its silences or its notification log: %2 attempts failed since it started.</source>
+        <translation>%1 konnte seine Silences oder sein Benachrichtigungsprotokoll nicht speichern: %2 Versuchen schlugen seit dem Start fehl.</translation>
+    </message>
+    <message>
+        <source>Name each server by an address of its own, and not by that of a load balancer or a Service.</source>
+        <translation>Nenne jeden Server mit seiner eigenen Adresse, nicht mit der eines Load Balancers oder eines Service.</translation>
+    </message>
+    <message>
+        <source>Check that the folder of --storage.path has free space, and that Alertmanager may write to it.</source>
+        <translation>Prüf, ob im Ordner von --storage.path Platz frei ist und ob Alertmanager dort schreiben darf.</translation>
+    </message>
+    <message>
+        <source>About %1 attempts of %2 to notify by %3 failed in the last 10 minutes, as %4 has recorded.</source>
+        <translation>Etwa %1 Versuche von %2, per %3 zu benachrichtigen, schlugen in den letzten 10 Minuten fehl. Das hat %4 aufgezeichnet.</translation>
+    </message>
+    <message>
+        <source>%1 has a notification by %2 that it cannot deliver. %3 attempts failed since it started.</source>
+        <translation>%1 hat eine Benachrichtigung per %2, die er nicht zustellen kann. %3 Versuchen schlugen seit dem Start fehl.</translation>
+    </message>
+    <message>
+        <source>%1 may have a notification by %2 that it cannot deliver. %3 attempts failed since it started.</source>
+        <translation>%1 hat vielleicht eine Benachrichtigung per %2, die er nicht zustellen kann. %3 Versuchen schlugen seit dem Start fehl.</translation>
+    </message>
+    <message>
+        <source>The service discovery of %1 finds no Alertmanager, so it drops every alert.</source>
+        <translation>Die Service Discovery von %1 findet keinen Alertmanager, also verwirft er jeden Alarm.</translation>
+    </message>
+    <message>
+        <source>%1 dropped at least %2 alerts for each of its Alertmanagers since it started. The counters do not say whether these were the same alerts.</source>
+        <translation>%1 hat seit dem Start für jeden seiner Alertmanager mindestens %2 Alarme verworfen. Die Zähler sagen nicht, ob es dieselben Alarme waren.</translation>
+    </message>
+    <message>
+        <source>Look for &quot;Notify attempt failed&quot; in the log of the Alertmanager. It names the receiver and the error.</source>
+        <translation>Such im Log des Alertmanagers nach „Notify attempt failed“. Die Zeile nennt den Empfänger und den Fehler.</translation>
+    </message>
+    <message>
+        <source>It has peers that it cannot join. Check their addresses in --cluster.peer, that the gossip port is open for TCP and UDP, and that all have the same --cluster.label. Its log says why a join fails.</source>
+        <translation>Er hat Peers, denen er nicht beitreten kann. Prüf ihre Adressen in --cluster.peer, ob der Gossip-Port für TCP und UDP offen ist, und ob alle dasselbe --cluster.label haben. Sein Log sagt, warum ein Beitritt scheitert.</translation>
+    </message>
+    <message>
+        <source>%1 is alone in its cluster, although it tries to join other addresses. If an Alertmanager runs there, each of them sends every notification.</source>
+        <translation>%1 ist allein in seinem Cluster, obwohl er versucht, anderen Adressen beizutreten. Läuft dort ein Alertmanager, schickt jeder von beiden jede Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>%1 sees its peers, but got no answer to a ping over UDP in %2 seconds. It has sent %3 updates and received %4. Without UDP, notifications arrive twice.</source>
+        <translation>%1 sieht seine Peers, bekam aber in %2 Sekunden keine Antwort auf einen Ping über UDP. Er hat %3 Updates gesendet und %4 empfangen. Ohne UDP kommen Benachrichtigungen doppelt an.</translation>
+    </message>
+    <message>
+        <source>the alerts of all rules</source>
+        <translation>die Alarme aller Regeln</translation>
+    </message>
+    <message>
+        <source>all alerts with severity=&quot;%1&quot;</source>
+        <translation>alle Alarme mit severity=&quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>The silence %1, created by %2, mutes %3 until %4.</source>
+        <translation>Die Silence %1, angelegt von %2, schaltet %3 bis %4 stumm.</translation>
+    </message>
+    <message>
+        <source>The alert %1 fires, and inhibits %2 on %3.</source>
+        <translation>Der Alarm %1 feuert und unterdrückt auf %3 %2.</translation>
+    </message>
+    <message>
+        <source>Expire the silence, or narrow it to the instances that you work on. For an inhibition, narrow its matchers or add labels to equal.</source>
+        <translation>Beende die Silence, oder beschränke sie auf die Instanzen, an denen du arbeitest. Bei einer Unterdrückung fass ihre Matcher enger, oder ergänze Labels in equal.</translation>
+    </message>
+    <message>
+        <source>%2 finds no target of the job %3, while %1 finds %4. If %1 fails, nobody scrapes them.</source>
+        <translation>%2 findet kein Target des Jobs %3, während %1 %4 findet. Fällt %1 aus, scrapt sie niemand.</translation>
+    </message>
+    <message>
+        <source>%1 finds the target %4 of the job %3, but %2 does not.</source>
+        <translation>%1 findet das Target %4 des Jobs %3, %2 aber nicht.</translation>
+    </message>
+    <message>
+        <source>%1 scrapes the target %4 of the job %3, but %2 cannot: %5</source>
+        <translation>%1 scrapt das Target %4 des Jobs %3, aber %2 kann es nicht: %5</translation>
+    </message>
+    <message>
+        <source>Compare the page Targets of both servers. Check that both can read the same files of targets, and reach the service discovery and the targets.</source>
+        <translation>Vergleiche die Seite Targets beider Server. Prüf, ob beide dieselben Target-Dateien lesen können und die Service Discovery und die Targets erreichen.</translation>
+    </message>
+    <message>
+        <source>The last reload of %1 failed. Here it has the files that it loaded before, so it survives a restart.</source>
+        <translation>Das letzte Neuladen von %1 schlug fehl. Hier hat er die Dateien, die er davor geladen hat, und übersteht darum einen Neustart.</translation>
+    </message>
+    <message>
+        <source>The cluster has %1 Alertmanagers, but only %2 were copied.</source>
+        <translation>Der Cluster hat %1 Alertmanager, aber nur %2 wurden kopiert.</translation>
+    </message>
+    <message>
+        <source>The flags of the Alertmanagers have their defaults here, such as --cluster.peer-timeout and --data.retention. Their notification log is empty.</source>
+        <translation>Die Flags der Alertmanager haben hier ihre Vorgaben, etwa --cluster.peer-timeout und --data.retention. Ihr Notification Log ist leer.</translation>
+    </message>
+    <message>
+        <source>Gossip is switched off on %1, and so it is here.</source>
+        <translation>Gossip ist auf %1 abgeschaltet, und hier auch.</translation>
+    </message>
+    <message>
+        <source>%1 receives no gossip by UDP, so links to it lose all UDP packets here.</source>
+        <translation>%1 empfängt keinen Gossip über UDP, darum verlieren Verbindungen dorthin hier alle UDP-Pakete.</translation>
+    </message>
+    <message>
+        <source>%1 does not see %2, so their link is cut here.</source>
+        <translation>%1 sieht %2 nicht, darum ist ihre Verbindung hier getrennt.</translation>
+    </message>
+    <message>
+        <source>Notifications by %1 fail on %2. Here they arrive, because it is not known which receiver fails for whom.</source>
+        <translation>Benachrichtigungen über %1 schlagen auf %2 fehl. Hier kommen sie an, weil nicht bekannt ist, welcher Empfänger bei wem fehlschlägt.</translation>
+    </message>
+    <message>
+        <source>Notifications by %1 fail on your servers, so its stand-in refuses them.</source>
+        <translation>Benachrichtigungen über %1 schlagen auf deinen Servern fehl, darum lehnt der Stellvertreter sie ab.</translation>
+    </message>
+    <message>
+        <source>%1 of the %2 active silences are created again, with new ids.</source>
+        <translation>%1 der %2 aktiven Silences werden neu angelegt, mit neuen IDs.</translation>
+    </message>
+    <message>
+        <source>Some silences are missing on some Alertmanagers. Here, gossip may bring them there.</source>
+        <translation>Manche Silences fehlen auf manchen Alertmanagern. Hier kann Gossip sie dorthin bringen.</translation>
+    </message>
+    <message>
+        <source>Silences that have not begun are left out: %1.</source>
+        <translation>Silences, die noch nicht begonnen haben, fallen weg: %1.</translation>
+    </message>
+    <message>
+        <source>%1 fails to send alerts to %2, so it fails here, too. To mend that, remove “%3” from its configuration and reload it.</source>
+        <translation>%1 kann keine Alarme an %2 senden, darum schlägt das auch hier fehl. Um das zu beheben, entferne „%3“ aus seiner Konfiguration und lade sie neu.</translation>
+    </message>
+    <message>
+        <source>%1 cannot scrape these targets, so they are down here, too: %2.</source>
+        <translation>%1 kann diese Targets nicht scrapen, darum sind sie auch hier down: %2.</translation>
+    </message>
+    <message>
+        <source>These jobs keep the targets and labels that they had when you copied them, without discovery and relabelling: %1.</source>
+        <translation>Diese Jobs behalten die Targets und Labels, die sie beim Kopieren hatten, ohne Discovery und Relabeling: %1.</translation>
+    </message>
+    <message>
+        <source>Prometheus does not show the jobs of scrape_config_files. Here they have their targets, and default settings: %1.</source>
+        <translation>Prometheus zeigt die Jobs aus scrape_config_files nicht. Hier haben sie ihre Targets und sonst die Vorgaben: %1.</translation>
+    </message>
+    <message>
+        <source>%1 of the %2 alerts that fired on %3 fire here, too, by the rules in firing-now.yml.</source>
+        <translation>%1 der %2 Alarme, die auf %3 feuerten, feuern auch hier, durch die Regeln in firing-now.yml.</translation>
     </message>
 </context>
 <context>
@@ -7945,8 +9266,16 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <translation>Eine Kopie. Das Original wird nicht verändert</translation>
     </message>
     <message>
-        <source>What is different in this copy:</source>
-        <translation>Was in dieser Kopie anders ist:</translation>
+        <source>No problems found, but not everything could be checked.</source>
+        <translation>Keine Probleme gefunden, aber nicht alles ließ sich prüfen.</translation>
+    </message>
+    <message>
+        <source>Not checked:</source>
+        <translation>Nicht geprüft:</translation>
+    </message>
+    <message>
+        <source>halab check lists the other %1.</source>
+        <translation>halab check nennt die übrigen %1.</translation>
     </message>
 </context>
 <context>
@@ -7978,6 +9307,10 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>%1 was removed from the cluster and from the configuration of the others.</source>
         <translation>%1 wurde aus dem Cluster und aus der Konfiguration der anderen entfernt.</translation>
+    </message>
+    <message>
+        <source>%1 was added. It receives nothing until you add http://%1:8080/ to a receiver of the Alertmanagers.</source>
+        <translation>%1 wurde hinzugefügt. Dort kommt erst etwas an, wenn du http://%1:8080/ in einen Empfänger der Alertmanager einträgst.</translation>
     </message>
 </context>
 <context>
@@ -8066,6 +9399,10 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <source>%1 differences.</source>
         <translation>%1 Unterschiede.</translation>
     </message>
+    <message>
+        <source>No differences in targets, rules and alerts. Stored samples are not compared.</source>
+        <translation>Keine Unterschiede bei Targets, Regeln und Alarmen. Gespeicherte Messwerte werden nicht verglichen.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::CompletionPopup</name>
@@ -8147,10 +9484,6 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>Start</source>
         <translation>Starten</translation>
-    </message>
-    <message>
-        <source>differs from the lab</source>
-        <translation>anders als im Lab</translation>
     </message>
     <message>
         <source>Configuration</source>
@@ -8346,6 +9679,10 @@ ausgefallen für %2</translation>
     <message>
         <source>%1 has not received an alert yet. This page will explain each of its decisions, including the decision not to notify.</source>
         <translation>%1 hat noch keinen Alarm erhalten. Diese Seite erklärt dann jede Entscheidung, auch die, nicht zu benachrichtigen.</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
     </message>
 </context>
 <context>
@@ -8605,6 +9942,18 @@ ausgefallen für %2</translation>
         <source>The files are in your downloads, as one .zip.</source>
         <translation>Die Dateien sind in deinen Downloads, als eine .zip-Datei.</translation>
     </message>
+    <message>
+        <source>Changed: %1</source>
+        <translation>Geändert: %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 promises held in the trial</source>
+        <translation>%1 von %2 Zusagen haben im Probelauf gehalten</translation>
+    </message>
+    <message>
+        <source>The files are tried before they are saved</source>
+        <translation>Die Dateien werden vor dem Speichern ausprobiert</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ExportQuestions</name>
@@ -8659,6 +10008,17 @@ ausgefallen für %2</translation>
     <message>
         <source>Use a service outside your network that warns you when no heartbeat has come for 15 minutes.</source>
         <translation>Nimm einen Dienst außerhalb deines Netzes, der dich warnt, wenn 15 Minuten lang kein Heartbeat kam.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::ExportTrial</name>
+    <message>
+        <source>Progress of the trial</source>
+        <translation>Fortschritt des Probelaufs</translation>
+    </message>
+    <message>
+        <source>Trying %1 of %2: %3</source>
+        <translation>Probe %1 von %2: %3</translation>
     </message>
 </context>
 <context>
@@ -9034,8 +10394,16 @@ ausgefallen für %2</translation>
         <translation>Zum Bestehen brauchst du %1 Punkte</translation>
     </message>
     <message>
-        <source>Play this run again with this change, and compare both runs</source>
-        <translation>Diesen Lauf mit dieser Änderung noch einmal abspielen und beide Läufe vergleichen</translation>
+        <source>Export for real servers</source>
+        <translation>Für echte Server exportieren</translation>
+    </message>
+    <message>
+        <source>Play this step again with this change. Your result stays.</source>
+        <translation>Diesen Schritt mit dieser Änderung noch einmal spielen. Dein Ergebnis bleibt.</translation>
+    </message>
+    <message>
+        <source>The lab replayed some steps when you came back. Their times and names are those of the replay.</source>
+        <translation>Das Lab hat einige Schritte nachgespielt, als du zurückkamst. Ihre Zeiten und Namen stammen aus dem Nachspielen.</translation>
     </message>
 </context>
 <context>
@@ -9290,14 +10658,6 @@ ausgefallen für %2</translation>
         <translation>Der Knoten liest seine Flags nur beim Start</translation>
     </message>
     <message>
-        <source>Flags, expanded</source>
-        <translation>Flags, aufgeklappt</translation>
-    </message>
-    <message>
-        <source>Flags, collapsed</source>
-        <translation>Flags, zugeklappt</translation>
-    </message>
-    <message>
         <source>changes need a restart</source>
         <translation>wirken nach Neustart</translation>
     </message>
@@ -9381,6 +10741,10 @@ ausgefallen für %2</translation>
     <message>
         <source>The lab is not running. The reason is shown next to this panel.</source>
         <translation>Das Lab läuft nicht. Der Grund steht neben dieser Anleitung.</translation>
+    </message>
+    <message>
+        <source>The lab waits until you go on.</source>
+        <translation>Das Lab wartet, bis du weitergehst.</translation>
     </message>
 </context>
 <context>
@@ -10540,6 +11904,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Note</source>
         <translation>Notiz</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
     </message>
 </context>
 <context>
@@ -11712,6 +13080,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>sent %1, after %2</source>
         <translation>%1 gesendet, nach %2</translation>
     </message>
+    <message>
+        <source>points</source>
+        <translation>Punkte</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::RunFiles</name>
@@ -12336,6 +13708,17 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::SliderBox</name>
+    <message>
+        <source>TRY IT YOURSELF</source>
+        <translation>PROBIER ES AUS</translation>
+    </message>
+    <message>
+        <source>Each value is played in a simulation. Your lab stays as it is.</source>
+        <translation>Jeder Wert wird in einer Simulation gespielt. Dein Lab bleibt, wie es ist.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::SpreadChart</name>
     <message>
         <source> ms</source>
@@ -12452,6 +13835,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>The lab only had to wait.</source>
         <translation>Das Lab musste nur warten.</translation>
     </message>
+    <message>
+        <source>The lab replayed this step when you came back. Its times and names are those of the replay.</source>
+        <translation>Das Lab hat diesen Schritt nachgespielt, als du zurückkamst. Seine Zeiten und Namen stammen aus dem Nachspielen.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::StepSegment</name>
@@ -12563,10 +13950,6 @@ Zum Ansehen klicken</translation>
 </context>
 <context>
     <name>halab::app::StoryLanes</name>
-    <message>
-        <source>%1 left out</source>
-        <translation>%1 ausgelassen</translation>
-    </message>
     <message>
         <source>a receiver</source>
         <translation>ein Empfänger</translation>
@@ -12781,6 +14164,10 @@ Zum Ansehen klicken</translation>
     <message>
         <source>Double-click a row to see that moment in the lab.</source>
         <translation>Doppelklicke auf eine Zeile, um diesen Moment im Lab zu sehen.</translation>
+    </message>
+    <message>
+        <source>Also in these logs: %1</source>
+        <translation>Außerdem in diesen Logs: %1</translation>
     </message>
 </context>
 <context>
@@ -13016,12 +14403,6 @@ Zum Ansehen klicken</translation>
         <translation>intakt</translation>
     </message>
     <message>
-        <source>%1 to %2: %3
-Right-click to cut, heal or slow the link</source>
-        <translation>%1 zu %2: %3
-Mit der rechten Maustaste trennen, verbinden oder bremsen</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
@@ -13058,6 +14439,58 @@ Klick, um eins davon zu wählen</translation>
     <message>
         <source>Right-click to stop, kill, pause or start this node</source>
         <translation>Mit der rechten Maustaste stoppen, abschießen, anhalten oder starten</translation>
+    </message>
+    <message>
+        <source>machine %1</source>
+        <translation>Maschine %1</translation>
+    </message>
+    <message>
+        <source>On its way by gossip from %2 to %3: %1</source>
+        <translation>Per Gossip unterwegs von %2 zu %3: %1</translation>
+    </message>
+    <message>
+        <source>On its way from %2 to %3: %1</source>
+        <translation>Unterwegs von %2 zu %3: %1</translation>
+    </message>
+    <message>
+        <source>%1 to %2: %3
+Click to cut, restore or slow the link</source>
+        <translation>%1 zu %2: %3
+Mit einem Klick trennen, verbinden oder bremsen</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::VariationView</name>
+    <message>
+        <source>Simulation: %1</source>
+        <translation>Simulation: %1</translation>
+    </message>
+    <message>
+        <source>Skip to the end</source>
+        <translation>Zum Ende springen</translation>
+    </message>
+    <message>
+        <source>Watch it happen</source>
+        <translation>Ablauf ansehen</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::Variations</name>
+    <message>
+        <source>The simulation failed: %1</source>
+        <translation>Die Simulation ist fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>Playing…</source>
+        <translation>Wird gespielt…</translation>
+    </message>
+    <message>
+        <source>Back to your lab</source>
+        <translation>Zurück zu deinem Lab</translation>
+    </message>
+    <message>
+        <source>Back to the result</source>
+        <translation>Zurück zum Ergebnis</translation>
     </message>
 </context>
 <context>

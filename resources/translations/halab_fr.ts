@@ -800,6 +800,10 @@
         <source>A flag has a value, but no name. Write it as --name=value.</source>
         <translation>Une option a une valeur, mais pas de nom. Écrivez-la sous la forme --nom=valeur.</translation>
     </message>
+    <message>
+        <source>With --%1 the program only prints a text and exits. Remove this row.</source>
+        <translation>Avec --%1, le programme affiche seulement un texte et s&apos;arrête. Supprimez cette ligne.</translation>
+    </message>
 </context>
 <context>
     <name>Forecast</name>
@@ -1333,6 +1337,14 @@
     <message>
         <source>At the end of the chart.</source>
         <translation>À la fin du graphique.</translation>
+    </message>
+    <message>
+        <source>The oldest sample of each series in the range.</source>
+        <translation>Le plus ancien échantillon de chaque série sur la période.</translation>
+    </message>
+    <message>
+        <source>The time of the oldest sample in the range.</source>
+        <translation>L&apos;heure du plus ancien échantillon sur la période.</translation>
     </message>
 </context>
 <context>
@@ -3132,22 +3144,6 @@
 <context>
     <name>StateText</name>
     <message>
-        <source>heartbeat</source>
-        <translation>signal de vie</translation>
-    </message>
-    <message>
-        <source>reminder</source>
-        <translation>rappel</translation>
-    </message>
-    <message>
-        <source>duplicate</source>
-        <translation>doublon</translation>
-    </message>
-    <message>
-        <source>false “resolved”</source>
-        <translation>faux « resolved »</translation>
-    </message>
-    <message>
         <source>failed %1×</source>
         <translation>échec %1×</translation>
     </message>
@@ -3249,6 +3245,15 @@
         <source>%1 on the way to %2</source>
         <translation>%1 en route vers %2</translation>
     </message>
+    <message>
+        <source>its scrapes of itself</source>
+        <translation>ses collectes de lui-même</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <comment>a silence</comment>
+        <translation>expiré</translation>
+    </message>
 </context>
 <context>
     <name>Story</name>
@@ -3347,6 +3352,10 @@
     <message>
         <source>waits for its turn</source>
         <translation>attend son tour</translation>
+    </message>
+    <message>
+        <source>%1 left out</source>
+        <translation>%1 omis</translation>
     </message>
 </context>
 <context>
@@ -5991,14 +6000,6 @@
         <translation>La %1 notification</translation>
     </message>
     <message>
-        <source>more than 256 MiB of files: keep only the hours that you need</source>
-        <translation>plus de 256 Mio de fichiers : ne gardez que les heures utiles</translation>
-    </message>
-    <message>
-        <source>too many events: keep only the hours that you need</source>
-        <translation>trop d&apos;événements : ne gardez que les heures utiles</translation>
-    </message>
-    <message>
         <source>this is not a log or a snapshot (nflog, silences) of an Alertmanager</source>
         <translation>ce n&apos;est ni un journal, ni un instantané (nflog, silences) d&apos;un Alertmanager</translation>
     </message>
@@ -6362,10 +6363,6 @@
         <translation>Utilisez %1.</translation>
     </message>
     <message>
-        <source>There is no such key here.</source>
-        <translation>Cette clé n&apos;existe pas ici.</translation>
-    </message>
-    <message>
         <source>%1 scrapes %2 at %3, but its metrics are at %4. The target is always down.</source>
         <translation>%1 collecte %2 à %3, mais ses métriques sont à %4. La cible est toujours down.</translation>
     </message>
@@ -6498,10 +6495,6 @@
         <source>unpacked, this file is over 1,000 times as large. No log is like that</source>
         <translation>décompressé, ce fichier est plus de 1000 fois plus grand. Aucun journal n&apos;est ainsi</translation>
     </message>
-    <message>
-        <source>unpacked, this file is too large: keep only the hours that you need</source>
-        <translation>décompressé, ce fichier est trop grand : ne gardez que les heures utiles</translation>
-    </message>
     <message numerus="yes">
         <source>%n more notification|%n more notifications</source>
         <translation>
@@ -6519,10 +6512,6 @@
     <message>
         <source>Add --cluster.reconnect-timeout=5m.</source>
         <translation>Ajoutez --cluster.reconnect-timeout=5m.</translation>
-    </message>
-    <message>
-        <source>%1 does not start, because update_message needs api_url: %2.</source>
-        <translation>%1 ne démarre pas, car update_message nécessite api_url: %2.</translation>
     </message>
     <message>
         <source>%1 keeps %2 in a volume without a name. After `docker compose down`, it starts without them.</source>
@@ -6663,14 +6652,6 @@
     <message>
         <source>no answer within %1</source>
         <translation>pas de réponse en %1</translation>
-    </message>
-    <message>
-        <source>%1 did not answer to %2. Rules that need it stayed silent.</source>
-        <translation>%1 n&apos;a pas répondu à %2. Les règles qui en ont besoin n&apos;ont rien signalé.</translation>
-    </message>
-    <message>
-        <source>Alertmanager does not tell its flags, so rules about them stayed silent. To check them, too, run halab check on your files.</source>
-        <translation>Alertmanager n&apos;indique pas ses options, donc les règles qui les concernent n&apos;ont rien signalé. Pour les vérifier aussi, lancez halab check sur vos fichiers.</translation>
     </message>
     <message>
         <source>it wants a password or a token, or does not accept yours (status %1). Name a file that has it: --http.config.file</source>
@@ -6829,10 +6810,6 @@
         <translation>Synchronisez les horloges de toutes les machines, par exemple avec chrony ou systemd-timesyncd.</translation>
     </message>
     <message>
-        <source>The alerts that fired on %1 fire here, too, by the rules in firing-now.yml.</source>
-        <translation>Les alertes déclenchées sur %1 se déclenchent aussi ici, par les règles de firing-now.yml.</translation>
-    </message>
-    <message>
         <source>%1 does not show its templates. Here they only say which alert fires.</source>
         <translation>%1 ne montre pas ses modèles. Ici, ils disent seulement quelle alerte est déclenchée.</translation>
     </message>
@@ -6841,16 +6818,8 @@
         <translation>« %1 » mène ici à %2. Les serveurs n&apos;indiquent pas de quel Alertmanager il s&apos;agit.</translation>
     </message>
     <message>
-        <source>Alertmanager does not tell its flags. The peers are those that it saw. All other flags have their defaults here, such as --cluster.peer-timeout and --data.retention.</source>
-        <translation>Alertmanager n&apos;indique pas ses options. Les pairs sont ceux qu&apos;il voyait. Toutes les autres options ont ici leur valeur par défaut, comme --cluster.peer-timeout et --data.retention.</translation>
-    </message>
-    <message>
         <source>%1 is missing here, because it could not be asked: %2.</source>
         <translation>%1 manque ici, car il n&apos;a pas pu être interrogé : %2.</translation>
-    </message>
-    <message>
-        <source>%1 has the targets that it had when you copied it, because nobody answers its service discovery here. Jobs: %2.</source>
-        <translation>%1 a les cibles qu&apos;il avait lors de la copie, car personne ne répond ici à sa découverte de services. Jobs : %2.</translation>
     </message>
     <message>
         <source>does not answer: %1</source>
@@ -7270,6 +7239,1358 @@
         <source>%1: %2</source>
         <comment>a group, and what happens to it</comment>
         <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>What is different here, and which faults are kept:</source>
+        <translation>Ce qui diffère ici, et les défauts qui sont conservés :</translation>
+    </message>
+    <message>
+        <source>Fires here for lack of the real metrics.</source>
+        <translation>Se déclenche ici faute des vraies métriques.</translation>
+    </message>
+    <message>
+        <source>Each stand-in for a target has the series whose absence these alerts report, with the value 1: %1.</source>
+        <translation>Chaque doublure d&apos;une cible a, avec la valeur 1, les séries dont ces alertes signalent l&apos;absence : %1.</translation>
+    </message>
+    <message>
+        <source>These alerts fire here for lack of the real metrics, so they are silenced: %1. They can still delay other alerts of their group.</source>
+        <translation>Ces alertes se déclenchent ici faute des vraies métriques, elles ont donc un silence : %1. Elles peuvent quand même retarder d&apos;autres alertes de leur groupe.</translation>
+    </message>
+    <message>
+        <source>These alerts may fire here before the first scrape, so they are silenced at first: %1.</source>
+        <translation>Ces alertes peuvent se déclencher ici avant la première collecte, elles ont donc d&apos;abord un silence : %1.</translation>
+    </message>
+    <message>
+        <source>%1 Alertmanagers use %2, because your files do not say how many you have.</source>
+        <translation>%1 Alertmanagers utilisent %2, car vos fichiers ne disent pas combien vous en avez.</translation>
+    </message>
+    <message>
+        <source>%1 servers use %2, because your files name that many.</source>
+        <translation>%1 serveurs utilisent %2, car vos fichiers en nomment autant.</translation>
+    </message>
+    <message>
+        <source>The peers of the Alertmanagers are not known. Here they form one cluster.</source>
+        <translation>Les pairs des Alertmanagers ne sont pas connus. Ici, ils forment un seul cluster.</translation>
+    </message>
+    <message>
+        <source>It is not known which server “%1” is. Here it leads to %2.</source>
+        <translation>On ne sait pas quel serveur est « %1 ». Ici, cette adresse mène à %2.</translation>
+    </message>
+    <message>
+        <source>%1 stands in for the load balancer at %2.</source>
+        <translation>%1 remplace le répartiteur de charge à %2.</translation>
+    </message>
+    <message>
+        <source>%1: Prometheus finds Alertmanagers by %2, which finds nobody here. To send alerts, list the Alertmanagers there.</source>
+        <translation>%1 : Prometheus trouve les Alertmanagers par %2, qui ne trouve personne ici. Pour envoyer des alertes, listez-y les Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>The job %1 has %2 targets. Only the first %3 answer here.</source>
+        <translation>Le job %1 a %2 cibles. Seules les %3 premières répondent ici.</translation>
+    </message>
+    <message>
+        <source>Service discovery finds nothing here, so these jobs miss their targets: %1.</source>
+        <translation>La découverte de services ne trouve rien ici, ces jobs n&apos;ont donc pas leurs cibles : %1.</translation>
+    </message>
+    <message>
+        <source>%1 stores no samples here, so they wait in the queue of Prometheus.</source>
+        <translation>%1 ne stocke pas d&apos;échantillons ici, ils attendent donc dans la file de Prometheus.</translation>
+    </message>
+    <message>
+        <source>The peer %1 is left out, because it is not in your files.</source>
+        <translation>Le pair %1 est omis, car il n&apos;est pas dans vos fichiers.</translation>
+    </message>
+    <message>
+        <source>Nobody answers at the peer %1 in your deployment, so it is left out.</source>
+        <translation>Personne ne répond au pair %1 dans votre déploiement, il est donc omis.</translation>
+    </message>
+    <message>
+        <source>%1: Peers cannot reach the gossip port of %2, so their links to it are cut here.</source>
+        <translation>%1 : les pairs n&apos;atteignent pas le port de gossip de %2, leurs liens vers lui sont donc coupés ici.</translation>
+    </message>
+    <message>
+        <source>%1: The gossip port of %2 is closed for UDP, so links to it lose all UDP packets here.</source>
+        <translation>%1 : le port de gossip de %2 est fermé pour UDP, les liens vers lui perdent donc ici tous les paquets UDP.</translation>
+    </message>
+    <message>
+        <source>%1: Nobody answers at %2 in your deployment, and nobody does here.</source>
+        <translation>%1 : personne ne répond à %2 dans votre déploiement, et ici non plus.</translation>
+    </message>
+    <message>
+        <source>%1: Nobody answers at %2 in your deployment, but a node does here.</source>
+        <translation>%1 : personne ne répond à %2 dans votre déploiement, mais un nœud y répond ici.</translation>
+    </message>
+    <message>
+        <source>The Alertmanager at “%1” was not read. %2 takes its place here, with the workshop&apos;s configuration.</source>
+        <translation>L&apos;Alertmanager à « %1 » n&apos;a pas été lu. %2 prend sa place ici, avec la configuration de l&apos;atelier.</translation>
+    </message>
+    <message>
+        <source>No Prometheus was read, so %1 runs with the workshop&apos;s rules. Stop %2 to make an alert fire.</source>
+        <translation>Aucun Prometheus n&apos;a été lu, %1 tourne donc avec les règles de l&apos;atelier. Arrêtez %2 pour déclencher une alerte.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an address, so nobody answers there.</source>
+        <translation>« %1 » n&apos;est pas une adresse, personne n&apos;y répond donc.</translation>
+    </message>
+    <message>
+        <source>%1: The lab does not show this fault: %2</source>
+        <translation>%1 : le lab ne montre pas ce défaut : %2</translation>
+    </message>
+    <message>
+        <source>%1: HA Lab cannot tell exactly where this entry sends which alerts. Here they go to: %2.</source>
+        <translation>%1 : HA Lab ne peut pas dire exactement où cette entrée envoie quelles alertes. Ici, elles vont à : %2.</translation>
+    </message>
+    <message>
+        <source>Kubernetes removes a deleted pod from the targets. A stopped node stays a target here, with up equal to 0.</source>
+        <translation>Kubernetes retire des cibles un pod supprimé. Un nœud arrêté reste ici une cible, avec up égal à 0.</translation>
+    </message>
+    <message>
+        <source>These jobs and monitors find their targets in Kubernetes, so they are left out: %1.</source>
+        <translation>Ces jobs et moniteurs trouvent leurs cibles dans Kubernetes, ils sont donc omis : %1.</translation>
+    </message>
+    <message>
+        <source>The rules cannot be loaded as they are written. Here the alerts have no annotations, and recording rules and rules with placeholders are left out.</source>
+        <translation>Les règles ne peuvent pas être chargées telles quelles. Ici, les alertes n&apos;ont pas d&apos;annotations, et les règles d&apos;enregistrement et celles à variables sont omises.</translation>
+    </message>
+    <message>
+        <source>Remote write and the Thanos sidecar are left out.</source>
+        <translation>Le remote write et le sidecar Thanos sont omis.</translation>
+    </message>
+    <message>
+        <source>%1 has no effect here, because the lab&apos;s program does not support it.</source>
+        <translation>%1 n&apos;a pas d&apos;effet ici, car le programme du lab ne le prend pas en charge.</translation>
+    </message>
+    <message>
+        <source>%1 runs as %2 here, because %3 refuses its files: %4</source>
+        <translation>%1 tourne ici en %2, car %3 refuse ses fichiers : %4</translation>
+    </message>
+    <message>
+        <source>The release of %1 is not known. Here it runs as %2.</source>
+        <translation>La version de %1 n&apos;est pas connue. Ici, il tourne en %2.</translation>
+    </message>
+    <message>
+        <source>The lab has no %1 %2. Here it runs as %3.</source>
+        <translation>Le lab n&apos;a pas de %1 %2. Ici, il tourne en %3.</translation>
+    </message>
+    <message>
+        <source>The image %1 does not run here. The lab&apos;s own %2 takes its place.</source>
+        <translation>L&apos;image %1 ne tourne pas ici. Le %2 du lab prend sa place.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 was not read, so it runs with the workshop&apos;s.</source>
+        <translation>La configuration de %1 n&apos;a pas été lue, il tourne donc avec celle de l&apos;atelier.</translation>
+    </message>
+    <message>
+        <source>The nodes use no TLS and no passwords, so --web.config.file has no effect.</source>
+        <translation>Les nœuds n&apos;utilisent ni TLS ni mots de passe, --web.config.file n&apos;a donc pas d&apos;effet.</translation>
+    </message>
+    <message>
+        <source>The flag --%1 is left out, because the lab&apos;s %2 does not accept it.</source>
+        <translation>L&apos;option --%1 est omise, car le %2 du lab ne l&apos;accepte pas.</translation>
+    </message>
+    <message>
+        <source>The variable %1 in the address of a receiver has no value here. It leads to a stand-in.</source>
+        <translation>La variable %1 dans l&apos;adresse d&apos;un destinataire n&apos;a pas de valeur ici. Elle mène à une doublure.</translation>
+    </message>
+    <message>
+        <source>This file is a template. Check the file that is made of it.</source>
+        <translation>Ce fichier est un modèle. Vérifiez le fichier qui en est produit.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n target|%n targets</source>
+        <translation>
+            <numerusform>%n cible</numerusform>
+            <numerusform>%n cibles</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 stands in for %2. It accepts everything, and nothing leaves this machine.</source>
+        <translation>%1 remplace %2. Il accepte tout, et rien ne quitte cette machine.</translation>
+    </message>
+    <message>
+        <source>Stand-ins have no certificates, so nodes connect to them without TLS.</source>
+        <translation>Les doublures n&apos;ont pas de certificats, les nœuds s&apos;y connectent donc sans TLS.</translation>
+    </message>
+    <message>
+        <source>%1 of the job %2</source>
+        <translation>%1 du job %2</translation>
+    </message>
+    <message>
+        <source>%1 of other jobs</source>
+        <translation>%1 d&apos;autres jobs</translation>
+    </message>
+    <message>
+        <source>%1 stands in for %2. It answers scrapes until you stop it, without the real metrics.</source>
+        <translation>%1 remplace %2. Il répond aux collectes jusqu&apos;à ce que vous l&apos;arrêtiez, sans les vraies métriques.</translation>
+    </message>
+    <message>
+        <source>This folder was not read. HA Lab looks %1 folders deep.</source>
+        <translation>Ce dossier n&apos;a pas été lu. HA Lab descend sur %1 niveaux de dossiers.</translation>
+    </message>
+    <message>
+        <source>The value of %1 is assumed.</source>
+        <translation>La valeur de %1 est supposée.</translation>
+    </message>
+    <message>
+        <source>The value of %1 is not known.</source>
+        <translation>La valeur de %1 n&apos;est pas connue.</translation>
+    </message>
+    <message>
+        <source>Not all flags are known.</source>
+        <translation>Les options ne sont pas toutes connues.</translation>
+    </message>
+    <message>
+        <source>The configuration was not read.</source>
+        <translation>La configuration n&apos;a pas été lue.</translation>
+    </message>
+    <message>
+        <source>Not all rule files were read.</source>
+        <translation>Les fichiers de règles n&apos;ont pas tous été lus.</translation>
+    </message>
+    <message>
+        <source>Not all scrape jobs were read.</source>
+        <translation>Les jobs de collecte n&apos;ont pas tous été lus.</translation>
+    </message>
+    <message>
+        <source>The number of replicas is not known.</source>
+        <translation>Le nombre de réplicas n&apos;est pas connu.</translation>
+    </message>
+    <message>
+        <source>Not all files that it names were read. HA Lab follows %1 names, %2 steps deep. Name the whole folder.</source>
+        <translation>Les fichiers qu&apos;il nomme n&apos;ont pas tous été lus. HA Lab suit %1 noms, sur %2 niveaux. Indiquez le dossier entier.</translation>
+    </message>
+    <message>
+        <source>This file has a placeholder.</source>
+        <translation>Ce fichier contient une valeur à remplacer.</translation>
+    </message>
+    <message>
+        <source>The value of %1 has a placeholder.</source>
+        <translation>%1 contient une valeur à remplacer.</translation>
+    </message>
+    <message>
+        <source>Further values with one: %1.</source>
+        <translation>Autres valeurs à remplacer : %1.</translation>
+    </message>
+    <message>
+        <source>The label %1 of %2 contains the alert&apos;s value. Each new value is a new alert, and replicas send different ones.</source>
+        <translation>Le label %1 de %2 contient la valeur de l&apos;alerte. Chaque nouvelle valeur est une nouvelle alerte, et les réplicas en envoient de différentes.</translation>
+    </message>
+    <message>
+        <source>Move the value to an annotation.</source>
+        <translation>Déplacez la valeur dans une annotation.</translation>
+    </message>
+    <message>
+        <source>The image has no fixed release. HA Lab takes it for the newest one.</source>
+        <translation>L&apos;image n&apos;a pas de version fixe. HA Lab suppose la plus récente.</translation>
+    </message>
+    <message>
+        <source>The release is not known.</source>
+        <translation>La version n&apos;est pas connue.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not know %1.</source>
+        <translation>HA Lab ne connaît pas %1.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads the files of %1 as release %2 does.</source>
+        <translation>HA Lab lit les fichiers de %1 comme la version %2.</translation>
+    </message>
+    <message>
+        <source>It is not known where the data is kept.</source>
+        <translation>L&apos;emplacement des données n&apos;est pas connu.</translation>
+    </message>
+    <message>
+        <source>It is not known whether the pods are kept apart and protected from eviction.</source>
+        <translation>On ne sait pas si les pods sont séparés et protégés contre l&apos;éviction.</translation>
+    </message>
+    <message>
+        <source>No other server was taken for its replica, so it was compared with none.</source>
+        <translation>Aucun autre serveur n&apos;a été pris pour son réplica, donc il n&apos;a été comparé à aucun.</translation>
+    </message>
+    <message>
+        <source>It is not known which server answers at %1.</source>
+        <translation>On ne sait pas quel serveur répond à %1.</translation>
+    </message>
+    <message>
+        <source>A rule in alert_relabel_configs is not understood.</source>
+        <translation>Une règle de alert_relabel_configs n&apos;a pas été comprise.</translation>
+    </message>
+    <message>
+        <source>The value of an external label is not known.</source>
+        <translation>La valeur d&apos;un label externe n&apos;est pas connue.</translation>
+    </message>
+    <message>
+        <source>Service discovery or relabelling decides which Alertmanagers get the alerts.</source>
+        <translation>La découverte de services ou le relabeling décide quels Alertmanagers reçoivent les alertes.</translation>
+    </message>
+    <message>
+        <source>Service discovery decides which targets are scraped.</source>
+        <translation>La découverte de services décide quelles cibles sont collectées.</translation>
+    </message>
+    <message>
+        <source>The expression of %1 is not understood.</source>
+        <translation>L&apos;expression de %1 n&apos;a pas été comprise.</translation>
+    </message>
+    <message>
+        <source>The matchers of a route are not understood.</source>
+        <translation>Les matchers d&apos;une route n&apos;ont pas été compris.</translation>
+    </message>
+    <message>
+        <source>%1 were checked as replicas of each other.</source>
+        <translation>%1 ont été vérifiés comme réplicas les uns des autres.</translation>
+    </message>
+    <message>
+        <source>%1 were checked as one cluster.</source>
+        <translation>%1 ont été vérifiés comme un seul cluster.</translation>
+    </message>
+    <message>
+        <source>Rules that could not be applied in full: %1.</source>
+        <translation>Règles qui n&apos;ont pas pu être appliquées entièrement : %1.</translation>
+    </message>
+    <message>
+        <source>%1 This NetworkPolicy does not let them reach each other on port %2.</source>
+        <translation>%1 Cette NetworkPolicy les empêche de se joindre sur le port %2.</translation>
+    </message>
+    <message>
+        <source>In the policy, allow port %1 for TCP and UDP between the Alertmanager pods.</source>
+        <translation>Dans la policy, autorisez le port %1 en TCP et en UDP entre les pods Alertmanager.</translation>
+    </message>
+    <message>
+        <source>This is not certain: %1</source>
+        <translation>Ce n&apos;est pas certain : %1</translation>
+    </message>
+    <message>
+        <source>%1 drops the alert %2 by alert_relabel_configs. If %3 fails, nobody is notified of it.</source>
+        <translation>%1 écarte l&apos;alerte %2 par alert_relabel_configs. Si %3 tombe, personne n&apos;en est notifié.</translation>
+    </message>
+    <message>
+        <source>This looks like a placeholder. If nothing fills it in, %1 refuses it: %2</source>
+        <translation>Cela ressemble à une valeur à remplacer. Si rien ne la remplace, %1 la refuse : %2</translation>
+    </message>
+    <message>
+        <source>Check the file after it is filled in. For a secret, use the key that ends in _file.</source>
+        <translation>Vérifiez le fichier une fois rempli. Pour un secret, utilisez la clé qui se termine par _file.</translation>
+    </message>
+    <message>
+        <source>%1 %2, the newest release that HA Lab knows, refuses this: %3</source>
+        <translation>%1 %2, la version la plus récente que HA Lab connaît, refuse ceci : %3</translation>
+    </message>
+    <message>
+        <source>Check the spelling. A later release may accept it.</source>
+        <translation>Vérifiez l&apos;orthographe. Une version ultérieure l&apos;accepte peut-être.</translation>
+    </message>
+    <message>
+        <source>Unless a script or further values change this file, %1 refuses it: %2</source>
+        <translation>Si aucun script ni aucune autre valeur ne modifie ce fichier, %1 le refuse : %2</translation>
+    </message>
+    <message>
+        <source>%1 gets none of the rules of this resource, because %2 refuses them: %3</source>
+        <translation>%1 ne reçoit aucune règle de cette ressource, car %2 les refuse : %3</translation>
+    </message>
+    <message>
+        <source>Add a receiver with name: &quot;null&quot;. Helm replaces the chart&apos;s list of receivers, but keeps its route for Watchdog.</source>
+        <translation>Ajoutez un destinataire avec name: &quot;null&quot;. Helm remplace la liste des destinataires du chart, mais garde sa route pour Watchdog.</translation>
+    </message>
+    <message>
+        <source>Correct the file. promtool check config and amtool check-config report the same.</source>
+        <translation>Corrigez le fichier. promtool check config et amtool check-config signalent la même chose.</translation>
+    </message>
+    <message>
+        <source>%1 is not among the files that were read.</source>
+        <translation>%1 ne fait pas partie des fichiers lus.</translation>
+    </message>
+    <message>
+        <source>This file is not valid YAML.</source>
+        <translation>Ce fichier n&apos;est pas du YAML valide.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads only %1 files with variables for a project.</source>
+        <translation>HA Lab ne lit que %1 fichiers de variables par projet.</translation>
+    </message>
+    <message>
+        <source>There is no .env. HA Lab takes the values on which the other files with variables agree.</source>
+        <translation>Il n&apos;y a pas de .env. HA Lab prend les valeurs communes aux autres fichiers de variables.</translation>
+    </message>
+    <message>
+        <source>These changes were not applied, because no file says that they are used. To apply them, name this file together with %1.</source>
+        <translation>Ces modifications ne sont pas appliquées, car aucun fichier ne dit qu&apos;elles servent. Pour les appliquer, indiquez ce fichier avec %1.</translation>
+    </message>
+    <message>
+        <source>These included services were not read. HA Lab follows single files that are at hand, %1 steps deep.</source>
+        <translation>Ces services inclus n&apos;ont pas été lus. HA Lab suit les fichiers isolés qui sont présents, sur %1 niveaux.</translation>
+    </message>
+    <message>
+        <source>The service that it extends is not among the files, or more than %1 steps away.</source>
+        <translation>Le service qu&apos;il étend n&apos;est pas dans les fichiers, ou se trouve à plus de %1 niveaux.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not follow volumes_from.</source>
+        <translation>HA Lab ne suit pas volumes_from.</translation>
+    </message>
+    <message>
+        <source>No file chooses a profile. HA Lab assumes that this service is started.</source>
+        <translation>Aucun fichier ne choisit de profil. HA Lab suppose que ce service est lancé.</translation>
+    </message>
+    <message>
+        <source>No file says how this is started. By `deploy` HA Lab assumes a Swarm.</source>
+        <translation>Aucun fichier ne dit comment ceci est lancé. À cause de `deploy`, HA Lab suppose un Swarm.</translation>
+    </message>
+    <message>
+        <source>HA Lab assumes that this file is started together with %1, on the same machine.</source>
+        <translation>HA Lab suppose que ce fichier est lancé avec %1, sur la même machine.</translation>
+    </message>
+    <message>
+        <source>Only a Swarm follows `mode: global`, and nothing shows one. HA Lab assumes one container.</source>
+        <translation>Seul un Swarm applique `mode: global`, et rien n&apos;en indique un. HA Lab suppose un seul conteneur.</translation>
+    </message>
+    <message>
+        <source>It runs on each node of the Swarm. HA Lab assumes 2 nodes.</source>
+        <translation>Il tourne sur chaque nœud du Swarm. HA Lab suppose 2 nœuds.</translation>
+    </message>
+    <message>
+        <source>The files do not give this number. HA Lab assumes %1.</source>
+        <translation>Les fichiers ne donnent pas ce nombre. HA Lab suppose %1.</translation>
+    </message>
+    <message>
+        <source>Of these %1 replicas HA Lab looks at %2.</source>
+        <translation>Sur ces %1 réplicas, HA Lab en examine %2.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads only 8 MiB of this folder, and stopped at %1.</source>
+        <translation>HA Lab ne lit que 8 Mio de ce dossier, et s&apos;est arrêté à %1.</translation>
+    </message>
+    <message>
+        <source>%1 is not among the files. HA Lab assumes that it is a copy of %2.</source>
+        <translation>%1 n&apos;est pas dans les fichiers. HA Lab suppose que c&apos;est une copie de %2.</translation>
+    </message>
+    <message>
+        <source>The variables in %1 are not among the files.</source>
+        <translation>Les variables de %1 ne sont pas dans les fichiers.</translation>
+    </message>
+    <message>
+        <source>This port has no value here, or is a range of more than 100. HA Lab assumes that it is open.</source>
+        <translation>Ce port n&apos;a pas de valeur ici, ou c&apos;est une plage de plus de 100. HA Lab suppose qu&apos;il est ouvert.</translation>
+    </message>
+    <message>
+        <source>The command has no --config.file, so the program looks in its working folder, and may not start. HA Lab assumes that it finds %1.</source>
+        <translation>La commande n&apos;a pas de --config.file : le programme cherche dans son dossier de travail, et peut ne pas démarrer. HA Lab suppose qu&apos;il trouve %1.</translation>
+    </message>
+    <message>
+        <source>The files do not say how often this unit runs. HA Lab assumes once.</source>
+        <translation>Les fichiers ne disent pas combien de fois cette unité tourne. HA Lab suppose une fois.</translation>
+    </message>
+    <message>
+        <source>No hosts file says by which names others reach it.</source>
+        <translation>Aucun fichier hosts ne dit sous quels noms les autres le joignent.</translation>
+    </message>
+    <message>
+        <source>A container of this name is started here, too. HA Lab reads only the first.</source>
+        <translation>Un conteneur de ce nom est aussi lancé ici. HA Lab ne lit que le premier.</translation>
+    </message>
+    <message>
+        <source>HA Lab assumes that it runs on the same machine as what %1 starts.</source>
+        <translation>HA Lab suppose qu&apos;il tourne sur la même machine que ce que lance %1.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not follow --volumes-from.</source>
+        <translation>HA Lab ne suit pas --volumes-from.</translation>
+    </message>
+    <message>
+        <source>A variable without a value gives this container more options.</source>
+        <translation>Une variable sans valeur donne d&apos;autres options à ce conteneur.</translation>
+    </message>
+    <message>
+        <source>This command may change the configuration, and HA Lab does not run it.</source>
+        <translation>Cette commande peut modifier la configuration, et HA Lab ne l&apos;exécute pas.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not follow copies from other stages, or to relative paths.</source>
+        <translation>HA Lab ne suit pas les copies depuis d&apos;autres étapes, ni vers des chemins relatifs.</translation>
+    </message>
+    <message>
+        <source>Its image is built from %1, which is not among the files.</source>
+        <translation>Son image est construite à partir de %1, qui n&apos;est pas dans les fichiers.</translation>
+    </message>
+    <message>
+        <source>The chart makes prometheus.yml and its rule files from many values. HA Lab does not put them together. Check the output of helm template.</source>
+        <translation>Le chart compose prometheus.yml et ses fichiers de règles à partir de nombreuses valeurs. HA Lab ne les assemble pas. Vérifiez la sortie de helm template.</translation>
+    </message>
+    <message>
+        <source>HA Lab takes the defaults of kube-prometheus-stack 88.5.3. Of the chart&apos;s own rules and scrape jobs it knows only the Watchdog alert, and that the servers are scraped.</source>
+        <translation>HA Lab prend les valeurs par défaut de kube-prometheus-stack 88.5.3. Des règles et des jobs propres au chart, il ne connaît que l&apos;alerte Watchdog, et le scrape des serveurs.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not judge whether this policy lets Prometheus reach its targets and Alertmanagers.</source>
+        <translation>HA Lab ne juge pas si cette politique laisse Prometheus joindre ses cibles et ses Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>By its values HA Lab takes this chart for kube-prometheus-stack.</source>
+        <translation>D&apos;après ses valeurs, HA Lab prend ce chart pour kube-prometheus-stack.</translation>
+    </message>
+    <message>
+        <source>This manifest is a template, which HA Lab does not render.</source>
+        <translation>Ce manifeste est un modèle, dont HA Lab ne fait pas le rendu.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not know the chart %1. To check its Prometheus or Alertmanager, render it with helm template.</source>
+        <translation>HA Lab ne connaît pas le chart %1. Pour vérifier son Prometheus ou son Alertmanager, générez-le avec helm template.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not render the templates of this chart. Check the output of helm template.</source>
+        <translation>HA Lab ne fait pas le rendu des modèles de ce chart. Vérifiez la sortie de helm template.</translation>
+    </message>
+    <message>
+        <source>The kustomization of this folder was not read.</source>
+        <translation>La kustomization de ce dossier n&apos;a pas été lue.</translation>
+    </message>
+    <message>
+        <source>This kustomization was not applied. HA Lab applies %1 of them, %2 deep, to %3 objects.</source>
+        <translation>Cette kustomization n&apos;a pas été appliquée. HA Lab en applique %1, sur %2 niveaux, à %3 objets.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not apply %1. Check the output of kustomize build.</source>
+        <translation>HA Lab n&apos;applique pas %1. Vérifiez la sortie de kustomize build.</translation>
+    </message>
+    <message>
+        <source>%1 is not among the files.</source>
+        <translation>%1 n&apos;est pas dans les fichiers.</translation>
+    </message>
+    <message>
+        <source>This patch is not among the files.</source>
+        <translation>Ce patch n&apos;est pas dans les fichiers.</translation>
+    </message>
+    <message>
+        <source>This patch is not YAML.</source>
+        <translation>Ce patch n&apos;est pas du YAML.</translation>
+    </message>
+    <message>
+        <source>HA Lab could not apply this patch to the %1 %2.</source>
+        <translation>HA Lab n&apos;a pas pu appliquer ce patch à %1 %2.</translation>
+    </message>
+    <message>
+        <source>The values in %1 are not among the files.</source>
+        <translation>Les valeurs de %1 ne sont pas dans les fichiers.</translation>
+    </message>
+    <message>
+        <source>The values in %1 are not YAML.</source>
+        <translation>Les valeurs de %1 ne sont pas du YAML.</translation>
+    </message>
+    <message>
+        <source>The setting %1 is not applied. HA Lab reads only plain keys with one value.</source>
+        <translation>Le réglage %1 n&apos;est pas appliqué. HA Lab ne lit que des clés simples avec une seule valeur.</translation>
+    </message>
+    <message>
+        <source>No file says how these values are installed. HA Lab assumes that they lie over %1, and does not judge that file by itself.</source>
+        <translation>Aucun fichier ne dit comment ces valeurs sont installées. HA Lab suppose qu&apos;elles recouvrent %1, et ne juge pas ce fichier seul.</translation>
+    </message>
+    <message>
+        <source>HA Lab takes these for the chart&apos;s own values, and does not judge them.</source>
+        <translation>HA Lab les prend pour les valeurs propres du chart, et ne les juge pas.</translation>
+    </message>
+    <message>
+        <source>No file says how these values are installed. HA Lab assumes the chart %1, and no other values.</source>
+        <translation>Aucun fichier ne dit comment ces valeurs sont installées. HA Lab suppose le chart %1, sans autres valeurs.</translation>
+    </message>
+    <message>
+        <source>No file says how these values of %1 are installed. The files beside them may set what they leave out.</source>
+        <translation>Aucun fichier ne dit comment ces valeurs de %1 sont installées. Les fichiers voisins peuvent définir ce qui manque.</translation>
+    </message>
+    <message>
+        <source>Its configuration is in the Secret %1, which is not among the files, or is encrypted.</source>
+        <translation>Sa configuration est dans le Secret %1, qui n&apos;est pas dans les fichiers ou qui est chiffré.</translation>
+    </message>
+    <message>
+        <source>Its configuration is the AlertmanagerConfig %1, which is not among the files.</source>
+        <translation>Sa configuration est l&apos;AlertmanagerConfig %1, qui n&apos;est pas dans les fichiers.</translation>
+    </message>
+    <message>
+        <source>Alertmanager refuses what this AlertmanagerConfig says: %1</source>
+        <translation>Alertmanager refuse le contenu de cette AlertmanagerConfig : %1</translation>
+    </message>
+    <message>
+        <source>This AlertmanagerConfig is left out. The files do not show whether the selectors choose it.</source>
+        <translation>Cette AlertmanagerConfig est omise. Les fichiers ne montrent pas si les sélecteurs la choisissent.</translation>
+    </message>
+    <message>
+        <source>This AlertmanagerConfig is left out, because the Alertmanager&apos;s selectors do not choose it.</source>
+        <translation>Cette AlertmanagerConfig est omise, car les sélecteurs de l&apos;Alertmanager ne la choisissent pas.</translation>
+    </message>
+    <message>
+        <source>This AlertmanagerConfig is left out, because Alertmanager refuses what it says: %1</source>
+        <translation>Cette AlertmanagerConfig est omise, car Alertmanager refuse son contenu : %1</translation>
+    </message>
+    <message>
+        <source>It takes only alerts of its own namespace, which no file names. Here it takes all alerts.</source>
+        <translation>Elle ne prend que les alertes de son namespace, qu&apos;aucun fichier ne nomme. Ici, elle prend toutes les alertes.</translation>
+    </message>
+    <message>
+        <source>It takes only alerts of its own namespace, which it does not name. HA Lab assumes %1.</source>
+        <translation>Elle ne prend que les alertes de son namespace, qu&apos;elle ne nomme pas. HA Lab suppose %1.</translation>
+    </message>
+    <message>
+        <source>No file names the namespace. It is missing from the labels and names that the operator makes.</source>
+        <translation>Aucun fichier ne nomme le namespace. Il manque dans les labels et les noms que crée l&apos;opérateur.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not apply this change to the operator&apos;s container.</source>
+        <translation>HA Lab n&apos;applique pas cette modification du conteneur de l&apos;opérateur.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read the Alertmanagers in additionalAlertManagerConfigs.</source>
+        <translation>HA Lab ne lit pas les Alertmanagers de additionalAlertManagerConfigs.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read these notification templates.</source>
+        <translation>HA Lab ne lit pas ces modèles de notification.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not apply %1.</source>
+        <translation>HA Lab n&apos;applique pas %1.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read this kind of policy. It may block gossip or alerts.</source>
+        <translation>HA Lab ne lit pas ce type de politique. Elle peut bloquer le gossip ou les alertes.</translation>
+    </message>
+    <message>
+        <source>HA Lab judges whether this policy lets gossip through, but not alerts or notifications.</source>
+        <translation>HA Lab juge si cette politique laisse passer le gossip, mais pas les alertes ni les notifications.</translation>
+    </message>
+    <message>
+        <source>The files do not show whether this policy lets gossip, alerts and notifications through.</source>
+        <translation>Les fichiers ne montrent pas si cette politique laisse passer le gossip, les alertes et les notifications.</translation>
+    </message>
+    <message>
+        <source>A DaemonSet has a pod on each node, and the files do not count the nodes. HA Lab assumes %1.</source>
+        <translation>Un DaemonSet a un pod sur chaque nœud, et les fichiers ne comptent pas les nœuds. HA Lab en suppose %1.</translation>
+    </message>
+    <message>
+        <source>An autoscaler chooses the number of pods. HA Lab assumes %1.</source>
+        <translation>Un autoscaler choisit le nombre de pods. HA Lab en suppose %1.</translation>
+    </message>
+    <message>
+        <source>No file applies this %1 together with the servers. HA Lab assumes that all such resources are in their cluster.</source>
+        <translation>Aucun fichier n&apos;applique cette ressource (%1) avec les serveurs. HA Lab suppose que toutes ces ressources sont dans leur cluster.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read %1. Check the files that it writes on the machines (/etc/prometheus, /etc/systemd/system), or the running servers: %2</source>
+        <translation>HA Lab ne lit pas %1. Vérifiez les fichiers qu&apos;il écrit sur les machines (/etc/prometheus, /etc/systemd/system), ou les serveurs en marche : %2</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read %1. Check the manifests, values, units or configuration files that it renders, or the running servers: %2</source>
+        <translation>HA Lab ne lit pas %1. Vérifiez les manifestes, valeurs, unités ou fichiers de configuration qu&apos;il génère, ou les serveurs en marche : %2</translation>
+    </message>
+    <message>
+        <source>This looks like the start of a server, in a form that HA Lab does not read. Check the running servers: %1</source>
+        <translation>Ceci ressemble au lancement d&apos;un serveur, sous une forme que HA Lab ne lit pas. Vérifiez les serveurs en marche : %1</translation>
+    </message>
+    <message>
+        <source>Only the configuration was read. Nothing that was read says how it is started, or by which names others reach it.</source>
+        <translation>Seule la configuration a été lue. Rien de ce qui a été lu ne dit comment il est lancé, ni sous quels noms les autres le joignent.</translation>
+    </message>
+    <message>
+        <source>Not all files beside it were read. HA Lab reads 64 MiB for all such configurations together.</source>
+        <translation>Les fichiers voisins n&apos;ont pas tous été lus. HA Lab lit 64 Mio pour l&apos;ensemble de ces configurations.</translation>
+    </message>
+    <message>
+        <source>The image %1 may add flags of its own.</source>
+        <translation>L&apos;image %1 peut ajouter ses propres options.</translation>
+    </message>
+    <message>
+        <source>A script starts the program, and may change its flags.</source>
+        <translation>Un script lance le programme, et peut modifier ses options.</translation>
+    </message>
+    <message>
+        <source>HA Lab assumes that the tag of %1 is the program&apos;s release.</source>
+        <translation>HA Lab suppose que le tag de %1 est la version du programme.</translation>
+    </message>
+    <message>
+        <source>The files do not name the release.</source>
+        <translation>Les fichiers ne donnent pas la version.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 is not among the files, so HA Lab does not know what stands behind it.</source>
+        <translation>La configuration de %1 n&apos;est pas dans les fichiers, donc HA Lab ne sait pas ce qui se trouve derrière.</translation>
+    </message>
+    <message>
+        <source>This is not valid YAML, so it was not read. If it is a template, check what is made of it.</source>
+        <translation>Ce n&apos;est pas du YAML valide, il n&apos;a donc pas été lu. Si c&apos;est un modèle, vérifiez ce qui en est produit.</translation>
+    </message>
+    <message>
+        <source>%1 was not judged. Neither its image nor its command shows that it is a Prometheus or an Alertmanager.</source>
+        <translation>%1 n&apos;a pas été jugé. Ni son image ni sa commande ne montrent que c&apos;est un Prometheus ou un Alertmanager.</translation>
+    </message>
+    <message>
+        <source>Some of its variables come from what is not among the files.</source>
+        <translation>Certaines de ses variables viennent d&apos;une source qui n&apos;est pas dans les fichiers.</translation>
+    </message>
+    <message>
+        <source>This script was not read to its end. HA Lab follows %1 commands, in blocks %2 deep.</source>
+        <translation>Ce script n&apos;a pas été lu jusqu&apos;au bout. HA Lab suit %1 commandes, dans des blocs sur %2 niveaux.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads only the first %1 variables of this file.</source>
+        <translation>HA Lab ne lit que les %1 premières variables de ce fichier.</translation>
+    </message>
+    <message>
+        <source>This is another variant of the servers in %1, so it is left out. To choose it, name only its files.</source>
+        <translation>C&apos;est une autre variante des serveurs de %1, elle est donc omise. Pour la choisir, n&apos;indiquez que ses fichiers.</translation>
+    </message>
+    <message>
+        <source>The servers start with these files.</source>
+        <translation>Les serveurs démarrent avec ces fichiers.</translation>
+    </message>
+    <message>
+        <source>The Alertmanagers form one cluster.</source>
+        <translation>Les Alertmanagers forment un seul cluster.</translation>
+    </message>
+    <message>
+        <source>Prometheus scrapes every server.</source>
+        <translation>Prometheus collecte chaque serveur.</translation>
+    </message>
+    <message>
+        <source>A test alert gives one notification.</source>
+        <translation>Une alerte de test donne une notification.</translation>
+    </message>
+    <message>
+        <source>When a Prometheus stops, you get one notification.</source>
+        <translation>Quand un Prometheus s&apos;arrête, vous recevez une notification.</translation>
+    </message>
+    <message>
+        <source>When it starts again, you get one notification that the alert is resolved.</source>
+        <translation>Quand il redémarre, vous recevez une notification disant que l&apos;alerte est résolue.</translation>
+    </message>
+    <message>
+        <source>When an Alertmanager stops, a test alert still gives one notification.</source>
+        <translation>Quand un Alertmanager s&apos;arrête, une alerte de test donne toujours une notification.</translation>
+    </message>
+    <message>
+        <source>The heartbeat arrives.</source>
+        <translation>Le heartbeat arrive.</translation>
+    </message>
+    <message>
+        <source>DOES NOT HOLD: %1</source>
+        <translation>NE TIENT PAS : %1</translation>
+    </message>
+    <message>
+        <source>Not tried: %1</source>
+        <translation>Non essayé : %1</translation>
+    </message>
+    <message>
+        <source>Holds: %1</source>
+        <translation>Tient : %1</translation>
+    </message>
+    <message>
+        <source>Holds after %1: %2</source>
+        <translation>Tient après %1 : %2</translation>
+    </message>
+    <message>
+        <source>The export does not set this variable, so it writes its value.</source>
+        <translation>L&apos;export ne définit pas cette variable, il écrit donc sa valeur.</translation>
+    </message>
+    <message>
+        <source>%1 does not see all the others.</source>
+        <translation>%1 ne voit pas tous les autres.</translation>
+    </message>
+    <message>
+        <source>These targets are down: %1.</source>
+        <translation>Ces cibles sont down : %1.</translation>
+    </message>
+    <message>
+        <source>%1 does not scrape %2.</source>
+        <translation>%1 ne collecte pas %2.</translation>
+    </message>
+    <message>
+        <source>%1 does not reach an Alertmanager within %2.</source>
+        <translation>%1 n&apos;atteint aucun Alertmanager en %2.</translation>
+    </message>
+    <message>
+        <source>%1 goes to the receiver %2, which notifies nobody. Add a route for it.</source>
+        <translation>%1 va au destinataire %2, qui ne notifie personne. Ajoutez une route pour cette alerte.</translation>
+    </message>
+    <message>
+        <source>No notification for %1 comes within %2.</source>
+        <translation>Aucune notification pour %1 n&apos;arrive en %2.</translation>
+    </message>
+    <message>
+        <source>Look at send_resolved of the receiver %1.</source>
+        <translation>Regardez send_resolved du destinataire %1.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 does not work in the trial: %2</source>
+        <translation>Le destinataire %1 ne fonctionne pas pendant l&apos;essai : %2</translation>
+    </message>
+    <message>
+        <source>The receiver %1 gets %2 notifications for %3.</source>
+        <translation>Le destinataire %1 reçoit %2 notifications pour %3.</translation>
+    </message>
+    <message>
+        <source>%1 goes to the receiver %2.</source>
+        <translation>%1 va au destinataire %2.</translation>
+    </message>
+    <message>
+        <source>No notification came before.</source>
+        <translation>Aucune notification n&apos;est arrivée avant.</translation>
+    </message>
+    <message>
+        <source>It goes to the receiver %1, with pauses of up to %2.</source>
+        <translation>Il va au destinataire %1, avec des pauses allant jusqu&apos;à %2.</translation>
+    </message>
+    <message>
+        <source>It goes to the receiver %1. The next one does not come within %2.</source>
+        <translation>Il va au destinataire %1. Le suivant n&apos;arrive pas en %2.</translation>
+    </message>
+    <message>
+        <source>These files do not contain all the servers that it needs.</source>
+        <translation>Ces fichiers ne contiennent pas tous les serveurs nécessaires.</translation>
+    </message>
+    <message>
+        <source>A server does not start.</source>
+        <translation>Un serveur ne démarre pas.</translation>
+    </message>
+    <message>
+        <source>The trial was ended.</source>
+        <translation>L&apos;essai a été interrompu.</translation>
+    </message>
+    <message>
+        <source>The servers of HA Lab refuse a file: %1</source>
+        <translation>Les serveurs de HA Lab refusent un fichier : %1</translation>
+    </message>
+    <message>
+        <source>HA Lab finds %1 of the %2 servers when it reads these files back.</source>
+        <translation>HA Lab trouve %1 des %2 serveurs en relisant ces fichiers.</translation>
+    </message>
+    <message>
+        <source>This file could not be read: %1.</source>
+        <translation>Ce fichier n&apos;a pas pu être lu : %1.</translation>
+    </message>
+    <message>
+        <source>This file was not read. It is protected, binary, larger than 16 MiB, or behind a link that leads out of the folder.</source>
+        <translation>Ce fichier n&apos;a pas été lu. Il est protégé, binaire, plus grand que 16 Mio, ou derrière un lien qui sort du dossier.</translation>
+    </message>
+    <message>
+        <source>Further files that were not read: %1.</source>
+        <translation>Autres fichiers non lus : %1.</translation>
+    </message>
+    <message>
+        <source>at least %1 by %2</source>
+        <comment>2 attempts, a server</comment>
+        <translation>au moins %1 par %2</translation>
+    </message>
+    <message>
+        <source>the files have more than %1 events, without those that only repeat others. Read fewer hours with --since and --until</source>
+        <translation>les fichiers contiennent plus de %1 événements, sans compter les simples répétitions. Lisez moins d&apos;heures avec --since et --until</translation>
+    </message>
+    <message>
+        <source>the files are too large: more than %1 MiB together, when unpacked. Keep only the hours that you need</source>
+        <translation>les fichiers sont trop gros : plus de %1 Mio au total, une fois décompressés. Ne gardez que les heures utiles</translation>
+    </message>
+    <message>
+        <source>more than 64 MiB from a pipe: save it as a file first</source>
+        <translation>plus de 64 Mio depuis un tube : enregistrez d&apos;abord dans un fichier</translation>
+    </message>
+    <message>
+        <source>heartbeat</source>
+        <translation>signal de vie</translation>
+    </message>
+    <message>
+        <source>out of date</source>
+        <translation>périmée</translation>
+    </message>
+    <message>
+        <source>false “resolved”</source>
+        <translation>faux « resolved »</translation>
+    </message>
+    <message>
+        <source>Logged at %1 (UTC): %2</source>
+        <translation>Journalisé à %1 (UTC) : %2</translation>
+    </message>
+    <message>
+        <source>Logged %1 times from %2 to %3 (UTC), last in %4</source>
+        <translation>Journalisé %1 fois de %2 à %3 (UTC), en dernier dans %4</translation>
+    </message>
+    <message>
+        <source>What to do: %1</source>
+        <translation>Que faire : %1</translation>
+    </message>
+    <message>
+        <source>%1 more problems are not shown. `halab explain --format=json` lists all.</source>
+        <translation>%1 autres problèmes ne sont pas affichés. `halab explain --format=json` les liste tous.</translation>
+    </message>
+    <message>
+        <source>The alerts were sent again because %1 loaded a configuration in which their route leads to %2. Before, they had been sent to %3.</source>
+        <translation>Les alertes ont été renvoyées parce que %1 a chargé une configuration où leur route mène à %2. Auparavant, elles avaient été envoyées à %3.</translation>
+    </message>
+    <message>
+        <source>The notification log knows a receiver by its name, so a renamed receiver is a new one.</source>
+        <translation>Le journal des notifications connaît un destinataire par son nom : un destinataire renommé est donc un nouveau.</translation>
+    </message>
+    <message>
+        <source>Rename a receiver when few alerts are firing.</source>
+        <translation>Renommez un destinataire quand peu d&apos;alertes sont firing.</translation>
+    </message>
+    <message>
+        <source>The group is older than this time range, so the notification may have been sent before.</source>
+        <translation>Le groupe est antérieur à cette période : la notification a pu être envoyée avant.</translation>
+    </message>
+    <message>
+        <source>Another kind of server answers at %1, such as the web port of an Alertmanager. Put the cluster port into --cluster.peer: 9094 by default.</source>
+        <translation>Un autre type de serveur répond sur %1, par exemple le port web d&apos;un Alertmanager. Indiquez le port du cluster dans --cluster.peer : 9094 par défaut.</translation>
+    </message>
+    <message>
+        <source>The name in %1 does not resolve. Check its spelling in --cluster.peer, and DNS.</source>
+        <translation>Le nom dans %1 n&apos;est pas résolu. Vérifiez son orthographe dans --cluster.peer, ainsi que le DNS.</translation>
+    </message>
+    <message>
+        <source>Nothing listens at %1. Check that this Alertmanager is running, and its --cluster.listen-address.</source>
+        <translation>Rien n&apos;écoute sur %1. Vérifiez que cet Alertmanager tourne, ainsi que son --cluster.listen-address.</translation>
+    </message>
+    <message>
+        <source>TLS with %1 fails. Compare the files of --cluster.tls-config on both sides.</source>
+        <translation>TLS échoue avec %1. Comparez les fichiers de --cluster.tls-config des deux côtés.</translation>
+    </message>
+    <message>
+        <source>%1 closes the connection. Compare --cluster.label and --cluster.tls-config on both sides.</source>
+        <translation>%1 ferme la connexion. Comparez --cluster.label et --cluster.tls-config des deux côtés.</translation>
+    </message>
+    <message>
+        <source>Check the address %1, and that no firewall or NetworkPolicy blocks it for TCP or UDP.</source>
+        <translation>Vérifiez l&apos;adresse %1, et qu&apos;aucun pare-feu ni NetworkPolicy ne la bloque en TCP ou en UDP.</translation>
+    </message>
+    <message>
+        <source>%1 gave up notifying %2: %3</source>
+        <translation>%1 a renoncé à notifier %2 : %3</translation>
+    </message>
+    <message>
+        <source>%1 failed to notify %2: %3</source>
+        <translation>%1 n&apos;a pas pu notifier %2 : %3</translation>
+    </message>
+    <message>
+        <source>The log does not say about which group of alerts, nor whether a later attempt succeeded.</source>
+        <translation>Le journal ne dit ni de quel groupe d&apos;alertes il s&apos;agit, ni si une tentative ultérieure a réussi.</translation>
+    </message>
+    <message>
+        <source>Correct what the error names. From version 0.33 on, the log names the group of each failure.</source>
+        <translation>Corrigez ce que l&apos;erreur indique. À partir de la version 0.33, le journal nomme le groupe de chaque échec.</translation>
+    </message>
+    <message>
+        <source>All Alertmanagers share this queue. One that hangs holds it up, so the healthy ones miss these alerts, too.</source>
+        <translation>Tous les Alertmanagers partagent cette file. Si l&apos;un est bloqué, il la retient, et les autres manquent aussi ces alertes.</translation>
+    </message>
+    <message>
+        <source>This queue is only for %1. The other Alertmanagers have their own.</source>
+        <translation>Cette file ne sert qu&apos;à %1. Les autres Alertmanagers ont la leur.</translation>
+    </message>
+    <message>
+        <source>The Prometheus %1 dropped %2 that were still waiting in its queue.</source>
+        <translation>Le Prometheus %1 a abandonné %2 encore en attente dans sa file.</translation>
+    </message>
+    <message>
+        <source>The Prometheus %1 dropped %2, because its queue was full.</source>
+        <translation>Le Prometheus %1 a abandonné %2, car sa file était pleine.</translation>
+    </message>
+    <message>
+        <source>Remove --no-alertmanager.drain-notification-queue-on-shutdown.</source>
+        <translation>Retirez --no-alertmanager.drain-notification-queue-on-shutdown.</translation>
+    </message>
+    <message>
+        <source>Repair a slow Alertmanager, or shorten its timeout below `alerting`. If all are fast, raise --alertmanager.notification-queue-capacity.</source>
+        <translation>Réparez un Alertmanager lent, ou réduisez son timeout sous `alerting`. Si tous sont rapides, augmentez --alertmanager.notification-queue-capacity.</translation>
+    </message>
+    <message>
+        <source>%1 could not join the peer %2: %3</source>
+        <translation>%1 n&apos;a pas pu rejoindre le pair %2 : %3</translation>
+    </message>
+    <message>
+        <source>Alertmanagers that are not in one cluster each send every notification.</source>
+        <translation>Des Alertmanagers qui ne forment pas un cluster envoient chacun toutes les notifications.</translation>
+    </message>
+    <message>
+        <source>%1 refused gossip with the cluster label %2, which is not its own.</source>
+        <translation>%1 a refusé du gossip portant le label de cluster %2, qui n&apos;est pas le sien.</translation>
+    </message>
+    <message>
+        <source>If it came from an Alertmanager of another cluster, that is what the label is for.</source>
+        <translation>S&apos;il venait d&apos;un Alertmanager d&apos;un autre cluster, le label a joué son rôle.</translation>
+    </message>
+    <message>
+        <source>The Prometheus %1 could not send %2 to %3: %4</source>
+        <translation>Le Prometheus %1 n&apos;a pas pu envoyer %2 à %3 : %4</translation>
+    </message>
+    <message>
+        <source>Prometheus does not repeat a request. It sends firing alerts again at their next resend, after a minute by default.</source>
+        <translation>Prometheus ne répète pas une requête. Il renvoie les alertes firing à leur prochain envoi, après une minute par défaut.</translation>
+    </message>
+    <message>
+        <source>Check that this Alertmanager is running, and that Prometheus can reach it.</source>
+        <translation>Vérifiez que cet Alertmanager tourne et que Prometheus peut le joindre.</translation>
+    </message>
+    <message>
+        <source>Give all Alertmanagers of one cluster the same --cluster.label.</source>
+        <translation>Donnez le même --cluster.label à tous les Alertmanagers d&apos;un cluster.</translation>
+    </message>
+    <message>
+        <source>This is true again, but it was not true all the time. Press “Try this step again”.</source>
+        <translation>C&apos;est de nouveau vrai, mais cela ne l&apos;était pas tout le temps. Cliquez sur « Recommencer cette étape ».</translation>
+    </message>
+    <message>
+        <source>This is true now, but it came too late. Press “Try this step again”.</source>
+        <translation>C&apos;est vrai maintenant, mais c&apos;est arrivé trop tard. Cliquez sur « Recommencer cette étape ».</translation>
+    </message>
+    <message>
+        <source>received %1, last: %2</source>
+        <translation>reçu : %1, dernier : %2</translation>
+    </message>
+    <message>
+        <source>“resolved” after %1 from %2</source>
+        <translation>« resolved » après %1 de %2</translation>
+    </message>
+    <message>
+        <source>“firing” after %1 from %2</source>
+        <translation>« firing » après %1 de %2</translation>
+    </message>
+    <message>
+        <source>2 notifications, %1 apart</source>
+        <translation>2 notifications, à %1 d&apos;intervalle</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n notification in %1|%n notifications in %1</source>
+        <translation>
+            <numerusform>%n notification en %1</numerusform>
+            <numerusform>%n notifications en %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The link between them was cut.</source>
+        <translation>La liaison entre eux était coupée.</translation>
+    </message>
+    <message>
+        <source>It was paused when the entry was written.</source>
+        <translation>Il était en pause quand l&apos;entrée a été écrite.</translation>
+    </message>
+    <message>
+        <source>%1 had not accepted any notification yet, so there was no entry.</source>
+        <translation>%1 n&apos;avait encore accepté aucune notification : il n&apos;y avait donc pas d&apos;entrée.</translation>
+    </message>
+    <message>
+        <source>%1 found no entry from %2 in its notification log, so it notified, too.</source>
+        <translation>%1 n&apos;a trouvé aucune entrée de %2 dans son journal des notifications : il a donc notifié aussi.</translation>
+    </message>
+    <message>
+        <source>%1 found this notification in its notification log, so it sent none.</source>
+        <translation>%1 a trouvé cette notification dans son journal des notifications : il n&apos;en a donc pas envoyé.</translation>
+    </message>
+    <message>
+        <source>%1 sent at once, and %2 first waited %3 for its turn.</source>
+        <translation>%1 a envoyé aussitôt, et %2 a d&apos;abord attendu son tour pendant %3.</translation>
+    </message>
+    <message>
+        <source>alert still firing</source>
+        <translation>alerte encore active</translation>
+    </message>
+    <message>
+        <source>%1: heartbeat</source>
+        <comment>notifies webhook</comment>
+        <translation>%1 : signal de vie</translation>
+    </message>
+    <message>
+        <source>No server reports whether this Prometheus has a replica. If it has one, name both.</source>
+        <translation>Aucun serveur n&apos;indique si ce Prometheus a un réplica. S&apos;il en a un, indiquez les deux.</translation>
+    </message>
+    <message>
+        <source>the answer is larger than %1</source>
+        <translation>la réponse dépasse %1</translation>
+    </message>
+    <message>
+        <source>The configuration could not be read: %1.</source>
+        <translation>La configuration n&apos;a pas pu être lue : %1.</translation>
+    </message>
+    <message>
+        <source>The flags could not be read: %1.</source>
+        <translation>Les options n&apos;ont pas pu être lues : %1.</translation>
+    </message>
+    <message>
+        <source>The rules could not be read: %1.</source>
+        <translation>Les règles n&apos;ont pas pu être lues : %1.</translation>
+    </message>
+    <message>
+        <source>The result of the last reload could not be read: %1.</source>
+        <translation>Le résultat du dernier rechargement n&apos;a pas pu être lu : %1.</translation>
+    </message>
+    <message>
+        <source>The list of its Alertmanagers could not be read: %1.</source>
+        <translation>La liste de ses Alertmanagers n&apos;a pas pu être lue : %1.</translation>
+    </message>
+    <message>
+        <source>The targets could not be read: %1.</source>
+        <translation>Les cibles n&apos;ont pas pu être lues : %1.</translation>
+    </message>
+    <message>
+        <source>The alerts could not be read: %1.</source>
+        <translation>Les alertes n&apos;ont pas pu être lues : %1.</translation>
+    </message>
+    <message>
+        <source>The silences could not be read: %1.</source>
+        <translation>Les silences n&apos;ont pas pu être lus : %1.</translation>
+    </message>
+    <message>
+        <source>The counters could not be read: %1.</source>
+        <translation>Les compteurs n&apos;ont pas pu être lus : %1.</translation>
+    </message>
+    <message>
+        <source>The metrics do not count attempts to notify, so a receiver that fails now would not show.</source>
+        <translation>Les métriques ne comptent pas les tentatives de notification, donc un destinataire en panne ne se verrait pas.</translation>
+    </message>
+    <message>
+        <source>The metrics do not count failures to save silences and the notification log.</source>
+        <translation>Les métriques ne comptent pas les échecs d&apos;enregistrement des silences et du journal des notifications.</translation>
+    </message>
+    <message>
+        <source>The metrics show no gossip over UDP yet. Check that the gossip port is open for UDP, too.</source>
+        <translation>Les métriques ne montrent pas encore de gossip en UDP. Vérifiez que le port de gossip est aussi ouvert en UDP.</translation>
+    </message>
+    <message>
+        <source>Alertmanager does not report its flags. To check them, too, run halab check on your files.</source>
+        <translation>Alertmanager n&apos;indique pas ses options. Pour les vérifier aussi, lancez halab check sur vos fichiers.</translation>
+    </message>
+    <message>
+        <source>This Alertmanager is a part of %1, which does not report its replicas.</source>
+        <translation>Cet Alertmanager fait partie de %1, qui n&apos;indique pas ses réplicas.</translation>
+    </message>
+    <message>
+        <source>Gossip is still settling, so peers may be missing.</source>
+        <translation>Le gossip se stabilise encore, donc des pairs peuvent manquer.</translation>
+    </message>
+    <message>
+        <source>No server reports whether its data outlives a restart.</source>
+        <translation>Aucun serveur n&apos;indique si ses données survivent à un redémarrage.</translation>
+    </message>
+    <message>
+        <source>Prometheus does not show the jobs of scrape_config_files.</source>
+        <translation>Prometheus ne montre pas les jobs de scrape_config_files.</translation>
+    </message>
+    <message>
+        <source>This server could not be asked, so it was not compared with the others.</source>
+        <translation>Ce serveur n&apos;a pas pu être interrogé, il n&apos;a donc pas été comparé aux autres.</translation>
+    </message>
+    <message>
+        <source>%1, named by %2, was not asked. Its port is a guess. Add --follow to ask it, too.</source>
+        <translation>%1, cité par %2, n&apos;a pas été interrogé. Son port est une supposition. Ajoutez --follow pour l&apos;interroger aussi.</translation>
+    </message>
+    <message>
+        <source>%1, named by %2, was not asked. Add --follow to ask it, too.</source>
+        <translation>%1, cité par %2, n&apos;a pas été interrogé. Ajoutez --follow pour l&apos;interroger aussi.</translation>
+    </message>
+    <message>
+        <source>The cluster also has an Alertmanager that gossips at %1. It was not asked. Name its web address to check it, too.</source>
+        <translation>Le cluster a aussi un Alertmanager à l&apos;adresse de gossip %1. Il n&apos;a pas été interrogé. Indiquez son adresse web pour le vérifier aussi.</translation>
+    </message>
+    <message>
+        <source>The cluster has an Alertmanager that gossips at %1. It may be one that gave no answer: %2.</source>
+        <translation>Le cluster a un Alertmanager à l&apos;adresse de gossip %1. C&apos;est peut-être un de ceux qui n&apos;ont pas répondu : %2.</translation>
+    </message>
+    <message>
+        <source>it allows no more requests at the moment (status %1). Try again later</source>
+        <translation>il n&apos;accepte plus de requêtes pour le moment (statut %1). Réessayez plus tard</translation>
+    </message>
+    <message>
+        <source>it answers with an error (status %1)</source>
+        <translation>il répond par une erreur (statut %1)</translation>
+    </message>
+    <message>
+        <source>a program such as Thanos or Cortex</source>
+        <translation>un programme comme Thanos ou Cortex</translation>
+    </message>
+    <message>
+        <source>it is starting or stopping, and its API is not ready (status 503). Prometheus can take minutes to read its write-ahead log</source>
+        <translation>il démarre ou s&apos;arrête, et son API n&apos;est pas prête (statut 503). Prometheus peut mettre plusieurs minutes à lire son journal WAL</translation>
+    </message>
+    <message>
+        <source>%1 answers here, and no Prometheus. Name the Prometheus servers and Alertmanagers themselves</source>
+        <translation>c&apos;est %1 qui répond ici, et non un Prometheus. Indiquez les serveurs Prometheus et les Alertmanagers eux-mêmes</translation>
+    </message>
+    <message>
+        <source>a program with the same API</source>
+        <translation>un programme ayant la même API</translation>
+    </message>
+    <message>
+        <source>%1 was not asked</source>
+        <translation>%1 n&apos;a pas été interrogé</translation>
+    </message>
+    <message>
+        <source>the answer of %1 has an unknown form</source>
+        <translation>la réponse de %1 a une forme inconnue</translation>
+    </message>
+    <message>
+        <source>%1 answers with status %2</source>
+        <translation>%1 répond avec le statut %2</translation>
+    </message>
+    <message>
+        <source>these are %1 addresses, and HA Lab asks at most %2 servers at once</source>
+        <translation>il y a %1 adresses, et HA Lab interroge au plus %2 serveurs à la fois</translation>
+    </message>
+    <message>
+        <source>alerts unknown</source>
+        <translation>alertes inconnues</translation>
+    </message>
+    <message>
+        <source>targets unknown</source>
+        <translation>cibles inconnues</translation>
+    </message>
+    <message>
+        <source>%1 could not be asked: %2.</source>
+        <translation>%1 n&apos;a pas pu être interrogé : %2.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 lead to the same server, so it counts once.</source>
+        <translation>%1 et %2 mènent au même serveur, qui ne compte donc qu&apos;une fois.</translation>
+    </message>
+    <message>
+        <source>%1 could not save its silences or its notification log: %2 attempts failed since it started.</source>
+        <translation>%1 n&apos;a pas pu enregistrer ses silences ou son journal des notifications. Tentatives échouées depuis son démarrage : %2.</translation>
+    </message>
+    <message>
+        <source>Name each server by an address of its own, and not by that of a load balancer or a Service.</source>
+        <translation>Indiquez chaque serveur par sa propre adresse, et non par celle d&apos;un répartiteur de charge ou d&apos;un Service.</translation>
+    </message>
+    <message>
+        <source>Check that the folder of --storage.path has free space, and that Alertmanager may write to it.</source>
+        <translation>Vérifiez que le dossier de --storage.path a de l&apos;espace libre, et qu&apos;Alertmanager peut y écrire.</translation>
+    </message>
+    <message>
+        <source>About %1 attempts of %2 to notify by %3 failed in the last 10 minutes, as %4 has recorded.</source>
+        <translation>Environ %1 tentatives de %2 pour notifier par %3 ont échoué ces 10 dernières minutes, d&apos;après %4.</translation>
+    </message>
+    <message>
+        <source>%1 has a notification by %2 that it cannot deliver. %3 attempts failed since it started.</source>
+        <translation>%1 a une notification par %2 qu&apos;il ne peut pas remettre. Tentatives échouées depuis son démarrage : %3.</translation>
+    </message>
+    <message>
+        <source>%1 may have a notification by %2 that it cannot deliver. %3 attempts failed since it started.</source>
+        <translation>%1 a peut-être une notification par %2 qu&apos;il ne peut pas remettre. Tentatives échouées depuis son démarrage : %3.</translation>
+    </message>
+    <message>
+        <source>The service discovery of %1 finds no Alertmanager, so it drops every alert.</source>
+        <translation>La découverte de services de %1 ne trouve aucun Alertmanager, il abandonne donc toutes les alertes.</translation>
+    </message>
+    <message>
+        <source>%1 dropped at least %2 alerts for each of its Alertmanagers since it started. The counters do not say whether these were the same alerts.</source>
+        <translation>Depuis son démarrage, %1 a abandonné au moins %2 alertes pour chacun de ses Alertmanagers. Les compteurs ne disent pas si c&apos;étaient les mêmes.</translation>
+    </message>
+    <message>
+        <source>Look for &quot;Notify attempt failed&quot; in the log of the Alertmanager. It names the receiver and the error.</source>
+        <translation>Cherchez « Notify attempt failed » dans le journal de l&apos;Alertmanager. La ligne indique le destinataire et l&apos;erreur.</translation>
+    </message>
+    <message>
+        <source>It has peers that it cannot join. Check their addresses in --cluster.peer, that the gossip port is open for TCP and UDP, and that all have the same --cluster.label. Its log says why a join fails.</source>
+        <translation>Il a des pairs qu&apos;il ne peut pas rejoindre. Vérifiez leurs adresses dans --cluster.peer, que le port de gossip est ouvert en TCP et en UDP, et que tous ont le même --cluster.label. Son journal dit pourquoi il échoue.</translation>
+    </message>
+    <message>
+        <source>%1 is alone in its cluster, although it tries to join other addresses. If an Alertmanager runs there, each of them sends every notification.</source>
+        <translation>%1 est seul dans son cluster, bien qu&apos;il tente de rejoindre d&apos;autres adresses. Si un Alertmanager y tourne, chacun des deux envoie toutes les notifications.</translation>
+    </message>
+    <message>
+        <source>%1 sees its peers, but got no answer to a ping over UDP in %2 seconds. It has sent %3 updates and received %4. Without UDP, notifications arrive twice.</source>
+        <translation>%1 voit ses pairs, mais n&apos;a reçu aucune réponse à un ping en UDP pendant %2 secondes. Il a envoyé %3 mises à jour et en a reçu %4. Sans UDP, les notifications arrivent en double.</translation>
+    </message>
+    <message>
+        <source>the alerts of all rules</source>
+        <translation>les alertes de toutes les règles</translation>
+    </message>
+    <message>
+        <source>all alerts with severity=&quot;%1&quot;</source>
+        <translation>toutes les alertes avec severity=&quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>The silence %1, created by %2, mutes %3 until %4.</source>
+        <translation>Le silence %1, créé par %2, fait taire %3 jusqu&apos;à %4.</translation>
+    </message>
+    <message>
+        <source>The alert %1 fires, and inhibits %2 on %3.</source>
+        <translation>L&apos;alerte %1 est déclenchée, et inhibe %2 sur %3.</translation>
+    </message>
+    <message>
+        <source>Expire the silence, or narrow it to the instances that you work on. For an inhibition, narrow its matchers or add labels to equal.</source>
+        <translation>Faites expirer le silence, ou limitez-le aux instances sur lesquelles vous travaillez. Pour une inhibition, restreignez ses matchers ou ajoutez des labels à equal.</translation>
+    </message>
+    <message>
+        <source>%2 finds no target of the job %3, while %1 finds %4. If %1 fails, nobody scrapes them.</source>
+        <translation>%2 ne trouve aucune cible du job %3, alors que %1 en trouve %4. Si %1 tombe en panne, personne ne les collecte.</translation>
+    </message>
+    <message>
+        <source>%1 finds the target %4 of the job %3, but %2 does not.</source>
+        <translation>%1 trouve la cible %4 du job %3, mais pas %2.</translation>
+    </message>
+    <message>
+        <source>%1 scrapes the target %4 of the job %3, but %2 cannot: %5</source>
+        <translation>%1 collecte la cible %4 du job %3, mais %2 n&apos;y arrive pas : %5</translation>
+    </message>
+    <message>
+        <source>Compare the page Targets of both servers. Check that both can read the same files of targets, and reach the service discovery and the targets.</source>
+        <translation>Comparez la page Targets des deux serveurs. Vérifiez que tous deux lisent les mêmes fichiers de cibles, et joignent la découverte de services et les cibles.</translation>
+    </message>
+    <message>
+        <source>The last reload of %1 failed. Here it has the files that it loaded before, so it survives a restart.</source>
+        <translation>Le dernier rechargement de %1 a échoué. Ici, il a les fichiers chargés auparavant, il survit donc à un redémarrage.</translation>
+    </message>
+    <message>
+        <source>The cluster has %1 Alertmanagers, but only %2 were copied.</source>
+        <translation>Le cluster a %1 Alertmanagers, mais seuls %2 ont été copiés.</translation>
+    </message>
+    <message>
+        <source>The flags of the Alertmanagers have their defaults here, such as --cluster.peer-timeout and --data.retention. Their notification log is empty.</source>
+        <translation>Les options des Alertmanagers ont ici leurs valeurs par défaut, comme --cluster.peer-timeout et --data.retention. Leur journal des notifications est vide.</translation>
+    </message>
+    <message>
+        <source>Gossip is switched off on %1, and so it is here.</source>
+        <translation>Le gossip est désactivé sur %1, et ici aussi.</translation>
+    </message>
+    <message>
+        <source>%1 receives no gossip by UDP, so links to it lose all UDP packets here.</source>
+        <translation>%1 ne reçoit pas de gossip par UDP, les liens vers lui perdent donc ici tous les paquets UDP.</translation>
+    </message>
+    <message>
+        <source>%1 does not see %2, so their link is cut here.</source>
+        <translation>%1 ne voit pas %2, leur lien est donc coupé ici.</translation>
+    </message>
+    <message>
+        <source>Notifications by %1 fail on %2. Here they arrive, because it is not known which receiver fails for whom.</source>
+        <translation>Les notifications par %1 échouent sur %2. Ici, elles arrivent, car on ne sait pas quel destinataire échoue pour qui.</translation>
+    </message>
+    <message>
+        <source>Notifications by %1 fail on your servers, so its stand-in refuses them.</source>
+        <translation>Les notifications par %1 échouent sur vos serveurs, la doublure les refuse donc.</translation>
+    </message>
+    <message>
+        <source>%1 of the %2 active silences are created again, with new ids.</source>
+        <translation>%1 des %2 silences actifs sont recréés, avec de nouveaux identifiants.</translation>
+    </message>
+    <message>
+        <source>Some silences are missing on some Alertmanagers. Here, gossip may bring them there.</source>
+        <translation>Certains silences manquent sur certains Alertmanagers. Ici, le gossip peut les y apporter.</translation>
+    </message>
+    <message>
+        <source>Silences that have not begun are left out: %1.</source>
+        <translation>Les silences qui n&apos;ont pas commencé sont omis : %1.</translation>
+    </message>
+    <message>
+        <source>%1 fails to send alerts to %2, so it fails here, too. To mend that, remove “%3” from its configuration and reload it.</source>
+        <translation>%1 n&apos;arrive pas à envoyer ses alertes à %2, il échoue donc ici aussi. Pour y remédier, retirez « %3 » de sa configuration et rechargez-la.</translation>
+    </message>
+    <message>
+        <source>%1 cannot scrape these targets, so they are down here, too: %2.</source>
+        <translation>%1 ne peut pas collecter ces cibles, elles sont donc down ici aussi : %2.</translation>
+    </message>
+    <message>
+        <source>These jobs keep the targets and labels that they had when you copied them, without discovery and relabelling: %1.</source>
+        <translation>Ces jobs gardent les cibles et les labels qu&apos;ils avaient lors de la copie, sans découverte ni relabeling : %1.</translation>
+    </message>
+    <message>
+        <source>Prometheus does not show the jobs of scrape_config_files. Here they have their targets, and default settings: %1.</source>
+        <translation>Prometheus ne montre pas les jobs de scrape_config_files. Ici, ils ont leurs cibles et les réglages par défaut : %1.</translation>
+    </message>
+    <message>
+        <source>%1 of the %2 alerts that fired on %3 fire here, too, by the rules in firing-now.yml.</source>
+        <translation>%1 des %2 alertes déclenchées sur %3 le sont ici aussi, par les règles de firing-now.yml.</translation>
     </message>
 </context>
 <context>
@@ -7945,8 +9266,16 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <translation>Une copie. L’original n’est pas modifié</translation>
     </message>
     <message>
-        <source>What is different in this copy:</source>
-        <translation>Ce qui est différent dans cette copie :</translation>
+        <source>No problems found, but not everything could be checked.</source>
+        <translation>Aucun problème trouvé, mais tout n&apos;a pas pu être vérifié.</translation>
+    </message>
+    <message>
+        <source>Not checked:</source>
+        <translation>Non vérifié :</translation>
+    </message>
+    <message>
+        <source>halab check lists the other %1.</source>
+        <translation>halab check liste les %1 autres.</translation>
     </message>
 </context>
 <context>
@@ -7978,6 +9307,10 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>%1 was removed from the cluster and from the configuration of the others.</source>
         <translation>%1 a été retiré du cluster et de la configuration des autres.</translation>
+    </message>
+    <message>
+        <source>%1 was added. It receives nothing until you add http://%1:8080/ to a receiver of the Alertmanagers.</source>
+        <translation>%1 a été ajouté. Il ne reçoit rien tant que vous n’ajoutez pas http://%1:8080/ à un destinataire des Alertmanagers.</translation>
     </message>
 </context>
 <context>
@@ -8066,6 +9399,10 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <source>%1 differences.</source>
         <translation>%1 différences.</translation>
     </message>
+    <message>
+        <source>No differences in targets, rules and alerts. Stored samples are not compared.</source>
+        <translation>Aucune différence dans les cibles, les règles et les alertes. Les échantillons stockés ne sont pas comparés.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::CompletionPopup</name>
@@ -8147,10 +9484,6 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>Start</source>
         <translation>Démarrer</translation>
-    </message>
-    <message>
-        <source>differs from the lab</source>
-        <translation>diffère du lab</translation>
     </message>
     <message>
         <source>Configuration</source>
@@ -8346,6 +9679,10 @@ arrêté pendant %2</translation>
     <message>
         <source>%1 has not received an alert yet. This page will explain each of its decisions, including the decision not to notify.</source>
         <translation>%1 n&apos;a pas encore reçu d&apos;alerte. Cette page expliquera chacune de ses décisions, même celle de ne pas notifier.</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>inconnu</translation>
     </message>
 </context>
 <context>
@@ -8605,6 +9942,18 @@ arrêté pendant %2</translation>
         <source>The files are in your downloads, as one .zip.</source>
         <translation>Les fichiers sont dans vos téléchargements, en une archive .zip.</translation>
     </message>
+    <message>
+        <source>Changed: %1</source>
+        <translation>Modifié : %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 promises held in the trial</source>
+        <translation>%1 promesses sur %2 ont tenu pendant l&apos;essai</translation>
+    </message>
+    <message>
+        <source>The files are tried before they are saved</source>
+        <translation>Les fichiers sont essayés avant d&apos;être enregistrés</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ExportQuestions</name>
@@ -8659,6 +10008,17 @@ arrêté pendant %2</translation>
     <message>
         <source>Use a service outside your network that warns you when no heartbeat has come for 15 minutes.</source>
         <translation>Utilisez un service hors de votre réseau qui vous avertit après 15 minutes sans heartbeat.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::ExportTrial</name>
+    <message>
+        <source>Progress of the trial</source>
+        <translation>Progression de l&apos;essai</translation>
+    </message>
+    <message>
+        <source>Trying %1 of %2: %3</source>
+        <translation>Essai %1 sur %2 : %3</translation>
     </message>
 </context>
 <context>
@@ -9034,8 +10394,16 @@ arrêté pendant %2</translation>
         <translation>Il vous faut %1 points pour réussir</translation>
     </message>
     <message>
-        <source>Play this run again with this change, and compare both runs</source>
-        <translation>Rejouer cette exécution avec ce changement et comparer les deux</translation>
+        <source>Export for real servers</source>
+        <translation>Exporter pour de vrais serveurs</translation>
+    </message>
+    <message>
+        <source>Play this step again with this change. Your result stays.</source>
+        <translation>Rejouer cette étape avec ce changement. Votre résultat est conservé.</translation>
+    </message>
+    <message>
+        <source>The lab replayed some steps when you came back. Their times and names are those of the replay.</source>
+        <translation>Le lab a rejoué certaines étapes à votre retour. Leurs durées et leurs noms sont ceux de la reprise.</translation>
     </message>
 </context>
 <context>
@@ -9290,14 +10658,6 @@ arrêté pendant %2</translation>
         <translation>Le nœud ne lit ses options qu&apos;au démarrage</translation>
     </message>
     <message>
-        <source>Flags, expanded</source>
-        <translation>Options, dépliées</translation>
-    </message>
-    <message>
-        <source>Flags, collapsed</source>
-        <translation>Options, repliées</translation>
-    </message>
-    <message>
         <source>changes need a restart</source>
         <translation>après redémarrage</translation>
     </message>
@@ -9381,6 +10741,10 @@ arrêté pendant %2</translation>
     <message>
         <source>The lab is not running. The reason is shown next to this panel.</source>
         <translation>Le lab ne tourne pas. La raison est affichée à côté de ce guide.</translation>
+    </message>
+    <message>
+        <source>The lab waits until you go on.</source>
+        <translation>Le lab attend que vous continuiez.</translation>
     </message>
 </context>
 <context>
@@ -10540,6 +11904,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Note</source>
         <translation>Note</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>inconnu</translation>
     </message>
 </context>
 <context>
@@ -11712,6 +13080,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>sent %1, after %2</source>
         <translation>envoyé %1, après %2</translation>
     </message>
+    <message>
+        <source>points</source>
+        <translation>points</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::RunFiles</name>
@@ -12336,6 +13708,17 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::SliderBox</name>
+    <message>
+        <source>TRY IT YOURSELF</source>
+        <translation>ESSAYEZ VOUS-MÊME</translation>
+    </message>
+    <message>
+        <source>Each value is played in a simulation. Your lab stays as it is.</source>
+        <translation>Chaque valeur est jouée dans une simulation. Votre lab reste tel quel.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::SpreadChart</name>
     <message>
         <source> ms</source>
@@ -12452,6 +13835,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>The lab only had to wait.</source>
         <translation>Le lab n&apos;a eu qu&apos;à attendre.</translation>
     </message>
+    <message>
+        <source>The lab replayed this step when you came back. Its times and names are those of the replay.</source>
+        <translation>Le lab a rejoué cette étape à votre retour. Ses durées et ses noms sont ceux de la reprise.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::StepSegment</name>
@@ -12563,10 +13950,6 @@ Cliquez pour revoir</translation>
 </context>
 <context>
     <name>halab::app::StoryLanes</name>
-    <message>
-        <source>%1 left out</source>
-        <translation>%1 omis</translation>
-    </message>
     <message>
         <source>a receiver</source>
         <translation>un destinataire</translation>
@@ -12781,6 +14164,10 @@ Cliquez pour revoir</translation>
     <message>
         <source>Double-click a row to see that moment in the lab.</source>
         <translation>Double-cliquez sur une ligne pour voir ce moment dans le lab.</translation>
+    </message>
+    <message>
+        <source>Also in these logs: %1</source>
+        <translation>Également dans ces journaux : %1</translation>
     </message>
 </context>
 <context>
@@ -13016,12 +14403,6 @@ Cliquez pour revoir</translation>
         <translation>intacte</translation>
     </message>
     <message>
-        <source>%1 to %2: %3
-Right-click to cut, heal or slow the link</source>
-        <translation>%1 vers %2 : %3
-Clic droit pour couper, rétablir ou ralentir la liaison</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1 : %2</translation>
     </message>
@@ -13058,6 +14439,58 @@ Cliquez pour en choisir une</translation>
     <message>
         <source>Right-click to stop, kill, pause or start this node</source>
         <translation>Clic droit pour arrêter, tuer, suspendre ou démarrer ce nœud</translation>
+    </message>
+    <message>
+        <source>machine %1</source>
+        <translation>machine %1</translation>
+    </message>
+    <message>
+        <source>On its way by gossip from %2 to %3: %1</source>
+        <translation>En route par gossip de %2 vers %3 : %1</translation>
+    </message>
+    <message>
+        <source>On its way from %2 to %3: %1</source>
+        <translation>En route de %2 vers %3 : %1</translation>
+    </message>
+    <message>
+        <source>%1 to %2: %3
+Click to cut, restore or slow the link</source>
+        <translation>%1 vers %2 : %3
+Cliquez pour couper, rétablir ou ralentir la liaison</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::VariationView</name>
+    <message>
+        <source>Simulation: %1</source>
+        <translation>Simulation : %1</translation>
+    </message>
+    <message>
+        <source>Skip to the end</source>
+        <translation>Aller à la fin</translation>
+    </message>
+    <message>
+        <source>Watch it happen</source>
+        <translation>Voir le déroulement</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::Variations</name>
+    <message>
+        <source>The simulation failed: %1</source>
+        <translation>La simulation a échoué : %1</translation>
+    </message>
+    <message>
+        <source>Playing…</source>
+        <translation>Simulation en cours…</translation>
+    </message>
+    <message>
+        <source>Back to your lab</source>
+        <translation>Retour à votre lab</translation>
+    </message>
+    <message>
+        <source>Back to the result</source>
+        <translation>Retour au résultat</translation>
     </message>
 </context>
 <context>
