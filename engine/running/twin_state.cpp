@@ -65,6 +65,8 @@ std::string keepFailing(const std::string& kind, const std::vector<TwinMember>& 
                                 "receiver fails for whom."),
             {kind, failing->name});
     deploy::setFlag(*node, "answer.status", {"503"});
+    std::erase_if(
+        cluster.notes, [&](const std::string& note) { return note.starts_with(node->name + " "); }); // that it accepts
     return filled(Words::tr("Notifications by %1 fail on your servers, so its stand-in refuses them."), {kind});
 }
 

@@ -40,8 +40,8 @@ void mendSlack(shown::Parts& members)
     const auto has = [&](const std::string& key) { return !shown::valueOf(members, key).empty(); };
     if (!has("app_token") && !has("app_token_file") && shown::valueOf(members, "update_message") != "true")
         return;
-    std::erase_if(members,
-        [](const shown::Part& one) { return one.key.starts_with("app_token") || one.key.starts_with("api_url"); });
+    std::erase_if(
+        members, [](const shown::Part& one) { return one.key.starts_with("app_") || one.key.starts_with("api_url"); });
     members.push_back({.key = "api_url", .lines = {"    api_url: https://slack.com/api/chat.postMessage"}});
 }
 

@@ -328,10 +328,10 @@ private Q_SLOTS:
         QTest::addColumn<QString>("hasNot");
         const auto row = [](const char* name, const char* file, const char* before, const char* after, const char* has,
                              const char* hasNot) { QTest::newRow(name) << file << before << after << has << hasNot; };
-        row("a later Prometheus", "compose.yaml", "v3.5.0", "v3.21.0", "no Prometheus 3.21. Here it runs as 3.13",
+        row("a later Prometheus", "compose.yaml", "v3.5.0", "v3.21.0", "You run Prometheus 3.21. Here it runs as 3.13",
             "2.42");
-        row("a later Alertmanager", "compose.yaml", "v0.28.1", "v0.40.0", "no Alertmanager 0.40. Here it runs as 0.34",
-            "0.33");
+        row("a later Alertmanager", "compose.yaml", "v0.28.1", "v0.40.0",
+            "You run Alertmanager 0.40. Here it runs as 0.34", "0.33");
         row("a later key", "eye/prometheus.yml", "rule_files", "storage: {tsdb: {retention: {time: 3d}}}\nrule_files",
             "retention", "as 2.");
         row("a switch", "compose.yaml", "v3.5.0\n",

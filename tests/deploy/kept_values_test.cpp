@@ -111,8 +111,8 @@ private Q_SLOTS:
             return std::ranges::any_of(
                 cluster->notes, [&](const std::string& note) { return note.find(what) != std::string::npos; });
         };
-        QVERIFY(says("The lab has no Alertmanager 0.27. Here it runs as 0.28"));
-        QVERIFY(says("The lab has no Prometheus 2.45. Here it runs as 2.53"));
+        QVERIFY(says("You run Alertmanager 0.27. Here it runs as 0.28"));
+        QVERIFY(says("You run Prometheus 2.45. Here it runs as 2.53"));
     }
 };
 

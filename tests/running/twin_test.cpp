@@ -189,7 +189,7 @@ private Q_SLOTS:
         row("an experimental function", quiet, "mad_over_time(up[5m]) > 1");
         row("jobs in other files", twin_test::foundJob, "scrape_config_files:\\n- /etc/jobs/*.yml\\n",
             "default settings: found/0");
-        row("a later release", "3.5.3", "3.19.0", "no Prometheus 3.19. Here it runs as 3.13");
+        row("a later release", "3.5.3", "3.19.0", "You run Prometheus 3.19. Here it runs as 3.13");
         row("a token", hook,
             "  webhook_configs:\\n  - url: <secret>\\n    http_config:\\n      oauth2:\\n        client_id: a\\n       "
             " client_secret: <secret>\\n        token_url: https://gate.example/token\\n",

@@ -163,7 +163,7 @@ void tellRelease(const Server& server, const NodeSpec& node, std::vector<std::st
     if (!server.version)
         notes.push_back(filled(Words::tr("The release of %1 is not known. Here it runs as %2."), {program, here}));
     else if (own != here)
-        notes.push_back(filled(Words::tr("The lab has no %1 %2. Here it runs as %3."), {program, own, here}));
+        notes.push_back(filled(Words::tr("You run %1 %2. Here it runs as %3."), {program, own, here}));
     if (!server.image.empty() && !startsPlainly(server.image))
         notes.push_back(filled(
             Words::tr("The image %1 does not run here. The lab's own %2 takes its place."), {server.image, program}));
