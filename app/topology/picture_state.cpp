@@ -1,8 +1,10 @@
 #include "topology/picture_state.h"
 
+#include "base/words.h"
 #include "explain/group_history.h"
 
 #include <algorithm>
+#include <string_view>
 #include <tuple>
 
 namespace halab::app {
@@ -38,8 +40,15 @@ std::string alertTitle(const Event& event)
         name = labels["alertname"];
         instance = labels["instance"];
     }
-    if (!name.empty() && !instance.empty() && instance.find(", ") == std::string::npos)
-        name += " · " + instance.substr(0, instance.rfind(':'));
+    // A node's own port says nothing. Another one tells the alert about app:9100 from that about app.
+    for (const std::string_view usual : {":80", ":8080", ":9090", ":9093"})
+        if (instance.ends_with(usual))
+            instance.resize(instance.size() - usual.size());
+    const auto alerts = event.fieldInteger("firing") + event.fieldInteger("resolved");
+    if (!name.empty() && alerts > 1)
+        name += " · " + Words::tr("%n alert|%n alerts", nullptr, int(alerts));
+    else if (!name.empty() && !instance.empty() && instance.find(", ") == std::string::npos)
+        name += " · " + instance;
     return name.substr(0, titleMax);
 }
 

@@ -27,8 +27,8 @@ texts:
       - Maschine **b** hat prometheus-2 und alertmanager-2.
 
       Jedes Prometheus scrapt die App und sendet Alarme an den Alertmanager auf seiner eigenen Maschine. Beide Alertmanager benachrichtigen denselben Webhook. Gleich fällt die App aus.
-  - en: Your prediction
-    de: Deine Vorhersage
+  - en: Notifications about the app
+    de: Benachrichtigungen über die App
   - en: How many notifications about the app will arrive?
     de: Wie viele Benachrichtigungen über die App kommen an?
   - en: Noted. Let's try it.
@@ -153,9 +153,9 @@ texts:
     de: Das war die letzte Runde. Jede Maschine hat selbst benachrichtigt.
   - en: Yes. Your pair cannot report this failure through the same webhook. A heartbeat reveals it only if the heartbeat takes that way, too. Otherwise you need a second receiver.
     de: Ja. Diesen Ausfall kann dein Paar nicht über denselben Webhook melden. Ein Heartbeat zeigt ihn nur, wenn er auch diesen Weg nimmt. Sonst brauchst du einen zweiten Empfänger.
-  - en: "The button *Export for real servers* writes such a pair as files for compose or systemd. Each line has its reason beside it. Compare them with your solution. Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, on the same way as your notifications."
+  - en: "The button *Export for real servers* writes your pair as files for compose, systemd or Kubernetes. Read what it adds or changes, and the reasons beside it. Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, on the same way as your notifications."
     de: |-
-      Der Knopf *Für echte Server exportieren* schreibt so ein Paar als Dateien für Compose oder systemd. Neben jeder Zeile steht ihre Begründung. Vergleiche sie mit deiner Lösung.
+      Der Knopf *Für echte Server exportieren* schreibt dein Paar als Dateien für Compose, systemd oder Kubernetes. Lies, was er ergänzt oder ändert, und die Begründungen daneben.
 
       Wiederhole den Probelauf dann auf deinen eigenen Maschinen: Stoppe jedes Programm einmal, während etwas ausgefallen ist, und zähle die Benachrichtigungen. Sende einen Heartbeat an einen Dienst außerhalb, auf demselben Weg wie deine Benachrichtigungen.
   - en: The webhook received {{count}} notifications about the app in this round. Another alert is in the same group, so each change of the group notifies again. Give the alert about the four programs a name of its own.

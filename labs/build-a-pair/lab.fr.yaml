@@ -27,8 +27,8 @@ texts:
       - La machine **b** a prometheus-2 et alertmanager-2.
 
       Chaque Prometheus collecte les métriques de l'app et envoie ses alertes à l'Alertmanager de sa propre machine. Les deux Alertmanagers notifient le même webhook. Dans un instant, l'app tombe en panne.
-  - en: Your prediction
-    fr: Votre prédiction
+  - en: Notifications about the app
+    fr: Notifications sur l'app
   - en: How many notifications about the app will arrive?
     fr: Combien de notifications sur l'app vont arriver ?
   - en: Noted. Let's try it.
@@ -153,9 +153,9 @@ texts:
     fr: C'était le dernier tour. Chaque machine a envoyé sa propre notification.
   - en: Yes. Your pair cannot report this failure through the same webhook. A heartbeat reveals it only if the heartbeat takes that way, too. Otherwise you need a second receiver.
     fr: Oui. Votre paire ne peut pas signaler cette panne par le même webhook. Un signal de vie ne la révèle que s'il prend aussi ce chemin. Sinon, il vous faut un second destinataire.
-  - en: "The button *Export for real servers* writes such a pair as files for compose or systemd. Each line has its reason beside it. Compare them with your solution. Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, on the same way as your notifications."
+  - en: "The button *Export for real servers* writes your pair as files for compose, systemd or Kubernetes. Read what it adds or changes, and the reasons beside it. Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, on the same way as your notifications."
     fr: |-
-      Le bouton *Exporter pour de vrais serveurs* écrit une telle paire sous forme de fichiers pour Compose ou systemd. Chaque ligne a sa raison à côté. Comparez-les à votre solution.
+      Le bouton *Exporter pour de vrais serveurs* écrit votre paire sous forme de fichiers pour Compose, systemd ou Kubernetes. Lisez ce qu'il ajoute ou modifie, et les raisons à côté.
 
       Refaites ensuite l'essai sur vos propres machines : arrêtez chaque programme une fois pendant que quelque chose est en panne, et comptez les notifications. Envoyez un signal de vie à un service extérieur, par le même chemin que vos notifications.
   - en: The webhook received {{count}} notifications about the app in this round. Another alert is in the same group, so each change of the group notifies again. Give the alert about the four programs a name of its own.

@@ -100,7 +100,7 @@ steps:
     solve:
       - answer: {id: messages, value: "2"}
     checks:
-      - {id: q1, title: Your prediction, points: 3, answer: {id: messages, ask: "How many notifications about the app will arrive?", range: [0, 5], truth: {count: c1}}, pass: Noted. Let's try it.}
+      - {id: q1, title: Notifications about the app, points: 3, answer: {id: messages, ask: "How many notifications about the app will arrive?", range: [0, 5], truth: {count: c1}}, pass: Noted. Let's try it.}
 
   - id: today
     title: See what happens today
@@ -298,7 +298,7 @@ steps:
 
 finish:
   text: |-
-    The button *Export for real servers* writes such a pair as files for compose or systemd. Each line has its reason beside it. Compare them with your solution.
+    The button *Export for real servers* writes your pair as files for compose, systemd or Kubernetes. Read what it adds or changes, and the reasons beside it.
 
     Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, on the same way as your notifications.
 grading: {pass: 70}

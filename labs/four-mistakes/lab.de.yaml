@@ -19,8 +19,8 @@ texts:
     de: Übersteht dieses Paar einen Ausfall?
   - en: Two Prometheus servers and two Alertmanagers are running. No program refused its files, and each Prometheus lists two active Alertmanagers. In a moment you stop **alertmanager-1**, and then **app**.
     de: Zwei Prometheus-Server und zwei Alertmanager laufen. Kein Programm hat seine Dateien abgelehnt, und jedes Prometheus nennt zwei aktive Alertmanager. Gleich stoppst du **alertmanager-1** und danach **app**.
-  - en: Your prediction
-    de: Deine Vorhersage
+  - en: Notifications about the app
+    de: Benachrichtigungen über die App
   - en: How many notifications about the app will arrive?
     de: Wie viele Benachrichtigungen über die App kommen an?
   - en: Noted. Let's try it.

@@ -19,8 +19,8 @@ texts:
     fr: Cette paire survit-elle à une panne ?
   - en: Two Prometheus servers and two Alertmanagers are running. No program refused its files, and each Prometheus lists two active Alertmanagers. In a moment you stop **alertmanager-1**, and then **app**.
     fr: Deux serveurs Prometheus et deux Alertmanagers tournent. Aucun programme n'a refusé ses fichiers, et chaque Prometheus affiche deux Alertmanagers actifs. Dans un instant, vous arrêtez **alertmanager-1**, puis **app**.
-  - en: Your prediction
-    fr: Votre prédiction
+  - en: Notifications about the app
+    fr: Notifications sur l'app
   - en: How many notifications about the app will arrive?
     fr: Combien de notifications sur l'app vont arriver ?
   - en: Noted. Let's try it.

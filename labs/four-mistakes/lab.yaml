@@ -87,7 +87,7 @@ steps:
     solve:
       - answer: {id: messages, value: "1"}
     checks:
-      - {id: q1, title: Your prediction, points: 3, answer: {id: messages, ask: "How many notifications about the app will arrive?", range: [0, 5], truth: {count: c1}}, pass: Noted. Let's try it.}
+      - {id: q1, title: Notifications about the app, points: 3, answer: {id: messages, ask: "How many notifications about the app will arrive?", range: [0, 5], truth: {count: c1}}, pass: Noted. Let's try it.}
 
   - id: test
     title: Test the pair

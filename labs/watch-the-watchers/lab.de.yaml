@@ -129,8 +129,8 @@ texts:
     de: Klicke mit rechts auf die Verbindung zwischen **alertmanager-1** und **alertmanager-2** und wähle *Trennen*. Beobachte {{quiet}} lang die Alarme beider Server.
   - en: What ProgramDown does
     de: Was ProgramDown tut
-  - en: It does not fire. Every program answers, so “up” is 1 everywhere and cannot reveal a split cluster.
-    de: Die Regel feuert nicht. Jedes Programm antwortet, also ist „up“ überall 1 und kann keinen getrennten Cluster zeigen.
+  - en: It does not fire. All four programs answer, so their “up” is 1 and cannot reveal a split cluster.
+    de: Sie feuert nicht. Alle vier Programme antworten, also ist ihr „up“ 1 und kann einen geteilten Cluster nicht zeigen.
   - en: ProgramDown is firing. Start all programs and restore all links. Then cut only the link between the Alertmanagers.
     de: ProgramDown feuert. Starte alle Programme und stelle alle Verbindungen wieder her. Trenne dann nur die Verbindung zwischen den Alertmanagern.
   - en: What ClusterTooSmall does
@@ -233,3 +233,5 @@ texts:
     de: Du hast die Verbindung wiederhergestellt, bevor die Alertmanager die Trennung bemerkt haben. Trenne sie noch einmal und lass sie getrennt.
   - en: No new alert fires
     de: Kein neuer Alarm feuert
+  - en: A rule is firing although nothing is broken. The page “Alerts” shows which one. Correct it, and reload.
+    de: Eine Regel feuert, obwohl nichts kaputt ist. Die Seite „Alarme“ zeigt, welche. Korrigiere sie und lade neu.

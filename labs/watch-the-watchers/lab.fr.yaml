@@ -129,8 +129,8 @@ texts:
     fr: Faites un clic droit sur la liaison entre **alertmanager-1** et **alertmanager-2** et choisissez *Couper*. Observez les alertes des deux serveurs pendant {{quiet}}.
   - en: What ProgramDown does
     fr: Ce que fait ProgramDown
-  - en: It does not fire. Every program answers, so “up” is 1 everywhere and cannot reveal a split cluster.
-    fr: Elle ne se déclenche pas. Chaque programme répond, « up » vaut donc 1 partout et ne peut pas révéler un cluster coupé.
+  - en: It does not fire. All four programs answer, so their “up” is 1 and cannot reveal a split cluster.
+    fr: Elle ne se déclenche pas. Les quatre programmes répondent, donc leur « up » vaut 1 et ne peut pas révéler un cluster coupé.
   - en: ProgramDown is firing. Start all programs and restore all links. Then cut only the link between the Alertmanagers.
     fr: ProgramDown est « firing ». Démarrez tous les programmes et rétablissez toutes les liaisons. Coupez ensuite seulement celle entre les Alertmanagers.
   - en: What ClusterTooSmall does
@@ -233,3 +233,5 @@ texts:
     fr: Vous avez rétabli la liaison avant que les Alertmanagers remarquent la coupure. Coupez-la de nouveau et laissez-la coupée.
   - en: No new alert fires
     fr: Aucune nouvelle alerte
+  - en: A rule is firing although nothing is broken. The page “Alerts” shows which one. Correct it, and reload.
+    fr: Une règle se déclenche alors que rien n'est en panne. La page « Alertes » montre laquelle. Corrigez-la et rechargez.

@@ -116,6 +116,8 @@ steps:
             say: prometheus-1 has not read the new rules yet. Press “Reload”.
           - when: {all: [{event: {kind: node.started, at: prometheus-1}}, {not: {event: {kind: config.reloaded, at: prometheus-1, match: {ok: "true"}}}}]}
             say: prometheus-1 read the rules when it started. Press “Reload” once, so that they are checked.
+          - when: {prom.alert: {at: prometheus-1, state: firing}}
+            say: A rule is firing although nothing is broken. The page “Alerts” shows which one. Correct it, and reload.
           - say: A rule is firing. It stops after the next evaluation if the new expressions are right.
       - id: c2
         title: No new alert fires
@@ -258,7 +260,7 @@ steps:
         not: {prom.alert: {at: any, match: {alertname: ProgramDown}, state: firing}}
         always: {for: {workshop: 45s, classroom: 10s}}
         guard: true
-        pass: It does not fire. Every program answers, so “up” is 1 everywhere and cannot reveal a split cluster.
+        pass: It does not fire. All four programs answer, so their “up” is 1 and cannot reveal a split cluster.
         fail:
           - say: ProgramDown is firing. Start all programs and restore all links. Then cut only the link between the Alertmanagers.
       - id: c7

@@ -263,7 +263,7 @@ private Q_SLOTS:
         row("watchdog", {"no heartbeat", ": heartbeat"});
         row("ghost", {"out of date"});
         row("false-all-clear", {"false “resolved”"});
-        row("when-will-it-ring", {"reminder"});
+        row("when-will-it-ring", {"reminder", "AppDown · 2 alerts"});
     }
 
     /// It has no mark but those of its row, the phone counts as the card does, and the past is what was shown then.

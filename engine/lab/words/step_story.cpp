@@ -206,8 +206,11 @@ bool StoryReader::isOfThisStep(const StoryBlock& block) const
 
 void StoryReader::tell(const Event& event)
 {
-    if (const auto kind = storyKindOf(event))
-        append(event, *kind);
+    const auto told = storyKindOf(event);
+    if (told)
+        append(event, *told);
+    if (told == StoryBlock::Kind::Silence && event.kind != kind::silenceMerged)
+        m_logged.insert(keyOf(event, "silence"));
 }
 
 void StoryReader::tellOnce(const Event& event)

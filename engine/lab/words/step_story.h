@@ -137,7 +137,7 @@ private:
     std::map<std::string, EventId> m_firing; ///< by Prometheus, name and instance: with which event it began
     std::deque<Event> m_posts; ///< the last ones that left a Prometheus or a balancer
     std::set<std::string> m_held; ///< an Alertmanager and an alert that it has received as firing
-    std::set<std::string> m_logged; ///< Alertmanagers whose newest log entry has met no cut
+    std::set<std::string> m_logged; ///< an Alertmanager and "nflog" or "silence": its newest one has met no cut
     explain::NotificationJudge m_judge;
     std::uint64_t m_revision = 0;
 };

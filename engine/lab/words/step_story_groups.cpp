@@ -191,23 +191,27 @@ void StoryReader::decide(const Event& event)
     block.brief = reasonInShort(event.reason);
 }
 
-void StoryReader::logEntry(const Event& event) { m_logged.insert(event.node); }
+void StoryReader::logEntry(const Event& event) { m_logged.insert(keyOf(event, "nflog")); }
 
-/// Gossip sends an entry several times, and its loss is told once.
+/// Gossip sends an entry or a silence several times, and its loss is told once.
 void StoryReader::sendEntry(const Event& event)
 {
-    if (!m_logged.contains(event.node) || event.fieldText("message") != "nflog")
+    const auto message = event.fieldText("message");
+    if (!m_logged.contains(keyOf(event, message)))
         return;
     const auto to = event.fieldText("to");
     const auto link = m_faults.find(std::min(event.node, to) + "\n" + std::max(event.node, to));
     if (link == m_faults.end() || !link->second.contains(event.node) ||
         link->second.at(event.node).fieldText("state") != "cut")
         return;
-    m_logged.erase(event.node);
-    auto& block = append(event, StoryBlock::Kind::LogEntry);
+    m_logged.erase(keyOf(event, message));
+    const bool isSilence = message == "silence";
+    auto& block = append(event, isSilence ? StoryBlock::Kind::Silence : StoryBlock::Kind::LogEntry);
     block.isFailed = true;
-    block.text = filled(Words::tr("log entry for %1 is lost at the cut"), {to});
-    block.brief = Words::tr("log entry lost");
+    block.text = filled(
+        isSilence ? Words::tr("silence for %1 is lost at the cut") : Words::tr("log entry for %1 is lost at the cut"),
+        {to});
+    block.brief = isSilence ? Words::tr("silence lost") : Words::tr("log entry lost");
 }
 
 /// It is news for who waits for it.
