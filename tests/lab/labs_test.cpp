@@ -91,7 +91,7 @@ private Q_SLOTS:
         for (const auto& node : exercise->nodes) {
             for (const auto& [path, text] : node.files) {
                 // The workshop's files are the chapter's, to the byte.
-                QCOMPARE(text == node.originalFiles.at(path), timing == QLatin1String("workshop") || lab == QLatin1String("silence-sync"));
+                QCOMPARE(text == node.originalFiles.at(path), timing == QLatin1String("workshop"));
             }
         }
     }
@@ -321,6 +321,23 @@ private Q_SLOTS:
         pass(*session, 3s);
         for (const char* node : {"alertmanager-1", "alertmanager-2"})
             QVERIFY2(badge(*session, node) != "silenced", node);
+    }
+
+    /// The chart has a gap then, so nobody may be told that it was a line.
+    void anAnswerForAChangedClusterGivesNoTruth()
+    {
+        auto session = open(options("two-histories", "simulated", "classroom"));
+        QVERIFY(session);
+        solve(*session, 5);
+        QCOMPARE(session->runner().step()->id, std::string("ask"));
+        for (const char* fault : {"stop", "wipe", "start"}) {
+            QVERIFY2(lt::act(*session, fault, "prometheus-1").has_value(), fault);
+            pass(*session, 3s);
+        }
+        session->answer("drawn", "gap");
+        pass(*session, 2s);
+        QCOMPARE(check(*session, "c6").verdict, Verdict::Pass);
+        QCOMPARE(check(*session, "q1").questions.front().truth, std::string());
     }
 
     void aTypoInTheMatcherIsTold()
