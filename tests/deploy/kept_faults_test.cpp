@@ -194,8 +194,11 @@ private Q_SLOTS:
             const std::string about = "seed " + std::to_string(seed) + ", case " + std::to_string(i) + ": " +
                 joined(found) + "\n" + harbour.arguments() + "\n" + harbour.prometheus() + cluster.said();
             QVERIFY2(isApart == (!seeAll || losesUdp), about.c_str());
-            QVERIFY2(isUntold == !areTold, about.c_str());
-            if (!isUntold)
+            // Where gossip is switched off, `check` has no word for alerts that go to its port. They are lost.
+            const bool goAstray =
+                found.contains("cluster-switched-off") && joined(harbour.told).find(":9094") != std::string::npos;
+            QVERIFY2((isUntold || goAstray) == !areTold, about.c_str());
+            if (areTold)
                 QVERIFY2(isApart ? cluster.notified("Tide") > 1 : cluster.notified("Tide") == 1, about.c_str());
             apart += isApart;
             untold += isUntold;
