@@ -7369,10 +7369,6 @@
         <translation>Die Version von %1 ist nicht bekannt. Hier läuft er als %2.</translation>
     </message>
     <message>
-        <source>The lab has no %1 %2. Here it runs as %3.</source>
-        <translation>Das Lab hat keinen %1 %2. Hier läuft er als %3.</translation>
-    </message>
-    <message>
         <source>The image %1 does not run here. The lab&apos;s own %2 takes its place.</source>
         <translation>Das Image %1 läuft hier nicht. Der eigene %2 des Labs tritt an seine Stelle.</translation>
     </message>
@@ -8591,6 +8587,18 @@
     <message>
         <source>%1 of the %2 alerts that fired on %3 fire here, too, by the rules in firing-now.yml.</source>
         <translation>%1 der %2 Alarme, die auf %3 feuerten, feuern auch hier, durch die Regeln in firing-now.yml.</translation>
+    </message>
+    <message>
+        <source>You run %1 %2. Here it runs as %3.</source>
+        <translation>Du betreibst %1 %2. Hier läuft er als %3.</translation>
+    </message>
+    <message>
+        <source>silence for %1 is lost at the cut</source>
+        <translation>Silence für %1 geht an der Trennung verloren</translation>
+    </message>
+    <message>
+        <source>silence lost</source>
+        <translation>Silence verloren</translation>
     </message>
 </context>
 <context>

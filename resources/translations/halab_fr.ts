@@ -7369,10 +7369,6 @@
         <translation>La version de %1 n&apos;est pas connue. Ici, il tourne en %2.</translation>
     </message>
     <message>
-        <source>The lab has no %1 %2. Here it runs as %3.</source>
-        <translation>Le lab n&apos;a pas de %1 %2. Ici, il tourne en %3.</translation>
-    </message>
-    <message>
         <source>The image %1 does not run here. The lab&apos;s own %2 takes its place.</source>
         <translation>L&apos;image %1 ne tourne pas ici. Le %2 du lab prend sa place.</translation>
     </message>
@@ -8591,6 +8587,18 @@
     <message>
         <source>%1 of the %2 alerts that fired on %3 fire here, too, by the rules in firing-now.yml.</source>
         <translation>%1 des %2 alertes déclenchées sur %3 le sont ici aussi, par les règles de firing-now.yml.</translation>
+    </message>
+    <message>
+        <source>You run %1 %2. Here it runs as %3.</source>
+        <translation>Vous utilisez %1 %2. Ici, il tourne en %3.</translation>
+    </message>
+    <message>
+        <source>silence for %1 is lost at the cut</source>
+        <translation>le silence pour %1 se perd à la coupure</translation>
+    </message>
+    <message>
+        <source>silence lost</source>
+        <translation>silence perdu</translation>
     </message>
 </context>
 <context>
