@@ -404,7 +404,7 @@ private:
     {
         QStringList out;
         for (const auto& label : page.lanes()->picture().labels())
-            if (label.text.endsWith(u" notification"))
+            if (label.text.contains(u" notification"))
                 out << label.text;
         return out.join(QStringLiteral(", "));
     }
