@@ -222,6 +222,15 @@ void TopologyView::placeMessages()
             continue;
         m_flying.push_back(placed(glyph, written));
     }
+    for (auto& one : m_flying) { // a name gives way to another packet
+        const auto isBelow = [&](const Flying& other) {
+            constexpr qreal half = 6;
+            return other.glyph.isNews && other.glyph.layer != lab::LinkLayer::Scrape &&
+                one.words.adjusted(-half, -half, half, half).contains(other.at);
+        };
+        if (one.glyph.count == 1 && !one.words.isNull() && std::ranges::any_of(m_flying, isBelow))
+            one.words = {};
+    }
 }
 
 /// A log entry or a silence, while the cards show where it lands.
