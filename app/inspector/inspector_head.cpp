@@ -105,8 +105,8 @@ void InspectorHead::showNode(const lab::NodeView& node, lab::NodeKind drawnAs, b
     m_title->setText(shownLine(name));
     m_subtitle->setText(shownLine(node.stateText));
     m_address->setText(node.address.empty() ? QString() : tr("web %1").arg(shownText(node.address)));
-    m_subtitle->show();
-    m_address->setVisible(!node.address.empty());
+    for (auto* line : std::initializer_list<QWidget*>{m_subtitle, m_address})
+        line->show();
     m_note->setText(shownText(node.addressNote));
     const bool hasPlace = node.kind == lab::NodeKind::Alertmanager && node.position >= 0;
     m_icon->set(drawnAs, node.state, hasPlace ? QString::number(node.position) : QString());

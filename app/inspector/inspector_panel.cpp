@@ -244,10 +244,8 @@ void InspectorPanel::showHeader()
     if (!node)
         return; // a guest that has gone
     auto shown = *node;
-    if (m_page && m_page->entry->isEditor) { // each would take a line from the file
-        shown.address.clear();
-        shown.addressNote.clear();
-    }
+    if (m_page && m_page->entry->isEditor)
+        shown.addressNote.clear(); // it would take a line from the file
     m_head->showNode(shown, *subject(), m_past != nullptr);
     const auto& guide = m_snapshot->guide;
     const auto text = guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size())
