@@ -110,8 +110,8 @@ steps:
     kind: predict
     solve:
       - answer: {id: senders, value: resolved}
-      - answer: {id: last, value: "{{quiet_after}}"}
       - answer: {id: notifiers, value: nothing}
+      - answer: {id: last, value: "{{quiet_after}}"}
     checks:
       - id: q0
         title: Without Prometheus
