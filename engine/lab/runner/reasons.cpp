@@ -122,7 +122,7 @@ std::string reasonFor(LaterTruth::Kind truth, const std::vector<const Judge*>& j
 {
     namespace detail = reasons_detail;
     // The real programs tell neither of their waits nor of all gossip: a missing event proves nothing there.
-    const auto read = evidence.tells(kind::notifyWait)
+    auto read = evidence.tells(kind::notifyWait)
         ? detail::fromTrace(truth, detail::counted(judges, evidence), evidence.events())
         : std::string();
     if (!read.empty())
