@@ -195,6 +195,8 @@ private:
 
     void readTemplate()
     {
+        // Double braces are its own; these are of Jinja, ERB and Helm.
+        static const Regex foreign = *Regex::compile(R"(\{%|<%|[^\w)]\.(Values|Release)\.)");
         static const Regex place = *Regex::compile(R"(^template: FILE:(\d+):(?s:.*))");
         for (const Complaint& complaint : m_loader.complaintsAbout(m_document.text, m_loads)) {
             const bool isLater = m_loader.mayBeNewer() && complaint.words.ends_with("not defined");
@@ -205,9 +207,9 @@ private:
                 words = "template:" + words.substr(words.find(": ", words.find("FILE")) + 1);
             }
             add(at, words,
-                isTemplateFile(m_document) ? Doubt::Placeholder
-                    : isLater              ? Doubt::LaterRelease
-                                           : Doubt::None);
+                foreign.matches(m_document.text) ? Doubt::Placeholder
+                    : isLater                    ? Doubt::LaterRelease
+                                                 : Doubt::None);
         }
     }
 

@@ -1,7 +1,8 @@
-#include "deploy/gaps.h"
+// The gaps of a deployment: those that its readers have recorded, and those that the model marks.
 
 #include "base/words.h"
 #include "deploy/deployment.h"
+#include "deploy/gaps.h"
 
 #include <algorithm>
 #include <array>
