@@ -1,6 +1,7 @@
 #include "deploy/sources/other_tools.h"
 
 #include "base/ascii.h"
+#include "base/text.h"
 #include "base/words.h"
 #include "deploy/sources/kubernetes/manifest.h"
 

@@ -2,6 +2,7 @@
 
 #include "deploy/sources/kubernetes/charts.h"
 
+#include "base/text.h"
 #include "base/words.h"
 #include "deploy/yaml_values.h"
 

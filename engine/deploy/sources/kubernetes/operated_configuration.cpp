@@ -1,6 +1,7 @@
 // What an Alertmanager of prometheus-operator is configured with: a Secret, and resources that are laid over it.
 
 #include "alertmanager/config/config.h"
+#include "base/text.h"
 #include "base/words.h"
 #include "deploy/sources/kubernetes/alertmanager_configs.h"
 #include "deploy/sources/kubernetes/charts.h"
