@@ -66,6 +66,7 @@ std::string alertingPart(const Deployment& deployment, const Server& server, std
     std::string items;
     for (const AlertmanagerTargets& entry : setup.alertmanagers) {
         std::vector<std::string> targets;
+        targets.reserve(entry.targets.fixed.size());
         for (const Text& target : entry.targets.fixed)
             targets.push_back(target.value);
         if (!isAnyWritten && items.empty())
