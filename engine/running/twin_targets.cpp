@@ -53,7 +53,7 @@ auto namedIn(const std::string& line, const std::vector<Address>& all)
 }
 
 Lines withAlertmanagers(
-    Lines lines, const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes)
+    const Lines& lines, const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes)
 {
     const std::string head = "  alertmanagers:";
     std::vector<Address> found, failing;

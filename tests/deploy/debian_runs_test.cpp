@@ -110,7 +110,7 @@ private Q_SLOTS:
         const auto written = run(ourProgram(),
             {"export", in("lab"), "--target=debian", "--timings=lab", "--machine=" + m_machines[0],
                 "--machine=" + m_machines[1], "--notifications=http://" + local(port) + "/",
-                "--heartbeat=http://" + local(heartbeats) + "/", "--to=" + in("export")});
+                "--heartbeat=http://" + local(heartbeats) + "/", "--no-trial", "--to=" + in("export")});
         QVERIFY2(written.code == 0, written.err.constData());
 
         halab::test::Program receiver(ourProgram(), {"receiver", "--web.listen-address=" + local(port)});
