@@ -32,8 +32,8 @@ const alertmanager::Traits& alertmanagerReleaseOf(const NodeSpec& node)
 
 std::string workshopLike(NodeKind kind)
 {
-    const auto name =
-        kind == NodeKind::Alertmanager ? alertmanager::newestComparedRelease().name : prometheus::newestComparedRelease().name;
+    const auto name = kind == NodeKind::Alertmanager ? alertmanager::newestComparedRelease().name
+                                                     : prometheus::newestComparedRelease().name;
     return std::string(release_detail::flag).append(name);
 }
 

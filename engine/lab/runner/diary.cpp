@@ -66,9 +66,9 @@ std::string Diary::secrets() const
 {
     std::string out;
     for (const auto& command : m_secrets)
-        out = out.empty()                ? command
+        out = out.empty()                   ? command
             : &command == &m_secrets.back() ? filled(Words::tr("%1 and %2"), {out, command})
-                                         : out + ", " + command;
+                                            : out + ", " + command;
     return out.empty() ? out : filled(Words::tr("What you had to find out: the lab had %1."), {out});
 }
 

@@ -100,9 +100,8 @@ Result<Config> loadConfigFile(const Disk& disk, const std::string& file, const T
     return config;
 }
 
-Result<std::vector<RuleGroupConfig>> loadRuleFiles(
-    const Disk& disk, const Config& config, const Traits& traits, const promql::Semantics& semantics,
-    std::vector<UnknownKey>* unknownKeys)
+Result<std::vector<RuleGroupConfig>> loadRuleFiles(const Disk& disk, const Config& config, const Traits& traits,
+    const promql::Semantics& semantics, std::vector<UnknownKey>* unknownKeys)
 {
     std::vector<RuleGroupConfig> out;
     for (const std::string& pattern : config.ruleFiles) {
@@ -110,7 +109,8 @@ Result<std::vector<RuleGroupConfig>> loadRuleFiles(
             return behind("error retrieving rule files for " + pattern + ": ", checked.error());
         for (const std::string& file : glob(disk, pattern)) {
             const auto text = disk.read(file);
-            auto groups = text ? readRuleFile(*text, file, traits, semantics, false, unknownKeys) : tl::unexpected(text.error());
+            auto groups =
+                text ? readRuleFile(*text, file, traits, semantics, false, unknownKeys) : tl::unexpected(text.error());
             if (!groups)
                 return behind("error loading rules, previous rule set restored: ", std::move(groups).error());
             out.insert(out.end(), groups->begin(), groups->end());

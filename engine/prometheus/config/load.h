@@ -22,8 +22,7 @@ Result<Config> loadConfigFile(const Disk& disk, const std::string& file, const T
 
 /// In the order of the patterns, below each by name.
 /// Errors: `error retrieving rule files for PATTERN: …`, `error loading rules, previous rule set restored: …`.
-Result<std::vector<RuleGroupConfig>> loadRuleFiles(
-    const Disk& disk, const Config& config, const Traits& traits, const promql::Semantics& semantics,
-    std::vector<UnknownKey>* unknownKeys = nullptr);
+Result<std::vector<RuleGroupConfig>> loadRuleFiles(const Disk& disk, const Config& config, const Traits& traits,
+    const promql::Semantics& semantics, std::vector<UnknownKey>* unknownKeys = nullptr);
 
 } // namespace halab::prometheus
