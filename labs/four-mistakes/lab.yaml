@@ -97,6 +97,7 @@ steps:
     anchor: {kind: node.stopped, at: app}
     solve:
       - stop: {node: alertmanager-1}
+      - wait: 500ms # a real Alertmanager takes a moment to stop
       - stop: {node: app}
       - run_until: {check: c1}
       - run_until: {check: g1}
@@ -427,6 +428,7 @@ steps:
     anchor: {kind: node.stopped, at: app}
     solve:
       - stop: {node: alertmanager-1}
+      - wait: 500ms # a real Alertmanager takes a moment to stop
       - stop: {node: app}
       - run_until: {check: c8}
     checks:
