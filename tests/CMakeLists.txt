@@ -42,8 +42,10 @@ foreach(class ${classes})
     set_property(TEST oracle.${class}_2.53 oracle.${class}_3.5 APPEND PROPERTY ENVIRONMENT HALAB_SEED=1)
 endforeach()
 # Of the six places that a core has for tests on real time. Each of these runs many real programs.
-set_tests_properties(oracle.real_programs oracle.two_notifications oracle.two_notifications_0.28
-    oracle.two_notifications_0.33 PROPERTIES PROCESSORS 2)
+set_tests_properties(oracle.two_notifications oracle.two_notifications_0.28 oracle.two_notifications_0.33
+    PROPERTIES PROCESSORS 2)
+# Three labs at once, and a lab cannot tell when a real program is late.
+set_tests_properties(oracle.real_programs PROPERTIES PROCESSORS 6)
 halab_tests(installed DEPENDS Qt6::Network)
 halab_tests(scripts DEPENDS Qt6::Network)
 add_dependencies(test_scripts test_model) # it has classes that can skip
