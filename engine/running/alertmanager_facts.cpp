@@ -120,9 +120,10 @@ std::optional<GossipFacts> gossipOf(const SeenServer& alertmanager)
         .pings = first->sum(pings),
         .uptime = asked - readTime(alertmanager.value("/api/v2/status")["uptime"]).value_or(Time{})};
     // A probe that fails by TCP as well raises the health score: then the peer is gone, and UDP is not to blame.
-    const auto later = metricsOf(alertmanager, {memberCount, pings, healthScore}, laterMetricsPath);
+    // An update that has arrived meanwhile was on its way at the first look.
+    const auto later = metricsOf(alertmanager, {memberCount, pings, healthScore, messagesReceived}, laterMetricsPath);
     if (later && later->sum(pings) == out.pings && later->sum(memberCount) == out.members &&
-        later->sum(healthScore) == 0)
+        later->sum(healthScore) == 0 && later->by("msg_type", messagesReceived)["update"] == out.updatesReceived)
         out.unanswered = alertmanager.answer(laterMetricsPath)->asked - asked;
     return out;
 }

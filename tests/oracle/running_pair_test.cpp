@@ -67,9 +67,11 @@ private Q_SLOTS:
     /// Through GET alone, and it changes nothing.
     void aSoundPairHasNoFinding()
     {
+        for (const int port : {m_p1, m_p2}) // until then there is little to be wrong
+            QVERIFY(eventually([&] { return metricSum(port, "prometheus_notifications_sent_total") > 0; }));
         QVERIFY2(eventually([&] { return found().isEmpty(); }, 120'000), m_said.constData());
         const auto before = state();
-        QCOMPARE(found(), QByteArrayList());
+        QCOMPARE(found().join('\n'), QByteArray());
         QCOMPARE(state(), before);
         int count = 0;
         for (const auto& port : m_ports)

@@ -91,18 +91,19 @@ public:
     }
 
     struct Gossip {
-        int sent = 0, received = 0, pings = 0, laterPings = 0, laterHealth = 0;
+        int sent = 0, received = 0, pings = 0, laterPings = 0, laterHealth = 0, receivedMeanwhile = 0;
     };
     void gossip(const Gossip& its)
     {
-        const auto page = [&](int pings, int health) {
+        const auto page = [&](int pings, int health, int received) {
             return "alertmanager_cluster_members 2\nalertmanager_cluster_health_score " + std::to_string(health) +
                 "\nalertmanager_cluster_messages_sent_total{msg_type=\"update\"} " + std::to_string(its.sent) +
-                "\nalertmanager_cluster_messages_received_total{msg_type=\"update\"} " + std::to_string(its.received) +
+                "\nalertmanager_cluster_messages_received_total{msg_type=\"update\"} " + std::to_string(received) +
                 "\nalertmanager_cluster_pings_seconds_count{peer=\"two\"} " + std::to_string(pings) + "\n";
         };
-        servers["alertmanager-1"]["/metrics"] = page(its.pings, 0);
-        servers["alertmanager-1"][running::laterMetricsPath] = page(its.laterPings, its.laterHealth);
+        servers["alertmanager-1"]["/metrics"] = page(its.pings, 0, its.received);
+        servers["alertmanager-1"][running::laterMetricsPath] =
+            page(its.laterPings, its.laterHealth, its.received + its.receivedMeanwhile);
     }
 
     /// As a Prometheus 3.13 counts 1,000 alerts, of which it has dropped so many for each Alertmanager.

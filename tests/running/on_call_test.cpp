@@ -95,6 +95,7 @@ class OnCallTest : public QObject {
         gossip("no more since today", "warning", {.sent = 60, .received = 60, .pings = 80000, .laterPings = 80000});
         gossip("pings go on", "", {.sent = 6, .pings = 80000, .laterPings = 80001});
         gossip("pings are rare", "", {.sent = 6, .received = 6, .pings = 100, .laterPings = 100});
+        gossip("an update is on its way", "", {.sent = 1, .receivedMeanwhile = 3});
         gossip("the peer has died", "", {.sent = 6, .pings = 80000, .laterPings = 80000, .laterHealth = 3});
         const auto alone = [](ChangedPair& pair, const std::string& failedPeers) {
             pair.change("alertmanager-1", "/api/v2/status", "," + test::peer("two", "10.0.0.2:9094"), "");
@@ -136,6 +137,18 @@ class OnCallTest : public QObject {
         dropped("for the only one", "error", "dropped alerts 400 times", {400});
         dropped("surely for both", "error", "dropped alerts 300 times", {400, 900});
         dropped("perhaps for both", "warning", "at least 100 alerts for each", {100, 200});
+        const auto atItsStart = [](const std::string& resendDelay, const char* level) {
+            row("alerts-dropped", resendDelay.c_str(), level, "dropped alerts 12 times", [=](ChangedPair& pair) {
+                pair.change("prometheus-1", "/api/v1/status/flags", "\"query.timeout\":\"2m\"",
+                    "\"rules.alert.resend-delay\":\"" + resendDelay + "\"");
+                pair.servers["prometheus-1"]["/api/v1/rules"] =
+                    "{\"data\":{\"groups\":[{\"rules\":[{\"type\":\"alerting\",\"name\":\"Watchdog\",\"alerts\":[{}]}]}"
+                    "]}}";
+                pair.servers["prometheus-1"]["/metrics"] = "prometheus_notifications_dropped_total 12\n";
+            });
+        };
+        atItsStart("1m", "error");
+        atItsStart("1s", "");
         row("alertmanager-not-reached", "of all attempts", "error", "100 of 1000 attempts", [](ChangedPair& pair) {
             pair.dropped({0, 100});
         });

@@ -22,14 +22,16 @@ bool areLost(const Notifications& notifications)
     return notifications.failed > 0 && notifications.failed >= notifications.begun * share;
 }
 
-/// A starting Prometheus drops what fires before it has found its Alertmanagers: each alert once.
+/// A starting Prometheus drops what fires before it has found its Alertmanagers: each alert as often as it sends it.
 bool isMoreThanAtItsStart(const PrometheusFacts& facts, double dropped)
 {
     constexpr double share = 0.01;
     double sent = 0;
     for (const auto& [address, count] : facts.requests)
         sent += count.all;
-    return dropped > 2.0 * static_cast<double>(facts.alerts.size()) + 2 && dropped >= sent * share;
+    const auto times = 2 + discoveryTime / std::max<Duration>(resendDelayOf(facts), std::chrono::seconds{1});
+    return dropped > static_cast<double>(times) * static_cast<double>(facts.alerts.size()) + 2 &&
+        dropped >= sent * share;
 }
 
 /// Of the Alertmanager that has missed the fewest.

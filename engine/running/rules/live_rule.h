@@ -42,6 +42,9 @@ std::span<const LiveRule> liveRules();
 
 inline constexpr Duration gossipTime = std::chrono::seconds{10}; ///< by then all members have heard of a change
 inline constexpr Duration discoveryTime = std::chrono::seconds{15}; ///< from a start until all targets are found
+inline constexpr Duration usualResendDelay = std::chrono::minutes{1};
+/// So long a Prometheus waits before it sends an alert again.
+Duration resendDelayOf(const PrometheusFacts& facts);
 /// By then every Prometheus has sent an alert again that fires.
 Duration resendTime(const Cluster& cluster);
 /// The time on a server's own clock when it was asked.

@@ -47,16 +47,17 @@ std::span<const LiveRule> liveRules()
     return all;
 }
 
+Duration resendDelayOf(const PrometheusFacts& facts)
+{
+    const auto given = facts.flags.find("rules.alert.resend-delay");
+    return given == facts.flags.end() ? usualResendDelay : parseDuration(given->second).value_or(usualResendDelay);
+}
+
 Duration resendTime(const Cluster& cluster)
 {
-    constexpr Duration usual = std::chrono::minutes{1};
-    Duration out = cluster.prometheus.empty() ? usual : Duration{};
-    for (const Member& member : cluster.prometheus) {
-        const auto& flags = member.facts.prometheus->flags;
-        const auto given = flags.find("rules.alert.resend-delay");
-        const auto span = given == flags.end() ? Result<Duration>(usual) : parseDuration(given->second);
-        out = std::max(out, span.value_or(usual));
-    }
+    Duration out = cluster.prometheus.empty() ? usualResendDelay : Duration{};
+    for (const Member& member : cluster.prometheus)
+        out = std::max(out, resendDelayOf(*member.facts.prometheus));
     return 2 * out + gossipTime;
 }
 
