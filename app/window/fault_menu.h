@@ -1,6 +1,6 @@
 #pragma once
 
-// The menus over a node and over a link: what can be done there now, from the lab's table of faults.
+// The menus over a node, a link, a machine and a zone: what can be done there now, from the lab's table of faults.
 
 #include "lab/exercise/snapshot.h"
 #include "lab/nodes/faults.h"
@@ -20,5 +20,8 @@ QMenu* makeNodeMenu(const lab::Snapshot& snapshot, const QString& node, QWidget*
 /// What can be done to what passes between two nodes.
 QMenu* makeLinkMenu(
     const lab::Snapshot& snapshot, const QString& one, const QString& other, QWidget* parent, const Perform& perform);
+/// Adds what can be done to a machine or a zone now, as `target` says. Nothing where there is no such one.
+void fillPlaceMenu(QMenu& menu, const lab::Snapshot& snapshot, lab::Fault::Target target, const QString& place,
+    const Perform& perform);
 
 } // namespace halab::app

@@ -4,6 +4,13 @@ namespace halab {
 
 const LinkFaults& LinkTable::between(const std::string& from, const std::string& to) const
 {
+    static const LinkFaults apart{.cut = true};
+    const auto one = m_islands.find(from), other = m_islands.find(to);
+    return one != m_islands.end() && other != m_islands.end() && one->second != other->second ? apart : asSet(from, to);
+}
+
+const LinkFaults& LinkTable::asSet(const std::string& from, const std::string& to) const
+{
     static const LinkFaults healthy;
     if (m_links.empty())
         return healthy;
@@ -16,15 +23,15 @@ void LinkTable::set(const std::string& from, const std::string& to, LinkFaults f
     if (faults.isHealthy())
         m_links.erase({from, to});
     else
-        m_links[{from, to}] = faults;
+        m_links[{from, to}] = std::move(faults);
 }
 
-LinkTable::Verdict LinkTable::judgeDatagram(const std::string& from, const std::string& to, Random& random) const
+LinkTable::Verdict LinkTable::judgeDatagram(const std::string& from, const std::string& to, Random& random, const Flow& flow) const
 {
     const auto& faults = between(from, to);
     if (faults.isHealthy())
         return {};
-    if (faults.cut || (faults.loss > 0 && random.uniform() < faults.loss))
+    if (faults.stops(flow) || (faults.loss > 0 && random.uniform() < faults.loss))
         return {.copies = 0, .delay = {}};
     Verdict verdict;
     if (faults.duplication > 0 && random.uniform() < faults.duplication)

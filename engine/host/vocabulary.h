@@ -18,12 +18,13 @@ inline constexpr char nodeStopped[] = "node.stopped";
 inline constexpr char nodeKilled[] = "node.killed";
 inline constexpr char nodePaused[] = "node.paused";
 inline constexpr char nodeResumed[] = "node.resumed";
-inline constexpr char nodeWiped[] = "node.wiped";
+inline constexpr char nodeWiped[] = "node.wiped";       ///< no_volume, where that is why
 inline constexpr char nodeSkewed[] = "node.skewed";     ///< by_seconds
 inline constexpr char nodeFailed[] = "node.failed";     ///< did not start: error
 inline constexpr char nodeSilent[] = "node.silent";     ///< of a running cluster that is watched: it does not answer: error
 inline constexpr char nodeAnswers[] = "node.answers";   ///< it does again
-inline constexpr char linkChanged[] = "link.changed";   ///< from, to, state (healthy | cut | bad), cut, delay, jitter, loss, duplication
+inline constexpr char linkChanged[] = "link.changed";   ///< from, to, state (healthy | cut | bad), cut, delay, jitter, loss, duplication; blocked (UDP, ports), place (the machine or zone that is cut off or joined, where that is why)
+inline constexpr char fault[] = "fault";                ///< one without a kind of its own (lab/nodes/faults.cpp): fault (its word), target and other (nodes), place (a machine or zone), value, by
 inline constexpr char log[] = "log";                    ///< level, component, msg, and the line's own fields
 inline constexpr char configReloaded[] = "config.reloaded"; ///< ok, error
 inline constexpr char configChanged[] = "config.changed"; ///< a file that the node is given was written: file
@@ -75,6 +76,7 @@ inline constexpr char notificationRequest[] = "notification.request"; ///< what 
 inline constexpr char notificationSent[] = "notification.sent";   ///< it was taken: the same, reason, firing_names and resolved_names (of its alerts, the first 20)
 inline constexpr char notificationFailed[] = "notification.failed"; ///< an attempt failed: the same, error
 inline constexpr char notificationReceived[] = "notification.received"; ///< at a receiver: from, service (webhook, slack …), title, status, group, receiver, firing, resolved, alertname, instances, reason_told (why, in the words of Alertmanager since 0.32)
+inline constexpr char notificationRefused[] = "notification.refused"; ///< by a receiver that was told to: from, service, status, alertname, answer (503)
 
 // Alertmanager: what is gossiped.
 inline constexpr char silenceCreated[] = "silence.created"; ///< id, matchers, starts, ends, by (api), created_by, comment, state

@@ -33,7 +33,7 @@ struct HostSpec {
     std::map<std::string, std::string> mountedFiles{};
     /// Where several hosts have the same one, it leads to each of them in turn.
     std::vector<HostAlias> aliases{};
-    std::string machine{};      ///< that it shares with others
+    std::string machine{};      ///< hosts with the same one are localhost to each other
     bool speaksPlainly = false; ///< it has no certificate, and clients know: https leads to it without TLS
 };
 
@@ -81,6 +81,10 @@ public:
     virtual void powerOff(const std::string& host, bool unsyncedIsLost) = 0;
     virtual void wipeDisk(const std::string& host) = 0;
     virtual void setSkew(const std::string& host, Duration skew) = 0;
+    /// While no node is on it: the host gets another address, to which its names lead. At the old one, and at the
+    /// addresses among its aliases, nobody answers any more.
+    virtual Status renumber(const std::string& host) = 0;
+    virtual void setMachine(const std::string& host, const std::string& machine) = 0; ///< HostSpec::machine
 
     virtual std::vector<PortInfo> ports() const = 0;
     /// "loopback", "simulated" or "binaries".

@@ -34,6 +34,22 @@ void Aliases::add(const HostSpec& host)
         m_plain.insert(host.name);
 }
 
+void Aliases::setMachine(std::string_view host, const std::string& machine)
+{
+    for (auto& [name, entry] : m_entries)
+        if (entry.host == host)
+            entry.machine = machine;
+}
+
+void Aliases::leave(std::string_view host, const IpAddress& address)
+{
+    for (auto& [name, entry] : m_entries)
+        if (entry.host == host && IpAddress::parse(name))
+            entry.host = address.toString();
+    if (m_plain.contains(host))
+        m_plain.insert(address.toString());
+}
+
 Aliases::Places Aliases::find(std::string_view machine, const Endpoint& place) const
 {
     const auto name = plainName(place.host);

@@ -15,9 +15,12 @@ namespace halab::kernel {
 
 class Aliases {
 public:
-    using Places = std::vector<Endpoint>; ///< a host's name, and its own port
+    using Places = std::vector<Endpoint>; ///< a host's name (or the address that it has left), and its own port
 
     void add(const HostSpec& host);
+    void setMachine(std::string_view host, const std::string& machine);
+    /// The host leaves this address: those of its aliases that are addresses go on leading there.
+    void leave(std::string_view host, const IpAddress& address);
     /// Who is meant by a host of this machine, in the order in which they were added. Empty = nobody.
     Places find(std::string_view machine, const Endpoint& place) const;
     /// The host that is meant; empty where nobody is, or more than one. A place without a port is anybody's of that

@@ -20,7 +20,7 @@ void Outbox::push(Parcel parcel)
     }
     m_heldBytes += parcel.bytes.size();
     Waiting waiting{std::move(parcel), std::nullopt};
-    if (!faults.cut)
+    if (!faults.stops(m_lane.flow))
         waiting.due = dueNow();
     m_waiting.push_back(std::move(waiting));
     schedule();
@@ -50,7 +50,7 @@ void Outbox::schedule()
 
 void Outbox::release()
 {
-    const bool cut = m_links.between(m_lane.from, m_lane.to).cut;
+    const bool cut = m_links.between(m_lane.from, m_lane.to).stops(m_lane.flow);
     if (cut) {
         for (auto& waiting : m_waiting)
             waiting.due.reset();
@@ -68,7 +68,7 @@ void Outbox::release()
 
 void Outbox::linkChanged()
 {
-    if (m_links.between(m_lane.from, m_lane.to).cut)
+    if (m_links.between(m_lane.from, m_lane.to).stops(m_lane.flow))
         return;
     for (auto& waiting : m_waiting)
         if (!waiting.due)

@@ -34,6 +34,7 @@ public:
     struct Lane {
         std::string from, to;
         Duration latency{}; ///< 0 = what the link does not hold back is released at once
+        Flow flow{};
     };
     /// What has crossed the link; may destroy the outbox only by way of a later event.
     using Release = std::function<void(Parcel)>;

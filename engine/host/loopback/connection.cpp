@@ -67,7 +67,7 @@ SocketConnection::SocketConnection(Fabric& fabric, Place& place, std::uint64_t i
       m_peer(peerAddress(fd.get())),
       m_in(std::move(in)),
       m_out(std::move(out)),
-      m_outbox(fabric.timeline(), fabric.links(), fabric.random(), {place.name, fabric.nameOf(m_peer), {}},
+      m_outbox(fabric.timeline(), fabric.links(), fabric.random(), {place.name, fabric.nameOf(m_peer), {}, fabric.flowOf(m_local, m_peer, false)},
           [this](kernel::Parcel parcel) { release(std::move(parcel)); })
 {
     m_fd = std::move(fd);

@@ -39,13 +39,16 @@ public:
     {
         if (!m_fd || bytes.size() > datagramBytesMax)
             return false;
+        if (m_fabric.isLeft(to.ip))
+            return true;
         to = m_fabric.actual(to, true);
         const bool ours = m_fabric.isOurs(to);
         if (!m_fabric.mayReach(m_place, to, true))
             return ours; // nobody listens there, which a sender does not learn; or it is not for this lab
         LinkTable::Verdict verdict;
         if (ours)
-            verdict = m_fabric.links().judgeDatagram(m_place.name, m_fabric.nameOf(to), m_fabric.random());
+            verdict = m_fabric.links().judgeDatagram(m_place.name, m_fabric.nameOf(to), m_fabric.random(),
+                m_fabric.flowOf(m_address, to, true));
         const auto cause = ours ? m_fabric.trace().currentCause() : 0;
         bool sent = true;
         for (int copy = 0; copy < verdict.copies; ++copy) {

@@ -49,11 +49,14 @@ void SocketDial::cancel()
 
 void SocketDial::attempt()
 {
+    if (m_fabric.isLeft(m_to.ip))
+        return; // only the time limit ends it
     const auto weak = weak_from_this();
+    const auto flow = m_fabric.flowOf({}, m_to, false);
     const auto to = m_fabric.nameOf(m_to);
     const auto& there = m_fabric.links().between(m_place.name, to);
     const auto& back = m_fabric.links().between(to, m_place.name);
-    if (there.cut || back.cut) {
+    if (there.stops(flow) || back.stops(flow)) {
         m_waiting = m_fabric.nextDial++;
         m_fabric.dialsThatWait[m_waiting] = [weak] {
             if (const auto self = weak.lock())

@@ -69,6 +69,27 @@ void Fabric::add(Place& place)
         m_byAddress[place.own] = &place;
 }
 
+void Fabric::renumbered(Place& place, const IpAddress& old)
+{
+    aliases.leave(place.name, old);
+    m_byAddress.erase(old);
+    m_left.insert(old);
+    add(place);
+}
+
+Flow Fabric::flowOf(const SocketAddress& from, const SocketAddress& to, bool datagram) const
+{
+    const auto wanted = [&](const SocketAddress& address) {
+        const auto found = m_byAddress.find(address.ip);
+        if (found != m_byAddress.end())
+            for (const auto& [asked, real] : datagram ? found->second->movedUdp : found->second->movedTcp)
+                if (real == address.port)
+                    return asked;
+        return address.port;
+    };
+    return {.isUdp = datagram, .fromPort = wanted(from), .toPort = wanted(to)};
+}
+
 void Fabric::hostChanged(Place& place)
 {
     for (auto* watcher : std::vector(place.watchers.begin(), place.watchers.end()))
@@ -168,8 +189,10 @@ Result<std::vector<SocketAddress>> Fabric::lookup(const Place& own, const Endpoi
     if (const auto known = own.isMachine ? kernel::Aliases::Places{} : aliases.find(own.machine, place);
         !known.empty()) {
         std::vector<SocketAddress> out;
-        for (const Endpoint& one : known)
-            out.push_back(actual({find(one.host)->own, one.port}, false));
+        for (const Endpoint& one : known) {
+            const auto* host = find(one.host);
+            out.push_back(actual({host ? host->own : *IpAddress::parse(one.host), one.port}, false));
+        }
         return out;
     }
     if (const auto address = IpAddress::parse(place.host))

@@ -85,6 +85,11 @@ public:
     ~Fabric();
 
     void add(Place& place);
+    /// The host has a new address, and has left this one.
+    void renumbered(Place& place, const IpAddress& old);
+    bool isLeft(const IpAddress& address) const { return m_left.contains(address); } ///< nobody answers there
+    /// What the links are asked about: the ports as the programs wanted them, wherever they really are.
+    Flow flowOf(const SocketAddress& from, const SocketAddress& to, bool datagram) const;
     void hostChanged(Place& place); ///< paused or resumed
     void clear(Place& place);
     void linksChanged();
@@ -138,6 +143,7 @@ private:
     CauseTable m_causes;
     std::map<std::string, Place*> m_byName;
     std::map<IpAddress, Place*> m_byAddress;
+    std::set<IpAddress> m_left;
     std::map<std::pair<std::string, std::uint16_t>, PortInfo> m_ports;
     std::map<std::uint64_t, std::shared_ptr<SocketConnection>> m_connections;
     std::uint64_t m_nextConnection = 1;

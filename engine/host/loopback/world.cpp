@@ -178,6 +178,29 @@ public:
             host->hostClock.setSkew(skew);
     }
 
+    Status renumber(const std::string& name) override
+    {
+        auto* host = find(name);
+        if (!host)
+            return {};
+        const auto old = host->place.own, address = m_subnets.next();
+        if (address.isUnspecified())
+            return fail(ErrorKind::Limit, "this machine has no free loopback address left");
+        if (m_programs)
+            HALAB_TRY(m_programs->renumber(host->place, address));
+        else
+            host->place.own = address;
+        m_fabric->renumbered(host->place, old);
+        return {};
+    }
+
+    void setMachine(const std::string& name, const std::string& machine) override
+    {
+        if (auto* host = find(name))
+            host->place.machine = machine;
+        m_fabric->aliases.setMachine(name, machine);
+    }
+
     std::vector<PortInfo> ports() const override
     {
         std::vector<PortInfo> out;

@@ -54,7 +54,7 @@ Connection::Connection(
     m_ends[1].place = &acceptor;
     m_ends[1].address = to;
     for (int end = 0; end < 2; ++end) {
-        const kernel::Outbox::Lane lane{m_ends[end].place->name, m_ends[1 - end].place->name, fabric.latency()};
+        const kernel::Outbox::Lane lane{m_ends[end].place->name, m_ends[1 - end].place->name, fabric.latency(), {.toPort = to.port}};
         m_ends[end].out = std::make_unique<kernel::Outbox>(fabric.timeline(), fabric.links(), fabric.random(), lane,
             [this, end](kernel::Parcel parcel) { arrive(1 - end, std::move(parcel)); });
     }

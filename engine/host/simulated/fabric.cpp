@@ -26,6 +26,14 @@ void Fabric::add(Place& place)
     m_byAddress[place.address] = &place;
 }
 
+void Fabric::renumber(Place& place, const IpAddress& address)
+{
+    m_aliases.leave(place.name, place.address);
+    m_byAddress.erase(place.address);
+    place.address = address;
+    add(place);
+}
+
 const Place* Fabric::find(const std::string& name) const
 {
     const auto found = m_byName.find(name);
@@ -146,7 +154,8 @@ bool Fabric::send(const DatagramState& socket, SocketAddress to, std::string_vie
     if (!socket.place || bytes.size() > datagramBytesMax)
         return false;
     to = seenFrom(*socket.place, to);
-    const auto verdict = m_links.judgeDatagram(socket.place->name, nameOf(to), m_random);
+    const auto verdict = m_links.judgeDatagram(socket.place->name, nameOf(to), m_random,
+        {.isUdp = true, .fromPort = socket.address.port, .toPort = to.port});
     for (int copy = 0; copy < verdict.copies; ++copy) {
         m_timeline.at(m_timeline.elapsed() + m_latency + verdict.delay,
             [this, to, from = socket.address, text = std::string(bytes), cause = m_trace.currentCause()] {
@@ -225,7 +234,8 @@ void Fabric::tryDial(const std::shared_ptr<DialState>& dial)
         return; // nobody answers: only the time limit ends it
     const auto& from = dial->from->name;
     const auto to = nameOf(dial->to);
-    if (m_links.between(from, to).cut || m_links.between(to, from).cut) {
+    const Flow flow{.toPort = dial->to.port};
+    if (m_links.between(from, to).stops(flow) || m_links.between(to, from).stops(flow)) {
         dial->waiting = true;
         return;
     }
@@ -234,7 +244,7 @@ void Fabric::tryDial(const std::shared_ptr<DialState>& dial)
 
 void Fabric::arriveDial(const std::shared_ptr<DialState>& dial)
 {
-    if (!dial->done)
+    if (!dial->done || !placeAt(dial->to.ip))
         return;
     auto& target = *placeAt(dial->to.ip);
     const auto back = m_timeline.elapsed() + m_latency + m_links.between(target.name, dial->from->name).delay;

@@ -55,6 +55,7 @@ public:
     ~Fabric();
 
     void add(Place& place);
+    void renumber(Place& place, const IpAddress& address);
     /// Everything of the host is gone; peers see their connections closed.
     void clear(Place& place);
     void linksChanged();

@@ -79,8 +79,10 @@ Result<std::vector<SocketAddress>> lookup(Fabric& fabric, const Place& own, cons
     if (const auto known = isOwn ? kernel::Aliases::Places{} : fabric.aliases().find(own.machine, place);
         !known.empty()) {
         std::vector<SocketAddress> out;
-        for (const Endpoint& one : known)
-            out.push_back({fabric.find(one.host)->address, one.port});
+        for (const Endpoint& one : known) {
+            const auto* host = fabric.find(one.host);
+            out.push_back({host ? host->address : *IpAddress::parse(one.host), one.port});
+        }
         return out;
     }
     if (const auto address = IpAddress::parse(place.host))

@@ -95,10 +95,7 @@ public:
     {
         if (auto* known = find(spec.name))
             return *known;
-        // As a container network would number them: 172.18.0.2, 172.18.0.3, …
-        const auto number = m_hosts.size() + 2;
-        const auto address
-            = IpAddress::v4(172, 18, static_cast<std::uint8_t>(number / 250), static_cast<std::uint8_t>(number % 250));
+        const auto address = nextAddress();
         m_fabric->aliases().add(spec);
         const auto seed = fnv1a(spec.name, fnv1aOffset ^ (m_seed * 0x9e3779b97f4a7c15ULL));
         m_hosts.push_back(
@@ -164,6 +161,21 @@ public:
             host->hostClock.setSkew(skew);
     }
 
+    Status renumber(const std::string& name) override
+    {
+        if (m_nextNumber >= numbersMax)
+            return fail(ErrorKind::Limit, "this lab has no free address left");
+        if (auto* host = find(name))
+            m_fabric->renumber(host->place, nextAddress());
+        return {};
+    }
+    void setMachine(const std::string& name, const std::string& machine) override
+    {
+        if (auto* host = find(name))
+            host->place.machine = machine;
+        m_fabric->aliases().setMachine(name, machine);
+    }
+
     std::vector<PortInfo> ports() const override
     {
         std::vector<PortInfo> out;
@@ -193,6 +205,15 @@ public:
     }
 
 private:
+    static constexpr std::size_t numbersMax = 60'000;
+
+    /// As a container network would number them: 172.18.0.2, 172.18.0.3, …
+    IpAddress nextAddress()
+    {
+        const auto number = m_nextNumber++;
+        return IpAddress::v4(172, 18, static_cast<std::uint8_t>(number / 250), static_cast<std::uint8_t>(number % 250));
+    }
+
     SimulatedHost* find(const std::string& name) const
     {
         const auto found = std::find_if(m_hosts.begin(), m_hosts.end(), [&](const auto& h) { return h->name() == name; });
@@ -206,6 +227,7 @@ private:
     Random m_random;
     std::shared_ptr<Fabric> m_fabric;
     std::vector<std::unique_ptr<SimulatedHost>> m_hosts;
+    std::size_t m_nextNumber = 2;
     double m_speed = 1;
     std::uint64_t m_steps = 0;
 };

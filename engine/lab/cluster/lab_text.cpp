@@ -148,9 +148,28 @@ std::string nodeText(const NodeSpec& node, const Part& own, const std::vector<No
         out += "      names: " + list(node.names) + "\n";
     if (!node.machine.empty())
         out += "      machine: " + word(node.machine) + "\n";
+    if (node.hasOwnLocalhost)
+        out += "      localhost: own\n";
+    if (node.mayShareMachine)
+        out += "      may_share_machine: true\n";
+    if (!node.hasVolume)
+        out += "      volume: false\n";
     if (!node.start)
         out += "      start: false\n";
     return out + section("blocked", blocked, 6) + section("publish", ports, 6) + own.text(6);
+}
+
+/// Only what the nodes do not say by themselves.
+std::string siteText(const Site& given, const std::vector<NodeSpec>& nodes)
+{
+    const Site site = given.completedBy(nodes);
+    if (site == Site{}.completedBy(nodes))
+        return {};
+    std::string out = site.zones.empty() ? "" : "  zones: " + list(site.zones) + "\n";
+    out += site.machines.empty() ? "" : "  machines:\n";
+    for (const MachineSpec& one : site.machines)
+        out += "    " + word(one.name) + ": {" + (one.zone.empty() ? "" : "zone: " + word(one.zone)) + "}\n";
+    return out;
 }
 
 } // namespace lab_text_detail
@@ -220,7 +239,7 @@ std::map<std::string, std::string> labFiles(const ClusterHead& head, const std::
                        "# `halab check` and `halab export` accept the folder, too.\n" +
         notes + "halab: 2\nid: " + idFor(head.title) + "\ntitle: " + word(title) + "\n" +
         (head.timings.empty() ? "" : "\n" + head.timings) + (head.setup.empty() ? "" : "\n" + head.setup) +
-        "\ntopology:\n";
+        "\ntopology:\n" + siteText(head.site, nodes);
     if (!defaults.empty())
         text += "  defaults: # settings for all nodes of a kind\n" + defaults;
     if (hasNames)

@@ -17,6 +17,7 @@ struct ClusterHead {
     std::string timings; ///< the section of that name, as it is written; empty = none
     std::vector<std::string> notes = {}; ///< comments at its head, a sentence each
     std::string setup = {}; ///< the section of that name, as it is written; empty = none
+    Site site = {}; ///< zones, and machines that have a zone or no node; those that nodes name need not be in it
 };
 
 /// By their paths in the folder. `sources` of the nodes are the paths that their files would like to have; files that

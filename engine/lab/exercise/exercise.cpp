@@ -16,6 +16,26 @@ bool isRole(std::string_view name)
 
 bool canNameNode(std::string_view role) { return role == "first" || role == "second" || role == "holder"; }
 
+std::string localhostOf(const NodeSpec& node) { return node.hasOwnLocalhost ? "\n" + node.name : node.machine; }
+
+const MachineSpec* Site::machine(const std::string& name) const
+{
+    const auto found = std::ranges::find(machines, name, &MachineSpec::name);
+    return found == machines.end() ? nullptr : &*found;
+}
+
+Site Site::completedBy(const std::vector<NodeSpec>& nodes) const
+{
+    Site out = *this;
+    for (const NodeSpec& node : nodes)
+        if (!node.machine.empty() && !out.machine(node.machine))
+            out.machines.push_back({.name = node.machine});
+    for (const MachineSpec& one : out.machines)
+        if (!one.zone.empty() && std::ranges::find(out.zones, one.zone) == out.zones.end())
+            out.zones.push_back(one.zone);
+    return out;
+}
+
 bool Exercise::hidesBySeed() const
 {
     const auto dependsOnIt = [](const Variable& variable) { return variable.bySeed; };

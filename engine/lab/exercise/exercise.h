@@ -34,11 +34,37 @@ struct NodeSpec {
     std::uint16_t webPort = 0;                        ///< of its HTTP API, inside the lab
     bool start = true;                                ///< from the beginning
     std::vector<std::string> names = {};              ///< by which the others reach it, too: see nodes/names.h
-    std::string machine = {};                         ///< that it shares with others, to which it is localhost
+    std::string machine = {};                         ///< with which it fails; empty = not said. See also localhostOf()
     std::string plays = {};                           ///< whom it stands in for: "hooks.slack.com"; empty = nobody
     bool sharesDisk = false;                          ///< its data lie on one disk with those of all others that say so
     bool isWatched = false;                           ///< the linter wants an alert about its program
     std::map<std::string, Blocked> blocked = {};      ///< by the other node's name
+    bool hasOwnLocalhost = false; ///< a container or a pod: it does not share localhost with the others of its machine
+    bool hasVolume = true; ///< its data outlast a stop, a restart and its machine's failure. A kill never loses them
+    bool mayShareMachine = false; ///< its place is not known: it may run on one machine with another such node
+};
+
+/// Nodes with the same text are localhost to each other.
+std::string localhostOf(const NodeSpec& node);
+
+struct MachineSpec {
+    std::string name;
+    std::string zone = {}; ///< empty = not said
+
+    bool operator==(const MachineSpec&) const = default;
+};
+
+/// What fails together: the nodes of a machine, and the machines of a zone. Both may be empty.
+struct Site {
+    static constexpr std::size_t machinesMax = 1000, zonesMax = 100, nameBytesMax = 253;
+
+    std::vector<MachineSpec> machines = {};
+    std::vector<std::string> zones = {};
+
+    const MachineSpec* machine(const std::string& name) const; ///< nullptr: there is none
+    /// With the machines that only nodes name, and the zones that only machines name, behind the others.
+    Site completedBy(const std::vector<NodeSpec>& nodes) const;
+    bool operator==(const Site&) const = default;
 };
 
 /// How a check's predicate has to hold over the time after its step's anchor.
@@ -168,6 +194,7 @@ struct Exercise {
     std::vector<std::string> expected; ///< what is wrong with the lab on purpose: rules of `halab check`
     std::vector<Variable> variables;
     std::vector<NodeSpec> nodes;
+    Site site; ///< the loader has completed it
     std::vector<Action> setup; ///< done before the first step; the student finds out
     std::vector<Check> ready, invariants;
     std::vector<Narration> narration;

@@ -28,11 +28,13 @@ struct LabCommand {
     std::string node; ///< to which node; of a link: from which
     std::string other; ///< of a link: to which
     LinkFaults link{}; ///< of "link"
-    Duration by{}; ///< of "skew"
+    Duration by{}; ///< of a fault whose value is a span of time: "skew", "restart.slow"
     std::string file{}; ///< of "config.set": a file that the node is given
     std::string path{}; ///< one value in it ("route.group_wait"); empty = all of it
     std::string text{}; ///< what is there from now on
     FlagValues flags{}; ///< of "args.set"
+    std::string place{}; ///< to which machine or zone
+    int number = 0; ///< of a fault whose value is one: a port, an HTTP status
 };
 
 } // namespace halab::lab

@@ -49,8 +49,37 @@ struct NodeView {
     Duration skew{};
     std::string plays = {};     ///< of a stand-in: whom it plays, "hooks.slack.com"; empty = it is what it is
     std::string machine = {};   ///< that it runs on, where the lab says it
+    bool hasVolume = true;      ///< its data outlast a restart
+    bool mayShareMachine = false; ///< its place is not known: it may run on one machine with another such node
+    std::string trouble = {};   ///< of a receiver that was made slow or faulty: "answers 503"; also in stateText
 
     bool operator==(const NodeView&) const = default;
+};
+
+/// Its nodes are those that name it; it may have none.
+struct MachineView {
+    std::string name;
+    std::string zone = {}; ///< empty = not said
+    bool isOff = false;
+    bool isCutOff = false; ///< by itself, not with its zone
+
+    bool operator==(const MachineView&) const = default;
+};
+
+struct ZoneView {
+    std::string name;
+    bool isOff = false; ///< it has machines, and all of them are
+    bool isCutOff = false;
+
+    bool operator==(const ZoneView&) const = default;
+};
+
+/// What fails together, in the order of the lab. It has every machine that a node names, and every zone of a machine.
+struct SiteView {
+    std::vector<MachineView> machines = {};
+    std::vector<ZoneView> zones = {};
+
+    bool operator==(const SiteView&) const = default;
 };
 
 enum class LinkLayer { Scrape, Alert, Gossip, Notification, Write };
@@ -65,6 +94,9 @@ struct LinkView {
     std::string fault = {}; ///< of one that is cut or bad: "cut by you, 00:24"
     bool isOneWay = false;  ///< cut for what one end sends, and so for the answers or the requests of the other
     bool areStrangers = false; ///< of gossip: neither end has the other among its peers
+    /// What a firewall drops between the two nodes: "UDP", "port 9094", "UDP, port 9093". The link is then `cut` if it
+    /// needs that port, `degraded` if it is gossip without UDP, and else neither.
+    std::string blocked = {};
 
     bool operator==(const LinkView&) const = default;
 };
@@ -199,8 +231,9 @@ struct WrongWay {
 struct Obstacle {
     std::string text; ///< "prometheus-2 is stopped."
     std::string node;
-    std::string cure; ///< the verb that helps: start | restart | resume | heal; empty: the step says what to do
+    std::string cure; ///< the fault that helps (nodes/faults.h), such as start or heal; empty: the step says what to do
     std::string other = {}; ///< the other end of a link
+    std::string place = {}; ///< the machine or zone to which the cure is done
 };
 
 /// Something else that can be tried in another run, once the exercise is finished.
@@ -336,6 +369,7 @@ struct Snapshot {
     Time now = zeroTime; ///< the world's time
     std::vector<NodeView> nodes;
     std::vector<LinkView> links;
+    SiteView site;
     std::vector<AnswerView> answers; ///< of the nodes' public APIs, as far as the lab itself asks for them
     std::vector<FiredAlert> fired; ///< in the order in which they began
     GuideView guide;

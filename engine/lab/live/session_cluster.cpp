@@ -158,7 +158,7 @@ Status LabSession::restoreNode(const std::string& node, Actor by)
 
 std::map<std::string, std::string> LabSession::asLabFiles() const
 {
-    return labFiles({.title = m_exercise.title, .timings = {}}, m_exercise.nodes);
+    return labFiles({.title = m_exercise.title, .timings = {}, .site = m_exercise.site}, m_exercise.nodes);
 }
 
 } // namespace halab::lab

@@ -66,17 +66,17 @@ NodeNames::NodeNames(const std::vector<NodeSpec>& nodes)
 {
     for (const NodeSpec& node : nodes) {
         m_nodes.insert(node.name);
-        m_aliases.add({.name = node.name, .aliases = aliasesOf(node), .machine = node.machine});
+        m_aliases.add({.name = node.name, .aliases = aliasesOf(node), .machine = localhostOf(node)});
     }
 }
 
 std::vector<std::string> NodeNames::at(const NodeSpec& asking, const Endpoint& place) const
 {
     const bool isOwn = place.port == asking.webPort || place.port == kindOf(asking.kind).otherPort;
-    if (isOwn && m_aliases.isItself(asking.name, asking.machine, place))
+    if (isOwn && m_aliases.isItself(asking.name, localhostOf(asking), place))
         return {asking.name};
     std::vector<std::string> out;
-    for (const Endpoint& one : m_aliases.find(asking.machine, place))
+    for (const Endpoint& one : m_aliases.find(localhostOf(asking), place))
         out.push_back(one.host);
     if (out.empty() && m_nodes.contains(place.host))
         out.push_back(place.host);

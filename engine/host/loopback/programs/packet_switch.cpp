@@ -18,6 +18,20 @@ constexpr std::size_t headerBytes = 20;
 
 bool isIpV4(std::string_view packet) { return packet.size() >= headerBytes && (packet[0] & 0xf0) == 0x40; }
 
+/// TCP and UDP begin with the two ports. A later fragment has none.
+Flow flowIn(std::string_view packet)
+{
+    constexpr std::size_t fragmentAt = 6, protocolAt = 9;
+    constexpr unsigned tcp = 6, udp = 17;
+    const auto byte = [&](std::size_t at) { return static_cast<unsigned>(static_cast<unsigned char>(packet[at])); };
+    const auto number = [&](std::size_t at) { return static_cast<std::uint16_t>(byte(at) << 8U | byte(at + 1)); };
+    const std::size_t ports = (byte(0) & 0x0fU) * 4;
+    const bool isUdp = byte(protocolAt) == udp;
+    if ((!isUdp && byte(protocolAt) != tcp) || (number(fragmentAt) & 0x1fffU) != 0 || packet.size() < ports + 4)
+        return {.isUdp = isUdp};
+    return {.isUdp = isUdp, .fromPort = number(ports), .toPort = number(ports + 2)};
+}
+
 /// What a card has no room for is lost, as everywhere.
 void put(const Descriptor& card, std::string_view packet) { (void)!::write(card.get(), packet.data(), packet.size()); }
 
@@ -45,6 +59,13 @@ void PacketSwitch::plug(const std::string& host, const IpAddress& address, Descr
     port.watch = m_timeline.reactor().watch(port.card.get(), EPOLLIN, [this, &port](std::uint32_t) { take(port); });
 }
 
+void PacketSwitch::unplug(const std::string& host)
+{
+    for (auto& [address, port] : m_ports)
+        if (port.host == host)
+            port.host.clear();
+}
+
 void PacketSwitch::take(const Port& from)
 {
     static thread_local std::array<char, packetBytesMax> buffer;
@@ -63,9 +84,9 @@ void PacketSwitch::pass(const Port& from, std::string_view packet)
     std::uint32_t receiver = 0;
     std::memcpy(&receiver, packet.data() + receiverAt, sizeof receiver);
     const auto to = m_ports.find(receiver);
-    if (to == m_ports.end())
+    if (to == m_ports.end() || to->second.host.empty() || from.host.empty())
         return; // nobody of the lab
-    const auto verdict = m_links.judgeDatagram(from.host, to->second.host, m_random);
+    const auto verdict = m_links.judgeDatagram(from.host, to->second.host, m_random, flowIn(packet));
     for (int copy = 0; copy < verdict.copies; ++copy) {
         if (verdict.delay == Duration::zero())
             put(to->second.card, packet);

@@ -22,10 +22,12 @@ public:
     PacketSwitch& operator=(const PacketSwitch&) = delete;
 
     void plug(const std::string& host, const IpAddress& address, Descriptor card);
+    /// Nothing passes its card any more.
+    void unplug(const std::string& host);
 
 private:
     struct Port {
-        std::string host;
+        std::string host; ///< empty = unplugged
         Descriptor card;
         std::uint64_t watch = 0;
     };

@@ -83,18 +83,39 @@ Status ProgramHosts::begin()
 void ProgramHosts::join(Place& place, const std::vector<HostAlias>& aliases)
 {
     const auto number = m_next++;
-    place.outside = std::exchange(place.own, insideOf(place.own));
-    place.makeSocket = [this, number](int family, int type) { return m_namespaces.openSocket(number, family, type); };
-    if (auto card = m_namespaces.addHost(number, place.own))
-        m_switch.plug(place.name, place.own, std::move(*card));
+    const auto outside = place.own;
+    if (auto card = m_namespaces.addHost(number, insideOf(outside)))
+        m_switch.plug(place.name, insideOf(outside), std::move(*card));
     auto& member = m_members[place.name];
-    member = {.number = number, .address = place.own, .names = {place.name}};
+    member.names = {place.name};
     for (const auto& alias : aliases) {
         const bool isPlain = alias.inside == 0 || alias.inside == alias.port;
         if (isPlain && !IpAddress::parse(alias.name) &&
             std::ranges::find(member.names, alias.name) == member.names.end())
             member.names.push_back(alias.name);
     }
+    settle(place, number, outside);
+}
+
+Status ProgramHosts::renumber(Place& place, const IpAddress& outside)
+{
+    auto card = m_namespaces.addHost(m_next, insideOf(outside));
+    HALAB_TRY(card);
+    m_switch.unplug(place.name);
+    m_switch.plug(place.name, insideOf(outside), std::move(*card));
+    settle(place, m_next++, outside);
+    return {};
+}
+
+/// The host is in this network from now on, and the programs that run learn where.
+void ProgramHosts::settle(Place& place, HostNumber number, const IpAddress& outside)
+{
+    place.outside = outside;
+    place.own = insideOf(outside);
+    place.makeSocket = [this, number](int family, int type) { return m_namespaces.openSocket(number, family, type); };
+    auto& member = m_members[place.name];
+    member.number = number;
+    member.address = place.own;
     for (const auto& [host, program] : m_running)
         if (!program.expired())
             (void)m_find(host)->fileDisk.replace("/etc/hosts", hostsFile());

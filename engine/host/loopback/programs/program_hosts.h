@@ -29,6 +29,8 @@ public:
     Status begin();
     /// Gives a place that has an address outside one in its own network.
     void join(Place& place, const std::vector<HostAlias>& aliases);
+    /// Moves it into a new network, with this address outside.
+    Status renumber(Place& place, const IpAddress& outside);
     void pause(const std::string& host, bool on);
 
     std::vector<FoundProgram> find(const std::vector<std::string>& names) override;
@@ -41,6 +43,7 @@ private:
         std::vector<std::string> names;
     };
 
+    void settle(Place& place, HostNumber number, const IpAddress& outside);
     std::string hostsFile() const;
     const std::string& releaseOf(const std::string& program);
 
