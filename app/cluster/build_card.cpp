@@ -5,6 +5,7 @@
 #include "course/measures.h"
 #include "lab/nodes/kinds.h"
 #include "topology/topology_view.h"
+#include "widgets/flow_layout.h"
 #include "widgets/small_pieces.h"
 #include "widgets/stepper.h"
 #include "widgets/wrap_label.h"
@@ -13,6 +14,9 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
 
 namespace halab::app {
 
@@ -37,6 +41,16 @@ QString targetMeaning(int count)
 {
     return count == 1 ? BuildCard::tr("Stop it to make an alert fire.")
                       : BuildCard::tr("Stop one to make an alert fire.");
+}
+
+QString placesMeaning(const deploy::ClusterCounts& counts)
+{
+    if (counts.machines == 1)
+        return BuildCard::tr("If the machine fails, all servers fail.");
+    if (std::min(counts.prometheus, counts.alertmanagers) == 1)
+        return BuildCard::tr("A single server fails with its machine.");
+    return counts.zones == 1 ? BuildCard::tr("If one machine fails, one server of each kind is left.")
+                             : BuildCard::tr("If one zone fails, one server of each kind is left.");
 }
 
 } // namespace
@@ -87,6 +101,10 @@ BuildCard::BuildCard(QWidget* parent)
     go->addStretch(1);
     m_numbers->addLayout(go);
     column->addWidget(m_foot);
+    column->addWidget(addPlaces());
+    setTabOrder(m_targets.number, m_machines);
+    setTabOrder(m_machines, m_zones);
+    setTabOrder(m_zones, m_start);
     connect(m_start, &QPushButton::clicked, this, &BuildCard::startWanted);
     connect(&Theme::instance(), &Theme::changed, this, &BuildCard::dress);
     dress();
@@ -128,8 +146,56 @@ QWidget* BuildCard::addKind(Kind& kind, lab::NodeKind node, int& count)
     return box;
 }
 
+QWidget* BuildCard::addPlaces()
+{
+    auto* box = new QWidget(this);
+    auto* row = new FlowLayout(box, 16, 6);
+    row->setContentsMargins(24, 8, 24, 0);
+    const auto add = [&](const QString& name, const char* word, int& count) {
+        auto* pair = new QWidget(box);
+        auto* inside = new QHBoxLayout(pair);
+        inside->setContentsMargins(0, 0, 0, 0);
+        auto* number = new Stepper(pair);
+        number->setObjectName(QStringLiteral("count:") + QLatin1String(word));
+        number->setRange(1, deploy::clusterMachinesMax);
+        number->setValue(count);
+        number->setAccessibleName(name);
+        inside->addWidget(new QLabel(name, pair));
+        inside->addWidget(number);
+        row->addWidget(pair);
+        connect(number, &QSpinBox::valueChanged, this, [this, &count](int value) {
+            if (std::exchange(count, value) == value) // take() has set it
+                return;
+            m_areMachinesChosen = m_areMachinesChosen || &count == &m_counts.machines;
+            if (&count == &m_counts.machines)
+                m_counts.zones = std::min(m_counts.zones, value);
+            take();
+        });
+        return number;
+    };
+    m_machines = add(tr("Machines"), "machines", m_counts.machines);
+    m_zones = add(tr("Zones"), "zones", m_counts.zones);
+    m_zones->setMaximum(ofAKindMax);
+    auto* all = new QWidget(this);
+    auto* column = new QVBoxLayout(all);
+    column->setContentsMargins(0, 0, 0, 0);
+    m_placesMeaning = new WrapLabel(all);
+    m_placesMeaning->setProperty("role", "muted");
+    m_placesMeaning->setContentsMargins(24, 0, 24, 0);
+    column->addWidget(box);
+    column->addWidget(m_placesMeaning);
+    return all;
+}
+
 void BuildCard::take()
 {
+    const int wanted = m_areMachinesChosen ? m_counts.machines : std::max(m_counts.prometheus, m_counts.alertmanagers);
+    m_counts.machines = std::max(wanted, m_counts.zones);
+    m_machines->setValue(m_counts.machines);
+    m_zones->setValue(m_counts.zones);
+    m_placesMeaning->setText(placesMeaning(m_counts));
+    for (auto* number : {m_machines, m_zones})
+        number->setAccessibleDescription(m_placesMeaning->text());
     const auto say = [](const Kind& kind, const QString& meaning) {
         kind.meaning->setText(meaning);
         kind.number->setAccessibleDescription(meaning);

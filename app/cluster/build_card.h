@@ -42,11 +42,16 @@ private:
     };
 
     QWidget* addKind(Kind& kind, lab::NodeKind node, int& count);
+    QWidget* addPlaces();
     void take();
     void dress();
     void arrange();
 
-    deploy::ClusterCounts m_counts;
+    deploy::ClusterCounts m_counts{.machines = 2};
+    bool m_areMachinesChosen = false; ///< until then there is one for each replica
+    Stepper* m_machines = nullptr;
+    Stepper* m_zones = nullptr;
+    WrapLabel* m_placesMeaning = nullptr;
     Kind m_prometheus, m_alertmanagers, m_targets;
     QLabel* m_title = nullptr;
     TopologyView* m_picture = nullptr;

@@ -1,6 +1,7 @@
 #include "cluster/cluster_panel.h"
 
 #include "base/words.h"
+#include "cluster/design_menu.h"
 #include "cluster/file_dialog.h"
 #include "cluster/finding_places.h"
 #include "cluster/mending.h"
@@ -8,6 +9,7 @@
 #include "host/vocabulary.h"
 #include "link/lab_controller.h"
 #include "theme/theme.h"
+#include "widgets/button_menu.h"
 #include "widgets/finding_card.h"
 #include "widgets/flow_layout.h"
 #include "widgets/shown_text.h"
@@ -18,18 +20,29 @@
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QVBoxLayout>
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <ranges>
 #include <set>
 
 namespace halab::app {
 
 using deploy::lint::Severity;
+
+namespace {
+
+bool isOfPlacement(const deploy::lint::Finding& finding)
+{
+    return finding.rule == "one-machine" || finding.rule == "one-zone" || finding.rule == "same-node";
+}
+
+} // namespace
 
 ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     : QFrame(parent)
@@ -136,7 +149,32 @@ QWidget* ClusterPanel::makeTiles()
     column->addWidget(heading);
     column->addLayout(m_tileGrid);
     column->addWidget(how);
+    column->addWidget(makeDesignButton());
     return m_tileBox;
+}
+
+QWidget* ClusterPanel::makeDesignButton()
+{
+    auto* button = new QToolButton(m_tileBox);
+    button->setObjectName(QStringLiteral("design"));
+    button->setText(tr("Machines and zones…"));
+    button->setToolTip(tr("Add or remove a machine or a zone. To move a node, drag it or use its menu."));
+    button->setProperty("kind", "tile");
+    button->setFocusPolicy(Qt::StrongFocus);
+    button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    auto* menu = new QMenu(button);
+    giveMenu(*button, menu);
+    connect(&m_controller, &LabController::redesigned, this, [this] {
+        m_isRedesigned = true;
+        lookSoon();
+    });
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] {
+        qDeleteAll(menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
+        menu->clear();
+        if (m_snapshot)
+            fillDesignMenu(*menu, *m_snapshot, [this](const lab::Redesign& change) { Q_EMIT redesignWanted(change); });
+    });
+    return button;
 }
 
 /// Where the four have no room for their names, they stand in two rows.
@@ -170,6 +208,8 @@ void ClusterPanel::begin(const ClusterStart& start)
     m_given = m_start = start;
     m_isFromFiles = start.files != nullptr;
     m_snapshot.reset();
+    m_isRedesigned = false;
+    m_placed.reset();
     m_heading->setText(start.files ? tr("Your files") : tr("Your cluster"));
     m_foot->setText(start.files ? tr("Your files are not changed")
             : start.isCopy      ? tr("A copy. The original is not changed")
@@ -193,10 +233,10 @@ void ClusterPanel::showSnapshot(const lab::SnapshotPtr& snapshot)
         lookSoon();
 }
 
-/// What runs otherwise than before is looked at again, unless the files are the user's own: they stay as they are.
+/// What runs otherwise than before is looked at again. Of the user's own files, only the placement follows a design.
 void ClusterPanel::lookSoon()
 {
-    if (!m_isFromFiles)
+    if (!m_isFromFiles || m_isRedesigned)
         m_look.start();
 }
 
@@ -204,6 +244,15 @@ void ClusterPanel::look()
 {
     m_controller.labFiles(this, [this](const std::map<std::string, std::string>& files) {
         auto read = OwnFiles::ofLab(files);
+        if (read && m_isFromFiles && m_isRedesigned) {
+            auto placed = read->findings();
+            std::erase_if(placed, std::not_fn(isOfPlacement));
+            const auto says = &deploy::lint::Finding::message;
+            if (m_placed && std::ranges::equal(*m_placed, placed, {}, says, says))
+                return;
+            m_placed = std::move(placed);
+            showFindings();
+        }
         if (!read || m_isFromFiles)
             return;
         const bool isNews = !m_start.files || m_start.files->texts() != read->texts();
@@ -228,6 +277,10 @@ void ClusterPanel::showFindings()
     }
     m_cards.clear();
     auto findings = m_start.files ? m_start.files->findings() : std::vector<deploy::lint::Finding>{};
+    if (m_placed) {
+        std::erase_if(findings, isOfPlacement);
+        findings.insert(findings.end(), m_placed->begin(), m_placed->end());
+    }
     std::ranges::stable_sort(findings, {}, &deploy::lint::Finding::severity);
     const auto hints = int(std::ranges::count(findings, Severity::Hint, &deploy::lint::Finding::severity));
     const int count = int(findings.size());
@@ -236,7 +289,7 @@ void ClusterPanel::showFindings()
         auto* card = new FindingCard(finding, FindingCard::Look::Folding, m_list);
         card->setNumber(++number, count);
         card->setExcerpt(excerptOf(*m_start.files, finding.place));
-        card->fileButton()->show();
+        card->fileButton()->setVisible(!m_placed || !isOfPlacement(finding));
         card->head()->installEventFilter(this);
         card->head()->setFocusPolicy(number == 1 ? Qt::StrongFocus : Qt::ClickFocus); // Tab enters the list once
         // Hints are folded into one line where there is anything worse.

@@ -4,10 +4,13 @@
 // about the files that it was made from.
 
 #include "cluster/cluster_start.h"
+#include "lab/exercise/redesign.h"
 #include "link/node_mark.h"
 
 #include <QFrame>
 #include <QTimer>
+
+#include <optional>
 
 class QGridLayout;
 class QLabel;
@@ -42,6 +45,7 @@ public:
 
 Q_SIGNALS:
     void addWanted(halab::lab::NodeKind kind);
+    void redesignWanted(const halab::lab::Redesign& change);
     void openWanted(); ///< other files
     void marksWanted(const halab::app::NodeMarks& nodes, const std::vector<halab::lab::LinkView>& missing);
     void said(const QString& message);
@@ -52,6 +56,7 @@ protected:
 
 private:
     QWidget* makeTiles();
+    QWidget* makeDesignButton();
     QWidget* makeFoot();
     void showFindings();
     void showCoverage();
@@ -71,6 +76,8 @@ private:
     ClusterStart m_given, m_start; ///< as it began, and as it is now
     lab::SnapshotPtr m_snapshot;
     bool m_isFromFiles = false; ///< of the user; else what runs here is looked at
+    bool m_isRedesigned = false; ///< since it began
+    std::optional<std::vector<deploy::lint::Finding>> m_placed; ///< about machines and zones, in the place of the files'
     QTimer m_look;
     QList<QToolButton*> m_tiles;
     QWidget* m_tileBox = nullptr;

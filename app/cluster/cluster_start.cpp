@@ -90,12 +90,17 @@ lab::SnapshotPtr previewOf(const deploy::ClusterFiles& files)
         auto& node = out->nodes.emplace_back();
         node.name = spec.name;
         node.kind = spec.kind;
+        node.machine = spec.machine;
         node.state = lab::NodeState::Running;
         const auto published = spec.publish.find(spec.webPort);
         node.address = published != spec.publish.end() ? "127.0.0.1:" + std::to_string(published->second)
                                                        : spec.name + ":" + std::to_string(spec.webPort);
         node.stateText = node.address;
     }
+    for (const auto& machine : exercise->site.machines)
+        out->site.machines.push_back({.name = machine.name, .zone = machine.zone});
+    for (const auto& zone : exercise->site.zones)
+        out->site.zones.push_back({.name = zone});
     out->links = lab::wiringOf(*exercise);
     return out;
 }

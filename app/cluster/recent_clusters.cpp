@@ -31,7 +31,7 @@ bool RecentCluster::isGone() const
 bool RecentCluster::isSame(const RecentCluster& other) const
 {
     const auto built = [](const RecentCluster& one) {
-        return QList{one.counts.prometheus, one.counts.alertmanagers, one.counts.targets};
+        return QList{one.counts.prometheus, one.counts.alertmanagers, one.counts.targets, one.counts.machines, one.counts.zones};
     };
     return paths == other.paths && (!paths.isEmpty() || built(*this) == built(other));
 }
@@ -49,7 +49,9 @@ QList<RecentCluster> RecentClusters::load()
         out.append({.paths = settings.value(QStringLiteral("paths")).toStringList(),
             .counts = {.prometheus = nodes("prometheus"),
                 .alertmanagers = nodes("alertmanagers"),
-                .targets = nodes("targets")},
+                .targets = nodes("targets"),
+                .machines = number("machines"),
+                .zones = nodes("zones")},
             .title = settings.value(QStringLiteral("title")).toString(),
             .about = settings.value(QStringLiteral("about")).toString(),
             .errors = number("errors"),
@@ -74,6 +76,8 @@ void RecentClusters::save(const QList<RecentCluster>& all)
         settings.setValue(QStringLiteral("prometheus"), one.counts.prometheus);
         settings.setValue(QStringLiteral("alertmanagers"), one.counts.alertmanagers);
         settings.setValue(QStringLiteral("targets"), one.counts.targets);
+        settings.setValue(QStringLiteral("machines"), one.counts.machines);
+        settings.setValue(QStringLiteral("zones"), one.counts.zones);
         settings.setValue(QStringLiteral("title"), one.title);
         settings.setValue(QStringLiteral("about"), one.about);
         settings.setValue(QStringLiteral("errors"), one.errors);

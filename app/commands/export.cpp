@@ -3,6 +3,7 @@
 #include "base/flags.h"
 #include "commands/commands.h"
 #include "commands/lab_play.h"
+#include "deploy/cluster/pictured_export.h"
 #include "deploy/sources/lab.h"
 #include "deploy/sources/variants.h"
 #include "deploy/trial/tried_export.h"
@@ -190,7 +191,7 @@ int exportLab(const Arguments& arguments)
     const auto deployment = detail::read(names.front());
     if (!deployment)
         return complain(deployment.error());
-    auto made = deploy::exportDeployment(*deployment, *deploy::targetNamed(target), answers);
+    auto made = deploy::picturedExport(*deployment, *deploy::targetNamed(target), answers);
     if (!made)
         return complain(made.error());
     const FolderState state = stateOfFolder(folder);

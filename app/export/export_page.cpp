@@ -1,3 +1,4 @@
+#include "deploy/cluster/pictured_export.h"
 #include "export/export_page.h"
 
 #include "export/export_questions.h"
@@ -58,8 +59,7 @@ bool ExportPage::begin(const QString& title, Result<deploy::Deployment> deployme
         return false;
     }
     m_deployment = std::move(*deployment);
-    const auto count = [this](deploy::Kind kind) { return int(m_deployment.ofKind(kind).size()); };
-    m_questions->setMachineCount(std::max(count(deploy::Kind::Prometheus), count(deploy::Kind::Alertmanager)));
+    m_questions->setMachineCount(int(deploy::machinesNeeded(m_deployment)));
     m_about->setText(
         tr("%1, with its current files and flags. Stopped nodes and silences are not exported.").arg(shownLine(title)));
     m_open->hide();
@@ -69,7 +69,7 @@ bool ExportPage::begin(const QString& title, Result<deploy::Deployment> deployme
 
 void ExportPage::make()
 {
-    auto made = deploy::exportDeployment(m_deployment, m_questions->target(), m_questions->answers());
+    auto made = deploy::picturedExport(m_deployment, m_questions->target(), m_questions->answers());
     m_trial->end();
     m_wantedFolder.clear();
     m_save->setEnabled(made.has_value() && m_questions->areUsable());

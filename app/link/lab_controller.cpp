@@ -564,6 +564,24 @@ void LabController::restoreNode(const QString& node)
     });
 }
 
+void LabController::redesign(
+    const lab::Redesign& change, QObject* context, std::function<void(const QString& result)> done)
+{
+    callLater(m_worker, [this, change, toWindow = toWindow(context), done = std::move(done)] {
+        auto* session = m_worker->session();
+        if (!session)
+            return;
+        const auto result = session->redesign(change, lab::Actor::Student);
+        if (!result)
+            return m_worker->report(tl::unexpected(result.error()));
+        toWindow([this, done, name = QString::fromStdString(*result)] {
+            Q_EMIT changed();
+            Q_EMIT redesigned();
+            done(name);
+        });
+    });
+}
+
 void LabController::recording(QObject* context, std::function<void(const QByteArray& file)> done)
 {
     callLater(m_worker, [this, toWindow = toWindow(context), done = std::move(done)] {

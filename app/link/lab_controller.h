@@ -107,6 +107,8 @@ public:
     void addNode(lab::NodeKind kind, QObject* context, std::function<void(const QString& name)> done);
     void removeNode(const QString& node, QObject* context, std::function<void()> done);
     void restoreNode(const QString& node);
+    /// `done` hears what Session::redesign() returns, unless that is an error.
+    void redesign(const lab::Redesign& change, QObject* context, std::function<void(const QString& result)> done);
     /// The cluster as it is now, as the files of a lab folder.
     void labFiles(QObject* context, std::function<void(const std::map<std::string, std::string>&)> done);
 
@@ -117,6 +119,7 @@ public:
     void settings(const QString& node, QObject* context, std::function<void(const lab::NodeSettings&)> done) override;
 
 Q_SIGNALS:
+    void redesigned(); ///< machines or zones were changed
     /// As the lab was, before the picture can show it: for who keeps the past.
     void snapshotMade(const halab::lab::SnapshotPtr& snapshot);
     void eventsMade(const halab::lab::EventBatch& events); ///< the same of events, which come first

@@ -2,6 +2,7 @@
 
 #include "cluster/cluster_panel.h"
 #include "cluster/cluster_start.h"
+#include "cluster/design_menu.h"
 #include "cluster/fire_panel.h"
 #include "configuration/configuration_page.h"
 #include "inspector/inspector_panel.h"
@@ -18,6 +19,7 @@
 #include <QStackedWidget>
 #include <QToolButton>
 
+#include <algorithm>
 #include <utility>
 
 namespace halab::app {
@@ -31,6 +33,10 @@ ClusterTools::ClusterTools(LabController& controller, RunPanes& panes, QWidget* 
 {
     panes.right()->addWidget(m_fire);
     connect(m_panel, &ClusterPanel::addWanted, this, &ClusterTools::addNode);
+    connect(m_panel, &ClusterPanel::redesignWanted, this, &ClusterTools::redesign);
+    connect(panes.topology(), &TopologyView::nodeDropped, this, [this](const QString& node, const QString& place) {
+        redesign({.verb = lab::Redesign::move, .name = node.toStdString(), .to = place.toStdString()});
+    });
     connect(m_panel, &ClusterPanel::openWanted, this, &ClusterTools::filesWanted);
     connect(m_panel, &ClusterPanel::said, this, &ClusterTools::said);
     connect(m_panel, &ClusterPanel::marksWanted, this,
@@ -108,6 +114,7 @@ void ClusterTools::setCluster(bool isCluster)
     m_isCluster = isCluster;
     m_isChanged = m_isUnsaved = m_isFinished = m_isLetGo = false;
     m_step = -1;
+    m_panes.topology()->setMovable(isCluster);
     Q_EMIT kindChanged(isCluster);
     m_panes.panes()->setGuideTitle(isCluster ? tr("Build") : tr("Guide"));
     m_fire->clear();
@@ -116,6 +123,7 @@ void ClusterTools::setCluster(bool isCluster)
 
 void ClusterTools::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
+    m_snapshot = snapshot;
     m_panel->showSnapshot(snapshot);
     m_fire->showSnapshot(snapshot);
 }
@@ -139,6 +147,8 @@ void ClusterTools::fillMenu(QMenu* menu, const QString& node)
     if (!m_isCluster)
         return;
     menu->addSeparator();
+    if (m_snapshot)
+        addMoveMenu(*menu, *m_snapshot, node.toStdString(), [this](const lab::Redesign& change) { redesign(change); });
     auto* remove = menu->addAction(tr("Remove &from the cluster"));
     remove->setObjectName(QStringLiteral("Remove"));
     remove->setToolTip(tr("Stops this node and removes it from the configuration of the others."));
@@ -151,19 +161,34 @@ void ClusterTools::addNode(lab::NodeKind kind)
         return Q_EMIT said(tr("You cannot add a node in the past. Go back to live first."));
     m_controller.addNode(kind, this, [this, kind](const QString& name) {
         const auto said = kind == lab::NodeKind::Receiver
-            ? tr("%1 was added. It receives nothing until you add http://%1:8080/ to a receiver of the Alertmanagers.")
+            ? tr("%1 was added. A new route of the Alertmanagers sends all alerts to it, too.")
             : tr("%1 was added to the cluster and to the configuration of the others.");
         Q_EMIT undoOffered(said.arg(shownLine(name)), [this, name] { m_controller.removeNode(name, this, [] {}); });
     });
 }
 
+void ClusterTools::redesign(const lab::Redesign& change)
+{
+    if (!m_panes.rewind()->isLive())
+        return Q_EMIT said(tr("You cannot change machines and zones in the past. Go back to live first."));
+    m_controller.redesign(change, this, [this, change](const QString& result) {
+        Q_EMIT undoOffered(redesignText(change, result),
+            [this] { m_controller.redesign({.verb = lab::Redesign::undo}, this, [](const QString&) {}); });
+    });
+}
+
 void ClusterTools::removeNode(const QString& node)
 {
-    m_controller.removeNode(node, this, [this, node] {
+    const bool isReceiver = m_snapshot && std::ranges::any_of(m_snapshot->nodes, [&](const lab::NodeView& one) {
+        return one.name == node.toStdString() && one.kind == lab::NodeKind::Receiver;
+    });
+    m_controller.removeNode(node, this, [this, node, isReceiver] {
         if (m_panes.inspector()->node() == node)
             m_panes.select({});
-        Q_EMIT undoOffered(
-            tr("%1 was removed from the cluster and from the configuration of the others.").arg(shownLine(node)),
+        const auto said = isReceiver
+            ? tr("%1 was removed. Of the routes to it, only one that HA Lab has added is removed.")
+            : tr("%1 was removed from the cluster and from the configuration of the others.");
+        Q_EMIT undoOffered(said.arg(shownLine(node)),
             [this, node] { m_controller.restoreNode(node); });
     });
 }

@@ -3,6 +3,7 @@
 // What the page of a lab has for a cluster of one's own, which has no steps: further nodes and findings in the guide's
 // place, "Fire an alert" in the inspector's. It also knows of every lab what would be lost with it.
 
+#include "lab/exercise/redesign.h"
 #include "lab/exercise/snapshot.h"
 
 #include <QObject>
@@ -62,11 +63,13 @@ private:
     bool hasUnsentText() const;
     void addNode(lab::NodeKind kind);
     void removeNode(const QString& node);
+    void redesign(const lab::Redesign& change);
 
     LabController& m_controller;
     RunPanes& m_panes;
     ClusterPanel* m_panel;
     FirePanel* m_fire;
+    lab::SnapshotPtr m_snapshot;
     bool m_isCluster = false, m_isChanged = false, m_isUnsaved = false;
     int m_step = -1; ///< of an exercise: what was changed in an earlier one is played again
     bool m_isFinished = false, m_isLetGo = false;

@@ -1,5 +1,6 @@
 #include "window/lab_head.h"
 
+#include "cluster/design_menu.h"
 #include "guide/step_bar.h"
 #include "lab/checks/judge.h"
 #include "link/lab_controller.h"
@@ -240,6 +241,7 @@ void LabHead::forgetRun()
 {
     m_hasBegun = m_hasEnded = false;
     m_timing.clear();
+    m_summary.clear();
     m_datedAt = zeroTime;
     clock()->setText(QStringLiteral("00:00.0"));
     showPlace();
@@ -255,7 +257,9 @@ void LabHead::showSnapshot(const lab::Snapshot& snapshot)
         clock()->setToolTip(m_controller.isSimulated()
                 ? tr("Time since the lab started. A simulated lab has its own clock.")
                 : datesTold(snapshot.now, snapshot.clockBehind));
-    if (const auto timing = shownLine(snapshot.timing); std::exchange(m_timing, timing) != timing)
+    const auto summary = m_place.cluster.isEmpty() ? QString() : clusterSummary(snapshot);
+    const bool isAnother = std::exchange(m_summary, summary) != summary;
+    if (const auto timing = shownLine(snapshot.timing); std::exchange(m_timing, timing) != timing || isAnother)
         showPlace();
     else
         fitTitle();
@@ -289,7 +293,11 @@ void LabHead::showPlace()
     if (!m_timing.isEmpty())
         m_number->setToolTip(
             (m_number->toolTip() + tr("\nYou choose the timing on the page “All exercises”.")).trimmed());
-    title()->setToolTip(m_number->text());
+    title()->setToolTip((m_number->text() + u'\n' + m_summary).trimmed());
+    if (!m_summary.isEmpty()) {
+        m_number->setToolTip((m_number->text() + u'\n' + m_number->toolTip()).trimmed());
+        m_number->setText(m_summary);
+    }
     fitTitle();
 }
 

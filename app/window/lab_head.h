@@ -79,7 +79,7 @@ private:
     LabController& m_controller;
     Rewind& m_rewind;
     Place m_place;
-    QString m_timing;
+    QString m_timing, m_summary; ///< the latter of a cluster of one's own
     Time m_datedAt = zeroTime; ///< of the clock's tool tip
     bool m_hasBegun = false, m_hasEnded = false, m_isSmall = false, m_isCalm = false, m_canBeCalm = true;
     QList<QToolButton*> m_layers;

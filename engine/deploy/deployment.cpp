@@ -19,6 +19,12 @@ std::vector<const Text*> Server::flagsNamed(std::string_view flagName) const
     return out;
 }
 
+void Server::placeAsWritten()
+{
+    const auto zone = environment.find(zoneVariable);
+    placement = {.machine = machine, .zone = zone != environment.end() && zone->second.known ? zone->second.value : ""};
+}
+
 const File* Server::file(std::string_view path) const
 {
     const auto found = std::ranges::find(files, path, &File::path);

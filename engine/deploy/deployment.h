@@ -62,6 +62,24 @@ struct Storage {
     Place place;
 };
 
+/// What a server fails together with. Names count within its site.
+struct Placement {
+    enum class By {
+        Files, ///< they say it
+        Scheduler, ///< chooses: this is one of the cases that the files allow, with names of our own
+        Address, ///< at which it was asked; another address may be of the same machine
+        Design, ///< of a lab
+    };
+
+    std::string machine = {}, zone = {}; ///< empty = not known
+    By by = By::Files;
+    bool isZoneAssumed = false; ///< the files keep it out of others' zones, and name none
+    bool mayShare = false; ///< nothing keeps it away from the machine of another one of its kind
+};
+
+/// In the environment of a server, where its platform has no word for zones.
+inline constexpr char zoneVariable[] = "AVAILABILITY_ZONE";
+
 struct Server {
     Kind kind = Kind::Other;
     std::string name; ///< "alertmanager-1"
@@ -90,7 +108,8 @@ struct Server {
     bool areNamesKnown = true; ///< `names`; false: nobody wrote down how others call it
     bool isWatched = true; ///< of a lab: an alert has to tell when it stops; else there are those that its lesson needs
 
-    std::string machine; ///< empty = a scheduler chooses
+    std::string machine; ///< whose network it is on; empty = a scheduler chooses
+    Placement placement = {};
     std::string site; ///< names count within one: a compose project, a cluster, a set of machines
     /// That others of its site call it by, without a port. Servers on one machine may share them: then ports tell them
     /// apart.
@@ -108,6 +127,8 @@ struct Server {
     const Text* flag(std::string_view flagName) const;
     std::vector<const Text*> flagsNamed(std::string_view flagName) const;
     const File* file(std::string_view path) const;
+    /// On `machine`, in the zone that its environment names.
+    void placeAsWritten();
 };
 
 /// What makes servers of one kind by number: a StatefulSet, a resource of the operator, a service with replicas.

@@ -9,6 +9,7 @@
 #include "host/http/message.h"
 #include "host/world.h"
 #include "lab/exercise/lab_command.h"
+#include "lab/exercise/redesign.h"
 #include "lab/exercise/snapshot.h"
 #include "lab/saved_run.h"
 
@@ -127,6 +128,8 @@ public:
     virtual Result<std::string> addNode(NodeKind kind, Actor by) = 0;
     virtual Status removeNode(const std::string& node, Actor by) = 0;  ///< stops it, and takes it out of the others' configuration
     virtual Status restoreNode(const std::string& node, Actor by) = 0; ///< undoes removeNode
+    /// Changes its machines and zones; nodes run on. Returns the machine or zone that was added, or that something went to.
+    virtual Result<std::string> redesign(const Redesign& change, Actor by) = 0;
     /// The cluster as it is now, as the files of a lab folder: "lab.yaml", "conf/alertmanager.yml".
     virtual std::map<std::string, std::string> asLabFiles() const = 0;
 

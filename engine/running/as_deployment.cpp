@@ -158,6 +158,7 @@ deploy::Server serverOf(const SeenServer& seen, const Facts& facts)
     if (facts.alertmanager)
         describe(seen, *facts.alertmanager, server);
     server.machine = machineOf(seen, server);
+    server.placement = {.machine = server.machine, .by = deploy::Placement::By::Address};
     server.gaps = gapsOfServer(seen, facts);
     return server;
 }

@@ -324,6 +324,12 @@ inline const std::vector<RuleCase>& ruleCases()
                     server.machine = "one";
             },
             "one-machine"},
+        {"one zone", {},
+            [](Deployment& d) {
+                for (Server& server : d.servers)
+                    server.placement.zone = "west";
+            },
+            "one-zone"},
         {"one of each",
             {{"prometheus.yml", secondTarget, ""},
                 {"prometheus.yml", "prom-2:9090, am-1:9093, am-2:9093", "am-1:9093"}},

@@ -247,7 +247,7 @@ Status EditedYaml::removeItem(const YamlPath& item, const Reason& reason)
 {
     const Found found = find(item), list = find(YamlPath(item.begin(), item.end() - 1));
     if (found.value == nullptr || list.value == nullptr || list.value->kind != yaml::Node::Kind::Sequence ||
-        found.value->kind != yaml::Node::Kind::Scalar)
+        (found.value->kind != yaml::Node::Kind::Scalar && isInBraces(*list.value)))
         return fail(ErrorKind::Unsupported, m_file + ": there is no such item in a list");
     const auto& items = list.value->items;
     const bool isLast = found.value == &items.back();

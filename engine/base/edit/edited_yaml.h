@@ -49,7 +49,7 @@ public:
     Status addMembers(const YamlPath& map, std::string_view block, const Reason& reason, Where where = Where::Last);
     /// "- item" into a list that is there.
     Status addItem(const YamlPath& list, std::string_view block, const Reason& reason, Where where = Where::Last);
-    /// Takes a scalar out of a list. Comments above it go, too; a list without any is [].
+    /// Takes an item out of a list, in braces only a scalar. Comments above it go, too; a list without any is [].
     Status removeItem(const YamlPath& item, const Reason& reason);
     /// Another value for a scalar, in the quotes that it had. Nothing happens if it has the value already.
     Status replace(const YamlPath& scalar, std::string_view value, const Reason& reason);

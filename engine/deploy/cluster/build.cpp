@@ -1,6 +1,7 @@
 // A cluster from numbers.
 
 #include "deploy/cluster/cluster.h"
+#include "lab/cluster/design.h"
 #include "lab/cluster/growth.h"
 #include "lab/cluster/lab_text.h"
 #include "lab/cluster/workshop.h"
@@ -38,6 +39,22 @@ void nameAllPeers(std::vector<NodeSpec>& nodes)
             node.arguments = lab::withFlags(node.arguments, {{"cluster.peer", peers}});
 }
 
+/// Replicas stand as far from each other as the machines and zones let them.
+lab::Site spread(std::vector<NodeSpec>& nodes, const ClusterCounts& counts)
+{
+    lab::Site site;
+    const int machines = std::clamp(counts.machines, 0, clusterMachinesMax), zones = std::min(counts.zones, machines);
+    for (int i = 0; zones > 1 && i < std::min(zones, clusterCountMax); ++i)
+        (void)lab::redesign(site, nodes, {.verb = lab::Redesign::addZone});
+    for (int i = 0; i < machines; ++i)
+        (void)lab::redesign(site, nodes, {.verb = lab::Redesign::addMachine});
+    for (const NodeKind kind : {NodeKind::Prometheus, NodeKind::Alertmanager})
+        for (NodeSpec& node : nodes)
+            if (node.kind == kind)
+                node.machine = lab::safestMachine(site, nodes, kind);
+    return site;
+}
+
 /// The workshop's, and shorter ones for a lesson. An interval has to be longer than the turn of the last member.
 std::string timings(int members)
 {
@@ -71,8 +88,9 @@ ClusterFiles buildCluster(const ClusterCounts& counts)
     add(nodes, NodeKind::Prometheus, counts.prometheus);
     nameAllPeers(nodes);
     std::ranges::stable_sort(nodes, {}, [](const NodeSpec& node) { return std::ranges::find(order, node.kind); });
-    return {.files = lab::labFiles({.title = lab::workshopTitle, .timings = timings(counts.alertmanagers)}, nodes),
-        .notes = {}};
+    const lab::ClusterHead head{
+        .title = lab::workshopTitle, .timings = timings(counts.alertmanagers), .site = spread(nodes, counts)};
+    return {.files = lab::labFiles(head, nodes), .notes = {}};
 }
 
 Status writeCluster(Disk& disk, const std::string& folder, const ClusterFiles& files)

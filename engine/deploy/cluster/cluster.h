@@ -17,6 +17,8 @@ namespace halab::deploy {
 /// How many of each a cluster that is built here has.
 struct ClusterCounts {
     int prometheus = 2, alertmanagers = 2, targets = 1;
+    int machines = 0; ///< over which the servers are spread; 0 = the cluster has none
+    int zones = 1; ///< over which the machines are spread; 1 = it has none
 };
 
 /// The files of a lab folder, by their path in it: "lab.yaml", "conf/alertmanager.yml".
@@ -26,6 +28,7 @@ struct ClusterFiles {
 };
 
 inline constexpr int clusterCountMax = 9; ///< of a kind
+inline constexpr int clusterMachinesMax = 2 * clusterCountMax; ///< one for each server
 
 /// With the configuration of the workshop's chapter. Numbers beyond 1 to clusterCountMax become the next that is
 /// within.

@@ -27,6 +27,7 @@ struct ClusterSilence {
 
 struct ClusterNodes {
     std::vector<lab::NodeSpec> nodes;
+    lab::Site site;
     std::map<std::string, std::string> nodeNames; ///< by the names of the deployment's servers
     std::set<std::string> closedTargets; ///< that are scraped in the deployment, where nobody answers
     Duration settling{}; ///< by then all targets were scraped, and the rules have seen it

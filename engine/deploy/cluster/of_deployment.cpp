@@ -8,6 +8,7 @@
 #include "deploy/cluster/cluster_nodes.h"
 #include "deploy/cluster/invented.h"
 #include "deploy/cluster/job_targets.h"
+#include "deploy/cluster/machines.h"
 #include "deploy/cluster/operated_nodes.h"
 #include "deploy/cluster/server_node.h"
 #include "deploy/cluster/stand_ins.h"
@@ -103,13 +104,21 @@ private:
     bool addBalancer(const Server& from, const Text& address);
     std::vector<const Server*> serversAt(const lint::Reach& reach, const std::string& host, Kind wanted) const;
     Met meet(const Server& from, const Text& address, Kind wanted, Errand errand);
-    void name(
-        NodeSpec& node, const Server& from, const Endpoint& place, std::uint16_t inside, const std::string& machine);
+    void name(NodeSpec& node, const Server& from, const Endpoint& place, std::uint16_t inside);
+    void addServices(const Server& from, std::vector<lab::ServicePlace> services);
+    void addStandIns();
     void giveWorkshopFiles(NodeSpec& prometheus) const;
     void addMissing();
     void addPublished();
     void tidyNames();
     void keepClosed(const Closed& closed);
+
+    /// Where one server stands for several nodes, its localhost is that of each.
+    std::string machineAt(const Server& from, const std::string& host)
+    {
+        const bool isOfSeveral = lint::isLoopback(host) && nodesOf(from).size() > 1;
+        return isOfSeveral ? std::string() : m_machines.at(from, host);
+    }
 
     std::vector<NodeSpec*> nodesOf(const Server& server)
     {
@@ -125,9 +134,14 @@ private:
     std::vector<NodeSpec> m_nodes;
     std::map<const Server*, std::vector<std::size_t>> m_indexes; ///< several for one that nobody has counted
     std::set<std::string> m_taken, m_answered; ///< names of nodes; addresses of plain configurations
-    std::vector<lab::ServicePlace> m_services;
-    std::map<std::string, std::vector<Endpoint>> m_targets; ///< that nobody has, by their jobs
-    std::vector<std::string> m_managers; ///< the same of Alertmanagers
+    Machines m_machines{m_reading.deployment, m_taken};
+    /// What nobody has on one machine.
+    struct Missing {
+        std::vector<lab::ServicePlace> services;
+        std::map<std::string, std::vector<Endpoint>> targets; ///< by their jobs
+    };
+    std::map<std::string, Missing> m_missing; ///< by machine; empty = none that is known
+    std::vector<std::string> m_managers; ///< Alertmanagers that nobody has
     std::vector<Closed> m_closed;
     std::set<std::pair<const Server*, std::string>> m_told; ///< a Prometheus, and a node that its alerts reach
     std::vector<std::string> m_faults, m_notes;
@@ -177,6 +191,10 @@ void Translation::addInstances(const Server& server, const NodeSpec& node)
     std::vector<std::string> peers;
     for (std::size_t i = 0; i < count; ++i) {
         NodeSpec one = node;
+        m_machines.place(server, one);
+        if (count > 1) // the files show one of them
+            one.machine.clear();
+        one.hasOwnLocalhost = one.hasOwnLocalhost && count == 1;
         const auto place = i < addresses.size() ? endpointOf(addresses[i]) : Endpoint{};
         const bool hasName = !place.host.empty() && !lint::isAddress(place.host);
         if (count > 1 || hasName) {
@@ -213,15 +231,24 @@ Status Translation::addServers()
         for (const Server* server : m_reading.deployment.ofKind(kind)) {
             auto node = nodeOf(*server, m_taken, m_notes);
             HALAB_TRY(node);
+            std::vector<lab::ServicePlace> secrets;
             if (node->kind != lab::NodeKind::Prometheus || !lab::prometheusReleaseOf(*node).passesOverOldKeys)
-                std::ranges::move(addSecrets(*node), std::back_inserter(m_services));
+                secrets = addSecrets(*node);
             addInstances(*server, *node);
+            addServices(*server, std::move(secrets));
         }
     return {};
 }
 
-void Translation::name(
-    NodeSpec& node, const Server& from, const Endpoint& place, std::uint16_t inside, const std::string& machine)
+void Translation::addServices(const Server& from, std::vector<lab::ServicePlace> services)
+{
+    for (lab::ServicePlace& service : services) {
+        auto& here = m_missing[machineAt(from, service.place.host)].services;
+        here.push_back(std::move(service));
+    }
+}
+
+void Translation::name(NodeSpec& node, const Server& from, const Endpoint& place, std::uint16_t inside)
 {
     const bool isHome = lint::isLoopback(place.host);
     const auto asking = nodesOf(from);
@@ -229,10 +256,13 @@ void Translation::name(
     const bool isSame = place.port == inside || place.port == 0;
     if (isSame && (place.host == node.name || (isHome && isItself)))
         return;
-    if (isHome && !machine.empty()) {
-        node.machine = machine;
+    if (isHome && !isItself) {
+        node.hasOwnLocalhost = false;
         for (NodeSpec* one : asking)
-            one->machine = machine;
+            one->hasOwnLocalhost = false;
+        const auto isAway = [&](const NodeSpec* one) { return one->machine != node.machine; };
+        if (m_reading.deployment.isRunning && std::ranges::any_of(asking, isAway))
+            node.machine.clear(); // it does answer there, so its address said nothing
     }
     addName(node, nameWithPort(node, place, inside));
 }
@@ -280,7 +310,7 @@ Met Translation::meet(const Server& from, const Text& address, Kind wanted, Erra
             continue;
         out = Met::Found;
         for (NodeSpec* node : nodesOf(*one)) {
-            name(*node, from, place, port == Port::Gossip ? gossipPort : node->webPort, one->machine);
+            name(*node, from, place, port == Port::Gossip ? gossipPort : node->webPort);
             if (errand == Errand::Alerts && port == Port::Web)
                 m_told.emplace(&from, node->name);
         }
@@ -363,7 +393,7 @@ void Translation::connectScrapes(const Server& server)
             // A name that nobody has may be that of a program in other files. Nobody else lives in a container.
             const bool isClosed = first == Met::Closed || second == Met::Closed ||
                 (std::max(first, second) == Met::Nobody && lint::isLoopback(place.host));
-            auto& others = m_targets[job.name.value];
+            auto& others = m_missing[machineAt(server, place.host)].targets[job.name.value];
             if (second != Met::Found && isClosed)
                 m_closed.push_back({.from = &server, .address = address, .errand = Errand::Scrape});
             else if (second != Met::Found && std::ranges::find(others, place) == others.end())
@@ -421,7 +451,7 @@ void Translation::connectAlertmanager(const Server& server)
         assumePeers(server, *node);
         for (const auto& [path, text] : node->files)
             if (path == flagValues(*node, "config.file").back())
-                std::ranges::move(lab::servicesOf(text), std::back_inserter(m_services));
+                addServices(server, lab::servicesOf(text));
     }
     blockGossip(server);
 }
@@ -479,12 +509,24 @@ void Translation::giveWorkshopFiles(NodeSpec& prometheus) const
     prometheus.originalFiles = prometheus.files;
 }
 
+/// Those at the address of a machine fail with it.
+void Translation::addStandIns()
+{
+    for (auto& [machine, missing] : m_missing) {
+        std::erase_if(missing.targets, [](const auto& job) { return job.second.empty(); });
+        auto nodes = receiversFor(missing.services, m_taken, m_notes);
+        std::ranges::move(targetsFor(missing.targets, m_taken, m_notes), std::back_inserter(nodes));
+        for (NodeSpec& node : nodes) {
+            node.machine = machine;
+            m_nodes.push_back(std::move(node));
+        }
+    }
+}
+
 /// Who is named and not among the files, and what is needed for something to happen.
 void Translation::addMissing()
 {
-    std::erase_if(m_targets, [](const auto& job) { return job.second.empty(); });
-    std::ranges::move(receiversFor(m_services, m_taken, m_notes), std::back_inserter(m_nodes));
-    std::ranges::move(targetsFor(m_targets, m_taken, m_notes), std::back_inserter(m_nodes));
+    addStandIns();
     const auto add = [&](NodeKind kind) -> NodeSpec& {
         auto node = lab::workshopNode(kind, m_nodes);
         node.name = nodeName(node.name, m_taken);
@@ -605,6 +647,8 @@ Result<ClusterNodes> Translation::run(const std::vector<std::string>& known)
     static constexpr std::array order{
         NodeKind::Alertmanager, NodeKind::Prometheus, NodeKind::Receiver, NodeKind::Target};
     std::ranges::stable_sort(m_nodes, {}, [](const NodeSpec& node) { return std::ranges::find(order, node.kind); });
+    out.site = m_machines.siteOf(m_nodes);
+    m_machines.tell(m_nodes, m_faults);
     out.nodes = std::move(m_nodes);
     out.settling = settlingOf(m_reading.deployment);
     out.notes = std::move(m_faults);
@@ -631,8 +675,7 @@ void addGaps(Deployment deployment, std::vector<std::string>& notes)
     for (Server& server : deployment.servers)
         std::erase_if(server.flags, [](const Flag& flag) { return isFlagOfLab(flag.name); });
     for (const ListedGap& listed : gapsOf(deployment))
-        if (const Aspect aspect = listed.gap.aspect;
-            aspect != Aspect::Storage && aspect != Aspect::Placement && aspect != Aspect::Release)
+        if (const Aspect aspect = listed.gap.aspect; aspect != Aspect::Storage && aspect != Aspect::Release)
             notes.push_back(asLine(listed));
 }
 
@@ -670,7 +713,7 @@ ClusterFiles labFolderOf(const ClusterNodes& cluster, const std::string& title)
             "\n    for: " + formatGoDuration(silence.lasts) + "\n    comment: " + yaml::quoteScalar(silence.comment) +
             "\n";
     const lab::ClusterHead head{
-        .title = title, .timings = {}, .notes = notes, .setup = setup.empty() ? setup : "setup:\n" + setup};
+        .title = title, .timings = {}, .notes = notes, .setup = setup.empty() ? setup : "setup:\n" + setup, .site = cluster.site};
     return {.files = lab::labFiles(head, cluster.nodes), .notes = notes};
 }
 

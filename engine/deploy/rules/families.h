@@ -25,7 +25,7 @@ extern const Rule opsgenieEnds, teamsWebhooksEnded;
 // heartbeat.cpp
 extern const Rule noDeadMansSwitch, deadMansSwitchMuted;
 // placement.cpp: what fails together
-extern const Rule oneMachine, sameNode, single, drainedTogether, queriesTakeTurns;
+extern const Rule oneMachine, oneZone, sameNode, single, drainedTogether, queriesTakeTurns;
 // storage.cpp
 extern const Rule sharedDataFolder, forgetful, fileMountedAlone, networkFileSystem;
 // alerts.cpp: alerts that stay quiet, or cry for nothing

@@ -88,6 +88,7 @@ const std::map<std::string_view, std::vector<Need>>& table()
 
         {"single", {ofBoth(Replicas)}},
         {"one-machine", {ofBoth(Placement)}},
+        {"one-zone", {ofBoth(Placement)}},
         {"same-node", {ofBoth(Placement)}},
         {"drained-together", {ofBoth(Placement)}},
         {"queries-take-turns", {ofPrometheus(Network)}},

@@ -22,28 +22,67 @@ std::map<std::string, std::vector<const Server*>> sitesOf(const View& view, Kind
     return out;
 }
 
+/// The machine or zone of a server; empty = none that a rule judges.
+using Home = std::string (*)(const Server& server);
+
+std::string machineOfServer(const Server& server)
+{
+    if (server.placement.by == Placement::By::Design)
+        return server.placement.machine;
+    return isContainer(server) ? server.machine : std::string();
+}
+
+std::string zoneOfServer(const Server& server) { return server.placement.isZoneAssumed ? "" : server.placement.zone; }
+
+bool haveOneHome(const std::vector<const Server*>& servers, Home homeOf)
+{
+    const std::string home = homeOf(*servers.front());
+    return !home.empty() && servers.size() > 1 &&
+        std::ranges::all_of(servers, [&](const Server* one) { return homeOf(*one) == home; });
+}
+
+/// Servers that all have one home, with words for them.
+struct Together {
+    const Server* first = nullptr;
+    std::vector<std::string> kinds = {};
+};
+
+/// By home. `closer`: those that share this, too, are another rule's.
+std::map<std::string, Together> togetherIn(const View& view, Home homeOf, Home closer = nullptr)
+{
+    std::map<std::string, Together> out;
+    for (const Kind kind : {Kind::Prometheus, Kind::Alertmanager})
+        for (const auto& [site, servers] : sitesOf(view, kind))
+            if (haveOneHome(servers, homeOf) && (closer == nullptr || !haveOneHome(servers, closer)))
+                out.try_emplace(homeOf(*servers.front()), Together{.first = servers.front()})
+                    .first->second.kinds.push_back(
+                        filled(servers.size() == 2 ? Words::tr("both %1") : Words::tr("all %1"),
+                            {kindName(kind, servers.size())}));
+    return out;
+}
+
+void tellTogether(Report& report, const std::string& sentence, const std::string& home, const Together& together)
+{
+    std::string text = filled(sentence, {spokenList(together.kinds), home});
+    text.front() = upperAscii(text.substr(0, 1)).front(); // another language may begin with another letter
+    report.add(together.first->place, text);
+}
+
 void lookForOneMachine(const View& view, Report& report)
 {
-    std::vector<std::string> kinds;
-    const Server* first = nullptr;
-    for (const Kind kind : {Kind::Prometheus, Kind::Alertmanager})
-        for (const auto& [site, servers] : sitesOf(view, kind)) {
-            const std::string& machine = servers.front()->machine;
-            const bool isOne = !machine.empty() && servers.size() > 1 &&
-                std::ranges::all_of(
-                    servers, [&](const Server* one) { return one->machine == machine && isContainer(*one); });
-            if (!isOne || (first != nullptr && first->machine != machine))
-                continue;
-            first = first == nullptr ? servers.front() : first;
-            kinds.push_back(filled(
-                servers.size() == 2 ? Words::tr("both %1") : Words::tr("all %1"), {kindName(kind, servers.size())}));
-        }
-    if (first == nullptr)
-        return;
-    std::string text =
-        filled(Words::tr("%1 run on this machine. If it fails, you lose all of them at once."), {spokenList(kinds)});
-    text.front() = upperAscii(text.substr(0, 1)).front(); // another language may begin with another letter
-    report.add(first->place, text);
+    for (const auto& [machine, together] : togetherIn(view, machineOfServer))
+        tellTogether(report,
+            together.first->placement.by == Placement::By::Design
+                ? Words::tr("%1 run on the machine “%2”. If it fails, you lose all of them at once.")
+                : Words::tr("%1 run on this machine. If it fails, you lose all of them at once."),
+            machine, together);
+}
+
+void lookForOneZone(const View& view, Report& report)
+{
+    for (const auto& [zone, together] : togetherIn(view, zoneOfServer, machineOfServer))
+        tellTogether(report, Words::tr("%1 run in the zone “%2”. If it fails, you lose all of them at once."), zone,
+            together);
 }
 
 using Apart = Resource::Apart;
@@ -164,12 +203,22 @@ void lookForTurns(const View& view, Report& report)
 const Rule oneMachine{
     .id = "one-machine",
     .severity = Severity::Hint,
-    .found = "All Prometheus servers or all Alertmanagers run on one Docker host.",
+    .found = "All Prometheus servers or all Alertmanagers run on one Docker host, or on one machine of a lab.",
     .happens = "They survive a crash of one process, but not a failure of the machine.",
     .fix =
         Words::marked("Run one of each on two machines. `halab export` can write this setup for compose and Debian."),
     .evidence = "https://promlabs.com/blog/2023/08/31/high-availability-for-prometheus-and-alertmanager-an-overview",
     .look = placement::lookForOneMachine,
+};
+
+const Rule oneZone{
+    .id = "one-zone",
+    .severity = Severity::Hint,
+    .found = "All Prometheus servers or all Alertmanagers are placed in one zone.",
+    .happens = "They survive the failure of a machine, but not that of the zone's power or network.",
+    .fix = Words::marked("Run at least one of each in another zone."),
+    .evidence = "https://kubernetes.io/docs/setup/best-practices/multiple-zones/",
+    .look = placement::lookForOneZone,
 };
 
 const Rule sameNode{

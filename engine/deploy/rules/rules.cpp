@@ -54,6 +54,7 @@ std::vector<Rule>& table()
         advertiseAddressMissing,
         alertmanagerConfigsDiffer,
         oneMachine,
+        oneZone,
         sameNode,
         single,
         repeatBeyondRetention,

@@ -231,10 +231,29 @@ private:
         auto& servers = m_reading.deployment.servers;
         const bool isOne = !isOnEachNode(service) && service.replicas.value_or(1) == 1;
         if (isOne && service.replicasPlace.line == 0) {
-            servers.push_back(makeServer(m_reading, container));
+            servers.push_back(serverOf(service, container, 1));
             return;
         }
         addReplicas(service, container);
+    }
+
+    /// A Swarm may put all that have the same constraints on one node.
+    Server serverOf(const Service& service, const Container& container, int replica)
+    {
+        constexpr std::string_view pinned = "|node.hostname==";
+        Server server = makeServer(m_reading, container);
+        if (!container.machine.empty())
+            return server;
+        const bool isApart = service.isOncePerNode || isOnEachNode(service);
+        if (const auto at = service.nodes.find(pinned); at != std::string::npos) {
+            const std::string rest = service.nodes.substr(at + pinned.size());
+            server.placement.machine = rest.substr(0, rest.find('|'));
+        } else {
+            server.placement = {.machine = "node-" + std::to_string(isApart ? replica : 1) + service.nodes,
+                .by = Placement::By::Scheduler,
+                .mayShare = !isApart};
+        }
+        return server;
     }
 
     void addReplicas(const Service& service, const Container& container)
@@ -259,7 +278,7 @@ private:
             one.names = {one.name};
             if (service.isOncePerNode || isOnEachNode(service))
                 one.nodes += "|" + one.name;
-            Server server = makeServer(m_reading, one);
+            Server server = serverOf(service, one, n);
             server.resource = resource.name;
             resource.kind = server.kind;
             front.servers.push_back(server.name);

@@ -248,6 +248,7 @@ Server makeServer(Reading& reading, const Container& container)
     server.knowsItsAddress = container.knowsItsAddress;
     server.isBehindPorts = container.isBehindPorts;
     server.machine = container.machine;
+    server.placeAsWritten();
     server.site = container.site;
     server.names = container.names;
     server.gaps = container.gaps;

@@ -190,6 +190,7 @@ private:
             server.environment[name] = value.text;
         server.isEnvironmentKnown = m_isEnvironmentKnown;
         server.machine = machineName();
+        server.placeAsWritten();
         server.site = site();
         server.areFilesKnown = false;
         addFiles(server);

@@ -41,7 +41,7 @@ Flag flagOf(const std::string& argument, const Place& place)
         .value = {.value = equals == std::string::npos ? "" : argument.substr(equals + 1), .place = place}};
 }
 
-Server serverOf(const lab::NodeSpec& node, const std::string& folder)
+Server serverOf(const lab::NodeSpec& node, const std::string& folder, const lab::Site& site)
 {
     const Place place{.file = folder + "/lab.yaml"};
     Server server;
@@ -64,10 +64,15 @@ Server serverOf(const lab::NodeSpec& node, const std::string& folder)
     const std::string path = data != nullptr ? data->value : "data";
     server.data = {.path = path,
         .identity = (node.sharesDisk ? "the disk that is shared" : node.name) + "/" + tidyPath(path),
-        .outlivesServer = Answer::Yes,
+        .outlivesServer = node.hasVolume ? Answer::Yes : Answer::No,
         .place = place};
     server.knowsItsAddress = Answer::Yes;
     server.machine = node.name; // each is a host of its own
+    const auto* machine = site.machine(node.machine);
+    server.placement = {.machine = node.machine,
+        .zone = machine != nullptr ? machine->zone : "",
+        .by = Placement::By::Design,
+        .mayShare = node.mayShareMachine};
     server.site = folder;
     server.names = {node.name};
     server.isWatched = node.isWatched;
@@ -80,8 +85,9 @@ Result<Deployment> readLabFolder(const Disk& disk, const std::string& folder)
 {
     const auto nodes = lab::loadNodes(disk, folder);
     HALAB_TRY(nodes);
-    auto out = deploymentOf(*nodes, folder);
-    if (const auto exercise = lab::loadExercise(disk, folder))
+    const auto exercise = lab::loadExercise(disk, folder);
+    auto out = deploymentOf(*nodes, folder, exercise ? exercise->site : lab::Site{});
+    if (exercise)
         out.isLab = hasLabTimings(*exercise);
     return out;
 }
@@ -91,12 +97,12 @@ bool hasLabTimings(const lab::Exercise& exercise)
     return !exercise.isCluster() || exercise.title == lab::workshopTitle;
 }
 
-Deployment deploymentOf(const std::vector<lab::NodeSpec>& nodes, const std::string& folder)
+Deployment deploymentOf(const std::vector<lab::NodeSpec>& nodes, const std::string& folder, const lab::Site& site)
 {
     Deployment out;
     out.isLab = true;
     for (const lab::NodeSpec& node : nodes)
-        out.servers.push_back(lab_source_detail::serverOf(node, folder));
+        out.servers.push_back(lab_source_detail::serverOf(node, folder, site));
     readSetups(out);
     return out;
 }

@@ -19,6 +19,6 @@ Result<Deployment> readLabFolder(const Disk& disk, const std::string& folder);
 bool hasLabTimings(const lab::Exercise& exercise);
 
 /// Of nodes as they are described; their sources are files below `folder`.
-Deployment deploymentOf(const std::vector<lab::NodeSpec>& nodes, const std::string& folder);
+Deployment deploymentOf(const std::vector<lab::NodeSpec>& nodes, const std::string& folder, const lab::Site& site = {});
 
 } // namespace halab::deploy

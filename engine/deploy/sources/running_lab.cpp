@@ -96,13 +96,15 @@ void takeBackFlags(std::vector<std::string>& now, const NodeSpec& written, const
     }
 }
 
-Result<std::vector<NodeSpec>> nodesIn(const std::map<std::string, std::string>& files)
+Result<std::vector<NodeSpec>> nodesIn(const std::map<std::string, std::string>& files, lab::Site& site)
 {
     const std::string folder = "/lab";
     const auto world = makeSimulatedWorld();
     auto& disk = world->addHost({.name = "reader", .publishedPorts = {}, .mountedFiles = {}}).disk();
     for (const auto& [path, text] : files)
         HALAB_TRY(disk.replace(folder + "/" + path, text));
+    if (const auto exercise = lab::loadExercise(disk, folder))
+        site = exercise->site;
     return lab::loadNodes(disk, folder);
 }
 
@@ -151,7 +153,8 @@ Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, c
     HALAB_TRY(before);
     const auto timed = lab::loadExercise(disk, folder, timing);
     HALAB_TRY(timed);
-    auto now = nodesIn(files);
+    lab::Site site;
+    auto now = nodesIn(files, site);
     HALAB_TRY(now);
     write(*now, written);
     for (NodeSpec& node : *now) {
@@ -171,7 +174,7 @@ Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, c
             if (node.sources.contains(path))
                 node.sources[path] = source;
     }
-    auto deployment = deploymentOf(*now, folder);
+    auto deployment = deploymentOf(*now, folder, site);
     deployment.isLab = hasLabTimings(*timed);
     return deployment;
 }

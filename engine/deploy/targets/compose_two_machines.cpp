@@ -1,7 +1,10 @@
 // docker compose on machines of their own: the same file on each, and a .env that says which it is.
 
+#include "base/text.h"
 #include "deploy/targets/versions.h"
 #include "deploy/targets/writers.h"
+
+#include <algorithm>
 
 namespace halab::deploy {
 
@@ -26,6 +29,7 @@ constexpr std::string_view alertmanager = R"(  alertmanager:
     # they cannot reach. It must be an IP address, not a name.
     - --cluster.advertise-address=${ADDRESS}:9094
     @PEERS@
+    @ZONE@
     ports:
     - "${ADDRESS}:9093:9093"
     # Gossip needs both: UDP for probes, TCP for full state syncs. With only one, the Alertmanagers lose each other.
@@ -51,6 +55,7 @@ constexpr std::string_view prometheus = R"(  prometheus:
     @MORE@
     environment:
       REPLICA: ${REPLICA:?set it in .env}
+      @ZONE@
     ports: ["${ADDRESS}:9090:9090"]
     # Resolves the names in the configuration files without DNS, which may have failed.
     extra_hosts:
@@ -69,9 +74,9 @@ std::string hosts(const Plan& plan)
         const std::string variable = "MACHINE_" + std::to_string(i + 1);
         std::string address = "${" + variable + ":?set it in .env}";
         for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager}) {
-            if (i >= fleet->size())
+            if (fleet->on(i) == nullptr)
                 continue;
-            out += "    - " + fleet->members[i].name + ":" + address + "\n";
+            out += "    - " + fleet->on(i)->name + ":" + address + "\n";
             address = "${" + variable + "}";
         }
     }
@@ -83,21 +88,35 @@ std::string peers(const Plan& plan)
     if (plan.alertmanager.size() == 2)
         return "    - --cluster.peer=${PEER}:9094\n";
     std::string out;
-    for (std::size_t i = 1; plan.alertmanager.size() > 2 && i <= plan.alertmanager.size(); ++i)
-        out += "    - --cluster.peer=${MACHINE_" + std::to_string(i) + "}:9094\n";
+    for (std::size_t i = 0; plan.alertmanager.size() > 2 && i < plan.alertmanager.size(); ++i)
+        out += "    - --cluster.peer=${MACHINE_" + std::to_string(plan.alertmanager.members[i].machine + 1) + "}:9094\n";
     return out;
 }
 
-/// The servers of which the last machines have none; null where all have one of each.
-const Fleet* smallerFleet(const Plan& plan)
-{
-    const bool areBoth = !plan.prometheus.empty() && !plan.alertmanager.empty();
-    return !areBoth || plan.prometheus.size() == plan.alertmanager.size() ? nullptr
-        : plan.prometheus.size() < plan.alertmanager.size()               ? &plan.prometheus
-                                                                          : &plan.alertmanager;
-}
+/// Some machines have none of them.
+bool needsProfile(const Fleet& fleet, const Plan& plan) { return !fleet.empty() && fleet.size() < plan.machines.size(); }
 
 std::string profileOf(const Fleet& fleet) { return fleet.kind == Kind::Prometheus ? "prometheus" : "alertmanager"; }
+
+std::string profiles(const Plan& plan, std::size_t machine)
+{
+    std::vector<std::string> here;
+    for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
+        if (needsProfile(*fleet, plan) && fleet->on(machine) != nullptr)
+            here.push_back(profileOf(*fleet));
+    const bool ofPrometheus = needsProfile(plan.prometheus, plan), ofOthers = needsProfile(plan.alertmanager, plan);
+    if (!ofPrometheus && !ofOthers)
+        return {};
+    const std::string what = ofPrometheus && ofOthers
+        ? "."
+        : " in addition to the " + std::string(ofPrometheus ? "Alertmanager" : "Prometheus") + ". Empty: nothing else.";
+    return "# What runs here" + what + "\nCOMPOSE_PROFILES=" + joined(here, ",") + "\n";
+}
+
+bool hasZones(const Plan& plan)
+{
+    return std::ranges::any_of(plan.designed, [](const Placement& one) { return !one.zone.empty(); });
+}
 
 std::string environment(const Plan& plan, std::size_t machine)
 {
@@ -105,28 +124,28 @@ std::string environment(const Plan& plan, std::size_t machine)
     for (std::size_t i = 0; i < plan.machines.size(); ++i)
         out += "MACHINE_" + std::to_string(i + 1) + "=" + plan.machines[i] + "\n";
     out += "ADDRESS=" + plan.machines[machine] + "\n";
-    if (plan.alertmanager.size() == 2)
-        out += "PEER=" + plan.machines[machine == 0 ? 1 : 0] + "\n";
+    const Member *server = plan.prometheus.on(machine), *member = plan.alertmanager.on(machine);
+    if (const auto& pair = plan.alertmanager.members; pair.size() == 2)
+        out += "PEER=" + plan.machines[pair[member == pair.data() ? 1 : 0].machine] + "\n";
     if (!plan.prometheus.empty()) // the file asks for it on each machine
-        out += "REPLICA=" + (machine < plan.prometheus.size() ? plan.prometheus.members[machine].name : "none") + "\n";
-    if (!plan.alertmanager.areFilesShared() && machine < plan.alertmanager.size())
-        out += "MEMBER=" + plan.alertmanager.members[machine].name + "\n";
-    if (const Fleet* fleet = smallerFleet(plan))
-        out += "# What runs here in addition to the " +
-            std::string(fleet->kind == Kind::Prometheus ? "Alertmanager" : "Prometheus") +
-            ". Empty: nothing else.\nCOMPOSE_PROFILES=" + (machine < fleet->size() ? profileOf(*fleet) : "") + "\n";
-    return out;
+        out += "REPLICA=" + (server != nullptr ? server->name : "none") + "\n";
+    if (!plan.alertmanager.areFilesShared() && member != nullptr)
+        out += "MEMBER=" + member->name + "\n";
+    if (hasZones(plan))
+        out += std::string(zoneVariable) + "=" + plan.designed[machine].zone + "\n";
+    return out + profiles(plan, machine);
 }
 
 std::string service(const Fleet& fleet, const Plan& plan)
 {
     const bool isPrometheus = fleet.kind == Kind::Prometheus;
     const std::string size = fleet.argument("storage.tsdb.retention.size", ""), url = commonUrl(fleet);
-    const std::string profile = smallerFleet(plan) != &fleet
+    const std::string profile = !needsProfile(fleet, plan)
         ? ""
         : "    # Runs only on machines whose .env names this profile.\n    profiles: [" + profileOf(fleet) + "]\n";
+    const std::string zone = fillBlanks("      @Z@: ${@Z@}\n", {{"Z", zoneVariable}});
     return fillBlanks(isPrometheus ? prometheus : alertmanager,
-        {{"HOSTS", hosts(plan)}, {"PEERS", peers(plan)}, {"PROFILE", profile},
+        {{"ZONE", !hasZones(plan) ? "" : isPrometheus ? zone : "    environment:\n" + zone}, {"HOSTS", hosts(plan)}, {"PEERS", peers(plan)}, {"PROFILE", profile},
             {"MORE", otherArguments(fleet, "    - @A@\n", quotedForCompose)},
             {"CONF",
                 fleet.areFilesShared() ? "conf"
@@ -143,7 +162,7 @@ std::string service(const Fleet& fleet, const Plan& plan)
 
 std::string whoIsThere(const Plan& plan)
 {
-    if (smallerFleet(plan) != nullptr)
+    if (needsProfile(plan.prometheus, plan) || needsProfile(plan.alertmanager, plan))
         return serversInWords(plan) + " on " + std::to_string(plan.machines.size()) + " machines";
     const std::string one = plan.prometheus.empty() ? "One Alertmanager"
         : plan.alertmanager.empty()                 ? "One Prometheus"

@@ -51,8 +51,8 @@ std::string hosts(const Plan& plan)
     for (std::size_t i = 0; i < plan.machines.size(); ++i) {
         out += plan.machines[i];
         for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
-            if (i < fleet->size())
-                out += " " + fleet->members[i].name;
+            if (const Member* member = fleet->on(i))
+                out += " " + member->name;
         out += "\n";
     }
     return out;
@@ -63,9 +63,11 @@ std::string asItIs(std::string_view text) { return std::string(text); }
 std::string defaults(const Plan& plan, const Fleet& fleet, std::size_t i)
 {
     const bool isPrometheus = fleet.kind == Kind::Prometheus;
+    const std::string &address = plan.machines[fleet.members[i].machine],
+                      &zone = plan.designed[fleet.members[i].machine].zone;
     std::string peers;
     for (std::size_t k = 0; fleet.size() > 1 && k < fleet.size(); ++k)
-        peers += " --cluster.peer=" + plan.machines[k] + ":9094";
+        peers += " --cluster.peer=" + plan.machines[fleet.members[k].machine] + ":9094";
     std::string whyPeers = fleet.size() == 2
         ? "# Both machines know both peers. So the last one to start finds the other.\n"
         : "# All machines know all peers. So the last one to start finds the others.\n";
@@ -73,14 +75,15 @@ std::string defaults(const Plan& plan, const Fleet& fleet, std::size_t i)
     const std::string size = fleet.argument("storage.tsdb.retention.size", ""), path = webPath(fleet);
     std::string url = ownUrl(fleet, i);
     if (url.empty() && !path.empty())
-        url = "http://" + plan.machines[i] + ":" + std::to_string(webPort(fleet.kind)) + path;
-    return fillBlanks(isPrometheus ? prometheus : alertmanager,
+        url = "http://" + address + ":" + std::to_string(webPort(fleet.kind)) + path;
+    const std::string text = fillBlanks(isPrometheus ? prometheus : alertmanager,
         {{"MACHINES", plan.machines.size() == 2 ? "machine" : "machines"}, {"NAME", fleet.members[i].name},
-            {"ADDRESS", plan.machines[i]}, {"RETENTION", retentionTime(fleet)},
+            {"ADDRESS", address}, {"RETENTION", retentionTime(fleet)},
             {"MORE",
                 (size.empty() ? "" : " --storage.tsdb.retention.size=" + size) + otherArguments(fleet, " @A@", asItIs) +
                     (url.empty() ? "" : " --web.external-url=" + url)},
             {"WHY-PEERS", fleet.size() > 1 ? whyPeers : ""}, {"PEERS", peers}});
+    return zone.empty() ? text : text + "\n# Where this machine stands. Only HA Lab reads it.\n" + zoneVariable + "=" + zone + "\n";
 }
 
 } // namespace debian_detail
@@ -93,7 +96,7 @@ void writeDebian(const Plan& plan, Export& out)
         const bool isPrometheus = fleet->kind == Kind::Prometheus;
         const std::string service = isPrometheus ? "prometheus" : "prometheus-alertmanager";
         for (std::size_t i = 0; i < fleet->size(); ++i) {
-            const std::string etc = "machine-" + std::to_string(i + 1) + "/etc/";
+            const std::string etc = "machine-" + std::to_string(fleet->members[i].machine + 1) + "/etc/";
             const std::string unit = etc + "systemd/system/" + service;
             for (WrittenFile file : fleet->filesOf(i)) {
                 file.path = etc + "prometheus/" + file.path;
@@ -109,8 +112,12 @@ void writeDebian(const Plan& plan, Export& out)
         : tellers.empty()                                ? "prometheus"
                                                          : "prometheus prometheus-alertmanager";
     const std::string both = bothOrAll(plan.machines.size());
-    out.proofs.push_back(
-        {"apt install " + packages, "Run all of these commands as root. Run this one on " + both + " machines."});
+    const auto isMissing = [&](const Fleet& fleet) { return !fleet.empty() && fleet.size() < plan.machines.size(); };
+    out.proofs.push_back({"apt install " + packages,
+        "Run all of these commands as root. Run this one on " + both + " machines." +
+            (isMissing(plan.prometheus) && isMissing(tellers)
+                    ? " Here and below, leave out the program that a machine's folder has no files for."
+                    : "")});
     out.proofs.push_back(
         {"cat hosts >> /etc/hosts", "Now the servers find each other by name. Run this on " + both + " machines."});
     out.proofs.push_back({"cp -r machine-1/etc/. /etc/",

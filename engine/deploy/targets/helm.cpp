@@ -22,6 +22,7 @@ prometheus:
     @LABELS@
     # Never two on one node. If your cluster has only one node, use "soft".
     podAntiAffinity: hard
+    @ZONES@
     @GLOBAL@
     retention: @RETENTION@
     retentionSize: @SIZE@
@@ -48,6 +49,7 @@ constexpr std::string_view alertmanager = R"yaml(alertmanager:
     @WHY-THREE@
     replicas: @REPLICAS@
     podAntiAffinity: hard
+    @ZONES@
     retention: @RETENTION@
     @SECRETS@
     storage:
@@ -120,7 +122,7 @@ Lines prometheusValues(const Plan& plan, Export& written)
         if (!job.isOfPair)
             append(jobs, job.text);
     return explained(fillBlanks(prometheus,
-        {{"REPLICAS", std::to_string(fleet.size())}, {"LABELS", indentedText(words.labels(), 4)},
+        {{"REPLICAS", std::to_string(fleet.size())}, {"LABELS", indentedText(words.labels(), 4)}, {"ZONES", zoneSpread(fleet, "", 4)},
             {"GLOBAL", indentedText(words.intervals(false), 4)}, {"RETENTION", retentionTime(fleet)},
             {"SIZE", fleet.argument("storage.tsdb.retention.size", "16GB")},
             {"SECRETS", indentedText(secretsList(plan.prometheusSecrets) + additionalArguments(fleet), 4)},
@@ -138,7 +140,7 @@ Lines alertmanagerValues(const Plan& plan)
         templates += "    " + files[i].path + ": |\n" + indentedText(textOf(files[i].lines), 6);
     Lines out = explained(fillBlanks(alertmanager,
         {{"WHY-THREE", indentedText(whyThree(fleet), 4)}, {"REPLICAS", std::to_string(fleet.size())},
-            {"RETENTION", fleet.argument("data.retention", "120h")},
+            {"RETENTION", fleet.argument("data.retention", "120h")}, {"ZONES", zoneSpread(fleet, "", 4)},
             {"SECRETS", indentedText(secretsList(plan.alertmanagerSecrets) + additionalArguments(fleet), 4)},
             {"TEMPLATES", templates.empty() ? "" : "  templateFiles:\n" + templates},
             {"VERSION", std::string(versions::alertmanager)},

@@ -86,6 +86,7 @@ spec:
           - topologyKey: kubernetes.io/hostname
             labelSelector:
               matchLabels: {app.kubernetes.io/name: alertmanager}
+      @ZONES@
       securityContext:
         runAsNonRoot: true
         runAsUser: 65534
@@ -199,6 +200,7 @@ spec:
           - topologyKey: kubernetes.io/hostname
             labelSelector:
               matchLabels: {app.kubernetes.io/name: prometheus}
+      @ZONES@
       securityContext:
         runAsNonRoot: true
         runAsUser: 65534
@@ -350,7 +352,7 @@ std::string manifest(const Plan& plan, const Fleet& fleet)
             {"MORE",
                 otherArguments(fleet, "        - @A@\n", quotedForYaml) +
                     (url.empty() ? "" : "        - " + quotedForYaml("--web.external-url=" + url) + "\n")},
-            {"PATH", servedPath(fleet)},
+            {"PATH", servedPath(fleet)}, {"ZONES", zoneSpread(fleet, "", 6)},
             {"ACCOUNT",
                 discoversInCluster(plan) ? "      serviceAccountName: prometheus\n"
                                          : "      automountServiceAccountToken: false\n"},

@@ -99,8 +99,6 @@ void collectTexts(const yaml::Node& node, std::string_view key, std::vector<std:
 
 } // namespace plan_detail
 
-std::size_t Plan::machineCount() const { return std::max(prometheus.size(), alertmanager.size()); }
-
 std::uint16_t webPort(Kind kind) { return kind == Kind::Prometheus ? 9090 : 9093; }
 
 std::string bothOrAll(std::size_t count) { return count == 2 ? "both" : "all"; }
@@ -208,6 +206,7 @@ Result<Plan> makePlan(const Deployment& deployment, const Manner& manner, const 
         plan.neighbours.insert(plan.neighbours.end(), other->names.begin(), other->names.end());
     for (Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
         plan_detail::addMembers(deployment, manner, *fleet, plan.leftOut);
+    planSeats(plan);
     if (plan.machineCount() == 0)
         return fail(ErrorKind::InvalidInput, "there is no Prometheus and no Alertmanager to export");
     HALAB_TRY(plan_detail::planMachines(plan, answers));

@@ -38,6 +38,7 @@ struct Member {
     const Server* server = nullptr; ///< null: one that the target adds
     std::string name; ///< "prometheus-1"
     std::string host; ///< as the others' files call it
+    std::size_t machine = 0; ///< of `Plan::machines`; each has at most one of a kind
 };
 
 /// A file beside prometheus.yml or alertmanager.yml, by its way from there.
@@ -54,6 +55,8 @@ struct Fleet {
     bool empty() const { return members.empty(); }
     bool areFilesShared() const { return files.size() == 1; }
     const ConfigFiles& filesOf(std::size_t member) const { return files[areFilesShared() ? 0 : member]; }
+    /// Null where that machine has none.
+    const Member* on(std::size_t machine) const;
     /// What a flag is given; `otherwise` where it is not among the arguments.
     std::string argument(std::string_view flag, std::string_view otherwise) const;
 };
@@ -67,13 +70,14 @@ struct Plan {
     std::vector<std::string> neighbours; ///< names of the deployment's other servers
     std::optional<lint::AddressBook> addresses; ///< by which the servers have found each other until now
     std::vector<std::string> machines; ///< addresses
+    std::vector<Placement> designed; ///< the same machines, as a lab calls them; without a name where it has none
     std::vector<std::string> leftOut, changed, secrets; ///< see Export
     std::vector<std::string> prometheusSecrets, alertmanagerSecrets; ///< names of files
     bool hasWatchdog = false; ///< the user has a dead man's switch already
     std::string severity = "page"; ///< of new alerts: one that the user's routes know
     std::string stopAlert; ///< that fires when a Prometheus stops; empty = nobody would be told
 
-    std::size_t machineCount() const;
+    std::size_t machineCount() const { return designed.size(); }
 };
 
 Manner mannerOf(const Target& target);
@@ -86,6 +90,13 @@ Result<Plan> makePlan(const Deployment& deployment, const Manner& manner, const 
 /// arguments.cpp: those flags that hold for all, and that the target's versions know. `isLab`: its timings of the
 /// cluster are those of a class.
 void planArguments(Fleet& fleet, const Manner& manner, bool isLab, std::vector<std::string>& leftOut);
+/// seats.cpp: the machine of each member. Those of a lab's design stay, as far as each has at most one of a kind.
+void planSeats(Plan& plan);
+/// seats.cpp: what the export makes of the design's machines, and where it departs from them.
+void tellSeats(const Target& target, const Plan& plan, Export& out);
+/// seats.cpp: topologySpreadConstraints for its pods, which have `labels` besides their program's name. Empty unless
+/// the fleet is in several zones.
+std::string zoneSpread(const Fleet& fleet, std::string_view labels, std::size_t indent);
 /// prometheus_files.cpp, alertmanager_files.cpp
 Status planPrometheusFiles(const Deployment& deployment, Plan& plan);
 Status planAlertmanagerFiles(const Deployment& deployment, Plan& plan);

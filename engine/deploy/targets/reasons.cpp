@@ -15,7 +15,7 @@ struct Known {
 };
 
 /// The first that fits counts.
-constexpr std::array<Known, 24> known{{
+constexpr std::array<Known, 25> known{{
     {"cluster.advertise-address",
         {Words::marked("Without it, the Alertmanagers lose each other or do not start."), true}},
     {"cluster.peer=", {Words::marked("Each one knows all peers, so the last one to start finds the others."), true}},
@@ -37,6 +37,7 @@ constexpr std::array<Known, 24> known{{
         {Words::marked("Without it, remote write and Thanos cannot tell the two servers apart."), true}},
     {"retention", {Words::marked("Set explicitly, so that you notice when someone changes it.")}},
     {"podAntiAffinity", {Words::marked("Without it, both could run on one node and fail together.")}},
+    {"topologySpreadConstraints", {Words::marked("Without it, all could run in one zone and fail together.")}},
     {"maxUnavailable: 1", {Words::marked("Without it, draining nodes could stop all of them at once.")}},
     {"minAvailable", {Words::marked("Without it, draining nodes could stop all of them at once.")}},
     {"publishNotReadyAddresses", {Words::marked("Without it, the Alertmanagers cannot find each other at startup.")}},

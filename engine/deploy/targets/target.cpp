@@ -100,6 +100,7 @@ Result<Export> exportDeployment(const Deployment& deployment, const Target& targ
     out.serverCount = plan->prometheus.size() + plan->alertmanager.size();
     out.trial = {.promises = {Promise::Start}, .stopAlert = plan->stopAlert, .severity = plan->severity};
     target.write(*plan, out);
+    tellSeats(target, *plan, out);
     addPromises(*plan, out);
     out.findings = check(out);
     addReadme(target, *plan, out);

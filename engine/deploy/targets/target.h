@@ -73,6 +73,9 @@ std::span<const Target> targets();
 /// Null for a name that is none.
 const Target* targetNamed(std::string_view name);
 
+/// How many addresses a target that asks for machines needs.
+std::size_t machinesNeeded(const Deployment& deployment);
+
 /// The same deployment and answers give the same bytes. It has not been tried yet.
 Result<Export> exportDeployment(const Deployment& deployment, const Target& target, const Answers& answers);
 

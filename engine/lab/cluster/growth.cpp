@@ -2,6 +2,7 @@
 
 #include "base/edit/edited_yaml.h"
 #include "base/url.h"
+#include "lab/cluster/receiver_route.h"
 #include "lab/cluster/workshop.h"
 #include "lab/nodes/kinds.h"
 #include "lab/nodes/names.h"
@@ -329,6 +330,8 @@ NodeSpec furtherNode(const std::vector<NodeSpec>& nodes, NodeKind kind, const st
     node.start = true;
     node.plays.clear();
     node.blocked.clear();
+    node.machine.clear(); // its caller knows the machines
+    node.mayShareMachine = false;
     if (kind == NodeKind::Prometheus)
         detail::takeOwnLabels(siblings, node);
     return node;
@@ -339,9 +342,12 @@ Result<std::vector<NodeSpec>> grown(std::vector<NodeSpec> nodes, NodeSpec node)
     namespace detail = growth_detail;
     nodes.push_back(std::move(node));
     const NodeSpec added = nodes.back();
-    for (NodeSpec& one : nodes)
+    for (NodeSpec& one : nodes) {
         if (one.kind == NodeKind::Prometheus)
             HALAB_TRY(detail::write(one, nodes, added));
+        if (one.kind == NodeKind::Alertmanager && added.kind == NodeKind::Receiver)
+            HALAB_TRY(addRoute(one, added));
+    }
     if (added.kind == NodeKind::Alertmanager)
         detail::introduce(nodes, added);
     return nodes;
@@ -355,6 +361,8 @@ Result<std::vector<NodeSpec>> parted(std::vector<NodeSpec> nodes, const std::str
     for (NodeSpec& one : nodes) {
         if (one.kind == NodeKind::Prometheus)
             HALAB_TRY(detail::strike(one, names, name));
+        if (one.kind == NodeKind::Alertmanager)
+            HALAB_TRY(removeRoute(one, name));
         const auto flag = detail::flagNaming(one);
         auto values = flag.empty() ? std::vector<std::string>{} : detail::valuesOf(one, flag);
         if (std::erase_if(values, [&](const std::string& value) { return names.at(one, value) == std::vector{name}; }) >

@@ -16,7 +16,8 @@ namespace halab::lab {
 /// `taken`: names that it cannot have besides those of the others.
 NodeSpec furtherNode(const std::vector<NodeSpec>& nodes, NodeKind kind, const std::set<std::string>& taken);
 
-/// The nodes with this one among them: whoever scrapes, tells or joins its siblings does so with it. Errors: a file
+/// The nodes with this one among them: whoever scrapes, tells or joins its siblings does so with it, and a
+/// receiver gets a route. Errors: a file
 /// into which nothing can be written, with its line.
 Result<std::vector<NodeSpec>> grown(std::vector<NodeSpec> nodes, NodeSpec node);
 

@@ -83,6 +83,14 @@ template <class Io> void fields(Io& io, RemoveNode& input)
     io("by", input.by);
 }
 
+template <class Io> void fields(Io& io, Design& input)
+{
+    io("verb", input.change.verb);
+    io("name", input.change.name);
+    io("to", input.change.to);
+    io("by", input.by);
+}
+
 template <class Io> void fields(Io& io, RestoreNode& input)
 {
     io("node", input.node);

@@ -21,7 +21,7 @@ constexpr double wholeMax = 9'007'199'254'740'992.0; ///< up to here a number of
 
 /// In the order of Input.
 constexpr std::array<std::string_view, std::variant_size_v<Input>> words{"perform", "ask", "cancel", "fire", "resolve",
-    "opened", "answer", "hint", "solve", "play", "skip", "fork", "add", "remove", "restore"};
+    "opened", "answer", "hint", "solve", "play", "skip", "fork", "add", "remove", "restore", "design"};
 
 constexpr std::array actors{Actor::Student, Actor::Solve, Actor::Lab, Actor::Setup};
 

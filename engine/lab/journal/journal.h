@@ -85,9 +85,13 @@ struct RestoreNode {
     std::string node;
     Actor by = Actor::Student;
 };
+struct Design {
+    Redesign change;
+    Actor by = Actor::Student;
+};
 
 using Input = std::variant<Perform, Ask, Cancel, Fire, Resolve, Opened, Answer, ShowHint, SolveStep, Play, SkipStep,
-    TryFork, AddNode, RemoveNode, RestoreNode>;
+    TryFork, AddNode, RemoveNode, RestoreNode, Design>;
 
 struct Entry {
     Place place;

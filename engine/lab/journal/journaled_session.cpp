@@ -149,6 +149,12 @@ Status JournaledSession::restoreNode(const std::string& node, Actor by)
     return m_session->restoreNode(node, by);
 }
 
+Result<std::string> JournaledSession::redesign(const Redesign& change, Actor by)
+{
+    const auto doing = write(Design{.change = change, .by = by});
+    return m_session->redesign(change, by);
+}
+
 Result<std::string> JournaledSession::recording(const std::string& /*other*/)
 {
     auto journal = m_journal;

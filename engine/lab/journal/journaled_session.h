@@ -57,6 +57,7 @@ public:
     Result<std::string> addNode(NodeKind kind, Actor by) override;
     Status removeNode(const std::string& node, Actor by) override;
     Status restoreNode(const std::string& node, Actor by) override;
+    Result<std::string> redesign(const Redesign& change, Actor by) override;
     std::map<std::string, std::string> asLabFiles() const override { return m_session->asLabFiles(); }
     /// With the journal, whatever the caller has. Passwords in files that somebody changed are not in it.
     Result<std::string> recording(const std::string& other) override;

@@ -81,6 +81,7 @@ public:
     void operator()(const TryFork& input) const { (void)m_session.tryFork(input.index); }
     void operator()(const AddNode& input) const { (void)m_session.addNode(input.kind, input.by); }
     void operator()(const RemoveNode& input) const { (void)m_session.removeNode(input.node, input.by); }
+    void operator()(const Design& input) const { (void)m_session.redesign(input.change, input.by); }
     void operator()(const RestoreNode& input) const { (void)m_session.restoreNode(input.node, input.by); }
 
 private:

@@ -56,6 +56,7 @@ public:
     Result<std::string> addNode(NodeKind kind, Actor by) override;
     Status removeNode(const std::string& node, Actor by) override;
     Status restoreNode(const std::string& node, Actor by) override;
+    Result<std::string> redesign(const Redesign& change, Actor by) override;
     std::map<std::string, std::string> asLabFiles() const override;
     Result<std::string> recording(const std::string& journal) override;
     const Exercise& exercise() const override { return m_exercise; }
@@ -100,17 +101,25 @@ private:
     void watchPace();
     void armTick();
 
-    /// A node that was taken out, and the others before and after that.
+    /// A node that was taken out or added, and the others before and after that.
     struct Removed {
         std::size_t place = 0;
         bool wasUp = false;
         std::vector<NodeSpec> before, after;
     };
 
+    /// The machines and zones before a change; by node, its machine and whether it may share it.
+    struct Design {
+        Site site;
+        std::map<std::string, std::pair<std::string, bool>> seats = {};
+    };
+
     SessionOptions m_options;
     Exercise m_exercise; ///< its nodes' files and flags are those of now
     std::vector<NodeSpec> m_given; ///< the nodes as the lab's file has them
     std::map<std::string, Removed> m_removed;
+    std::map<std::string, Removed> m_added; ///< receivers: the others get their files back as they were
+    std::vector<Design> m_designs; ///< the newest last
     std::map<std::string, NodeSpec> m_away; ///< the same nodes; the fleet still knows them
     std::unique_ptr<World> m_world;
     PaceLog m_pace{*m_world};

@@ -1,5 +1,6 @@
 // A cluster to play with changes while it runs.
 
+#include "lab/cluster/design.h"
 #include "lab/cluster/growth.h"
 #include "lab/cluster/lab_text.h"
 #include "lab/cluster/vocabulary.h"
@@ -18,6 +19,25 @@ auto named(std::vector<NodeSpec>& nodes, const std::string& name)
     return std::ranges::find(nodes, name, &NodeSpec::name);
 }
 
+/// Whether nothing has happened to them since.
+bool areAsLeft(const std::vector<NodeSpec>& now, const std::vector<NodeSpec>& left)
+{
+    return now.size() == left.size() && std::ranges::all_of(now, [&](const NodeSpec& one) {
+        const auto was = std::ranges::find(left, one.name, &NodeSpec::name);
+        return was != left.end() && was->files == one.files && was->arguments == one.arguments &&
+            was->machine == one.machine;
+    });
+}
+
+/// A further server runs on a machine that works, where the others have machines.
+std::string machineFor(NodeKind kind, const Exercise& exercise, const Fleet& fleet)
+{
+    const bool isServer = kind == NodeKind::Prometheus || kind == NodeKind::Alertmanager;
+    Site site = isServer ? exercise.site : Site{};
+    std::erase_if(site.machines, [&](const MachineSpec& one) { return fleet.isOff(one.name); });
+    return safestMachine(site, exercise.nodes, kind);
+}
+
 } // namespace session_cluster_detail
 
 Status LabSession::checkCluster() const
@@ -25,7 +45,7 @@ Status LabSession::checkCluster() const
     if (m_exercise.isCluster())
         return {};
     return fail(
-        ErrorKind::InvalidInput, "you can add and remove nodes only in a cluster of your own, not in an exercise");
+        ErrorKind::InvalidInput, "you can add, move and remove nodes only in a cluster of your own, not in an exercise");
 }
 
 /// Others get what the change of the nodes means for them; what they were given is what they have now.
@@ -58,15 +78,21 @@ Result<std::string> LabSession::addNode(NodeKind kind, Actor by)
     std::set<std::string> taken;
     for (const auto& name : m_world->hostNames())
         taken.insert(name);
+    taken.insert(m_exercise.site.zones.begin(), m_exercise.site.zones.end());
+    for (const MachineSpec& machine : m_exercise.site.machines)
+        taken.insert(machine.name);
     std::vector<NodeSpec> all; // who was taken out may come back, to the same port
     all.reserve(m_away.size() + m_exercise.nodes.size());
     for (const auto& [name, away] : m_away)
         all.push_back(away);
     all.insert(all.end(), m_exercise.nodes.begin(), m_exercise.nodes.end());
     auto node = furtherNode(all, kind, taken);
+    node.machine = session_cluster_detail::machineFor(kind, m_exercise, *m_fleet);
     const auto name = node.name;
     auto wanted = grown(m_exercise.nodes, std::move(node));
     HALAB_TRY(wanted);
+    if (kind == NodeKind::Receiver)
+        m_added[name] = {.before = m_exercise.nodes, .after = *wanted};
     m_exercise.nodes.push_back(wanted->back());
     m_given.push_back(wanted->back());
     m_fleet->follow(m_exercise, m_away);
@@ -85,7 +111,10 @@ Status LabSession::removeNode(const std::string& node, Actor by)
     const auto spec = session_cluster_detail::named(m_exercise.nodes, node);
     if (spec == m_exercise.nodes.end())
         return fail(ErrorKind::NotFound, "there is no node “" + node + "” in this cluster");
-    const auto wanted = parted(m_exercise.nodes, node);
+    const auto added = m_added.find(node);
+    const bool isJustAdded =
+        added != m_added.end() && session_cluster_detail::areAsLeft(m_exercise.nodes, added->second.after);
+    const auto wanted = isJustAdded ? Result<std::vector<NodeSpec>>(added->second.before) : parted(m_exercise.nodes, node);
     HALAB_TRY(wanted);
     Removed removed{.place = static_cast<std::size_t>(spec - m_exercise.nodes.begin()),
         .wasUp = m_fleet->find(node)->node != nullptr,
@@ -133,12 +162,7 @@ Status LabSession::restoreNode(const std::string& node, Actor by)
         return fail(ErrorKind::NotFound, "“" + node + "” was not removed from this cluster");
     const auto removed = found->second;
     // Where nothing else has happened to the others, they get back what they had.
-    const auto isAsLeft = [&](const NodeSpec& one) {
-        const auto left = std::ranges::find(removed.after, one.name, &NodeSpec::name);
-        return left != removed.after.end() && left->files == one.files && left->arguments == one.arguments;
-    };
-    const bool isUntouched =
-        m_exercise.nodes.size() == removed.after.size() && std::ranges::all_of(m_exercise.nodes, isAsLeft);
+    const bool isUntouched = session_cluster_detail::areAsLeft(m_exercise.nodes, removed.after);
     const auto itself = whatItMissed(node, removed.before);
     HALAB_TRY(itself);
     auto wanted = isUntouched ? Result<std::vector<NodeSpec>>(removed.before) : grown(m_exercise.nodes, *itself);
@@ -148,6 +172,7 @@ Status LabSession::restoreNode(const std::string& node, Actor by)
     const auto place = std::min(removed.place, m_exercise.nodes.size());
     m_exercise.nodes.insert(m_exercise.nodes.begin() + static_cast<std::ptrdiff_t>(place), spec);
     m_given.push_back(spec);
+    m_exercise.site = m_exercise.site.completedBy(m_exercise.nodes); // its machine may have been removed
     m_fleet->follow(m_exercise, m_away);
     m_removed.erase(found);
     m_away.erase(node);

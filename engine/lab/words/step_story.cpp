@@ -30,6 +30,7 @@ const std::map<std::string_view, StoryReader::Handler>& StoryReader::handlers()
         {kind::nodeSkewed, &S::tell},
         {kind::nodeAdded, &S::tell},
         {kind::nodeRemoved, &S::tell},
+        {kind::nodeMoved, &S::tell},
         {kind::nodeRestored, &S::tell},
         {kind::configChanged, &S::tell},
         {kind::flagsChanged, &S::tell},

@@ -32,6 +32,7 @@ const std::map<std::string_view, Kind>& kinds()
         {kind::nodeSkewed, Kind::Skewed},
         {kind::nodeAdded, Kind::Changed},
         {kind::nodeRemoved, Kind::Changed},
+        {kind::nodeMoved, Kind::Changed},
         {kind::nodeRestored, Kind::Changed},
         {kind::configChanged, Kind::Changed},
         {kind::flagsChanged, Kind::Changed},

@@ -72,12 +72,13 @@ Node& podOf(Node& spec) { return memberFor(memberFor(spec, "template"), "spec");
 Node& containerOf(Node& spec) { return memberFor(podOf(spec), "containers").items.front(); }
 
 /// Labels of the pods, and what keeps them apart.
-void setLabels(Node& spec, const std::string& name, const std::string& instance, const std::string& antiAffinity)
+void setLabels(Node& spec, const std::string& name, const std::string& instance, const Node& values)
 {
     Node& labels = memberFor(memberFor(memberFor(spec, "template"), "metadata"), "labels");
     setText(memberFor(labels, "app.kubernetes.io/name"), name);
     setText(memberFor(labels, "app.kubernetes.io/instance"), instance);
-    setAntiAffinity(podOf(spec), antiAffinity, {{"app.kubernetes.io/name", name}});
+    setAntiAffinity(podOf(spec), memberText(&values, "podAntiAffinity"), {{"app.kubernetes.io/name", name}},
+        memberText(&values, "podAntiAffinityTopologyKey"));
 }
 
 void takeFromValues(const Node& values, Node& pod)
@@ -183,7 +184,7 @@ void installAlertmanager(const Release& release, Cluster& cluster)
     Node spec = written(alertmanagerPods, values);
     memberFor(spec, "replicas") = countOr(values, values);
     setText(memberFor(spec, "serviceName"), name + "-headless");
-    setLabels(spec, label, release.name, memberText(&values, "podAntiAffinity"));
+    setLabels(spec, label, release.name, values);
     takeFromValues(values, podOf(spec));
     setImageTag(spec, values);
     const int replicas = numberOf(memberOf(&values, "replicaCount")).value_or(0);
@@ -230,7 +231,7 @@ void installPrometheus(const Release& release, Cluster& cluster)
     Node spec = written(prometheusPods, server);
     memberFor(spec, "replicas") = countOr(server, server);
     setText(memberFor(spec, "serviceName"), name + "-headless");
-    setLabels(spec, "prometheus", release.name, memberText(&server, "podAntiAffinity"));
+    setLabels(spec, "prometheus", release.name, server);
     setText(memberFor(
                 memberFor(memberFor(memberFor(spec, "template"), "metadata"), "labels"), "app.kubernetes.io/component"),
         "server");

@@ -216,7 +216,7 @@ void addChartAlertmanager(const Release& release, const std::string& name, Clust
     std::erase_if(spec.members, [](const yaml::Member& one) { // the chart's word for none
         return one.key.text() == "clusterAdvertiseAddress" && one.value.scalar == "false";
     });
-    setAntiAffinity(spec, strength, labels);
+    setAntiAffinity(spec, strength, labels, memberText(&spec, "podAntiAffinityTopologyKey"));
     for (const auto* selector : {"alertmanagerConfigSelector", "alertmanagerConfigNamespaceSelector"})
         if (memberOf(&spec, selector) == nullptr)
             memberFor(spec, selector).kind = Node::Kind::Map;
@@ -291,7 +291,7 @@ void addChartPrometheus(
     for (const std::string label : {"prometheusExternalLabelName", "replicaExternalLabelName"})
         if (isTrue(memberOf(&spec, label + "Clear")))
             setText(memberFor(spec, label), "");
-    setAntiAffinity(spec, strength, labels);
+    setAntiAffinity(spec, strength, labels, memberText(&spec, "podAntiAffinityTopologyKey"));
     setSelectors(release, spec);
     setFile(release, spec, "additionalScrapeConfigs", name, cluster);
     setFile(release, spec, "additionalAlertRelabelConfigs", name, cluster);

@@ -93,6 +93,7 @@ const yaml::Node& keyIn(const yaml::Node& values, std::string_view key);
 /// Whether a value is there and says something: no "", {} or [].
 bool isGiven(const yaml::Node* value);
 /// `podAntiAffinity` of a chart ("soft", "hard" or "") as Kubernetes has it, beside what `affinity` says.
-void setAntiAffinity(yaml::Node& pod, const std::string& strength, const std::map<std::string, std::string>& labels);
+void setAntiAffinity(yaml::Node& pod, const std::string& strength, const std::map<std::string, std::string>& labels,
+    const std::string& topologyKey);
 
 } // namespace halab::deploy::kubernetes

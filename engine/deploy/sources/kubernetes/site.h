@@ -62,5 +62,7 @@ void addFronts(Site& site);
 void addPolicies(Site& site);
 /// Whether the pods of a resource may share a node, and be drained together.
 void judgePlacement(Site& site);
+/// Gives each server a machine, and a zone where the files ask for one.
+void placePods(Site& site);
 
 } // namespace halab::deploy::kubernetes

@@ -88,7 +88,8 @@ bool isGiven(const yaml::Node* value)
         (!value->items.empty() || !value->members.empty() || !value->scalar.empty());
 }
 
-void setAntiAffinity(yaml::Node& pod, const std::string& strength, const std::map<std::string, std::string>& labels)
+void setAntiAffinity(yaml::Node& pod, const std::string& strength, const std::map<std::string, std::string>& labels,
+    const std::string& topologyKey)
 {
     if (isTemplate(strength)) {
         setText(memberFor(pod, "affinity"), strength);
@@ -99,6 +100,8 @@ void setAntiAffinity(yaml::Node& pod, const std::string& strength, const std::ma
     yaml::Node term = written("{labelSelector: {matchLabels: {}}}", pod);
     for (const auto& [name, value] : labels)
         setText(memberFor(memberFor(memberFor(term, "labelSelector"), "matchLabels"), name), value);
+    if (!topologyKey.empty())
+        setText(memberFor(term, "topologyKey"), topologyKey);
     yaml::Node& rules = memberFor(memberFor(pod, "affinity"), "podAntiAffinity");
     rules = written("{requiredDuringSchedulingIgnoredDuringExecution: [{}]}", pod);
     if (strength == "hard") {
