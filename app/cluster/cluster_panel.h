@@ -77,7 +77,8 @@ private:
     lab::SnapshotPtr m_snapshot;
     bool m_isFromFiles = false; ///< of the user; else what runs here is looked at
     bool m_isRedesigned = false; ///< since it began
-    std::optional<std::vector<deploy::lint::Finding>> m_placed; ///< about machines and zones, in the place of the files'
+    std::optional<std::vector<deploy::lint::Finding>>
+        m_placed; ///< about machines and zones, in the place of the files'
     QTimer m_look;
     QList<QToolButton*> m_tiles;
     QWidget* m_tileBox = nullptr;

@@ -27,7 +27,8 @@ QAction* addChange(QMenu& menu, const QString& text, const Redesign& change, con
     return action;
 }
 
-void addMove(QMenu& menu, const QString& text, const std::string& name, const std::string& to, const Redesigner& redesign)
+void addMove(
+    QMenu& menu, const QString& text, const std::string& name, const std::string& to, const Redesigner& redesign)
 {
     addChange(menu, text, {.verb = Redesign::move, .name = name, .to = to}, redesign);
 }
@@ -43,7 +44,8 @@ void addMachineMenu(
         addMove(*own, DesignText::tr("Take out of its zone"), machine.name, {}, redesign);
     const bool isEmpty =
         std::ranges::find(snapshot.nodes, machine.name, &lab::NodeView::machine) == snapshot.nodes.end();
-    addChange(*own, isEmpty ? DesignText::tr("Remove the machine") : DesignText::tr("To remove it, move its nodes first"),
+    addChange(*own,
+        isEmpty ? DesignText::tr("Remove the machine") : DesignText::tr("To remove it, move its nodes first"),
         {.verb = Redesign::remove, .name = machine.name}, redesign)
         ->setEnabled(isEmpty);
 }
@@ -54,7 +56,8 @@ void addMoveMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string& 
 {
     using namespace design_menu;
     const auto view = std::ranges::find(snapshot.nodes, node, &lab::NodeView::name);
-    if (view == snapshot.nodes.end() || view->isGuest || (snapshot.site.machines.empty() && snapshot.site.zones.empty()))
+    if (view == snapshot.nodes.end() || view->isGuest ||
+        (snapshot.site.machines.empty() && snapshot.site.zones.empty()))
         return;
     auto* places = menu.addMenu(DesignText::tr("Move to"));
     places->setObjectName(QStringLiteral("moveMenu"));

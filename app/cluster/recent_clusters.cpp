@@ -31,7 +31,8 @@ bool RecentCluster::isGone() const
 bool RecentCluster::isSame(const RecentCluster& other) const
 {
     const auto built = [](const RecentCluster& one) {
-        return QList{one.counts.prometheus, one.counts.alertmanagers, one.counts.targets, one.counts.machines, one.counts.zones};
+        return QList{
+            one.counts.prometheus, one.counts.alertmanagers, one.counts.targets, one.counts.machines, one.counts.zones};
     };
     return paths == other.paths && (!paths.isEmpty() || built(*this) == built(other));
 }

@@ -1,6 +1,6 @@
-#include "deploy/cluster/pictured_export.h"
 #include "export/export_page.h"
 
+#include "deploy/cluster/pictured_export.h"
 #include "export/export_questions.h"
 #include "export/export_trial.h"
 #include "export/pair_list.h"

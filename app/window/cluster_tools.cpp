@@ -188,8 +188,7 @@ void ClusterTools::removeNode(const QString& node)
         const auto said = isReceiver
             ? tr("%1 was removed. Of the routes to it, only one that HA Lab has added is removed.")
             : tr("%1 was removed from the cluster and from the configuration of the others.");
-        Q_EMIT undoOffered(said.arg(shownLine(node)),
-            [this, node] { m_controller.restoreNode(node); });
+        Q_EMIT undoOffered(said.arg(shownLine(node)), [this, node] { m_controller.restoreNode(node); });
     });
 }
 

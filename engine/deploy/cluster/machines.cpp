@@ -150,7 +150,8 @@ void Machines::tell(const std::vector<lab::NodeSpec>& nodes, std::vector<std::st
             sources.insert(key.substr(0, key.find('|')));
     }
     for (const lab::NodeSpec& node : nodes) {
-        if (node.machine.empty() && (node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager))
+        if (node.machine.empty() &&
+            (node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager))
             nowhere.insert(node.name);
         if (node.mayShareMachine)
             sharing.insert(node.name);

@@ -712,8 +712,11 @@ ClusterFiles labFolderOf(const ClusterNodes& cluster, const std::string& title)
         setup += "- silence.create:\n    at: " + silence.at + "\n    matchers: " + yaml::quoteScalar(silence.matchers) +
             "\n    for: " + formatGoDuration(silence.lasts) + "\n    comment: " + yaml::quoteScalar(silence.comment) +
             "\n";
-    const lab::ClusterHead head{
-        .title = title, .timings = {}, .notes = notes, .setup = setup.empty() ? setup : "setup:\n" + setup, .site = cluster.site};
+    const lab::ClusterHead head{.title = title,
+        .timings = {},
+        .notes = notes,
+        .setup = setup.empty() ? setup : "setup:\n" + setup,
+        .site = cluster.site};
     return {.files = lab::labFiles(head, cluster.nodes), .notes = notes};
 }
 

@@ -77,8 +77,8 @@ std::optional<lab::Blocked> blockedGossip(
 
 bool isHealedInLab(const lint::Finding& finding)
 {
-    constexpr auto rules = std::to_array<std::string_view>({"shared-data-folder",
-        "advertise-address-is-a-name", "flag-refused", "key-refused", "alert-api-refused"});
+    constexpr auto rules = std::to_array<std::string_view>(
+        {"shared-data-folder", "advertise-address-is-a-name", "flag-refused", "key-refused", "alert-api-refused"});
     return finding.severity != lint::Severity::Hint && std::ranges::find(rules, finding.rule) != rules.end();
 }
 

@@ -81,8 +81,8 @@ void lookForOneMachine(const View& view, Report& report)
 void lookForOneZone(const View& view, Report& report)
 {
     for (const auto& [zone, together] : togetherIn(view, zoneOfServer, machineOfServer))
-        tellTogether(report, Words::tr("%1 run in the zone “%2”. If it fails, you lose all of them at once."), zone,
-            together);
+        tellTogether(
+            report, Words::tr("%1 run in the zone “%2”. If it fails, you lose all of them at once."), zone, together);
 }
 
 using Apart = Resource::Apart;

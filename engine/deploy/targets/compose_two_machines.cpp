@@ -89,12 +89,16 @@ std::string peers(const Plan& plan)
         return "    - --cluster.peer=${PEER}:9094\n";
     std::string out;
     for (std::size_t i = 0; plan.alertmanager.size() > 2 && i < plan.alertmanager.size(); ++i)
-        out += "    - --cluster.peer=${MACHINE_" + std::to_string(plan.alertmanager.members[i].machine + 1) + "}:9094\n";
+        out +=
+            "    - --cluster.peer=${MACHINE_" + std::to_string(plan.alertmanager.members[i].machine + 1) + "}:9094\n";
     return out;
 }
 
 /// Some machines have none of them.
-bool needsProfile(const Fleet& fleet, const Plan& plan) { return !fleet.empty() && fleet.size() < plan.machines.size(); }
+bool needsProfile(const Fleet& fleet, const Plan& plan)
+{
+    return !fleet.empty() && fleet.size() < plan.machines.size();
+}
 
 std::string profileOf(const Fleet& fleet) { return fleet.kind == Kind::Prometheus ? "prometheus" : "alertmanager"; }
 
@@ -145,7 +149,11 @@ std::string service(const Fleet& fleet, const Plan& plan)
         : "    # Runs only on machines whose .env names this profile.\n    profiles: [" + profileOf(fleet) + "]\n";
     const std::string zone = fillBlanks("      @Z@: ${@Z@}\n", {{"Z", zoneVariable}});
     return fillBlanks(isPrometheus ? prometheus : alertmanager,
-        {{"ZONE", !hasZones(plan) ? "" : isPrometheus ? zone : "    environment:\n" + zone}, {"HOSTS", hosts(plan)}, {"PEERS", peers(plan)}, {"PROFILE", profile},
+        {{"ZONE",
+             !hasZones(plan)    ? ""
+                 : isPrometheus ? zone
+                                : "    environment:\n" + zone},
+            {"HOSTS", hosts(plan)}, {"PEERS", peers(plan)}, {"PROFILE", profile},
             {"MORE", otherArguments(fleet, "    - @A@\n", quotedForCompose)},
             {"CONF",
                 fleet.areFilesShared() ? "conf"

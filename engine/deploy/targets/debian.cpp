@@ -83,7 +83,9 @@ std::string defaults(const Plan& plan, const Fleet& fleet, std::size_t i)
                 (size.empty() ? "" : " --storage.tsdb.retention.size=" + size) + otherArguments(fleet, " @A@", asItIs) +
                     (url.empty() ? "" : " --web.external-url=" + url)},
             {"WHY-PEERS", fleet.size() > 1 ? whyPeers : ""}, {"PEERS", peers}});
-    return zone.empty() ? text : text + "\n# Where this machine stands. Only HA Lab reads it.\n" + zoneVariable + "=" + zone + "\n";
+    return zone.empty()
+        ? text
+        : text + "\n# Where this machine stands. Only HA Lab reads it.\n" + zoneVariable + "=" + zone + "\n";
 }
 
 } // namespace debian_detail

@@ -122,9 +122,9 @@ Lines prometheusValues(const Plan& plan, Export& written)
         if (!job.isOfPair)
             append(jobs, job.text);
     return explained(fillBlanks(prometheus,
-        {{"REPLICAS", std::to_string(fleet.size())}, {"LABELS", indentedText(words.labels(), 4)}, {"ZONES", zoneSpread(fleet, "", 4)},
-            {"GLOBAL", indentedText(words.intervals(false), 4)}, {"RETENTION", retentionTime(fleet)},
-            {"SIZE", fleet.argument("storage.tsdb.retention.size", "16GB")},
+        {{"REPLICAS", std::to_string(fleet.size())}, {"LABELS", indentedText(words.labels(), 4)},
+            {"ZONES", zoneSpread(fleet, "", 4)}, {"GLOBAL", indentedText(words.intervals(false), 4)},
+            {"RETENTION", retentionTime(fleet)}, {"SIZE", fleet.argument("storage.tsdb.retention.size", "16GB")},
             {"SECRETS", indentedText(secretsList(plan.prometheusSecrets) + additionalArguments(fleet), 4)},
             {"LISTS", targetLists(fleet).empty() ? "" : "    configMaps: [prometheus-ha-targets]\n"},
             {"JOBS", jobs.empty() ? "" : "    additionalScrapeConfigs:\n" + indentedText(textOf(jobs), 4)},

@@ -224,7 +224,8 @@ Lines alertmanagerFile(const Plan& plan)
     Lines out = explained(fillBlanks(alertmanager,
         {{"WHY-THREE", indentedText(whyThree(fleet), 2)}, {"REPLICAS", std::to_string(fleet.size())},
             {"SECRETS", indentedText(secretsList(plan.alertmanagerSecrets), 2)}, {"WRITABLE", std::string(writable)},
-            {"MORE", indentedText(additionalArguments(fleet), 2)}, {"ZONES", zoneSpread(fleet, ", alertmanager: ha", 2)},
+            {"MORE", indentedText(additionalArguments(fleet), 2)},
+            {"ZONES", zoneSpread(fleet, ", alertmanager: ha", 2)},
             {"RETENTION", fleet.argument("data.retention", "120h")},
             {"VERSION", std::string(versions::alertmanager)}}));
     const ConfigFiles& files = fleet.files.front();
@@ -281,7 +282,8 @@ Lines prometheusFile(const Plan& plan, Export& written)
         ? "A single server."
         : "The servers are independent: each one scrapes all targets and evaluates all rules.";
     Lines out = explained(fillBlanks(prometheus,
-        {{"WHO", who}, {"ZONES", zoneSpread(fleet, ", prometheus: ha", 2)}, {"WRITABLE", std::string(writable)}, {"REPLICAS", std::to_string(fleet.size())},
+        {{"WHO", who}, {"ZONES", zoneSpread(fleet, ", prometheus: ha", 2)}, {"WRITABLE", std::string(writable)},
+            {"REPLICAS", std::to_string(fleet.size())},
             {"GLOBAL", indentedText(words.labels() + words.intervals(true), 2)}, {"RETENTION", retentionTime(fleet)},
             {"SIZE", fleet.argument("storage.tsdb.retention.size", "16GB")}, {"ALERTING", alerting},
             {"SECRETS", indentedText(secretsList(plan.prometheusSecrets) + additionalArguments(fleet), 2)},

@@ -110,7 +110,8 @@ std::string zoneSpread(const Fleet& fleet, std::string_view labels, std::size_t 
             zones.insert(member.server->placement.zone);
     if (zones.size() < 2)
         return {};
-    constexpr std::string_view text = R"(@_@# Spreads the pods evenly over the zones. With fewer than @N@ zones, some pods never start.
+    constexpr std::string_view text =
+        R"(@_@# Spreads the pods evenly over the zones. With fewer than @N@ zones, some pods never start.
 @_@topologySpreadConstraints:
 @_@- topologyKey: topology.kubernetes.io/zone
 @_@  maxSkew: 1

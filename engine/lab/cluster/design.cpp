@@ -13,7 +13,10 @@ namespace design_detail {
 
 using Nodes = std::vector<NodeSpec>;
 
-bool isZone(const Site& site, const std::string& name) { return std::ranges::find(site.zones, name) != site.zones.end(); }
+bool isZone(const Site& site, const std::string& name)
+{
+    return std::ranges::find(site.zones, name) != site.zones.end();
+}
 
 bool isEmpty(const Nodes& nodes, const std::string& machine)
 {
@@ -33,7 +36,8 @@ tl::unexpected<Error> missing(const std::string& what, const std::string& name)
 
 tl::unexpected<Error> tooMany(std::size_t count, const std::string& what)
 {
-    return fail(ErrorKind::Limit, "the cluster already has " + std::to_string(count) + " " + what + ", which is the limit");
+    return fail(
+        ErrorKind::Limit, "the cluster already has " + std::to_string(count) + " " + what + ", which is the limit");
 }
 
 Result<std::string> addMachine(Site& site, const Nodes& nodes, std::string zone)

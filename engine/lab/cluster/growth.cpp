@@ -345,7 +345,7 @@ Result<std::vector<NodeSpec>> grown(std::vector<NodeSpec> nodes, NodeSpec node)
     for (NodeSpec& one : nodes) {
         if (one.kind == NodeKind::Prometheus)
             HALAB_TRY(detail::write(one, nodes, added));
-        if (one.kind == NodeKind::Alertmanager && added.kind == NodeKind::Receiver)
+        if (one.kind == NodeKind::Alertmanager && added.kind == NodeKind::Receiver && added.plays.empty())
             HALAB_TRY(addRoute(one, added));
     }
     if (added.kind == NodeKind::Alertmanager)

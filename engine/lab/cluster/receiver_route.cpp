@@ -24,7 +24,8 @@ bool namesIt(const yaml::Node& route, const std::string& receiver)
 {
     const auto* below = route.find("routes");
     return textAt(route, "receiver") == receiver ||
-        (below != nullptr && std::ranges::any_of(below->items, [&](const auto& one) { return namesIt(one, receiver); }));
+        (below != nullptr &&
+            std::ranges::any_of(below->items, [&](const auto& one) { return namesIt(one, receiver); }));
 }
 
 Status editConfiguration(NodeSpec& node, const std::function<Result<bool>(EditedYaml&)>& change)
@@ -81,8 +82,8 @@ Result<bool> removeFrom(EditedYaml& file, const std::string& receiver)
                 return std::to_string(i);
         return std::nullopt;
     };
-    const auto route = indexIn(
-        {"route", "routes"}, [&](const yaml::Node& one) { return isCopying(one) && textAt(one, "receiver") == receiver; });
+    const auto route = indexIn({"route", "routes"},
+        [&](const yaml::Node& one) { return isCopying(one) && textAt(one, "receiver") == receiver; });
     if (!route || !file.removeItem({"route", "routes", *route}, {})) // in braces it stays
         return false;
     const auto entry = indexIn({"receivers"}, [&](const yaml::Node& one) { return textAt(one, "name") == receiver; });
@@ -96,7 +97,8 @@ Result<bool> removeFrom(EditedYaml& file, const std::string& receiver)
 Status addRoute(NodeSpec& alertmanager, const NodeSpec& receiver)
 {
     namespace detail = receiver_route_detail;
-    return detail::editConfiguration(alertmanager, [&](edit::EditedYaml& file) { return detail::addTo(file, receiver); });
+    return detail::editConfiguration(
+        alertmanager, [&](edit::EditedYaml& file) { return detail::addTo(file, receiver); });
 }
 
 Status removeRoute(NodeSpec& alertmanager, const std::string& receiver)

@@ -44,8 +44,8 @@ Status LabSession::checkCluster() const
 {
     if (m_exercise.isCluster())
         return {};
-    return fail(
-        ErrorKind::InvalidInput, "you can add, move and remove nodes only in a cluster of your own, not in an exercise");
+    return fail(ErrorKind::InvalidInput,
+        "you can add, move and remove nodes only in a cluster of your own, not in an exercise");
 }
 
 /// Others get what the change of the nodes means for them; what they were given is what they have now.
@@ -114,7 +114,8 @@ Status LabSession::removeNode(const std::string& node, Actor by)
     const auto added = m_added.find(node);
     const bool isJustAdded =
         added != m_added.end() && session_cluster_detail::areAsLeft(m_exercise.nodes, added->second.after);
-    const auto wanted = isJustAdded ? Result<std::vector<NodeSpec>>(added->second.before) : parted(m_exercise.nodes, node);
+    const auto wanted =
+        isJustAdded ? Result<std::vector<NodeSpec>>(added->second.before) : parted(m_exercise.nodes, node);
     HALAB_TRY(wanted);
     Removed removed{.place = static_cast<std::size_t>(spec - m_exercise.nodes.begin()),
         .wasUp = m_fleet->find(node)->node != nullptr,

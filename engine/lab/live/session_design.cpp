@@ -27,7 +27,9 @@ Status checkUntouched(const SiteView& now, const Exercise& before, const Site& s
             return refusal(machine.name);
     }
     for (const ZoneView& zone : now.zones) {
-        const auto count = [&](const Site& one) { return std::ranges::count(one.machines, zone.name, &MachineSpec::zone); };
+        const auto count = [&](const Site& one) {
+            return std::ranges::count(one.machines, zone.name, &MachineSpec::zone);
+        };
         if ((zone.isOff || zone.isCutOff) &&
             (std::ranges::find(site.zones, zone.name) == site.zones.end() || count(site) != count(before.site)))
             return refusal(zone.name);

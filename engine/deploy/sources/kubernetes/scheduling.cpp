@@ -1,5 +1,5 @@
-// Where pods may end up. Only what the scheduler must obey counts: a preference is no guarantee. Within that, pods stand
-// as close together as they can, since that is the case to survive.
+// Where pods may end up. Only what the scheduler must obey counts: a preference is no guarantee. Within that, pods
+// stand as close together as they can, since that is the case to survive.
 
 #include "deploy/sources/kubernetes/site.h"
 #include "deploy/yaml_values.h"
