@@ -31,9 +31,9 @@ constexpr std::chrono::milliseconds scrollUnit{100};
 std::vector<std::string> nodesInOrder(const lab::Snapshot& snapshot)
 {
     std::vector<std::string> out;
-    for (int column = 0; column < kindColumns; ++column)
+    for (std::size_t column = 0; column < lab::columnCount; ++column)
         for (const auto& node : snapshot.nodes)
-            if (lookOf(isApp(snapshot, node) ? lab::NodeKind::Target : node.kind).column == column)
+            if (lab::columnOf(isApp(snapshot, node) ? lab::NodeKind::Target : node.kind) == column)
                 out.push_back(node.name);
     return out;
 }

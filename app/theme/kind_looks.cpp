@@ -83,38 +83,32 @@ constexpr auto looks = std::to_array<KindLook>({
         .label = QT_TRANSLATE_NOOP("KindLabel", "Target"),
         .several = QT_TRANSLATE_NOOP("KindLabel", "Targets"),
         .shape = disc,
-        .column = 0,
         .settings = QT_TRANSLATE_NOOP(
             "KindLabel", "Here you set what %1 answers to a scrape, and how fast. It has no configuration files.")},
     {.kind = lab::NodeKind::Store,
         .label = QT_TRANSLATE_NOOP("KindLabel", "Store"),
         .several = QT_TRANSLATE_NOOP("KindLabel", "Stores"),
         .shape = drum,
-        .column = 2, // behind the Prometheus servers, which send to both
         .settings = QT_TRANSLATE_NOOP(
             "KindLabel", "Here you set how %1 handles samples from two replicas. It has no configuration files.")},
     {.kind = lab::NodeKind::Prometheus,
         .label = QT_TRANSLATE_NOOP("KindLabel", "Prometheus"),
         .several = QT_TRANSLATE_NOOP("KindLabel", "Prometheus"),
-        .shape = hexagon,
-        .column = 1},
+        .shape = hexagon},
     {.kind = lab::NodeKind::Balancer,
         .label = QT_TRANSLATE_NOOP("KindLabel", "Balancer"),
         .several = QT_TRANSLATE_NOOP("KindLabel", "Balancers"),
         .shape = rhombus,
-        .column = 2,
         .settings = QT_TRANSLATE_NOOP("KindLabel",
             "Here you choose the servers to which %1 distributes requests. It has no configuration files.")},
     {.kind = lab::NodeKind::Alertmanager,
         .label = QT_TRANSLATE_NOOP("KindLabel", "Alertmanager"),
         .several = QT_TRANSLATE_NOOP("KindLabel", "Alertmanagers"),
-        .shape = roundedSquare,
-        .column = 3},
+        .shape = roundedSquare},
     {.kind = lab::NodeKind::Receiver,
         .label = QT_TRANSLATE_NOOP("KindLabel", "Receiver"),
         .several = QT_TRANSLATE_NOOP("KindLabel", "Receivers"),
         .shape = house,
-        .column = 4,
         .settings = QT_TRANSLATE_NOOP("KindLabel",
             "Here you set what %1 answers to a notification, and how fast. It has no configuration files.")},
 });
@@ -127,16 +121,6 @@ const KindLook& lookOf(lab::NodeKind kind)
 {
     const auto* const found = std::ranges::find(looks, kind, &KindLook::kind);
     return found == looks.end() ? looks.front() : *found;
-}
-
-bool isApp(const lab::Snapshot& snapshot, const lab::NodeView& node)
-{
-    const auto leadsHere = [&](lab::LinkLayer layer) {
-        return std::ranges::any_of(
-            snapshot.links, [&](const auto& link) { return link.layer == layer && link.to == node.name; });
-    };
-    return node.kind == lab::NodeKind::Receiver && leadsHere(lab::LinkLayer::Scrape) &&
-        !leadsHere(lab::LinkLayer::Notification);
 }
 
 } // namespace halab::app

@@ -58,6 +58,7 @@ public:
     void setTopRoom(int pixels);
     /// Shows that a new node can be let go here.
     void setDropWanted(bool on);
+    void setMovable(bool on) { m_isMovable = on; }
     void setLayerVisible(lab::LinkLayer layer, bool visible);
     bool isLayerVisible(lab::LinkLayer layer) const { return !m_hiddenLayers.contains(int(layer)); }
     void clear();
@@ -90,6 +91,7 @@ Q_SIGNALS:
     void clusterSelected(); ///< no node: a click beside them, or Esc
     void menuWanted(const QString& node, const QPoint& globalPosition);
     void linkMenuWanted(const QString& one, const QString& other, const QPoint& globalPosition);
+    void nodeDropped(const QString& node, const QString& place);
     void stopWanted(const QString& node);
     void laidOut(); ///< other nodes, other state or another size
 
@@ -186,7 +188,7 @@ private:
     NodeMarks m_marks;
     std::vector<lab::LinkView> m_missing;
     bool m_isStill = false;
-    bool m_isFar = false;
+    bool m_isFar = false, m_isMovable = false;
     bool m_isReadOnly = false;
     bool m_isDropWanted = false; ///< a new node hovers over it
     QPixmap m_static;

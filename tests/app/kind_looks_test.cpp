@@ -33,7 +33,7 @@ private Q_SLOTS:
             const auto* word = info.word.data();
             QVERIFY2(look.kind == info.kind, word);
             QVERIFY2(look.label && look.several && labels.insert(look.label).second, word);
-            QVERIFY2(look.column >= 0 && look.column < kindColumns, word);
+            QVERIFY2(lab::columnOf(look.kind) < lab::columnCount, word);
             QVERIFY2(!look.settings || QString::fromUtf8(look.settings).contains(u"%1"), word);
             const QRectF box(0, 0, 40, 40);
             const auto shape = look.shape(box);

@@ -97,6 +97,9 @@ struct LinkView {
     /// What a firewall drops between the two nodes: "UDP", "port 9094", "UDP, port 9093". The link is then `cut` if it
     /// needs that port, `degraded` if it is gossip without UDP, and else neither.
     std::string blocked = {};
+    std::string job = {}; ///< of a scrape; empty = not known, or there are several
+    int addresses = 1; ///< at which the other end is scraped: a stand-in has those of many targets
+    static constexpr int addressesMax = 1000;
 
     bool operator==(const LinkView&) const = default;
 };

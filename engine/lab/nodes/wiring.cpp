@@ -8,6 +8,7 @@
 #include "lab/nodes/services.h"
 
 #include <algorithm>
+#include <fnmatch.h>
 #include <set>
 
 namespace halab::lab {
@@ -29,13 +30,33 @@ void add(const Names& nodes, Names& out)
         [&](const std::string& node) { return std::find(out.begin(), out.end(), node) == out.end(); });
 }
 
-void addTargets(const yaml::Node& scrape, const NodeSpec& node, const NodeNames& names, Names& out)
+/// Those that a job or an entry of `alertmanagers` lists: itself, or in files of the node. `folder` is that of its file.
+Names addressesOf(const yaml::Node& job, const NodeSpec& node, const std::string& folder)
 {
-    for (const auto& group : itemsOf(&scrape, "static_configs")) {
-        for (const auto& target : itemsOf(&group, "targets"))
-            add(names.at(node, target.scalar), out);
+    Names out;
+    const auto take = [&](const std::vector<yaml::Node>& groups) {
+        for (const auto& group : groups)
+            for (const auto& target : itemsOf(&group, "targets"))
+                out.push_back(target.scalar);
+    };
+    take(itemsOf(&job, "static_configs"));
+    for (const auto& source : itemsOf(&job, "file_sd_configs")) {
+        for (const auto& name : itemsOf(&source, "files")) {
+            const auto pattern = name.scalar.starts_with('/') ? name.scalar : folder + name.scalar;
+            for (const auto& [path, text] : node.files)
+                if (::fnmatch(pattern.c_str(), path.c_str(), FNM_PATHNAME) == 0)
+                    if (const auto groups = yaml::load(text, path, yaml::Dialect::GoV2))
+                        take(groups->items);
+        }
     }
+    return out;
 }
+
+/// How all Prometheus servers together scrape a node.
+struct Scraped {
+    std::set<std::string> jobs, addresses;
+};
+using ScrapedNodes = std::map<std::string, Scraped>;
 
 void addLinks(const std::string& from, const Names& to, LinkLayer layer, std::vector<LinkView>& out)
 {
@@ -45,13 +66,25 @@ void addLinks(const std::string& from, const Names& to, LinkLayer layer, std::ve
     }
 }
 
-void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const NodeNames& names, std::vector<LinkView>& out)
+void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const std::string& folder, const NodeNames& names,
+    ScrapedNodes& all, std::vector<LinkView>& out)
 {
     Names scraped, told;
-    for (const auto& job : itemsOf(&config, "scrape_configs"))
-        addTargets(job, node, names, scraped);
+    for (const auto& job : itemsOf(&config, "scrape_configs")) {
+        const auto* jobName = job.find("job_name");
+        for (const auto& address : addressesOf(job, node, folder)) {
+            const auto found = names.at(node, address);
+            add(found, scraped);
+            for (const auto& name : found) {
+                all[name].jobs.insert(jobName ? jobName->scalar : std::string());
+                if (!kernel::Aliases::isLocalhost(address.substr(0, address.rfind(':')))) // others have its real one
+                    all[name].addresses.insert(address);
+            }
+        }
+    }
     for (const auto& managers : itemsOf(config.find("alerting"), "alertmanagers"))
-        addTargets(managers, node, names, told);
+        for (const auto& address : addressesOf(managers, node, folder))
+            add(names.at(node, address), told);
     Names stores;
     for (const auto& write : itemsOf(&config, "remote_write"))
         if (const auto* address = write.find("url"))
@@ -88,13 +121,14 @@ std::vector<LinkView> wiringOf(const Exercise& exercise)
 {
     std::vector<LinkView> out;
     const NodeNames names(exercise.nodes);
+    wiring_detail::ScrapedNodes scraped;
     for (const auto& node : exercise.nodes) {
         for (const auto& [path, text] : node.files) {
             const auto config = yaml::load(text, path, yaml::Dialect::GoV2);
             if (!config)
                 continue;
             if (node.kind == NodeKind::Prometheus)
-                wiring_detail::prometheusLinks(node, *config, names, out);
+                wiring_detail::prometheusLinks(node, *config, path.substr(0, path.rfind('/') + 1), names, scraped, out);
             else if (node.kind == NodeKind::Alertmanager && config->find("receivers"))
                 wiring_detail::alertmanagerLinks(node, text, names, out);
         }
@@ -106,6 +140,13 @@ std::vector<LinkView> wiringOf(const Exercise& exercise)
             if (other.kind == NodeKind::Alertmanager && other.name != node.name)
                 out.push_back({.from = node.name, .to = other.name, .layer = LinkLayer::Gossip});
         }
+    }
+    for (auto& link : out) {
+        if (link.layer != LinkLayer::Scrape)
+            continue;
+        const auto& [jobs, addresses] = scraped.at(link.to);
+        link.job = jobs.size() == 1 ? *jobs.begin() : std::string();
+        link.addresses = std::clamp(static_cast<int>(addresses.size()), 1, LinkView::addressesMax);
     }
     return out;
 }

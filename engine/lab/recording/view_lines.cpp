@@ -101,6 +101,8 @@ void write(json::Writer& out, Time start, const LinkView& link)
     fields.number("rate", link.perSecond);
     fields.text("fault", link.fault);
     fields.flag("strangers", link.areStrangers);
+    fields.text("job", link.job);
+    fields.whole("addresses", link.addresses, 1);
     out.endObject();
 }
 
@@ -116,6 +118,8 @@ LinkView readLink(const json::Value& value, FieldReader& line)
         .perSecond = std::clamp(in.number("rate"), 0.0, 1e6),
         .fault = in.text("fault"),
         .areStrangers = in.flag("strangers")};
+    out.job = in.text("job");
+    out.addresses = std::clamp(in.small("addresses", 1), 1, LinkView::addressesMax);
     if (!in.isSound() || layer == layers.end())
         line.spoil();
     return out;

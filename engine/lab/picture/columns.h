@@ -1,0 +1,34 @@
+#pragma once
+
+// Nodes stand in columns from left to right, as alerts go.
+
+#include "lab/exercise/snapshot.h"
+
+#include <cstddef>
+
+namespace halab::lab {
+
+inline constexpr std::size_t columnCount = 5;
+
+constexpr std::size_t columnOf(NodeKind kind)
+{
+    switch (kind) {
+    case NodeKind::Target:
+        return 0;
+    case NodeKind::Prometheus:
+        return 1;
+    case NodeKind::Store: // behind the Prometheus servers, which send to both
+    case NodeKind::Balancer:
+        return 2;
+    case NodeKind::Alertmanager:
+        return 3;
+    case NodeKind::Receiver:
+        break;
+    }
+    return 4;
+}
+
+/// What is scraped and never notified is an app, whatever program plays it. It stands with the targets.
+bool isApp(const Snapshot& snapshot, const NodeView& node);
+
+} // namespace halab::lab
