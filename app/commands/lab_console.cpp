@@ -6,6 +6,7 @@
 #include "program/terminal.h"
 
 #include "deploy/cluster/cluster.h"
+#include "deploy/cluster/pictured_export.h"
 #include "deploy/sources/running_lab.h"
 #include "deploy/trial/tried_export.h"
 #include "host/world.h"
@@ -16,6 +17,7 @@
 #include <poll.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <charconv>
 #include <optional>
 #include <sstream>
@@ -83,8 +85,38 @@ std::string hint(lab::Session& session)
     return "There is no hint yet.";
 }
 
+std::string redesign(lab::Session& session, const lab::Redesign& change, const std::string& done)
+{
+    const auto result = session.redesign(change, lab::Actor::Student);
+    return !result ? result.error().message + "." : result->empty() ? "" : done + *result + ".";
+}
+
+/// "NAME PLACE", or only the first.
+std::pair<std::string, std::string> twoWords(const std::string& text)
+{
+    const auto blank = std::min(text.find(' '), text.size());
+    return {text.substr(0, blank), text.substr(std::min(text.find_first_not_of(' ', blank), text.size()))};
+}
+
+std::string move(lab::Session& session, const std::string& rest)
+{
+    const auto [name, to] = twoWords(rest);
+    return to.empty() ? "Name a node and a machine or zone: move NODE PLACE."
+                      : redesign(session, {.verb = lab::Redesign::move, .name = name, .to = to}, "Moved to ");
+}
+
+std::string remove(lab::Session& session, const std::string& name)
+{
+    const auto& exercise = session.exercise();
+    const bool isPlace = exercise.site.machine(name) || std::ranges::count(exercise.site.zones, name) > 0;
+    return isPlace && !exercise.node(name) ? redesign(session, {.verb = lab::Redesign::remove, .name = name}, "Removed ")
+                                           : said(session.removeNode(name, lab::Actor::Student));
+}
+
 std::string add(lab::Session& session, const std::string& word)
 {
+    if (const auto [what, zone] = twoWords(word); what == "machine" || word == "zone")
+        return redesign(session, {.verb = "add-" + what, .to = zone}, "Added ");
     const auto* kind = lab::kindNamed(word);
     if (!kind)
         return "Name the kind of node: add " + joined(lab::kinds(), "|", &lab::KindInfo::word) + ".";
@@ -125,7 +157,7 @@ std::string exportTo(const lab::Session& session, const std::string& rest)
     const auto& exercise = session.exercise();
     const auto now =
         deploy::readRunningLab(machine->host().disk(), exercise.folder, exercise.timing, session.asLabFiles());
-    auto made = now ? deploy::exportDeployment(*now, *target, {}) : tl::unexpected(now.error());
+    auto made = now ? deploy::picturedExport(*now, *target, {}) : tl::unexpected(now.error());
     std::string doubts;
     if (made) {
         made = deploy::tried(std::move(*made));
@@ -152,7 +184,7 @@ std::string LabConsole::help(bool isCluster)
         else if (fault.target == lab::Fault::Target::Pair)
             out += std::string(fault.word) + " NODE NODE, ";
     }
-    return out + (isCluster ? "add " + joined(lab::kinds(), "|", &lab::KindInfo::word) + ", remove NODE, restore NODE, save FOLDER, " : "answer VALUE, play, hint, again, solve, skip, ") +
+    return out + (isCluster ? "add " + joined(lab::kinds(), "|", &lab::KindInfo::word) + "|machine|zone, move NODE PLACE, undo, remove NAME, restore NODE, save FOLDER, " : "answer VALUE, play, hint, again, solve, skip, ") +
         "export TARGET FOLDER, quit.";
 }
 
@@ -176,7 +208,11 @@ std::string LabConsole::obey(lab::Session& session, const std::string& line)
     if (verb == "add")
         return detail::add(session, rest);
     if (verb == "remove")
-        return detail::said(session.removeNode(rest, lab::Actor::Student));
+        return detail::remove(session, rest);
+    if (verb == "move")
+        return detail::move(session, rest);
+    if (verb == "undo")
+        return detail::redesign(session, {.verb = lab::Redesign::undo}, {});
     if (verb == "restore")
         return detail::said(session.restoreNode(rest, lab::Actor::Student));
     if (verb == "save")

@@ -65,11 +65,16 @@ private Q_SLOTS:
         auto* servers = student.find<Stepper>(QStringLiteral("count:prometheus"));
         student.click(servers->findChild<QToolButton*>(QStringLiteral("less")));
         QVERIFY2(servers->accessibleDescription().contains(QStringLiteral("fails")), "one alone: what an outage costs");
+        QCOMPARE(page->build()->counts().machines, 3); // one for each replica
+        student.click(
+            student.find<Stepper>(QStringLiteral("count:zones"))->findChild<QToolButton*>(QStringLiteral("more")));
         lab.pictures(QStringLiteral("cluster-new"));
         student.click(student.find(QStringLiteral("startCluster")));
         QVERIFY(lab.window().isInLab());
         QVERIFY2(student.waitFor([&] { return nodes(student, lab::NodeKind::Alertmanager) == 3; }), student.story());
         QCOMPARE(nodes(student, lab::NodeKind::Prometheus), 1);
+        QCOMPARE(student.snapshot()->site.machines.size(), std::size_t{3});
+        QCOMPARE(student.snapshot()->site.zones.size(), std::size_t{2});
     }
 
     void byKeyboard()

@@ -13,6 +13,7 @@
 
 #include <QDialog>
 #include <QLabel>
+#include <QMenu>
 #include <QMouseEvent>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -56,14 +57,14 @@ class OwnClusterTest : public QObject {
         });
     }
 
-    /// By the mouse, from the middle of a widget to a place of the screen.
-    static void drag(QWidget& widget, const QPoint& to)
+    /// By the mouse, from the middle of a widget or from `start` to a place of the screen.
+    static void drag(QWidget& widget, const QPoint& to, const std::optional<QPoint>& start = {})
     {
         const auto send = [&](QEvent::Type type, const QPoint& at, Qt::MouseButtons buttons) {
             QMouseEvent event(type, widget.mapFromGlobal(at), at, Qt::LeftButton, buttons, {});
             QApplication::sendEvent(&widget, &event);
         };
-        const auto from = widget.mapToGlobal(widget.rect().center());
+        const auto from = start.value_or(widget.mapToGlobal(widget.rect().center()));
         send(QEvent::MouseButtonPress, from, Qt::LeftButton);
         send(QEvent::MouseMove, (from + to) / 2, Qt::LeftButton);
         send(QEvent::MouseMove, to, Qt::LeftButton);
@@ -105,6 +106,80 @@ private Q_SLOTS:
         QVERIFY(undo);
         student.click(undo);
         QVERIFY2(student.waitFor([&] { return runs(student, "alertmanager-3"); }), student.story());
+    }
+
+    /// By menus and by the mouse; the header and the findings follow, and Undo takes each change back.
+    void machinesAndZonesAreDesigned()
+    {
+        LabWindow lab;
+        Student student(lab.window());
+        open(lab, builtCluster({.machines = 2, .zones = 2}));
+        QVERIFY2(student.waitFor([&] { return runs(student, "alertmanager-2"); }), student.story());
+        const auto isOn = [&](const char* machine) {
+            return student.waitFor([&] {
+                const auto shown = student.snapshot();
+                return std::ranges::find(shown->nodes, "alertmanager-2", &lab::NodeView::name)->machine == machine;
+            });
+        };
+        const auto sums = [&](const char* begin) {
+            const auto* head = lab.page().findChild<QLabel*>(QStringLiteral("place"));
+            return student.waitFor([&] { return head->text().startsWith(QString::fromUtf8(begin)); });
+        };
+        const auto choose = [&](const char* entry, const char* picture) {
+            QVERIFY(student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }));
+            auto* menu = QApplication::activePopupWidget();
+            auto* action = menu->findChild<QAction*>(QString::fromLatin1(entry));
+            QVERIFY2(action, entry);
+            test::saveScreenshot(*qobject_cast<QWidget*>(action->parent()), QString::fromLatin1(picture));
+            action->trigger();
+            menu->close();
+        };
+        const auto undo = [&] {
+            QVERIFY(student.waitFor([&] { return student.find(QStringLiteral("undo")) != nullptr; }));
+            student.click(student.find(QStringLiteral("undo")));
+        };
+        QVERIFY(sums("2 zones · 2 machines · 2 Prometheus · 2 Alertmanagers · 1 target"));
+        lab.page().select(QStringLiteral("alertmanager-2"));
+        lab.page().topology()->setFocus();
+        student.key(Qt::Key_M);
+        choose("move:alertmanager-2:machine-1", "design-move-menu");
+        QVERIFY(isOn("machine-1"));
+        QVERIFY(student.waitFor([&] { return finding(lab, "one-machine") != nullptr; }));
+        lab.pictures(QStringLiteral("design-moved"));
+        undo();
+        QVERIFY(isOn("machine-2"));
+        QVERIFY(student.waitFor([&] { return finding(lab, "one-machine") == nullptr; }));
+
+        student.click(student.find(QStringLiteral("design")));
+        choose("add-zone::", "design-menu");
+        QVERIFY(sums("3 zones"));
+        lab.pictures(QStringLiteral("design-empty-zone"));
+        undo();
+        QVERIFY(sums("2 zones"));
+
+        auto* picture = lab.page().topology();
+        const QPoint from = picture->cardOf(QStringLiteral("alertmanager-2")).center().toPoint();
+        const QPoint to = picture->cardOf(QStringLiteral("alertmanager-1")).center().toPoint();
+        drag(*picture, picture->mapToGlobal(to), picture->mapToGlobal(from));
+        QVERIFY(isOn("machine-1"));
+    }
+
+    /// The files say one machine; after a second one has half of the servers, that is no finding any more.
+    void findingsOfOwnFilesFollowTheDesign()
+    {
+        const OwnFolder folder;
+        QFile file(folder.path() + QStringLiteral("/compose.yaml"));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write("services:\n  a: {image: prom/alertmanager}\n  b: {image: prom/alertmanager}\n");
+        file.close();
+        LabWindow lab;
+        Student student(lab.window());
+        lab.window().files().open({file.fileName()});
+        QVERIFY2(student.waitFor([&] { return has(student, "b") && finding(lab, "one-machine"); }), student.story());
+        Q_EMIT lab.page().cluster()->panel()->redesignWanted({.verb = lab::Redesign::addMachine});
+        Q_EMIT lab.page().topology()->nodeDropped(QStringLiteral("b"), QStringLiteral("machine-1"));
+        QVERIFY(student.waitFor([&] { return finding(lab, "one-machine") == nullptr; }));
+        QVERIFY(finding(lab, "forgetful"));
     }
 
     void eachKindIsDraggedIntoThePicture()

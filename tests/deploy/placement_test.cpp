@@ -1,0 +1,322 @@
+// What fails together, from each kind of source into a lab, and through an export and back.
+
+#include "base/text.h"
+#include "deploy/cluster/cluster_nodes.h"
+#include "deploy/cluster/pictured_export.h"
+#include "deploy/export_support.h"
+#include "deploy/rules/linter.h"
+#include "lab/cluster/design.h"
+#include "lab/loading/loader.h"
+#include "support/opened_cluster.h"
+#include "support/registry.h"
+
+#include <QXmlStreamReader>
+
+using namespace halab;
+using test::Texts;
+
+namespace placement_test {
+
+using Nodes = std::vector<lab::NodeSpec>;
+
+/// "zone-a/node-1: horn-0 bell-0?!; …": a ? may share its machine, a ! has no volume. "-" is no machine.
+std::string seatsOf(const Nodes& nodes, const lab::Site& site, bool withStandIns = false)
+{
+    std::map<std::string, std::string> seats;
+    for (const auto& node : nodes) {
+        if (!withStandIns && node.kind != lab::NodeKind::Prometheus && node.kind != lab::NodeKind::Alertmanager)
+            continue;
+        const auto* machine = site.machine(node.machine);
+        const std::string zone = machine != nullptr && !machine->zone.empty() ? machine->zone + "/" : "";
+        seats[machine != nullptr ? zone + machine->name : "-"] +=
+            " " + node.name + (node.mayShareMachine ? "?" : "") + (node.hasVolume ? "" : "!");
+    }
+    return joined(seats, "; ", [](const auto& one) { return one.first + ":" + one.second; });
+}
+
+Result<lab::Exercise> loaded(const deploy::ClusterFiles& files)
+{
+    const auto world = makeSimulatedWorld();
+    auto& disk = world->addHost({.name = "reader"}).disk();
+    HALAB_TRY(deploy::writeCluster(disk, "/lab", files));
+    return lab::loadExercise(disk, "/lab");
+}
+
+/// As it is saved, and opened again.
+Result<lab::Exercise> opened(const Texts& texts)
+{
+    const auto cluster = deploy::nodesOf(deploy::readDeployment(texts).deployment);
+    HALAB_TRY(cluster);
+    return loaded(deploy::labFolderOf(*cluster, "Mine"));
+}
+
+std::string pods(const std::string& name, const char* program, int count, const std::string& spec, bool hasClaim = true)
+{
+    return "---\napiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: " + name +
+        "}\nspec:\n  replicas: " + std::to_string(count) + "\n" +
+        (hasClaim ? "  volumeClaimTemplates: [{metadata: {name: data}}]\n" : "") +
+        "  template:\n    metadata: {labels: {app: " + name +
+        "}}\n    spec:\n      containers: [{name: main, image: prom/" + program +
+        ", volumeMounts: [{name: data, mountPath: /" + program + "}]}]\n" +
+        (hasClaim ? "" : "      volumes: [{name: data, emptyDir: {}}]\n") +
+        (spec.empty() ? "" : "      " + spec + "\n");
+}
+
+std::string horns(int count, const std::string& spec) { return pods("horn", "alertmanager", count, spec); }
+
+constexpr char hostKey[] = "kubernetes.io/hostname", zoneKey[] = "topology.kubernetes.io/zone";
+
+std::string avoids(const std::string& app, const std::string& key)
+{
+    return "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: " + key +
+        ", labelSelector: {matchLabels: {app: " + app + "}}}]}}";
+}
+
+std::string spreads(const std::string& key, const std::string& more)
+{
+    return "topologySpreadConstraints: [{topologyKey: " + key + ", labelSelector: {matchLabels: {app: horn}}, " + more +
+        "}]";
+}
+
+Texts units(const std::string& jobs)
+{
+    Texts out;
+    for (const std::string n : {"1", "2"}) {
+        const std::string etc = "mon" + n + "/etc/";
+        out[etc + "default/prometheus"] = "ARGS=\"--web.listen-address=192.0.2." + n + ":9090\"\n";
+        out[etc + "default/prometheus-alertmanager"] = "ARGS=\"--web.listen-address=0.0.0.0:9093\"\n";
+        out[etc + "prometheus/prometheus.yml"] =
+            "alerting: {alertmanagers: [{static_configs: [{targets: ['localhost:9093']}]}]}\n" + jobs;
+        out[etc + "prometheus/alertmanager.yml"] =
+            "route: {receiver: a}\nreceivers: [{name: a, webhook_configs: [{url: 'http://192.0.2.2:5001/'}]}]\n";
+    }
+    return out;
+}
+
+deploy::Deployment designed(const deploy::ClusterCounts& counts, const std::vector<lab::Redesign>& changes = {})
+{
+    auto exercise = *loaded(deploy::buildCluster(counts));
+    for (const auto& change : changes)
+        if (const auto done = lab::redesign(exercise.site, exercise.nodes, change); !done)
+            qFatal("%s", done.error().message.c_str());
+    return deploy::deploymentOf(exercise.nodes, "/lab", exercise.site);
+}
+
+} // namespace placement_test
+
+class PlacementTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void sourcesGiveMachinesZonesAndVolumes()
+    {
+        using namespace placement_test;
+        struct Case {
+            const char* name;
+            Texts texts;
+            const char *seats, *note;
+        };
+        const auto file = [](const std::string& text) { return Texts{{"all.yaml", text}}; };
+        const std::string must = "whenUnsatisfiable: DoNotSchedule, maxSkew: ";
+        const std::string service = "    image: prom/alertmanager\n    volumes: ['/srv/a:/alertmanager']\n";
+        const std::string operated = "apiVersion: monitoring.coreos.com/v1\nkind: Alertmanager\nmetadata: {name: a}\n"
+                                     "spec:\n  replicas: 2\n  podMetadata: {labels: {app: horn}}\n  ";
+        const std::string chart = "prometheus: {enabled: false}\nalertmanager:\n  alertmanagerSpec:\n    replicas: 2\n";
+        const std::vector<Case> cases{
+            {"no rule", file(horns(2, "")), "node-1: horn-0? horn-1?", "may share a machine"},
+            {"required", file(horns(2, avoids("horn", hostKey))), "node-1: horn-0; node-2: horn-1", "A scheduler"},
+            {"of other pods", file(horns(2, avoids("shop", hostKey))), "node-1: horn-0? horn-1?", "may share"},
+            {"preferred",
+                file(horns(2,
+                    "affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{podAffinityTerm: "
+                    "{labelSelector: {matchLabels: {app: horn}}}}]}}")),
+                "node-1: horn-0? horn-1?", "may share"},
+            {"apart by zone", file(horns(2, avoids("horn", zoneKey))), "zone-a/node-1: horn-0; zone-b/node-2: horn-1",
+                "name none"},
+            {"apart by rack", file(horns(2, avoids("horn", "rack"))), "node-1: horn-0; node-2: horn-1", ""},
+            {"spread", file(horns(3, spreads(hostKey, must + "1"))), "node-1: horn-0; node-2: horn-1; node-3: horn-2",
+                ""},
+            {"skew of two", file(horns(3, spreads(hostKey, must + "2"))), "node-1: horn-0? horn-1?; node-2: horn-2",
+                ""},
+            {"anyway", file(horns(2, spreads(zoneKey, "whenUnsatisfiable: ScheduleAnyway, maxSkew: 1"))),
+                "node-1: horn-0? horn-1?", ""},
+            {"two zones", file(horns(3, spreads(zoneKey, must + "1, minDomains: 2"))),
+                "zone-a/node-1: horn-0? horn-2?; zone-b/node-2: horn-1", ""},
+            {"nodeName", file(horns(2, "nodeName: w7")), "w7: horn-0 horn-1", ""},
+            {"selectors",
+                file(horns(1, "nodeSelector: {kubernetes.io/hostname: w7, topology.kubernetes.io/zone: west}")),
+                "west/w7: horn-0", ""},
+            {"node affinity",
+                file(horns(1,
+                    "affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: "
+                    "[{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [west]}]}]}}}")),
+                "west/node-1: horn-0", ""},
+            {"a template", file(horns(2, "nodeName: '{{ .Values.node }}'")), "node-1: horn-0? horn-1?", ""},
+            {"kinds share",
+                file(horns(2, avoids("horn", hostKey)) + pods("eye", "prometheus", 2, avoids("eye", hostKey))),
+                "node-1: horn-0 eye-0; node-2: horn-1 eye-1", ""},
+            {"kinds apart", file(horns(1, avoids("eye", hostKey)) + pods("eye", "prometheus", 1, "")),
+                "node-1: horn-0; node-2: eye-0", ""},
+            {"emptyDir", file(pods("horn", "alertmanager", 1, "", false)), "node-1: horn-0!", "Without a volume"},
+            {"operator", file(operated + avoids("horn", hostKey) + "\n"),
+                "node-1: alertmanager-a-0!; node-2: alertmanager-a-1!", ""},
+            {"chart", {{"values.yaml", chart}}, "node-1: @0?! @1?!", ""},
+            {"chart by zone",
+                {{"values.yaml",
+                    chart + "    podAntiAffinity: hard\n    podAntiAffinityTopologyKey: " + zoneKey + "\n"}},
+                "zone-a/node-1: @0!; zone-b/node-2: @1!", ""},
+            {"compose", {{"compose.yaml", "services:\n  a:\n" + service + "  b:\n    image: prom/alertmanager\n"}},
+                "machine: a b!", ""},
+            {"two projects",
+                {{"east/compose.yaml", "services:\n  a:\n" + service},
+                    {"west/compose.yaml", "services:\n  b:\n" + service}},
+                "east: a; west: b", "different machines"},
+            {"swarm",
+                {{"compose.yaml",
+                    "services:\n  a:\n" + service +
+                        "    deploy: {replicas: 2, placement: {max_replicas_per_node: 1}}\n"}},
+                "node-1: a-1; node-2: a-2", "A scheduler"},
+            {"script",
+                {{"run.sh", "docker run --name a -e AVAILABILITY_ZONE=west -v a:/alertmanager prom/alertmanager\n"}},
+                "west/machine: a", ""},
+            {"units", units(""),
+                "mon1: alertmanager-on-mon1 prometheus-on-mon1; mon2: alertmanager-on-mon2 prometheus-on-mon2", ""},
+            {"a configuration", {{"prometheus.yml", "scrape_configs: [{job_name: a}]\n"}}, "-: prometheus",
+                "not known"},
+        };
+        for (const Case& one : cases) {
+            auto exercise = opened(one.texts);
+            QVERIFY2(exercise, exercise ? "" : (one.name + (": " + exercise.error().toString())).c_str());
+            const bool hasPrometheus =
+                !deploy::readDeployment(one.texts).deployment.ofKind(deploy::Kind::Prometheus).empty();
+            std::erase_if(exercise->nodes, [&](const auto& node) { // the workshop's
+                return node.kind == lab::NodeKind::Prometheus && !hasPrometheus;
+            });
+            for (auto& node : exercise->nodes)
+                if (one.texts.contains("values.yaml")) // a chart makes long names
+                    node.name = "@" + node.name.substr(node.name.size() - 1);
+            QCOMPARE(one.name + (": " + seatsOf(exercise->nodes, exercise->site)),
+                one.name + (": " + std::string(one.seats)));
+            QVERIFY2(exercise->text.find(one.note) != std::string::npos, exercise->text.c_str());
+        }
+    }
+
+    void standInsBelongToTheMachineAtTheirAddress()
+    {
+        using namespace placement_test;
+        const auto texts =
+            units("scrape_configs:\n"
+                  "- {job_name: near, static_configs: [{targets: ['localhost:9100']}]}\n"
+                  "- {job_name: disk, static_configs: [{targets: ['192.0.2.1:9633', '192.0.2.9:9633']}]}\n");
+        const auto cluster = deploy::nodesOf(deploy::readDeployment(texts).deployment);
+        QVERIFY(cluster);
+        QCOMPARE(seatsOf(cluster->nodes, cluster->site, true),
+            std::string("-: disk; mon1: alertmanager-on-mon1 prometheus-on-mon1 disk-2 near; "
+                        "mon2: alertmanager-on-mon2 prometheus-on-mon2 webhook near-2"));
+        test::OpenedCluster running(deploy::labFolderOf(*cluster, "Mine"));
+        running.pass(std::chrono::seconds{70});
+        QVERIFY2(running.count(kind::targetUp, {{"node", "mon2"}, {"to", "near-2"}}) == 1, running.said());
+        QCOMPARE(running.count(kind::targetUp, {{"node", "mon1"}, {"to", "near-2"}}), 0);
+        QCOMPARE(running.count(kind::targetDown), 0);
+    }
+
+    void theBuilderKeepsReplicasApart()
+    {
+        using namespace placement_test;
+        for (const int machines : {2, 3, 9, 17})
+            for (const int zones : {1, 2, 3})
+                for (const auto& [prometheus, alertmanagers] : {std::pair{2, 2}, {2, 3}, {8, 9}}) {
+                    if (prometheus == 8 && zones != 3)
+                        continue;
+                    const auto exercise = loaded(deploy::buildCluster({.prometheus = prometheus,
+                        .alertmanagers = alertmanagers,
+                        .machines = machines,
+                        .zones = zones}));
+                    QVERIFY(exercise);
+                    const auto where = seatsOf(exercise->nodes, exercise->site);
+                    QCOMPARE(int(exercise->site.machines.size()), machines);
+                    for (const auto& [kind, count] : {std::pair{lab::NodeKind::Prometheus, prometheus},
+                             {lab::NodeKind::Alertmanager, alertmanagers}}) {
+                        std::set<std::string> onMachines, inZones;
+                        for (const auto& node : exercise->nodes)
+                            if (node.kind == kind) {
+                                onMachines.insert(node.machine);
+                                inZones.insert(exercise->site.machine(node.machine)->zone);
+                            }
+                        QVERIFY2(int(onMachines.size()) == std::min(count, machines), where.c_str());
+                        QVERIFY2(int(inZones.size()) == std::min({count, machines, zones}), where.c_str());
+                    }
+                }
+    }
+
+    void findingsFollowTheDesign()
+    {
+        using namespace placement_test;
+        const auto said = [](const std::vector<lab::Redesign>& changes) {
+            deploy::Reading reading;
+            reading.deployment = designed({.machines = 4, .zones = 2}, changes);
+            std::string out;
+            for (const auto& finding : deploy::lint::check(reading))
+                if (finding.rule.starts_with("one-"))
+                    out += finding.rule + ": " + finding.message.substr(0, finding.message.find('.'));
+            return out;
+        };
+        QCOMPARE(said({}), std::string());
+        QCOMPARE(said({{.verb = "move", .name = "alertmanager-2", .to = "machine-3"}}),
+            std::string("one-machine: Both Alertmanagers run on the machine “machine-3”"));
+        QCOMPARE(said({{.verb = "move", .name = "alertmanager-2", .to = "zone-a"}}),
+            std::string("one-zone: Both Alertmanagers run in the zone “zone-a”"));
+    }
+
+    void exportsKeepMachinesAndZones()
+    {
+        using namespace placement_test;
+        struct Case {
+            const char* target;
+            int machines;
+            const char* seats; ///< of the kinds, by their first letters
+        };
+        const char* pairs = "zone-a: ap; zone-b: ap";
+        const char* singles = "zone-a: a; zone-a: p; zone-b: a; zone-b: p";
+        for (const Case& one : std::vector<Case>{{"compose-two-machines", 2, pairs},
+                 {"compose-two-machines", 4, singles}, {"debian", 2, pairs}, {"debian", 4, singles},
+                 {"kubernetes", 2, pairs}, {"operator", 2, "zone-a: a; zone-a: ap; zone-b: ap"},
+                 {"helm", 2, "zone-a: a; zone-a: ap; zone-b: ap"}}) {
+            const auto design = designed({.machines = one.machines, .zones = 2});
+            QCOMPARE(int(deploy::machinesNeeded(design)), one.machines);
+            const auto made = deploy::picturedExport(design, *deploy::targetNamed(one.target), {});
+            QVERIFY2(made, one.target);
+            for (const auto& finding : made->findings)
+                QVERIFY2(finding.severity != deploy::lint::Severity::Error, finding.message.c_str());
+            const Texts texts = test::textsOf(*made);
+            const auto again = opened(texts);
+            QVERIFY2(again, one.target);
+            std::multiset<std::string> seats;
+            for (const auto& machine : again->site.machines) {
+                std::string kinds;
+                for (const auto& node : again->nodes)
+                    if (node.machine == machine.name && !node.mayShareMachine && node.hasVolume && node.plays.empty())
+                        kinds += node.kind == lab::NodeKind::Prometheus ? "p" : "a";
+                seats.insert(machine.zone + ": " + kinds);
+            }
+            QCOMPARE(one.target + (" " + joined(seats, "; ")), one.target + (" " + std::string(one.seats)));
+            QVERIFY(texts.at("README.md").find("](cluster.svg)") != std::string::npos);
+            QVERIFY(texts.at("cluster.svg").find("zone-b") != std::string::npos);
+            QXmlStreamReader picture(QByteArray::fromStdString(texts.at("cluster.svg")));
+            while (!picture.atEnd())
+                picture.readNext();
+            QVERIFY2(!picture.hasError(), qPrintable(picture.errorString()));
+        }
+    }
+
+    void anExportSaysWhereItLeavesTheDesign()
+    {
+        const auto design = placement_test::designed({.machines = 1});
+        const auto made = deploy::exportDeployment(design, *deploy::targetNamed("debian"), {});
+        QVERIFY(made && made->file("machine-2/etc/default/prometheus-alertmanager") != nullptr);
+        QVERIFY(joined(made->changed).find("`alertmanager-2` shares the machine `machine-1`") != std::string::npos);
+    }
+};
+
+HALAB_TEST(PlacementTest, "placement")
+#include "placement_test.moc"

@@ -1,0 +1,143 @@
+// The machines, zones and receivers of a cluster change while it runs.
+
+#include "base/text.h"
+#include "lab/cluster/design.h"
+#include "lab/cluster/receiver_route.h"
+#include "lab/cluster/workshop.h"
+#include "lab/runner/posted_alerts.h"
+#include "support/opened_cluster.h"
+#include "support/registry.h"
+
+#include <QTest>
+
+using namespace halab;
+using namespace halab::lab;
+using namespace std::chrono_literals;
+
+class DesignTest : public QObject {
+    Q_OBJECT
+
+    static std::string said(const Result<std::string>& result) { return result ? *result : result.error().message; }
+
+private Q_SLOTS:
+    void eachChangeIsMadeSavedAndUndone()
+    {
+        test::OpenedCluster cluster(deploy::buildCluster({.machines = 2, .zones = 2}));
+        Session& session = cluster.session();
+        const std::vector<std::pair<Redesign, std::string>> changes{
+            {{.verb = "add-zone"}, "zone-c"},
+            {{.verb = "add-machine"}, "machine-3"},
+            {{.verb = "move", .name = "alertmanager-2", .to = "zone-c"}, "machine-3"},
+            {{.verb = "move", .name = "prometheus-2", .to = "zone-c"}, "machine-4"},
+            {{.verb = "remove", .name = "machine-2"}, "machine-2"},
+            {{.verb = "move", .name = "app", .to = "machine-1"}, "machine-1"},
+            {{.verb = "move", .name = "machine-4", .to = "zone-b"}, "zone-b"},
+            {{.verb = "remove", .name = "zone-a"}, "zone-a"},
+            {{.verb = "move", .name = "prometheus-1"}, ""},
+        };
+        std::vector<std::map<std::string, std::string>> before;
+        for (const auto& [change, result] : changes) {
+            before.push_back(session.asLabFiles());
+            QCOMPARE(said(session.redesign(change, Actor::Student)), result);
+            QVERIFY(session.asLabFiles() != before.back());
+        }
+        test::OpenedCluster saved(deploy::ClusterFiles{.files = session.asLabFiles(), .notes = {}});
+        QVERIFY(saved.session().snapshot().site == session.snapshot().site);
+        QCOMPARE(saved.session().exercise().node("alertmanager-2")->machine, std::string("machine-3"));
+        for (; !before.empty(); before.pop_back()) {
+            QVERIFY(session.redesign({.verb = "undo"}, Actor::Student));
+            QCOMPARE(session.asLabFiles(), before.back());
+        }
+        QVERIFY(!session.redesign({.verb = "undo"}, Actor::Student));
+    }
+
+    void aMovedNodeFailsWithItsNewMachine()
+    {
+        test::OpenedCluster cluster(deploy::buildCluster({.machines = 3}));
+        Session& session = cluster.session();
+        QVERIFY(session.redesign({.verb = "move", .name = "app", .to = "machine-2"}, Actor::Student));
+        QVERIFY(
+            session.perform({.fault = "machine.off", .node = {}, .other = {}, .place = "machine-2"}, Actor::Student));
+        const auto now = session.snapshot();
+        QCOMPARE(std::ranges::find(now.nodes, "app", &NodeView::name)->state, NodeState::Killed);
+        const auto files = session.asLabFiles();
+        for (const auto& [change, words] : std::vector<std::pair<Redesign, std::string>>{
+                 {{.verb = "move", .name = "app", .to = "machine-1"}, "machine-2 is switched off"},
+                 {{.verb = "move", .name = "webhook", .to = "machine-2"}, "machine-2 is switched off"},
+                 {{.verb = "undo"}, "machine-2 is switched off"},
+                 {{.verb = "move", .name = "nobody", .to = "machine-1"}, "no node or machine “nobody”"},
+                 {{.verb = "move", .name = "webhook", .to = "moon"}, "no machine or zone “moon”"},
+                 {{.verb = "move", .name = "prometheus-1", .to = "machine-1"}, "there already"},
+                 {{.verb = "remove", .name = "machine-1"}, "nodes run on machine-1"},
+                 {{.verb = "add-machine", .to = "moon"}, "no zone “moon”"}, {{.verb = "paint"}, "no change"}}) {
+            const auto result = session.redesign(change, Actor::Student);
+            QVERIFY2(!result && said(result).find(words) != std::string::npos, said(result).c_str());
+        }
+        QCOMPARE(session.asLabFiles(), files);
+        const auto added = session.addNode(NodeKind::Prometheus, Actor::Student);
+        QVERIFY(added);
+        QCOMPARE(session.exercise().node(*added)->machine, std::string("machine-3"));
+    }
+
+    void whoIsReachedAtLocalhostStays()
+    {
+        std::vector nodes{workshopNode(NodeKind::Alertmanager, {}), workshopNode(NodeKind::Receiver, {})};
+        for (auto& [path, text] : nodes[0].files)
+            replaceAll(text, "//webhook:", "//localhost:");
+        nodes[1].names = {"localhost:8080"};
+        nodes[0].machine = nodes[1].machine = "a";
+        Site site{.machines = {{.name = "a"}, {.name = "b"}}};
+        const auto refusal = said(redesign(site, nodes, {.verb = "move", .name = "webhook", .to = "b"}));
+        QVERIFY2(refusal.starts_with("alertmanager-1 reaches webhook at localhost"), refusal.c_str());
+    }
+
+    void aNewReceiverIsNotifiedBesideTheOldOne()
+    {
+        test::OpenedCluster cluster(deploy::buildCluster({.prometheus = 1}));
+        Session& session = cluster.session();
+        const auto before = session.asLabFiles();
+        cluster.pass(1s);
+        QCOMPARE(said(session.addNode(NodeKind::Receiver, Actor::Student)), std::string("webhook-2"));
+        cluster.stop("app");
+        cluster.pass(200s);
+        for (const char* receiver : {"web.hook", "webhook-2"})
+            QCOMPARE(cluster.count(kind::notificationSent, {{"receiver", receiver}}), 1);
+        const auto now = session.snapshot();
+        QCOMPARE(std::ranges::find(now.nodes, "webhook-2", &NodeView::name)->notificationsFiring, 1);
+        QVERIFY(session.removeNode("webhook-2", Actor::Student));
+        QCOMPARE(session.asLabFiles(), before);
+    }
+
+    void routesAreWrittenIntoEachStyleOfFile()
+    {
+        auto receiver = workshopNode(NodeKind::Receiver, {});
+        receiver.name = "extra";
+        const std::string receivers = "receivers:\n  - name: a\n  - name: b\n";
+        struct Case {
+            std::string text, routes;
+            bool isRemoved = true;
+        };
+        for (const Case& one : std::vector<Case>{{"route:\n  receiver: a\n" + receivers, "extra a"},
+                 {"route:\n  receiver: a\n  routes: []\n" + receivers, "extra a", false},
+                 {"route:\n  routes:\n    # first\n    - receiver: b\n      matchers: [x=y]\n  receiver: a\n" +
+                         receivers,
+                     "extra b a"},
+                 {"route: {receiver: a, routes: [{receiver: b, matchers: [x=y]}]}\nreceivers: [{name: a}, {name: b}]\n",
+                     "extra b a", false}}) {
+            NodeSpec node;
+            std::string& text = node.files["/a.yml"] = one.text;
+            const auto added = addRoute(node, receiver);
+            QVERIFY2(added, added ? "" : (added.error().message + "\n" + one.text).c_str());
+            const auto root = yaml::load(text, "a.yml", yaml::Dialect::GoV2);
+            QVERIFY2(root, text.c_str());
+            QCOMPARE(joined(root->find("route")->find("routes")->items, " ",
+                         [](const yaml::Node& route) { return route.find("receiver")->scalar; }),
+                one.routes);
+            QVERIFY(removeRoute(node, "extra"));
+            QVERIFY2((text.find("extra") == std::string::npos) == one.isRemoved, text.c_str());
+        }
+    }
+};
+
+HALAB_TEST(DesignTest, "design")
+#include "design_test.moc"
