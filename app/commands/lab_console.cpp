@@ -1,5 +1,6 @@
 #include "commands/lab_console.h"
 
+#include "base/durations.h"
 #include "base/text.h"
 #include "lab/nodes/faults.h"
 #include "program/export_folder.h"
@@ -12,9 +13,11 @@
 #include "host/world.h"
 #include "lab/exercise/exercise.h"
 #include "lab/nodes/kinds.h"
+#include "lab/runner/posted_alerts.h"
 #include "lab/runner/runner.h"
 
-#include <poll.h>
+#include <QByteArray>
+
 #include <unistd.h>
 
 #include <algorithm>
@@ -26,19 +29,80 @@ namespace halab::app {
 
 namespace lab_console_detail {
 
-/// What a line asks to be done to the lab; nothing where it is no fault. A bad link has numbers, which only files can say.
-std::optional<lab::LabCommand> commandOf(const std::string& verb, const std::string& rest)
+using Said = Result<std::string>;
+using Target = lab::Fault::Target;
+
+tl::unexpected<Error> refuse(std::string sentence) { return fail(ErrorKind::InvalidInput, std::move(sentence)); }
+
+Said said(const Status& status) { return status ? Said() : refuse(status.error().message + "."); }
+
+/// "block.port NODE NODE PORT"; empty for a fault that only lab files can say.
+std::string usageOf(const lab::Fault& fault)
 {
-    const auto* fault = lab::faultNamed(verb);
-    using Target = lab::Fault::Target;
-    if (!fault || (fault->target != Target::Node && fault->target != Target::Pair))
-        return std::nullopt;
-    lab::LabCommand command{.fault = verb, .node = rest, .other = {}};
-    if (fault->target == lab::Fault::Target::Pair) {
-        std::istringstream ends(rest);
-        ends >> command.node >> command.other;
+    const bool isOfNode = fault.target == Target::Node || fault.target == Target::Clock;
+    if (!isOfNode && !fault.isOfPlace() && fault.target != Target::Pair)
+        return {};
+    auto out = std::string(fault.word);
+    out += isOfNode ? " NODE" : !fault.isOfPlace() ? " NODE NODE" : fault.target == Target::Zone ? " ZONE" : " MACHINE";
+    if (fault.value.key.empty())
+        return out;
+    return out + " " + (fault.value.isSpan ? "DURATION" : QByteArray(fault.value.key.data()).toUpper().toStdString());
+}
+
+Said perform(lab::Session& session, const lab::Fault& fault, const std::string& rest)
+{
+    const auto words = typedWords(rest);
+    if (words.size() + 1 != typedWords(usageOf(fault)).size())
+        return refuse("Write it so: " + usageOf(fault) + ".");
+    lab::LabCommand command{.fault = std::string(fault.word), .node = {}, .other = {}};
+    (fault.isOfPlace() ? command.place : command.node) = words.front();
+    if (fault.target == Target::Pair)
+        command.other = words[1];
+    if (!fault.value.key.empty())
+        HALAB_TRY(said(lab::readValue(fault, words.back(), command)));
+    return said(session.perform(command, lab::Actor::Student));
+}
+
+/// To all Alertmanagers, again and again, as a Prometheus would.
+Said fire(lab::Session& session, const std::string& rest)
+{
+    const auto words = typedWords(rest);
+    const auto wrong = [] { return refuse("Write it so: fire NAME [LABEL=VALUE …]."); };
+    if (words.empty() || words.front().empty() || words.front().find('=') != std::string::npos)
+        return wrong();
+    lab::PostedAlert alert{.nodes = {}, .labels = {{"alertname", words.front()}}};
+    for (std::size_t i = 1; i < words.size(); ++i) {
+        const auto equals = words[i].find('=');
+        if (equals == 0 || equals == std::string::npos)
+            return wrong();
+        alert.labels.emplace(words[i].substr(0, equals), words[i].substr(equals + 1));
     }
-    return command;
+    for (const auto& node : session.exercise().nodes)
+        if (node.kind == lab::NodeKind::Alertmanager)
+            alert.nodes.push_back(node.name);
+    if (alert.nodes.empty())
+        return refuse("This lab has no Alertmanager that could take the alert.");
+    const auto fired = session.fire(alert, [](const Status& taken) {
+        if (!taken)
+            terminal::lines("", taken.error().message + ".");
+    });
+    return fired ? Said() : refuse(fired.error().message + ".");
+}
+
+Said resolve(lab::Session& session, const std::string& rest)
+{
+    const auto words = typedWords(rest);
+    if (words.size() != 1)
+        return refuse("Write it so: resolve NAME.");
+    bool isKnown = false;
+    for (const auto& alert : session.snapshot().fired) {
+        const auto name = alert.labels.find("alertname");
+        if (name == alert.labels.end() || name->second != words.front())
+            continue;
+        HALAB_TRY(said(session.resolve(alert.id)));
+        isKnown = true;
+    }
+    return isKnown ? Said() : refuse("No alert “" + words.front() + "” that you have fired is still firing.");
 }
 
 const lab::QuestionView* openQuestion(const lab::GuideView& guide)
@@ -52,25 +116,25 @@ const lab::QuestionView* openQuestion(const lab::GuideView& guide)
     return nullptr;
 }
 
-std::string answer(lab::Session& session, const std::string& text)
+Said answer(lab::Session& session, const std::string& text)
 {
     const auto guide = session.snapshot().guide;
     const auto* question = openQuestion(guide);
     if (!question)
-        return "There is no open question.";
+        return refuse("There is no open question.");
     auto value = text;
     if (!question->choices.empty()) {
         std::size_t number = 0;
         std::from_chars(text.data(), text.data() + text.size(), number);
         if (number < 1 || number > question->choices.size())
-            return "Enter the number of your choice, from 1 to " + std::to_string(question->choices.size()) + ".";
+            return refuse("Enter the number of your choice, from 1 to " + std::to_string(question->choices.size()) + ".");
         value = question->choices[number - 1];
     }
     session.answer(question->id, value);
     return {};
 }
 
-std::string hint(lab::Session& session)
+Said hint(lab::Session& session)
 {
     const auto guide = session.snapshot().guide;
     if (guide.currentStep < 0)
@@ -85,10 +149,10 @@ std::string hint(lab::Session& session)
     return "There is no hint yet.";
 }
 
-std::string redesign(lab::Session& session, const lab::Redesign& change, const std::string& done)
+Said redesign(lab::Session& session, const lab::Redesign& change, const std::string& done)
 {
     const auto result = session.redesign(change, lab::Actor::Student);
-    return !result ? result.error().message + "." : result->empty() ? "" : done + *result + ".";
+    return result ? Said(result->empty() ? "" : done + *result + ".") : refuse(result.error().message + ".");
 }
 
 /// "NAME PLACE", or only the first.
@@ -98,14 +162,14 @@ std::pair<std::string, std::string> twoWords(const std::string& text)
     return {text.substr(0, blank), text.substr(std::min(text.find_first_not_of(' ', blank), text.size()))};
 }
 
-std::string move(lab::Session& session, const std::string& rest)
+Said move(lab::Session& session, const std::string& rest)
 {
     const auto [name, to] = twoWords(rest);
-    return to.empty() ? "Name a node and a machine or zone: move NODE PLACE."
+    return to.empty() ? refuse("Name a node and a machine or zone: move NODE PLACE.")
                       : redesign(session, {.verb = lab::Redesign::move, .name = name, .to = to}, "Moved to ");
 }
 
-std::string remove(lab::Session& session, const std::string& name)
+Said remove(lab::Session& session, const std::string& name)
 {
     const auto& exercise = session.exercise();
     const bool isPlace = exercise.site.machine(name) || std::ranges::count(exercise.site.zones, name) > 0;
@@ -113,37 +177,37 @@ std::string remove(lab::Session& session, const std::string& name)
                                            : said(session.removeNode(name, lab::Actor::Student));
 }
 
-std::string add(lab::Session& session, const std::string& word)
+Said add(lab::Session& session, const std::string& word)
 {
     if (const auto [what, zone] = twoWords(word); what == "machine" || word == "zone")
         return redesign(session, {.verb = "add-" + what, .to = zone}, "Added ");
     const auto* kind = lab::kindNamed(word);
     if (!kind)
-        return "Name the kind of node: add " + joined(lab::kinds(), "|", &lab::KindInfo::word) + ".";
+        return refuse("Name the kind of node: add " + joined(lab::kinds(), "|", &lab::KindInfo::word) + ".");
     const auto name = session.addNode(kind->kind, lab::Actor::Student);
-    return name ? "Added " + *name + "." : name.error().message + ".";
+    return name ? Said("Added " + *name + ".") : refuse(name.error().message + ".");
 }
 
 /// A folder that `run` and the window open again.
-std::string save(const lab::Session& session, const std::string& folder)
+Said save(const lab::Session& session, const std::string& folder)
 {
     const auto machine = makeMachineHost();
     Disk& disk = machine->host().disk();
     if (folder.empty())
-        return "Name a folder: save FOLDER.";
+        return refuse("Name a folder: save FOLDER.");
     if (disk.exists(folder + "/lab.yaml"))
-        return folder + " already contains a lab. Choose another folder.";
+        return refuse(folder + " already contains a lab. Choose another folder.");
     const auto files = session.asLabFiles();
     for (const auto& [path, text] : files) {
         if (disk.exists(folder + "/" + path))
-            return folder + "/" + path + " already exists and will not be overwritten. Choose an empty folder.";
+            return refuse(folder + "/" + path + " already exists and will not be overwritten. Choose an empty folder.");
     }
     const auto written = deploy::writeCluster(disk, folder, {.files = files, .notes = {}});
-    return written ? "Saved to " + folder + "." : written.error().toString() + ".";
+    return written ? Said("Saved to " + folder + ".") : refuse(written.error().toString() + ".");
 }
 
 /// The lab as it is now, as files for real servers.
-std::string exportTo(const lab::Session& session, const std::string& rest)
+Said exportTo(const lab::Session& session, const std::string& rest)
 {
     std::istringstream words(rest);
     std::string word, folder;
@@ -151,8 +215,8 @@ std::string exportTo(const lab::Session& session, const std::string& rest)
     std::getline(words >> std::ws, folder);
     const auto* target = deploy::targetNamed(word);
     if (!target || folder.empty())
-        return "Name a target and a folder: export " + joined(deploy::targets(), "|", &deploy::Target::name) +
-            " FOLDER.";
+        return refuse("Name a target and a folder: export " + joined(deploy::targets(), "|", &deploy::Target::name) +
+            " FOLDER.");
     const auto machine = makeMachineHost();
     const auto& exercise = session.exercise();
     const auto now =
@@ -166,45 +230,43 @@ std::string exportTo(const lab::Session& session, const std::string& rest)
                 doubts += " " + deploy::sentenceOf(outcome);
     }
     const auto saved = made ? saveExport(*made, folder, false) : tl::unexpected(made.error());
-    return saved
-        ? "Exported " + std::to_string(made->files.size()) + " files to " + folder + ". Start with its README.md." + doubts
-        : saved.error().toString() + ".";
+    if (!saved)
+        return refuse(saved.error().toString() + ".");
+    return "Exported " + std::to_string(made->files.size()) + " files to " + folder + ". Start with its README.md." + doubts;
 }
-
-std::string said(const Status& status) { return status ? std::string() : status.error().message + "."; }
 
 } // namespace lab_console_detail
 
 std::string LabConsole::help(bool isCluster)
 {
     std::string out = "Commands: ";
-    for (const auto& fault : lab::faults()) {
-        if (fault.target == lab::Fault::Target::Node)
-            out += std::string(fault.word) + " NODE, ";
-        else if (fault.target == lab::Fault::Target::Pair)
-            out += std::string(fault.word) + " NODE NODE, ";
-    }
+    for (const auto& fault : lab::faults())
+        if (const auto usage = lab_console_detail::usageOf(fault); !usage.empty())
+            out += usage + ", ";
+    out += "fire NAME [LABEL=VALUE …], resolve NAME, wait DURATION, ";
     return out + (isCluster ? "add " + joined(lab::kinds(), "|", &lab::KindInfo::word) + "|machine|zone, move NODE PLACE, undo, remove NAME, restore NODE, save FOLDER, " : "answer VALUE, play, hint, again, solve, skip, ") +
         "export TARGET FOLDER, quit.";
 }
 
-std::string LabConsole::obey(lab::Session& session, const std::string& line)
+Result<std::string> LabConsole::obey(lab::Session& session, const std::string& line)
 {
     namespace detail = lab_console_detail;
     std::istringstream words(line);
     std::string verb, rest;
     words >> verb;
     std::getline(words >> std::ws, rest);
-    while (rest.ends_with(' '))
-        rest.pop_back();
-    if (verb.empty())
-        return {};
     if (verb == "quit" || verb == "exit") {
         m_left = true;
         return {};
     }
-    if (const auto command = detail::commandOf(verb, rest))
-        return detail::said(session.perform(*command, lab::Actor::Student));
+    if (const auto* fault = lab::faultNamed(verb); fault && !detail::usageOf(*fault).empty())
+        return detail::perform(session, *fault, rest);
+    if (verb == "wait")
+        return wait(session, rest);
+    if (verb == "fire")
+        return detail::fire(session, rest);
+    if (verb == "resolve")
+        return detail::resolve(session, rest);
     if (verb == "add")
         return detail::add(session, rest);
     if (verb == "remove")
@@ -229,14 +291,15 @@ std::string LabConsole::obey(lab::Session& session, const std::string& line)
         return repeat(session, verb == "solve");
     if (verb == "skip")
         return detail::said(session.skipStep());
-    return help(session.exercise().isCluster());
+    const auto all = help(session.exercise().isCluster());
+    return verb == "help" ? detail::Said(all) : detail::refuse("There is no command “" + verb + "”.\n" + all);
 }
 
 /// The current step begins again, or the lab does it.
-std::string LabConsole::repeat(const lab::Session& session, bool solve)
+Result<std::string> LabConsole::repeat(const lab::Session& session, bool solve)
 {
     if (session.runner().currentStep() < 0)
-        return "No step is running.";
+        return lab_console_detail::refuse("No step is running.");
     if (solve)
         m_pilot.solveStep();
     else
@@ -244,28 +307,64 @@ std::string LabConsole::repeat(const lab::Session& session, bool solve)
     return {};
 }
 
+Result<std::string> LabConsole::wait(lab::Session& session, const std::string& span)
+{
+    constexpr Duration waitMax = std::chrono::hours{24};
+    const auto time = parseGoDuration(span);
+    if (!time || *time < Duration::zero() || *time > waitMax)
+        return lab_console_detail::refuse("wait needs a duration such as 30s or 5m, of at most 24h.");
+    m_waitsUntil = session.world().now() + *time;
+    return {};
+}
+
+bool LabConsole::isSimulated() const { return m_pilot.run()->world().kind() == "simulated"; }
+
+bool LabConsole::isBusy() const
+{
+    auto& session = *m_pilot.run();
+    const auto& runner = session.runner();
+    if (session.world().now() < m_waitsUntil || runner.isFinished())
+        return true;
+    // Nobody watches who could type the next line at the right moment.
+    return (isSimulated() || m_lines.isScript()) &&
+        (!runner.isReady() || session.isResuming() || session.isSolving() || runner.isSolving());
+}
+
+Duration LabConsole::patience() const
+{
+    const auto now = m_pilot.run()->world().now();
+    if (now < m_waitsUntil)
+        return m_waitsUntil - now;
+    return isSimulated() && !isBusy() ? Duration::zero() : Duration::max();
+}
+
 bool LabConsole::attend()
 {
-    constexpr std::size_t typedMax = 64 * 1024; // then the lab has its turn, however much comes
-    pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
-    while (m_open && m_typed.size() < typedMax && poll(&input, 1, 0) > 0) {
-        char buffer[512];
-        const auto count = read(STDIN_FILENO, buffer, sizeof buffer);
-        if (count <= 0) {
-            m_open = false; // nobody types any more; what comes from outside still counts
+    constexpr int linesInARow = 1000; // then the lab has its turn, however much comes
+    const bool isInTurns = isSimulated() || m_lines.isScript(); // what a line has caused is printed before the next
+    for (int i = 0; i < (isInTurns ? 1 : linesInARow) && !m_left && !m_pilot.needsNewRun() && !isBusy(); ++i) {
+        const auto line = m_lines.next(isSimulated());
+        if (!line) {
+            m_left = isInTurns && m_lines.isOver(); // on real sockets, what comes from outside still counts
             break;
         }
-        m_typed.append(buffer, static_cast<std::size_t>(count));
+        const auto command = trimSpace(*line);
+        if (command.empty() || command.starts_with('#'))
+            continue;
+        if (m_lines.isScript() || (isInTurns && isatty(STDIN_FILENO) == 0))
+            terminal::line("> " + command);
+        const auto answer = obey(*m_pilot.run(), command);
+        if (!answer && m_lines.isScript()) {
+            m_outcome = lab_console_detail::refuse(m_lines.place() + ": " + answer.error().message);
+            m_left = true;
+        } else if (const auto& text = answer ? *answer : answer.error().message; !text.empty()) {
+            terminal::lines("", text);
+        }
     }
-    for (auto end = m_typed.find('\n'); end != std::string::npos; end = m_typed.find('\n')) {
-        const auto line = m_typed.substr(0, end);
-        m_typed.erase(0, end + 1);
-        if (const auto answer = obey(*m_pilot.run(), line); !answer.empty())
-            terminal::lines("", answer);
-    }
-    if (m_typed.size() >= typedMax)
-        m_typed.clear(); // no line is that long
-    return !m_left && !m_pilot.needsNewRun();
+    if (!m_pilot.needsNewRun())
+        return !m_left;
+    m_waitsUntil = zeroTime;
+    return false;
 }
 
 } // namespace halab::app

@@ -1,35 +1,49 @@
 #pragma once
 
-// What a student types while `halab run` waits: verbs on nodes, answers, hints. Everything else
-// is done from outside, with curl and amtool on the published ports.
+// What somebody types while `halab run` waits, or has written into a script: faults, alerts, waits, answers, hints.
+// In the simulated world, lab time passes only while a command lasts.
 
+#include "commands/typed_lines.h"
 #include "lab/pilot/pilot.h"
 
 #include <string>
+#include <utility>
 
 namespace halab::app {
 
 class LabConsole {
 public:
     /// `pilot` has a run whenever this is called.
-    explicit LabConsole(lab::Pilot& pilot) : m_pilot(pilot) {}
+    LabConsole(lab::Pilot& pilot, TypedLines lines)
+        : m_pilot(pilot)
+        , m_lines(std::move(lines))
+    {
+    }
 
-    /// Reads what has been typed so far, without waiting, and does it. False when the student leaves, or when the current
-    /// step has to begin again.
+    /// Does what has been typed so far; in the simulated world it waits for a line. False when the student leaves, when
+    /// the current step has to begin again, and when a script has ended.
     bool attend();
-
-    /// Does one line and returns what to say to it.
-    std::string obey(lab::Session& session, const std::string& line);
+    /// How much lab time may pass at most until attend() is called again.
+    Duration patience() const;
+    /// The line of a script that was refused, with its place.
+    const Status& outcome() const { return m_outcome; }
 
     static std::string help(bool isCluster);
 
 private:
-    std::string repeat(const lab::Session& session, bool solve);
+    /// Does one line and returns what to say to it. Errors are sentences.
+    Result<std::string> obey(lab::Session& session, const std::string& line);
+    Result<std::string> repeat(const lab::Session& session, bool solve);
+    Result<std::string> wait(lab::Session& session, const std::string& span);
+    bool isSimulated() const;
+    /// The next line has to wait.
+    bool isBusy() const;
 
     lab::Pilot& m_pilot;
-    bool m_open = true; ///< standard input may still say something
+    TypedLines m_lines;
+    Status m_outcome;
+    Time m_waitsUntil = zeroTime;
     bool m_left = false;
-    std::string m_typed;
 };
 
 } // namespace halab::app

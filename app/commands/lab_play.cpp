@@ -121,10 +121,10 @@ PlayResult play(lab::Session& session, const PlayOptions& options)
                     solving.go();
                 return wasInterrupted() || runner.isFinished();
             },
-            detail::slice(session));
+            std::min(detail::slice(session), options.patience()));
         if (wasInterrupted())
             return detail::resultOf(session, options, "interrupted");
-        if (!options.between(session))
+        if (!options.between(session) && !runner.isFinished())
             return detail::resultOf(session, options, "the run ended before the exercise was finished");
         if (!runner.isReady() && !session.solveError().empty())
             return detail::resultOf(session, options, session.solveError());

@@ -17,6 +17,8 @@ struct PlayOptions {
     bool everyCheck = false; ///< a lab is graded: one check that did not pass is a failure, whatever the score
     /// Called between slices of time; false ends the play.
     std::function<bool(lab::Session&)> between = [](lab::Session&) { return true; };
+    /// How long the next slice may be at most.
+    std::function<Duration()> patience = [] { return Duration::max(); };
 };
 
 struct PlayResult {

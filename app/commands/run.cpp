@@ -84,15 +84,20 @@ public:
 };
 
 /// A student plays: a step that has to begin again does so in a new run.
-Result<PlayResult> playByHand(lab::Pilot& pilot, const Terminal& told, Progress& progress)
+Result<PlayResult> playByHand(lab::Pilot& pilot, const Terminal& told, Progress& progress, TypedLines lines)
 {
-    LabConsole console(pilot);
-    terminal::line(LabConsole::help(pilot.run()->exercise().isCluster()));
+    const bool isTyped = !lines.isScript();
+    LabConsole console(pilot, std::move(lines));
+    if (isTyped)
+        terminal::line(LabConsole::help(pilot.run()->exercise().isCluster()));
+    if (isTyped && pilot.run()->world().kind() == "simulated")
+        terminal::line("Lab time passes only while you wait. Type wait 5m, for example.");
     for (;;) {
         auto result = play(*pilot.run(), {.between = [&](lab::Session&) {
             progress.update();
             return !terminal::isLost() && console.attend();
-        }});
+        }, .patience = [&] { return console.patience(); }});
+        HALAB_TRY(console.outcome());
         if (wasInterrupted() || !pilot.needsNewRun())
             return result;
         progress.leave();
@@ -131,13 +136,13 @@ int runLab(const Arguments& arguments)
     bool solve = false;
     std::string language = "en";
     long long seed = 0;
-    std::string record;
+    std::string record, script;
     std::vector<std::string> labs;
     Flags flags("halab run",
         "Plays a lab on the command line. A lab without steps is a cluster that runs until you type quit; with --solve "
         "it ends as soon as all nodes are ready. Exit code: 0 passed, 1 not passed, 2 could not be judged.");
     flags.choice("runtime", options.runtime, {"loopback", "simulated", "binaries"},
-        "loopback uses real sockets on this machine, simulated uses virtual time, binaries runs the real Prometheus and "
+        "loopback uses real sockets on this machine, simulated uses virtual time that passes while you wait, binaries runs the real Prometheus and "
         "Alertmanager.");
     flags.number("speed", options.speed, lab::speedMin, lab::speedMax,
         "How fast lab time runs on the loopback runtime, 0.1 to 50.");
@@ -146,6 +151,9 @@ int runLab(const Arguments& arguments)
         "One of the lab's timings, such as workshop or classroom. Empty: the lab's first one.");
     flags.choice("language", language, languageCodes(), "Language of the lab's texts and of the events.");
     flags.boolean("solve", solve, "Play the lab's own solution instead of waiting for you.");
+    flags.string("script", script,
+        "Read the commands from this file, one a line, such as machine.off a, fire DiskFull or wait 5m. They begin "
+        "when the lab is ready. The run ends after the last one, or with exit code 2 at one that is refused.");
     flags.string("record", record,
         "Save the run to this file when it ends. halab replay, halab report and halab grade --recording read it.");
     OpeningFlags opening;
@@ -167,8 +175,11 @@ int runLab(const Arguments& arguments)
     const auto recorded = run_detail::recordingIn(labs);
     if (!recorded)
         return run_detail::complain(recorded.error().toString());
-    if ((options.runtime == "simulated" || *recorded) && !solve)
-        return run_detail::complain("you cannot act in a simulated run: add --solve, or use --runtime=loopback");
+    if (solve && !script.empty())
+        return run_detail::complain("use either --solve or --script; a script can say solve");
+    const auto lines = script.empty() ? Result<TypedLines>() : TypedLines::ofScript(script);
+    if (!lines)
+        return run_detail::complain(lines.error().toString());
     if (const auto status = record.empty() ? Status{} : checkReportFile(record); !status)
         return run_detail::complain(status.error().toString()); // before the run, not after it
     options.records = !record.empty();
@@ -200,7 +211,7 @@ int runLab(const Arguments& arguments)
     pilot.adopt(std::move(*session), options);
     Progress progress(*pilot.run(), isatty(STDOUT_FILENO) == 1);
     progress.begin();
-    const auto played = solve ? run_detail::playSolved(*pilot.run(), progress) : run_detail::playByHand(pilot, told, progress);
+    const auto played = solve ? run_detail::playSolved(*pilot.run(), progress) : run_detail::playByHand(pilot, told, progress, *lines);
     if (!played)
         return run_detail::complain(played.error().toString());
     const auto& result = *played;

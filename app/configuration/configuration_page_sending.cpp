@@ -58,7 +58,8 @@ QString ConfigurationPage::wrongFlagsOf(const std::string& node, lab::NodeKind k
 void ConfigurationPage::performWithEdits(const lab::LabCommand& command)
 {
     const auto name = QString::fromStdString(command.node);
-    const bool isStart = command.fault == "start" || command.fault == "restart", isReload = command.fault == "reload";
+    const bool isStart = command.fault == "start" || command.fault.starts_with("restart"),
+               isReload = command.fault == "reload";
     const auto draft = m_kept.value(name).draft;
     if (!(isStart || isReload) || !(draft.hasUnsentFlags() || draft.hasUnsentFiles()))
         return m_controller.perform(command);

@@ -1,5 +1,7 @@
 #include "guide/notices.h"
 
+#include "base/words.h"
+#include "lab/nodes/faults.h"
 #include "theme/theme.h"
 #include "widgets/score_bar.h"
 #include "widgets/shown_text.h"
@@ -105,6 +107,9 @@ QString Notices::cureText(const lab::Obstacle& obstacle)
     if (obstacle.cure == "heal")
         return tr("Restore the link");
     const auto node = QString::fromStdString(obstacle.node);
+    if (const auto* fault = lab::faultNamed(obstacle.cure); fault && !fault->isPlain())
+        return tr("%1: %2", "a machine, and what is done to it")
+            .arg(fault->isOfPlace() ? shownLine(obstacle.place) : node, shownText(Words::tr(fault->label.data())));
     if (obstacle.cure == "restart")
         return tr("Restart %1").arg(node);
     return (obstacle.cure == "resume" ? tr("Resume %1") : tr("Start %1")).arg(node);
@@ -117,7 +122,7 @@ void Notices::showObstacles(const lab::GuideView& guide)
         texts << shownText(warning);
     for (const auto& one : guide.obstacles) {
         texts << shownText(one.text);
-        cures << QString::fromStdString(one.cure + ' ' + one.node + ' ' + one.other);
+        cures << QString::fromStdString(one.cure + ' ' + one.node + ' ' + one.other + ' ' + one.place);
     }
     m_problemText->setText(texts.join(u'\n'));
     m_problem->setVisible(!texts.isEmpty());
@@ -126,15 +131,19 @@ void Notices::showObstacles(const lab::GuideView& guide)
     m_shownCures = cures.join(u'\n');
     for (auto* button : m_problem->findChildren<QPushButton*>())
         button->deleteLater();
+    QStringList places; // several nodes may wait for one machine
     for (const auto& one : guide.obstacles) {
-        if (one.cure.empty())
+        if (one.cure.empty() || places.contains(cureText(one)))
             continue;
+        if (!one.place.empty())
+            places << cureText(one);
         const auto node = QString::fromStdString(one.node);
         auto* button = new QPushButton(shownName(cureText(one)), m_problem);
         button->setObjectName(one.other.empty() ? QStringLiteral("cure:") + node : QStringLiteral("cureLink"));
         button->setAccessibleDescription(shownText(one.text));
-        connect(button, &QPushButton::clicked, this,
-            [this, one] { Q_EMIT cureWanted({.fault = one.cure, .node = one.node, .other = one.other}); });
+        connect(button, &QPushButton::clicked, this, [this, one] {
+            Q_EMIT cureWanted({.fault = one.cure, .node = one.node, .other = one.other, .place = one.place});
+        });
         m_cures->addWidget(button, 0, Qt::AlignLeft);
     }
 }

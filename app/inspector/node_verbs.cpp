@@ -10,30 +10,38 @@
 #include <QPushButton>
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 namespace halab::app {
 
-QList<const lab::Fault*> nodeFaults(lab::NodeState state)
-{
-    QList<const lab::Fault*> out;
-    for (const auto& fault : lab::faults()) {
-        if (fault.target == lab::Fault::Target::Node && fault.possible(state))
-            out << &fault;
-    }
-    return out;
-}
-
 Symbol faultSymbol(std::string_view fault)
 {
-    static constexpr std::array<std::pair<std::string_view, Symbol>, 11> symbols{
-        {{"start", Symbol::Play}, {"stop", Symbol::Stop}, {"restart", Symbol::Reset}, {"resume", Symbol::Play},
-            {"pause", Symbol::Pause}, {"kill", Symbol::Cross}, {"reload", Symbol::Reload}, {"wipe", Symbol::Wipe},
-            {"skew", Symbol::Clock}, {"partition", Symbol::TornLink}, {"heal", Symbol::Check}}};
-    const auto* const found =
-        std::find_if(symbols.begin(), symbols.end(), [&](const auto& entry) { return entry.first == fault; });
-    return found == symbols.end() ? Symbol::Hourglass : found->second;
+    using Look = lab::Fault::Look;
+    switch (lab::faultNamed(fault)->look) {
+    case Look::Start:
+        return Symbol::Play;
+    case Look::Stop:
+        return Symbol::Stop;
+    case Look::Pause:
+        return Symbol::Pause;
+    case Look::Kill:
+        return Symbol::Cross;
+    case Look::Restart:
+        return Symbol::Reset;
+    case Look::Reload:
+        return Symbol::Reload;
+    case Look::Wipe:
+        return Symbol::Wipe;
+    case Look::Clock:
+        return Symbol::Clock;
+    case Look::Cut:
+        return Symbol::TornLink;
+    case Look::Mend:
+        return Symbol::Check;
+    case Look::Slow:
+        break;
+    }
+    return Symbol::Hourglass;
 }
 
 VerbBar::VerbBar(QWidget* parent)

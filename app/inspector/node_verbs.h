@@ -14,8 +14,7 @@ class QToolButton;
 
 namespace halab::app {
 
-/// The faults that one node in this state can meet, the usual one first.
-QList<const lab::Fault*> nodeFaults(lab::NodeState state);
+/// By its word, which is one of the table.
 Symbol faultSymbol(std::string_view fault);
 
 /// Stop, Kill, Pause, Restart, and "…" with all of them. Each has its place, whatever the node does: a click never

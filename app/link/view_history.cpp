@@ -30,6 +30,11 @@ std::size_t heapOf(const lab::NodeView& node)
 
 std::size_t heapOf(const lab::LinkView& link) { return heapOf(link.from) + heapOf(link.to); }
 
+std::size_t heapOf(const lab::SiteView& site)
+{
+    return site.machines.size() * sizeof(lab::MachineView) + site.zones.size() * sizeof(lab::ZoneView);
+}
+
 std::size_t heapOf(const QByteArray& bytes) { return std::size_t(bytes.capacity()) + 2 * sizeof(void*); }
 
 template <class Entry> std::size_t bytesOf(const Entry& entry)
@@ -75,8 +80,10 @@ void ViewHistory::note(const std::vector<Event>& events)
     for (const auto& event : events) {
         if (isChatter(event) || event.kind == kind::alertMerged) // it had the alert already
             continue;
-        auto& told = m_told[event.kind == kind::linkChanged ? linkName(event.fieldText("from"), event.fieldText("to"))
-                                                            : event.node];
+        const bool isOfPlace = event.kind == kind::fault && event.field("place");
+        auto& told = m_told[isOfPlace             ? std::string()
+                : event.kind == kind::linkChanged ? linkName(event.fieldText("from"), event.fieldText("to"))
+                                                  : event.node];
         told.push_back(event.at);
         if (told.size() > toldMax)
             told.pop_front();
@@ -120,6 +127,7 @@ void ViewHistory::add(const lab::Snapshot& snapshot)
         auto& track = trackOf(m_links, LinkKey{link.from, link.to, link.layer});
         append(track, dateOf(linkName(link.from, link.to), track, snapshot.now, lag), std::optional(std::move(kept)));
     }
+    append(m_site, dateOf({}, m_site, snapshot.now, lag), std::optional(snapshot.site));
     addAnswers(snapshot, lag);
     makeRoom();
 }
@@ -146,6 +154,7 @@ void ViewHistory::makeRoom()
             forgetBefore(track, m_begin);
         for (auto& [key, track] : m_links)
             forgetBefore(track, m_begin);
+        forgetBefore(m_site, m_begin);
         for (auto& [asked, answers] : m_answers)
             forgetBefore(answers.track, m_begin);
     }
@@ -161,6 +170,8 @@ lab::SnapshotPtr ViewHistory::at(Time moment) const
     for (const auto& [key, track] : m_links)
         if (const auto* link = valueAt(track, snapshot->now))
             snapshot->links.push_back(*link);
+    if (const auto* site = valueAt(m_site, snapshot->now))
+        snapshot->site = *site;
     return snapshot;
 }
 

@@ -35,7 +35,7 @@ public:
     /// The earliest and the latest moment that can be shown; zeroTime while there is none.
     Time begin() const { return m_begin; }
     Time end() const { return m_end; }
-    /// Nodes, links and the clock of a moment; the guide is not of the past and stays empty.
+    /// Nodes, links, machines and the clock of a moment; the guide is not of the past and stays empty.
     lab::SnapshotPtr at(Time moment) const;
     /// What a node had last answered to GET `path` by then.
     std::optional<QByteArray> answer(const std::string& node, const std::string& path, Time moment) const;
@@ -63,6 +63,7 @@ private:
     lab::Snapshot m_frame; ///< what all moments have in common
     std::deque<std::pair<std::string, Track<lab::NodeView>>> m_nodes; ///< in the lab's order
     std::deque<std::pair<LinkKey, Track<lab::LinkView>>> m_links;
+    Track<lab::SiteView> m_site;
     std::map<std::pair<std::string, std::string>, Answers> m_answers; ///< by node and path
     Time m_begin = zeroTime, m_end = zeroTime;
     std::map<std::string, std::deque<Time>, std::less<>> m_told; ///< by node or link: the last events that changed it

@@ -3,6 +3,7 @@
 #include "events/events_panel.h"
 #include "host/vocabulary.h"
 #include "lab/recording/go_on.h"
+#include "lab/recording/recorded_picture.h"
 #include "panes/lab_panes.h"
 #include "panes/rewind.h"
 #include "panes/run_head.h"
@@ -33,53 +34,13 @@ namespace halab::app {
 
 namespace {
 
-/// The snapshots of a recorded run, one after the other.
-class Pictures {
-public:
-    explicit Pictures(const lab::RecordedLab& lab)
-    {
-        m_now.runtime = lab.runtime;
-        m_now.timing = lab.timing;
-        m_now.seed = lab.seed;
-        m_now.startedAt = m_now.now = lab.startedAt;
-    }
-
-    lab::SnapshotPtr after(const lab::ViewChange& change)
-    {
-        m_now.now = change.at;
-        m_now.speed = change.speed;
-        for (const auto& node : change.nodes)
-            put(m_now.nodes, node, [&](const lab::NodeView& one) { return one.name == node.name; });
-        std::erase_if(m_now.nodes,
-            [&](const lab::NodeView& node) { return std::ranges::find(change.gone, node.name) != change.gone.end(); });
-        if (!change.links.empty())
-            m_now.links = change.links;
-        for (const auto& answer : change.answers)
-            put(m_now.answers, answer,
-                [&](const lab::AnswerView& one) { return one.node == answer.node && one.path == answer.path; });
-        return std::make_shared<const lab::Snapshot>(m_now);
-    }
-
-    lab::SnapshotPtr atEnd(Time end, const std::shared_ptr<const lab::GuideView>& guide)
-    {
-        m_now.now = std::max(m_now.now, end);
-        if (guide)
-            m_now.guide = *guide;
-        return std::make_shared<const lab::Snapshot>(m_now);
-    }
-
-private:
-    template <class List, class Item, class IsIt> static void put(List& list, const Item& item, const IsIt& isIt)
-    {
-        const auto known = std::ranges::find_if(list, isIt);
-        if (known == list.end())
-            list.push_back(item);
-        else
-            *known = item;
-    }
-
-    lab::Snapshot m_now;
-};
+lab::SnapshotPtr pictureAtEnd(lab::Snapshot last, Time end, const std::shared_ptr<const lab::GuideView>& guide)
+{
+    last.now = std::max(last.now, end);
+    if (guide)
+        last.guide = *guide;
+    return std::make_shared<const lab::Snapshot>(std::move(last));
+}
 
 std::vector<Time> beginsOf(const lab::Recording& recording, const lab::GuideView& guide)
 {
@@ -179,7 +140,7 @@ void RecordingPage::fill()
     m_head->title()->setText(shownLine(m_guides.last() ? m_guides.last()->title : lab.title));
     m_panes->clear();
     m_panes->events()->setStart(lab.startedAt);
-    Pictures pictures(lab);
+    lab::RecordedPicture picture(lab);
     std::vector<Event> heard;
     const auto hear = [&] {
         if (heard.empty())
@@ -195,7 +156,8 @@ void RecordingPage::fill()
         const auto* change = std::get_if<lab::ViewChange>(&entry);
         if (!change)
             continue;
-        const auto snapshot = pictures.after(*change);
+        picture.take(*change);
+        const auto snapshot = std::make_shared<const lab::Snapshot>(picture.now());
         if (isFirst) { // it tells when the run began: before the events, whose times count from there
             rewind.record(snapshot);
             rewind.show(snapshot);
@@ -205,7 +167,7 @@ void RecordingPage::fill()
             rewind.record(snapshot);
     }
     hear();
-    const auto end = pictures.atEnd(m_recording->result.at, m_guides.last());
+    const auto end = pictureAtEnd(picture.now(), m_recording->result.at, m_guides.last());
     rewind.record(end);
     rewind.show(end);
     const auto guide = m_guides.last();

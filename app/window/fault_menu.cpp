@@ -4,6 +4,7 @@
 #include "inspector/node_verbs.h"
 #include "theme/theme.h"
 #include "widgets/shown_text.h"
+#include "window/fault_dialog.h"
 
 #include <QCoreApplication>
 #include <QMenu>
@@ -50,6 +51,34 @@ QString withLetter(const QString& label, QString& taken)
     return QString(label).insert(at - label.begin(), u'&');
 }
 
+/// The rows of the table that are wanted, and that can be done now to what `to` names.
+void addFaults(QMenu& menu, const lab::Snapshot& snapshot, const lab::LabCommand& to,
+    const std::function<bool(const lab::Fault&)>& isWanted, const Perform& perform)
+{
+    menu.setToolTipsVisible(true);
+    QString letters;
+    for (const lab::Fault& fault : lab::faults()) {
+        auto command = to;
+        command.fault = fault.word;
+        if (!isWanted(fault) || !lab::isOffered(fault, snapshot, command))
+            continue;
+        const bool asks = !fault.value.key.empty();
+        const auto label = shownText(Words::tr(fault.label.data())) + (asks ? QStringLiteral("…") : QString());
+        const auto like = fault.like.empty() ? QString() : u'\t' + shownText(fault.like);
+        auto* action = menu.addAction(icon(faultSymbol(fault.word)), withLetter(shownName(label), letters) + like);
+        action->setObjectName(shownText(fault.label));
+        action->setToolTip(shownText(Words::tr(fault.about.data())));
+        QObject::connect(action, &QAction::triggered, &menu, [&menu, &fault, asks, perform, command] {
+            if (!asks)
+                return perform(command);
+            QWidget* owner = &menu; // menus go when they close
+            while (qobject_cast<QMenu*>(owner) != nullptr)
+                owner = owner->parentWidget();
+            askForValue(owner, fault, command, perform);
+        });
+    }
+}
+
 void fillLinkMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string& one, const std::string& other,
     const Perform& perform)
 {
@@ -60,7 +89,7 @@ void fillLinkMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string&
         const bool isCut = link.cut && !link.isOneWay; // one that is cut one way can still be cut both ways
         cutThere = cutThere || (isCut && (there || (back && isWhole)));
         cutBack = cutBack || (isCut && (back || (there && isWhole)));
-        bad = bad || ((there || back) && (link.degraded || link.isOneWay));
+        bad = bad || ((there || back) && (link.degraded || link.isOneWay || !link.blocked.empty()));
     }
     const auto entry = [&](const QString& text, Symbol symbol, const std::vector<lab::LabCommand>& commands) {
         QObject::connect(
@@ -82,6 +111,12 @@ void fillLinkMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string&
     if (!cutBack)
         entry(FaultText::tr("Cut only what %1 sends").arg(shownText(other)), faultSymbol("partition"),
             {oneWay(other, one, {.cut = true})});
+    addFaults(
+        menu, snapshot, {.fault = {}, .node = one, .other = other},
+        [](const lab::Fault& fault) {
+            return fault.target == lab::Fault::Target::Pair && fault.word != "partition" && fault.word != "heal";
+        },
+        perform);
     for (const auto& weather : weathers())
         entry(FaultText::tr(weather.text), faultSymbol("link"),
             {oneWay(one, other, weather.faults), oneWay(other, one, weather.faults)});
@@ -107,18 +142,30 @@ QMenu* makeNodeMenu(const lab::Snapshot& snapshot, const QString& node, QWidget*
     if (view == snapshot.nodes.end() || view->isGuest)
         return nullptr;
     auto* menu = makeMenu(parent, QStringLiteral("nodeMenu"), FaultText::tr("Actions for %1").arg(node));
-    menu->setToolTipsVisible(true);
-    QString letters;
-    for (const auto* const fault : nodeFaults(view->state)) {
-        const auto label = shownText(Words::tr(fault->label.data()));
-        const auto like = fault->like.empty() ? QString() : u'	' + shownText(fault->like);
-        auto* action = menu->addAction(icon(faultSymbol(fault->word)), withLetter(shownName(label), letters) + like);
-        action->setObjectName(shownText(fault->label));
-        action->setToolTip(shownText(Words::tr(fault->about.data())));
-        QObject::connect(action, &QAction::triggered, menu,
-            [perform, command = lab::LabCommand{.fault = std::string(fault->word), .node = name, .other = {}}] {
-                perform(command);
-            });
+    const auto isEveryday = [](const lab::Fault& fault) {
+        return fault.target == lab::Fault::Target::Node && fault.isPlain();
+    };
+    const lab::LabCommand toNode{.fault = {}, .node = name, .other = {}};
+    addFaults(*menu, snapshot, toNode, isEveryday, perform);
+    auto* more = menu->addMenu(FaultText::tr("More faults"));
+    more->setObjectName(QStringLiteral("moreFaults"));
+    addFaults(
+        *more, snapshot, toNode,
+        [&](const lab::Fault& fault) {
+            return (fault.target == lab::Fault::Target::Node || fault.target == lab::Fault::Target::Clock) &&
+                !isEveryday(fault);
+        },
+        perform);
+    const auto machine = std::ranges::find(snapshot.site.machines, view->machine, &lab::MachineView::name);
+    if (machine != snapshot.site.machines.end()) {
+        auto* own = menu->addMenu(shownName(FaultText::tr("Its machine: %1").arg(shownLine(machine->name))));
+        own->setObjectName(QStringLiteral("ownMachine"));
+        fillPlaceMenu(*own, snapshot, lab::Fault::Target::Machine, QString::fromStdString(machine->name), perform);
+    }
+    if (machine != snapshot.site.machines.end() && !machine->zone.empty()) {
+        auto* own = menu->addMenu(shownName(FaultText::tr("Its zone: %1").arg(shownLine(machine->zone))));
+        own->setObjectName(QStringLiteral("ownZone"));
+        fillPlaceMenu(*own, snapshot, lab::Fault::Target::Zone, QString::fromStdString(machine->zone), perform);
     }
     std::set<std::string> others;
     for (const auto& link : snapshot.links) {
@@ -142,6 +189,14 @@ QMenu* makeLinkMenu(
         parent, QStringLiteral("linkMenu"), FaultText::tr("Actions for the link between %1 and %2").arg(one, other));
     fillLinkMenu(*menu, snapshot, one.toStdString(), other.toStdString(), perform);
     return menu;
+}
+
+void fillPlaceMenu(
+    QMenu& menu, const lab::Snapshot& snapshot, lab::Fault::Target target, const QString& place, const Perform& perform)
+{
+    addFaults(
+        menu, snapshot, {.fault = {}, .node = {}, .other = {}, .place = place.toStdString()},
+        [target](const lab::Fault& fault) { return fault.target == target; }, perform);
 }
 
 } // namespace halab::app

@@ -102,6 +102,7 @@ struct MailServer::Session {
     std::unique_ptr<Stream> stream;
     std::string input, text, recipients;
     bool isInData = false;
+    Timer reply; ///< that is held back
 };
 
 MailServer::MailServer(Host& host, Take take)
@@ -164,11 +165,15 @@ bool MailServer::obey(Session& session, const std::string& line)
         auto text = std::exchange(session.text, {});
         auto subject = headerOf(text, "Subject");
         const auto from = session.stream->peer();
-        say("250 2.0.0 Ok: queued");
-        m_take(from,
+        const auto reply = m_take(from,
             {.subject = std::move(subject),
                 .recipients = std::exchange(session.recipients, {}),
                 .text = std::move(text)});
+        const auto answer = [stream = session.stream.get(), said = reply.text + "\r\n"] { stream->write(said); };
+        if (reply.delay == Duration::zero())
+            answer();
+        else
+            session.reply = m_host.clock().after(reply.delay, answer);
         return true;
     }
     const auto isVerb = [&](std::string_view verb) {

@@ -1,6 +1,6 @@
 #pragma once
 
-// A mailbox for everybody: SMTP (RFC 5321) as far as a client needs it that sends a message. It takes all, and offers
+// A mailbox for everybody: SMTP (RFC 5321) as far as a client needs it that sends a message. It offers
 // neither TLS nor a login.
 
 #include "host/host.h"
@@ -22,7 +22,11 @@ struct Mail {
 class MailServer {
 public:
     static constexpr std::size_t sessionsMax = 100, mailBytesMax = 8 * 1024 * 1024;
-    using Take = std::function<void(const SocketAddress& from, Mail mail)>;
+    struct Reply {
+        std::string text = "250 2.0.0 Ok: queued";
+        Duration delay{};
+    };
+    using Take = std::function<Reply(const SocketAddress& from, Mail mail)>;
 
     MailServer(Host& host, Take take);
     ~MailServer();

@@ -57,7 +57,7 @@ public:
             return {};
         const auto address = http::parseListenAddress(m_host, m_options.mailListenAddress);
         HALAB_TRY(address);
-        m_mailbox = std::make_unique<MailServer>(m_host, [this](const SocketAddress& from, const Mail& mail) { keep(from, mail); });
+        m_mailbox = std::make_unique<MailServer>(m_host, [this](const SocketAddress& from, const Mail& mail) { return keep(from, mail); });
         return m_mailbox->listen(*address);
     }
 
@@ -71,6 +71,12 @@ public:
     }
 
     Status reload() override { return {}; } // there is nothing to load
+
+    void setAnswers(std::optional<Duration> delay, std::optional<int> status)
+    {
+        m_options.answerDelay = delay.value_or(m_options.answerDelay);
+        m_options.answerStatus = status ? *status : m_options.answerStatus;
+    }
 
 private:
     void declareRoutes()
@@ -92,12 +98,12 @@ private:
             m_router.on("GET", path, [](const Request&, const PathParameters&, const Responder& responder) {
                 responder.send(textAnswer(200, "OK"));
             });
-        const auto take = [this](const Request& request, const PathParameters&, const Responder& responder) {
+        const auto handle = [this](const Request& request, const PathParameters&, const Responder& responder) {
             answer(responder, receive(request));
         };
         for (const char* method : {"POST", "PUT"})
             for (const char* path : {"/", "/*rest"})
-                m_router.on(method, path, take);
+                m_router.on(method, path, handle);
         m_router.on("GET", "/*rest", [](const Request& request, const PathParameters&, const Responder& responder) {
             auto token = answerTokenRequest(request, {});
             responder.send(token ? std::move(*token) : textAnswer(404, "404 page not found\n"));
@@ -129,13 +135,11 @@ private:
         notification.service = service->service;
         notification.title = service->title;
         notification.status = service->status;
-        record(notification);
-        m_inbox.add(std::move(notification));
-        m_stored.set(static_cast<double>(m_inbox.all().size()));
+        take(std::move(notification));
         return std::move(service->answer);
     }
 
-    void keep(const SocketAddress& from, const Mail& mail)
+    MailServer::Reply keep(const SocketAddress& from, const Mail& mail)
     {
         auto notification = readNotification({});
         notification.received = m_host.clock().now();
@@ -145,8 +149,24 @@ private:
         notification.title = mail.subject;
         notification.status = statusInText(mail.subject);
         notification.body = mail.text;
-        record(notification);
-        m_inbox.add(std::move(notification));
+        take(std::move(notification));
+        const char* refusal = m_options.answerStatus >= 500 ? "451 4.3.0 Try again later" : "554 5.7.1 Rejected";
+        return {.text = refuses() ? refusal : "250 2.0.0 Ok: queued", .delay = m_options.answerDelay};
+    }
+
+    bool refuses() const { return m_options.answerStatus != 0 && m_options.answerStatus / 100 != 2; }
+
+    void take(Notification one)
+    {
+        if (refuses()) {
+            const Fields fields{{"from", one.from}, {"service", one.service}, {"status", one.status},
+                {"alertname", one.alertname}, {"answer", static_cast<std::int64_t>(m_options.answerStatus)}};
+            m_host.trace().record(kind::notificationRefused, fields);
+            m_host.trace().log("warn", "receiver", "Notification refused", fields);
+            return;
+        }
+        record(one);
+        m_inbox.add(std::move(one));
         m_stored.set(static_cast<double>(m_inbox.all().size()));
     }
 
@@ -220,6 +240,12 @@ void bindFlags(Flags& flags, Options& options)
     flags.goDuration("answer.delay", options.answerDelay, "How long to wait before answering a notification.");
     flags.integer("answer.status", options.answerStatus, 0, 599,
         "HTTP status of the answers, for example 503. 0: the usual answer of the service.");
+}
+
+void setAnswers(Node& node, std::optional<Duration> delay, std::optional<int> status)
+{
+    if (auto* receiver = dynamic_cast<ReceiverNode*>(&node))
+        receiver->setAnswers(delay, status);
 }
 
 std::unique_ptr<Node> makeReceiver(Host& host, Options options)

@@ -11,6 +11,7 @@
 #include "host/node.h"
 
 #include <memory>
+#include <optional>
 #include <string>
 
 namespace halab::receiver {
@@ -20,12 +21,14 @@ struct Options {
     std::string mailListenAddress{}; ///< ":2525"; empty = it takes no mail
     std::string logLevel = "info", logFormat = "logfmt";
     Duration answerDelay{};    ///< a pager that is slow
-    long long answerStatus = 0; ///< a pager that refuses; 0 = what the service says
+    long long answerStatus = 0; ///< a pager that refuses; 0 = what the service says. What it refuses it has not received
 };
 
 /// How it answers; where it listens is its owner's business.
 void bindFlags(Flags& flags, Options& options);
 
 std::unique_ptr<Node> makeReceiver(Host& host, Options options);
+/// Changes how a running receiver answers; nothing = as before. Other nodes stay as they are.
+void setAnswers(Node& node, std::optional<Duration> delay, std::optional<int> status);
 
 } // namespace halab::receiver

@@ -4,6 +4,7 @@
 #include "lab/exercise/exercise.h"
 #include "lab/nodes/faults.h"
 #include "lab/nodes/kinds.h"
+#include "lab/placed_pair.h"
 #include "lab/session.h"
 #include "lab/words/event_words.h"
 #include "link/run_mark.h"
@@ -67,14 +68,13 @@ private Q_SLOTS:
         QFETCH(const QString, word);
         const auto& fault = *lab::faultNamed(word.toStdString());
         std::vector<Event> seen;
-        const auto session = lab::Session::open(
-            {.labFolder = qEnvironmentVariable("HALAB_SOURCE_DIR", QStringLiteral(".")).toStdString() + "/labs/ghost",
-                .runtime = "simulated",
-                .headless = true,
-                .listener = [&](const Event& event) { seen.push_back(event); }});
+        const auto session = test::pair::open(
+            {.labFolder = {}, .runtime = "simulated", .headless = true, .listener = [&](const Event& event) {
+                 seen.push_back(event);
+             }});
         QVERIFY2(session, session ? "" : session.error().message.c_str());
         auto& world = (*session)->world();
-        const std::string node = "alertmanager-1", file = (*session)->exercise().node(node)->files.begin()->first;
+        const std::string node = fault.only ? "pager" : "am-1", file = "/etc/am.yml";
         world.runUntil([] { return false; }, 20s);
         if (!fault.possible(lab::NodeState::Running)) {
             const std::string first = fault.possible(lab::NodeState::Stopped) ? "stop" : "pause";
@@ -84,12 +84,14 @@ private Q_SLOTS:
         seen.clear();
         const auto done = (*session)->perform({.fault = std::string(fault.word),
                                                   .node = node,
-                                                  .other = "alertmanager-2",
+                                                  .other = "am-2",
                                                   .link = {.cut = fault.word == "link"},
                                                   .by = 3s,
                                                   .file = file,
                                                   .text = "{}",
-                                                  .flags = {{"log.level", {"debug"}}}},
+                                                  .flags = {{"log.level", {"debug"}}},
+                                                  .place = fault.target == lab::Fault::Target::Zone ? "east" : "a",
+                                                  .number = 503},
             lab::Actor::Student);
         QVERIFY2(done, done ? "" : done.error().message.c_str());
         world.runUntil([] { return false; }, 5s);

@@ -170,8 +170,10 @@ private Q_SLOTS:
         std::set<Symbol> seen;
         using Target = lab::Fault::Target;
         for (const auto& fault : lab::faults()) {
-            if (fault.target != Target::Node && fault.target != Target::Pair)
-                continue; // no menu has it
+            const bool isEveryday =
+                fault.target == Target::Node ? fault.isPlain() : fault.word == "partition" || fault.word == "heal";
+            if (!isEveryday)
+                continue; // it looks like the everyday verb of its kind
             const auto symbol = faultSymbol(fault.word);
             const bool isNew = seen.insert(symbol).second || fault.word == "resume"; // which looks like "start"
             QVERIFY2(symbol != Symbol::Hourglass && isNew, fault.word.data());

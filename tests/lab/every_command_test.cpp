@@ -39,7 +39,7 @@ std::vector<LabCommand> commandsIn(const halab::lab::Snapshot& snapshot)
     std::vector<LabCommand> out;
     for (const auto& node : snapshot.nodes) {
         for (const auto& fault : halab::lab::faults()) {
-            if (fault.target == halab::lab::Fault::Target::Node && fault.possible(node.state))
+            if (fault.target == halab::lab::Fault::Target::Node && fault.isPlain() && fault.possible(node.state))
                 out.push_back({.fault = std::string(fault.word), .node = node.name, .other = {}});
         }
     }

@@ -9,6 +9,8 @@
 #include "lab/predicates/table.h"
 #include "prometheus/traits.h"
 #include "support/registry.h"
+#include "lab/nodes/faults.h"
+#include "placed_pair.h"
 #include "support.h"
 
 #include <algorithm>
@@ -195,6 +197,18 @@ private Q_SLOTS:
         };
         QCOMPARE(offered("alertmanagerRelease"), halab::alertmanager::releaseNames());
         QCOMPARE(offered("prometheusRelease"), halab::prometheus::releaseNames());
+    }
+
+    void eachFaultIsThere()
+    {
+        const auto schema = halab::json::parse(read("resources/halab-lab.schema.json"));
+        QVERIFY(schema.has_value());
+        for (const auto& fault : halab::lab::faults()) {
+            const auto& entry = (*schema)["$defs"]["deed"]["properties"][fault.word];
+            QVERIFY2(!entry.isNull(), fault.word.data());
+            QVERIFY2(fault.value.key.empty() || !entry["properties"][fault.value.key].isNull(), fault.word.data());
+        }
+        QCOMPARE(problem(halab::test::pair::labText()), std::string());
     }
 
     void eachKindOfNodeIsThere()

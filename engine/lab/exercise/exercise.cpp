@@ -1,6 +1,7 @@
 #include "lab/exercise/exercise.h"
 
 #include "base/hash.h"
+#include "base/text.h"
 #include "lab/exercise/question.h"
 
 #include <algorithm>
@@ -22,6 +23,17 @@ const MachineSpec* Site::machine(const std::string& name) const
 {
     const auto found = std::ranges::find(machines, name, &MachineSpec::name);
     return found == machines.end() ? nullptr : &*found;
+}
+
+Status Site::has(bool isZone, const std::string& name) const
+{
+    if (isZone ? std::ranges::find(zones, name) != zones.end() : machine(name) != nullptr)
+        return {};
+    const std::string what = isZone ? "zone" : "machine";
+    const auto known = isZone ? joined(zones) : joined(machines, ", ", &MachineSpec::name);
+    return fail(ErrorKind::NotFound,
+        "there is no " + what + " “" + name + "”; " +
+            (known.empty() ? "this lab has no " + what + "s" : "the " + what + "s are: " + known));
 }
 
 Site Site::completedBy(const std::vector<NodeSpec>& nodes) const

@@ -62,6 +62,8 @@ struct Site {
     std::vector<std::string> zones = {};
 
     const MachineSpec* machine(const std::string& name) const; ///< nullptr: there is none
+    /// Whether it has such a zone or machine. The error names those that it has.
+    Status has(bool isZone, const std::string& name) const;
     /// With the machines that only nodes name, and the zones that only machines name, behind the others.
     Site completedBy(const std::vector<NodeSpec>& nodes) const;
     bool operator==(const Site&) const = default;

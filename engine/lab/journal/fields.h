@@ -26,6 +26,8 @@ template <class Io> void fields(Io& io, Perform& input)
     io("path", input.command.path);
     io("text", input.command.text);
     io("flags", input.command.flags);
+    io("place", input.command.place);
+    io("number", input.command.number);
     io("by", input.by);
 }
 

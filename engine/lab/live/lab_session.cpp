@@ -328,7 +328,7 @@ NodeState LabSession::state(const std::string& node) const
 bool LabSession::isGuest(const std::string& address) const
 {
     const auto names = m_world->hostNames();
-    return !address.empty() && std::none_of(names.begin(), names.end(), [&](const std::string& name) {
+    return !address.empty() && !m_fleet->isFormer(address) && std::none_of(names.begin(), names.end(), [&](const std::string& name) {
         return address.starts_with(m_world->host(name)->network().ownAddress().toString() + ":");
     });
 }
@@ -365,9 +365,17 @@ Status LabSession::perform(const LabCommand& command, Actor by)
         if (m_away.contains(node))
             return fail(ErrorKind::InvalidInput, node + " was removed from the cluster; restore it first");
     }
-    if (by == Actor::Setup && m_runner->isReady() && fault->target == Fault::Target::Node)
+    HALAB_TRY(checkValue(*fault, command));
+    if (const auto* node = m_exercise.node(command.node))
+        HALAB_TRY(checkKind(*fault, *node));
+    const bool isInSight = (fault->target == Fault::Target::Node && !fault->only) || fault->isOfPlace();
+    if (by == Actor::Setup && m_runner->isReady() && isInSight)
         by = Actor::Solve; // a step's button has stopped or started a node, which the picture shows anyway
     auto done = fault->apply(*m_fleet, *m_wires, command, by);
+    if (done && !fault->isPlain()) {
+        auto* host = fault->target == Fault::Target::Node ? m_world->host(command.node) : m_student;
+        host->trace().record(kind::fault, fieldsOf(command, by));
+    }
     if (done && by == Actor::Setup)
         keepSecret(command);
     if (done && by == Actor::Student && isVirtual())

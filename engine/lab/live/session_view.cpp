@@ -1,11 +1,13 @@
 #include "lab/live/session_view.h"
 
+#include "base/durations.h"
 #include "base/rfc3339.h"
 #include "base/words.h"
 #include "explain/group_history.h"
 #include "host/vocabulary.h"
 #include "lab/loading/theory.h"
 #include "lab/nodes/kinds.h"
+#include "lab/nodes/names.h"
 
 #include <algorithm>
 #include <cmath>
@@ -67,11 +69,41 @@ int countState(const json::Value& list, std::string_view state)
 /// Gossip has a link for each direction. All others are requests, which need their answers.
 bool hasAnswers(const LinkView& link) { return link.layer != LinkLayer::Gossip; }
 
+bool isBad(const LinkFaults& faults)
+{
+    return faults.delay > Duration::zero() || faults.jitter > Duration::zero() || faults.loss > 0 ||
+        faults.duplication > 0;
+}
+
+/// The port of its target that a link needs. A receiver that has a name for mail gets that.
+std::uint16_t portOf(const LinkView& link, const NodeSpec& target)
+{
+    const auto other = kindOf(target.kind).otherPort;
+    const auto aliases = link.layer == LinkLayer::Notification ? aliasesOf(target) : std::vector<HostAlias>{};
+    const bool isMail =
+        !aliases.empty() && std::ranges::all_of(aliases, [&](const HostAlias& alias) { return alias.inside == other; });
+    return link.layer == LinkLayer::Gossip || isMail ? other : target.webPort;
+}
+
+/// "answers 503 after 20s"; empty where nobody has made it slow or faulty.
+std::string troubleOf(const Fleet::Slot& slot)
+{
+    const auto delay = slot.answerDelay.value_or(Duration::zero());
+    const int status = slot.answerStatus.value_or(0);
+    if (slot.areAnswersSecret || (delay == Duration::zero() && status == 0))
+        return {};
+    if (status == 0)
+        return filled(Words::tr("answers after %1"), {formatDuration(delay)});
+    const auto text = delay == Duration::zero() ? Words::tr("answers %1") : Words::tr("answers %1 after %2");
+    return filled(text, {std::to_string(status), formatDuration(delay)});
+}
+
 std::string faultText(const LinkView& link, const EventLog& events, Time start)
 {
     const auto* done = events.last(kind::linkChanged, [&](const Event& e) {
         const auto from = e.fieldText("from"), to = e.fieldText("to");
-        return (from == link.from && to == link.to) || (hasAnswers(link) && from == link.to && to == link.from);
+        return !e.field("place") &&
+            ((from == link.from && to == link.to) || (hasAnswers(link) && from == link.to && to == link.from));
     });
     if (!done)
         return link.cut ? Words::tr("cut") : Words::tr("degraded");
@@ -208,23 +240,45 @@ Snapshot SessionView::snapshot()
     markStrangers(out);
     addGuests(out);
     for (auto& link : out.links) {
-        const auto there = m_wires.shown(link.from, link.to);
-        const auto back = session_view_detail::hasAnswers(link) ? m_wires.shown(link.to, link.from) : LinkFaults(there);
-        link.cut = there.cut || back.cut;
-        link.isOneWay = there.cut != back.cut;
-        link.degraded = !link.cut && !(there.isHealthy() && back.isHealthy());
+        viewFaults(link);
         link.perSecond = m_traffic.perSecond(link, out.now);
-        if (link.cut || link.degraded)
-            link.fault = session_view_detail::faultText(link, m_events, m_startedAt);
     }
+    out.site = m_fleet.site();
     out.answers = m_poller.answers();
     out.eventsDropped = m_events.dropped();
     return out;
 }
 
+void SessionView::viewFaults(LinkView& link) const
+{
+    namespace detail = session_view_detail;
+    if (const auto place = m_fleet.cutOffBetween(link.from, link.to); !place.empty()) {
+        link.cut = true;
+        link.fault = filled(Words::tr("%1 is cut off"), {place});
+        return;
+    }
+    const auto there = m_wires.shown(link.from, link.to);
+    const auto back = detail::hasAnswers(link) ? m_wires.shown(link.to, link.from) : LinkFaults(there);
+    if (there.isHealthy() && back.isHealthy())
+        return;
+    const auto* target = m_exercise.node(link.to);
+    const Flow flow{.toPort = target ? detail::portOf(link, *target) : std::uint16_t{0}};
+    link.blocked = blockedIn(blockedIn(there).empty() ? back : there);
+    link.cut = there.stops(flow) || back.stops(flow);
+    link.isOneWay = there.stops(flow) != back.stops(flow);
+    const bool isBad = detail::isBad(there) || detail::isBad(back);
+    link.degraded = !link.cut && (isBad || (link.layer == LinkLayer::Gossip && there.blocksUdp));
+    if (there.cut || back.cut || (link.degraded && isBad))
+        link.fault = detail::faultText(link, m_events, m_startedAt);
+    else if (link.cut || link.degraded)
+        link.fault = filled(Words::tr("%1 blocked", "UDP, port 9094"), {link.blocked});
+}
+
 std::string SessionView::lifeText(const Fleet::Slot& slot) const
 {
     namespace detail = session_view_detail;
+    if (m_fleet.isOff(slot.spec->machine))
+        return Words::tr("its machine is off");
     switch (slot.state) {
     case NodeState::Starting:
         return Words::tr("starting");
@@ -287,6 +341,9 @@ NodeView SessionView::nodeView(const Fleet::Slot& slot)
     out.stateSince = slot.since;
     out.plays = slot.spec->plays;
     out.machine = slot.spec->machine;
+    out.hasVolume = slot.spec->hasVolume;
+    out.mayShareMachine = slot.spec->mayShareMachine;
+    out.trouble = session_view_detail::troubleOf(slot);
     viewAddress(slot, out);
     out.ownAddress = slot.host->network().ownAddress().toString();
     session_view_detail::countNotifications(m_events, out);
@@ -321,7 +378,8 @@ void SessionView::viewAlertmanager(const Fleet::Slot& slot, NodeView& out)
         const auto& cluster = status->json["cluster"];
         std::set<std::string> members; // who was killed and is back has two names until the old one is declared dead
         for (std::size_t i = 0; i < cluster["peers"].size(); ++i)
-            if (const std::string address{cluster["peers"].at(i)["address"].text()}; !isGuest(address))
+            if (const std::string address{cluster["peers"].at(i)["address"].text()};
+                !isGuest(address) && !m_fleet.isFormer(address))
                 members.insert(address);
         out.members = static_cast<int>(members.size());
         out.clusterReady = cluster["status"].text() == "ready";
@@ -497,7 +555,7 @@ void SessionView::viewPrometheus(const Fleet::Slot& slot, NodeView& out)
 
 void SessionView::viewReceiver(const Fleet::Slot& slot, NodeView& out)
 {
-    out.stateText = Words::tr("ready");
+    out.stateText = out.trouble.empty() ? Words::tr("ready") : out.trouble;
     said(slot.spec->name, "/api/notifications"); // as above, for the past
     const auto* last = m_judge.last(slot.spec->name);
     if (!last)

@@ -41,6 +41,7 @@ private:
     bool isVirtual() const { return m_world.kind() == "simulated"; }
     bool isGuest(const std::string& address) const { return m_evidence.isGuest(address); }
     void rewire(const std::string& node);
+    void viewFaults(LinkView& link) const;
     void markStrangers(Snapshot& out) const;
     void addGuests(Snapshot& out) const;
 

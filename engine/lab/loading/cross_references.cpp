@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "lab/exercise/question.h"
 #include "lab/loading/theory.h"
+#include "lab/nodes/faults.h"
 #include "lab/nodes/linter.h"
 
 #include <algorithm>
@@ -68,9 +69,22 @@ void condition(const Action& action, const yaml::Node& where, Reading& reading)
     }
 }
 
+/// The machine or zone is there, and the node is of the kind that can meet the fault.
+void faultTarget(const LabCommand& command, const yaml::Node& where, const Exercise& exercise, Reading& reading)
+{
+    const auto* fault = faultNamed(command.fault);
+    if (fault && fault->isOfPlace())
+        if (const auto known = exercise.site.has(fault->target == Fault::Target::Zone, command.place); !known)
+            reading.complain(where, known.error().message);
+    if (const auto* node = exercise.node(command.node); fault && node)
+        if (const auto fits = checkKind(*fault, *node); !fits)
+            reading.complain(where, fits.error().message);
+}
+
 void action(const Action& action, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     condition(action, where, reading);
+    faultTarget(action.command, where, exercise, reading);
     for (const auto& name : action.nodes)
         reference(name, where, exercise, reading);
     for (const auto* name : {&action.node, &action.command.node, &action.command.other}) {

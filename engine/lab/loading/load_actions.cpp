@@ -44,6 +44,33 @@ void newFlags(const yaml::Node& args, FlagValues& out, Reading& reading)
     }
 }
 
+const char* firstKeyOf(Fault::Target target)
+{
+    switch (target) {
+    case Fault::Target::Pair:
+        return "a";
+    case Fault::Target::Link:
+        return "from";
+    case Fault::Target::Machine:
+        return "machine";
+    case Fault::Target::Zone:
+        return "zone";
+    default:
+        return "node";
+    }
+}
+
+void faultValue(MapReader& fields, const Fault& fault, LabCommand& out, Reading& reading)
+{
+    const auto& value = fault.value;
+    const auto* node = fields.required(value.key);
+    if (!value.isSpan)
+        fields.integer(value.key, out.number, value.min, value.max);
+    else if (fields.duration(value.key, out.by))
+        if (const auto fits = checkValue(fault, out); !fits)
+            reading.complain(*node, fits.error().message);
+}
+
 /// `{node: x}` of start, stop and their like, where a plain name does too; the two ends of a link; and what else the
 /// fault's target takes.
 void faultAction(const yaml::Node& n, const Fault& fault, Action& out, Reading& reading)
@@ -51,24 +78,24 @@ void faultAction(const yaml::Node& n, const Fault& fault, Action& out, Reading& 
     using Target = Fault::Target;
     out.kind = Kind::Fault;
     out.command.fault = fault.word;
-    if (fault.target == Target::Node && n.kind == yaml::Node::Kind::Scalar) {
-        out.command.node = n.scalar;
+    auto& name = fault.isOfPlace() ? out.command.place : out.command.node;
+    const bool takesNameAlone = (fault.target == Target::Node || fault.isOfPlace()) && fault.value.key.empty();
+    if (takesNameAlone && n.kind == yaml::Node::Kind::Scalar) {
+        name = n.scalar;
         return;
     }
     MapReader fields(n, "“" + std::string(fault.word) + "”", reading);
     const bool isPair = fault.target == Target::Pair, isLink = fault.target == Target::Link;
-    const char* const one = isPair ? "a" : isLink ? "from" : "node";
+    const char* const one = firstKeyOf(fault.target);
     const char* const other = isPair ? "b" : "to";
     fields.required(one);
-    fields.string(one, out.command.node);
+    fields.string(one, name);
     if (isPair || isLink) {
         fields.required(other);
         fields.string(other, out.command.other);
     }
-    if (fault.target == Target::Clock) {
-        fields.required("by");
-        fields.duration("by", out.command.by);
-    }
+    if (!fault.value.key.empty())
+        faultValue(fields, fault, out.command, reading);
     if (fault.target == Target::File)
         newText(fields, out.command, reading);
     if (fault.target == Target::Flags) {

@@ -197,6 +197,61 @@ void checkName(const std::string& name, const yaml::Node& where, Reading& readin
         reading.complain(where, "“" + name + "” is not a valid node name: the word has a special meaning in labs");
 }
 
+void checkPlaceName(const std::string& name, const yaml::Node& where, Reading& reading)
+{
+    const auto isControl = [](unsigned char c) { return c < 0x20; };
+    if (name.empty() || name.size() > Site::nameBytesMax || std::ranges::any_of(name, isControl))
+        reading.complain(where,
+            "the name of a machine or a zone must be one line of 1 to " + std::to_string(Site::nameBytesMax) + " bytes");
+}
+
+/// “zones” and “machines”. A list need not be there; where it is, it has all names.
+void site(MapReader& fields, Site& out, Reading& reading)
+{
+    const bool hasZones = fields.strings("zones", out.zones);
+    if (out.zones.size() > Site::zonesMax)
+        return reading.complain(
+            *fields.optional("zones"), "a lab can have at most " + std::to_string(Site::zonesMax) + " zones");
+    for (const auto& zone : out.zones) {
+        checkPlaceName(zone, *fields.optional("zones"), reading);
+        if (std::ranges::count(out.zones, zone) > 1)
+            return reading.complain(*fields.optional("zones"), "two zones are called “" + zone + "”");
+    }
+    const auto* machines = fields.optional("machines");
+    if (!machines)
+        return;
+    if (machines->kind != yaml::Node::Kind::Map || machines->members.size() > Site::machinesMax)
+        return reading.complain(*machines,
+            "“machines” must be a map of at most " + std::to_string(Site::machinesMax) +
+                " machines: {a: {zone: east}, b: {}}");
+    for (const auto& [name, value] : machines->members) {
+        checkPlaceName(name.scalar, name, reading);
+        if (out.machine(name.scalar))
+            reading.complain(name, "two machines are called “" + name.scalar + "”");
+        out.machines.push_back({.name = name.scalar});
+        auto& zone = out.machines.back().zone;
+        MapReader own(value, "the machine “" + name.scalar + "”", reading);
+        if (own.string("zone", zone)) {
+            checkPlaceName(zone, value, reading);
+            if (const auto known = out.has(true, zone); hasZones && !known)
+                reading.complain(*own.optional("zone"), known.error().message);
+        }
+        own.finish();
+    }
+}
+
+void placement(MapReader& fields, NodeSpec& out, const Site& site, Reading& reading)
+{
+    fields.string("machine", out.machine);
+    if (!out.machine.empty() && !site.machines.empty())
+        if (const auto known = site.has(false, out.machine); !known)
+            reading.complain(*fields.optional("machine"), known.error().message);
+    std::string localhost = "machine";
+    fields.choice("localhost", localhost, {"machine", "own"});
+    out.hasOwnLocalhost = localhost == "own";
+    fields.boolean("may_share_machine", out.mayShareMachine);
+}
+
 void mount(const Section& section, const yaml::Node& where, LabFiles& files, NodeSpec& out, Reading& reading)
 {
     for (const auto& [path, source] : section.files) {
@@ -241,12 +296,15 @@ void node(const std::string& name, const yaml::Node& value, const std::map<std::
     }
     publish(fields, spec, reading);
     fields.boolean("start", spec.start);
-    fields.string("machine", spec.machine);
+    placement(fields, spec, out.site, reading);
     fields.string("plays", spec.plays);
     names(fields, spec, reading);
     std::string data = "own";
     fields.choice("data", data, {"own", "shared"});
     spec.sharesDisk = data == "shared";
+    fields.boolean("volume", spec.hasVolume);
+    if (spec.sharesDisk && !spec.hasVolume)
+        reading.complain(*fields.optional("volume"), "a node with “data: shared” has a volume; remove one of the two");
     fields.boolean("watched", spec.isWatched);
     fields.optional("blocked"); // read where all names are at hand
     fields.notYet({"config"});
@@ -310,6 +368,7 @@ void topology(const yaml::Node& root, LabFiles& files, Exercise& out, Reading& r
         kinds.finish();
     }
     const auto* timing = topology_detail::timingNode(root, out.timing);
+    topology_detail::site(fields, out.site, reading);
     const auto* nodes = fields.required("nodes");
     fields.notYet({"links"});
     fields.finish();
@@ -320,6 +379,7 @@ void topology(const yaml::Node& root, LabFiles& files, Exercise& out, Reading& r
         if (const auto* list = value.find("blocked"))
             topology_detail::blocked(*list, *nodes, out.nodes.back(), reading);
     }
+    out.site = out.site.completedBy(out.nodes);
     reading.fileFor = [&files, timing, &reading](const std::string& source, const std::string& path, const yaml::Node& where) {
         auto text = files.read(source);
         if (!text) {

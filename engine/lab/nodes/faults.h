@@ -17,6 +17,7 @@ namespace halab::lab {
 
 class Fleet;
 class Wires;
+struct NodeSpec;
 
 struct Fault {
     enum class Target {
@@ -51,7 +52,8 @@ struct Fault {
     bool (*possible)(NodeState state);
     Status (*apply)(Fleet& fleet, Wires& wires, const LabCommand& command, Actor by);
     std::array<std::string_view, 2> events = {}; ///< kinds of events of its own that tell of it
-    /// Else the event `fault` does, in these words after "You": "switched off the machine {place}".
+    /// Where they do not say all, the event `fault` does, in these words after "You": "switched off the machine
+    /// {place}".
     std::string_view done = {};
     std::string_view undo = {}; ///< the word of the fault that takes it back; empty = none does
     Value value = {};
@@ -74,6 +76,8 @@ bool changesConfiguration(const LabCommand& command);
 /// Whether a menu offers it now.
 bool isOffered(const Fault& fault, const Snapshot& lab, const LabCommand& command);
 
+/// Whether a node is of a kind that can meet it. The error is a sentence.
+Status checkKind(const Fault& fault, const NodeSpec& node);
 /// Whether the command's value is within the fault's bounds. The error is a sentence that names them.
 Status checkValue(const Fault& fault, const LabCommand& command);
 /// Sets the command's value from what somebody typed: "30s", "9094". The same error.

@@ -8,6 +8,7 @@
 #include "lab/nodes/kinds.h"
 #include "lab/nodes/names.h"
 #include "lab/nodes/program_node.h"
+#include "receiver/receiver.h"
 
 #include <algorithm>
 #include <utility>
@@ -23,6 +24,14 @@ Error refusal(const std::string& node, NodeState state, const char* verb)
         .file = {}};
 }
 
+/// A program that is still starting: it listens nowhere and has nothing to save.
+class NotYet final : public Node {
+public:
+    Status start() override { return {}; }
+    void stop(std::function<void()> done) override { done(); }
+    Status reload() override { return {}; }
+};
+
 } // namespace fleet_detail
 
 std::string_view actorName(Actor actor)
@@ -37,7 +46,7 @@ std::string_view actorName(Actor actor)
 }
 
 Fleet::Fleet(World& world, Host& student, Exercise& exercise, std::function<void(const std::string&)> gone)
-    : m_world(world), m_student(student), m_gone(std::move(gone)), m_isCluster(exercise.isCluster())
+    : m_world(world), m_exercise(exercise), m_student(student), m_gone(std::move(gone)), m_isCluster(exercise.isCluster())
 {
     for (auto& spec : exercise.nodes)
         m_slots.push_back(makeSlot(spec));
@@ -52,11 +61,11 @@ Fleet::Slot Fleet::makeSlot(NodeSpec& spec)
         .publishedPorts = spec.publish,
         .mountedFiles = spec.files,
         .aliases = aliasesOf(spec),
-        .machine = spec.machine,
+        .machine = localhostOf(spec),
         .speaksPlainly = m_isCluster && std::ranges::none_of(spec.arguments, hasCertificate)});
     slot.since = m_world.now();
     for (const auto& [other, what] : spec.blocked)
-        m_world.links().set(spec.name, other, what == Blocked::All ? LinkFaults{.cut = true} : LinkFaults{.loss = 1});
+        m_world.links().set(spec.name, other, what == Blocked::All ? LinkFaults{.cut = true} : LinkFaults{.blocksUdp = true});
     if (!spec.sharesDisk)
         return slot;
     if (m_commonHost.empty()) {
@@ -103,6 +112,11 @@ bool Fleet::isUp(const std::string& node) const
     return found && found->node && found->state != NodeState::Stopping && found->state != NodeState::Paused;
 }
 
+bool Fleet::isFormer(const std::string& address) const
+{
+    return m_formerAddresses.contains(address.substr(0, address.rfind(':')));
+}
+
 void Fleet::enter(Slot& slot, NodeState state, Actor by)
 {
     slot.state = state;
@@ -122,17 +136,70 @@ Status Fleet::start(const std::string& node, Actor by)
     auto found = slot(node);
     HALAB_TRY(found);
     auto& slot = **found;
-    if (slot.node)
+    if (slot.node && slot.state != NodeState::Stopping)
         return tl::unexpected(fleet_detail::refusal(node, slot.state, "started"));
+    return restartWith(node, {.starts = true}, by);
+}
+
+Status Fleet::restartWith(const std::string& node, const Then& then, Actor by)
+{
+    auto found = slot(node);
+    HALAB_TRY(found);
+    auto& slot = **found;
+    HALAB_TRY(checkPower(slot));
+    if (!slot.node) {
+        if (then.moves && slot.state != NodeState::Stopped)
+            loseData(slot);
+        return carryOut(slot, then, by);
+    }
+    if (slot.state != NodeState::Stopping)
+        HALAB_TRY(stop(node, by));
+    slot.then = {.wipes = slot.then.wipes,
+        .moves = slot.then.moves || then.moves,
+        .starts = true,
+        .startTakes = std::max(slot.then.startTakes, then.startTakes)};
+    return {};
+}
+
+Status Fleet::carryOut(Slot& slot, const Then& then, Actor by)
+{
+    if (then.wipes)
+        HALAB_TRY(wipe(slot.spec->name, by));
+    if (then.moves) {
+        auto old = slot.host->network().ownAddress().toString();
+        HALAB_TRY(m_world.renumber(slot.spec->name));
+        m_formerAddresses.insert(std::move(old));
+    }
+    return then.starts ? begin(slot, then.startTakes, by) : Status{};
+}
+
+Status Fleet::begin(Slot& slot, Duration takes, Actor by)
+{
+    Fields more;
+    if (std::exchange(slot.startsWithMachine, false))
+        more.emplace_back("place", slot.spec->machine);
     enter(slot, NodeState::Starting, by);
     slot.error.clear();
-    slot.startedEvent = record(slot, kind::nodeStarted, by);
+    slot.startedEvent = record(slot, kind::nodeStarted, by, std::move(more));
+    if (takes == Duration::zero())
+        return launch(slot, by);
+    slot.node = std::make_unique<fleet_detail::NotYet>();
+    slot.launch = slot.host->clock().after(takes, [this, node = slot.spec->name, by] {
+        (void)launch(**this->slot(node), by); // a failure is an event and the node's state
+    });
+    return {};
+}
+
+Status Fleet::launch(Slot& slot, Actor by)
+{
+    const auto node = slot.spec->name;
     const auto because = slot.host->trace().because(slot.startedEvent);
     auto made = make(slot);
     auto status = made ? Status{} : Status{tl::unexpected(made.error())};
     if (made) {
         slot.node = std::move(*made);
         slot.node->onQuit([this, node, by](const Status& why) { quit(node, why, by); });
+        receiver::setAnswers(*slot.node, slot.answerDelay, slot.answerStatus);
         status = slot.node->start();
     }
     if (status)
@@ -174,6 +241,7 @@ Status Fleet::stop(const std::string& node, Actor by)
     auto& slot = **found;
     if (!slot.node || slot.state == NodeState::Stopping || slot.state == NodeState::Paused)
         return tl::unexpected(fleet_detail::refusal(node, slot.state, "stopped"));
+    slot.launch.stop();
     enter(slot, NodeState::Stopping, by);
     const auto because = slot.host->trace().because(record(slot, kind::nodeStopping, by));
     slot.node->stop([this, node, by] {
@@ -187,8 +255,8 @@ Status Fleet::stop(const std::string& node, Actor by)
             bury(slot, false);
             enter(slot, NodeState::Stopped, by);
             record(slot, kind::nodeStopped, by);
-            if (std::exchange(slot.startAgain, false))
-                (void)start(node, by); // a failure is an event and the node's state
+            loseData(slot);
+            (void)carryOut(slot, std::exchange(slot.then, {}), by); // a failed start is an event and the node's state
         });
     });
     return {};
@@ -197,8 +265,39 @@ Status Fleet::stop(const std::string& node, Actor by)
 Status Fleet::restart(const std::string& node, Actor by)
 {
     HALAB_TRY(stop(node, by));
-    (*slot(node))->startAgain = true;
+    (*slot(node))->then.starts = true;
     return {};
+}
+
+Status Fleet::restartElsewhere(const std::string& node, Actor by)
+{
+    return restartWith(node, {.moves = true, .starts = true}, by);
+}
+
+Status Fleet::restartSlowly(const std::string& node, Duration takes, Actor by)
+{
+    return restartWith(node, {.starts = true, .startTakes = takes}, by);
+}
+
+Status Fleet::setAnswers(const std::string& node, std::optional<Duration> delay, std::optional<int> status, Actor by)
+{
+    auto found = slot(node);
+    HALAB_TRY(found);
+    auto& slot = **found;
+    slot.answerDelay = delay ? delay : slot.answerDelay;
+    slot.answerStatus = status ? status : slot.answerStatus;
+    slot.areAnswersSecret = by == Actor::Setup;
+    if (slot.node)
+        receiver::setAnswers(*slot.node, delay, status);
+    return {};
+}
+
+void Fleet::loseData(Slot& slot)
+{
+    if (slot.spec->hasVolume)
+        return;
+    m_world.wipeDisk(slot.spec->name);
+    record(slot, kind::nodeWiped, Actor::Lab, {{"no_volume", true}});
 }
 
 Status Fleet::skew(const std::string& node, Duration offset, Actor by)
@@ -219,12 +318,18 @@ Status Fleet::kill(const std::string& node, Actor by)
     auto& slot = **found;
     if (!slot.node)
         return tl::unexpected(fleet_detail::refusal(node, slot.state, "killed"));
+    crash(slot, by, {});
+    return {};
+}
+
+void Fleet::crash(Slot& slot, Actor by, Fields more)
+{
     slot.burial.stop();
-    slot.startAgain = false;
+    slot.launch.stop();
+    slot.then = {};
     bury(slot, true);
     enter(slot, NodeState::Killed, by);
-    record(slot, kind::nodeKilled, by);
-    return {};
+    record(slot, kind::nodeKilled, by, std::move(more));
 }
 
 void Fleet::bury(Slot& slot, bool killed)
@@ -268,11 +373,15 @@ Status Fleet::wipe(const std::string& node, Actor by)
     auto found = slot(node);
     HALAB_TRY(found);
     auto& slot = **found;
-    if (slot.node)
+    if (slot.node && slot.state != NodeState::Stopping)
         return tl::unexpected(fleet_detail::refusal(node, slot.state, "wiped; stop it first"));
     if (const auto* other = neighbour(slot))
         return fail(ErrorKind::InvalidInput,
             node + " shares its disk with " + other->spec->name + ", which is running; stop it first");
+    if (slot.node) {
+        slot.then.wipes = true;
+        return {};
+    }
     m_world.wipeDisk(slot.spec->sharesDisk ? m_commonHost : node);
     record(slot, kind::nodeWiped, by);
     return {};

@@ -101,7 +101,6 @@ public:
         std::optional<Duration> answerDelay; ///< of a receiver, in the place of its flag
         std::optional<int> answerStatus; ///< likewise
         bool areAnswersSecret = false;
-        std::vector<std::string> formerAddresses;
         Timer launch; ///< of a start that takes time
         Timer burial;      ///< a stopped node is destroyed outside of its own callback
     };
@@ -109,6 +108,8 @@ public:
     const Slot* find(const std::string& node) const;
     /// It has a listener (starting, settling, running, stopping).
     bool isUp(const std::string& node) const;
+    /// Whether "address:port" is where a node was before it got another address.
+    bool isFormer(const std::string& address) const;
     /// In the order of the exercise.
     const std::vector<Slot>& slots() const { return m_slots; }
 
@@ -123,6 +124,7 @@ private:
     void enter(Slot& slot, NodeState state, Actor by);
     EventId record(Slot& slot, std::string_view kind, Actor by, Fields more = {});
     void bury(Slot& slot, bool killed);
+    void crash(Slot& slot, Actor by, Fields more);
     /// It has no volume, and its container is replaced.
     void loseData(Slot& slot);
     /// Now if it is down, else when it has stopped.
@@ -138,10 +140,11 @@ private:
     World& m_world;
     const Exercise& m_exercise;
     std::set<std::string> m_off, m_cutMachines, m_cutZones;
-    std::set<std::pair<std::string, std::string>> m_toldCut; ///< links that a machine or a zone has cut
+    std::map<std::pair<std::string, std::string>, std::string> m_toldCut; ///< links, and the place that has cut each
     Host& m_student;
     std::function<void(const std::string&)> m_gone;
     std::vector<Slot> m_slots, m_aside; ///< the latter of nodes that the lab has no more, or not now
+    std::set<std::string> m_formerAddresses;
     std::string m_commonHost; ///< whose disk is shared; empty = nobody's
     bool m_isCluster = false;
 };

@@ -24,6 +24,7 @@ void Fleet::follow(Exercise& exercise, std::map<std::string, NodeSpec>& away)
         slot.spec = &away.at(slot.host->name());
         m_aside.push_back(std::move(slot));
     }
+    followSite();
 }
 
 Status Fleet::rearrange(const NodeSpec& wanted, Actor by)
@@ -31,6 +32,18 @@ Status Fleet::rearrange(const NodeSpec& wanted, Actor by)
     auto found = slot(wanted.name);
     HALAB_TRY(found);
     auto& slot = **found;
+    if (wanted.machine != slot.spec->machine) {
+        for (const auto& machine : {slot.spec->machine, wanted.machine})
+            if (isOff(machine))
+                return fail(ErrorKind::InvalidInput, "the machine " + machine + " is off; switch it on first");
+    }
+    const bool moves = wanted.machine != slot.spec->machine || wanted.hasOwnLocalhost != slot.spec->hasOwnLocalhost;
+    slot.spec->machine = wanted.machine;
+    slot.spec->hasOwnLocalhost = wanted.hasOwnLocalhost;
+    slot.spec->mayShareMachine = wanted.mayShareMachine;
+    slot.spec->hasVolume = wanted.hasVolume;
+    if (moves)
+        followSite();
     bool isNews = false;
     for (const auto& [path, text] : wanted.files) {
         const auto now = slot.spec->files.find(path);
@@ -49,9 +62,9 @@ Status Fleet::startSoon(const std::string& node, Actor by)
 {
     auto found = slot(node);
     HALAB_TRY(found);
-    if ((*found)->state != NodeState::Stopping)
+    if (!isOff((*found)->spec->machine))
         return start(node, by);
-    (*found)->startAgain = true;
+    (*found)->startsWithMachine = true;
     return {};
 }
 

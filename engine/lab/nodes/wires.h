@@ -5,6 +5,7 @@
 #include "host/world.h"
 #include "lab/exercise/lab_command.h"
 
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -22,6 +23,8 @@ public:
     /// What goes from one node to another. Errors: NotFound for an unknown name, InvalidInput for a node and itself.
     Status set(const std::string& from, const std::string& to, const LinkFaults& faults, Actor by);
     Status setBoth(const std::string& one, const std::string& other, const LinkFaults& faults, Actor by);
+    /// Drops this port, or without one all UDP, both ways and on top of what the link has already.
+    Status block(const std::string& one, const std::string& other, std::optional<std::uint16_t> port, Actor by);
 
     /// As it may be shown: what the lab did in secret looks healthy until somebody else does something to the link.
     LinkFaults shown(const std::string& from, const std::string& to) const;
@@ -33,5 +36,10 @@ private:
     Host& m_student;
     std::set<std::pair<std::string, std::string>> m_secret;
 };
+
+/// "UDP, port 9094"; empty where nothing is blocked.
+std::string blockedIn(const LinkFaults& faults);
+/// Of the event link.changed.
+Fields linkFields(const std::string& from, const std::string& to, const LinkFaults& faults, Actor by);
 
 } // namespace halab::lab

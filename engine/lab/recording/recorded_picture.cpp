@@ -36,6 +36,12 @@ void RecordedPicture::take(const ViewChange& change)
         [&](const NodeView& node) { return std::ranges::find(change.gone, node.name) != change.gone.end(); });
     if (!change.links.empty())
         m_now.links = change.links;
+    if (change.site)
+        m_now.site = *change.site;
+    auto& machines = m_now.site.machines;
+    for (const auto& node : change.nodes) // older recordings name machines only there
+        if (!node.machine.empty() && std::ranges::find(machines, node.machine, &MachineView::name) == machines.end())
+            machines.push_back({.name = node.machine});
     for (const auto& answer : change.answers)
         put(m_now.answers, answer,
             [&](const AnswerView& one) { return one.node == answer.node && one.path == answer.path; });

@@ -81,6 +81,7 @@ struct ViewChange {
     std::vector<std::string> gone; ///< nodes
     std::vector<LinkView> links; ///< all of them; empty = as before
     std::vector<AnswerView> answers;
+    std::optional<SiteView> site = {}; ///< none = as before
 };
 
 using RecordedEntry = std::variant<HeardEvent, Fact, FactOfApi, FactOfNode, Look, Order, ViewChange>;

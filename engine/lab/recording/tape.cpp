@@ -128,6 +128,8 @@ void Tape::add(const Snapshot& picture)
         link.perSecond = detail::rounded(link.perSecond, detail::rateSteps);
     if (links != m_links)
         change.links = m_links = std::move(links);
+    if (picture.site != m_site)
+        change.site = m_site = picture.site;
     for (const auto& answer : picture.answers) {
         if (m_isCluster && answer.path == "/api/notifications")
             continue; // addresses and texts of messages have the receivers' secrets in them
@@ -136,7 +138,7 @@ void Tape::add(const Snapshot& picture)
         if (std::exchange(m_answers[asked], number) != number)
             change.answers.push_back(answer);
     }
-    if (change.nodes.empty() && change.gone.empty() && change.links.empty() && change.answers.empty())
+    if (change.nodes.empty() && change.gone.empty() && change.links.empty() && change.answers.empty() && !change.site)
         return;
     std::size_t next = 0;
     write(recording_lines::view(change, m_start, [&](const SharedText&) {

@@ -59,6 +59,7 @@ private:
     std::map<std::string, std::pair<std::map<std::string, std::string>, std::vector<std::string>>> m_given;
     std::map<std::string, NodeView> m_nodes;
     std::vector<LinkView> m_links;
+    SiteView m_site;
     std::map<Asked, std::size_t> m_answers; ///< the number of the body
 };
 

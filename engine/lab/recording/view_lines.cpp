@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <type_traits>
 
 namespace halab::lab::recording_lines {
 
@@ -45,6 +46,9 @@ void write(json::Writer& out, Time start, const NodeView& node)
     fields.whole("skew", node.skew.count());
     fields.text("plays", node.plays);
     fields.text("machine", node.machine);
+    fields.flag("no_volume", !node.hasVolume);
+    fields.flag("may_share_machine", node.mayShareMachine);
+    fields.text("trouble", node.trouble);
     out.endObject();
 }
 
@@ -86,6 +90,9 @@ NodeView readNode(const json::Value& value, Time start, FieldReader& line)
     out.skew = Duration{in.whole("skew")};
     out.plays = in.text("plays");
     out.machine = in.text("machine");
+    out.hasVolume = !in.flag("no_volume");
+    out.mayShareMachine = in.flag("may_share_machine");
+    out.trouble = in.text("trouble");
     if (!in.isSound())
         line.spoil();
     return out;
@@ -103,6 +110,7 @@ void write(json::Writer& out, Time start, const LinkView& link)
     fields.flag("strangers", link.areStrangers);
     fields.text("job", link.job);
     fields.whole("addresses", link.addresses, 1);
+    fields.text("blocked", link.blocked);
     out.endObject();
 }
 
@@ -120,8 +128,40 @@ LinkView readLink(const json::Value& value, FieldReader& line)
         .areStrangers = in.flag("strangers")};
     out.job = in.text("job");
     out.addresses = std::clamp(in.small("addresses", 1), 1, LinkView::addressesMax);
+    out.blocked = in.text("blocked");
     if (!in.isSound() || layer == layers.end())
         line.spoil();
+    return out;
+}
+
+template <class Place> void writePlaces(json::Writer& out, std::string_view key, const std::vector<Place>& places)
+{
+    out.key(key).beginArray();
+    for (const Place& place : places) {
+        out.beginObject().field("name", place.name);
+        FieldWriter fields(out, zeroTime);
+        if constexpr (std::is_same_v<Place, MachineView>)
+            fields.text("zone", place.zone);
+        fields.flag("off", place.isOff);
+        fields.flag("cut_off", place.isCutOff);
+        out.endObject();
+    }
+    out.endArray();
+}
+
+template <class Place> std::vector<Place> readPlaces(const json::Value& list, FieldReader& line)
+{
+    std::vector<Place> out(list.size());
+    for (std::size_t i = 0; i < out.size(); ++i) {
+        FieldReader in(list.at(i));
+        out[i].name = in.text("name");
+        if constexpr (std::is_same_v<Place, MachineView>)
+            out[i].zone = in.text("zone");
+        out[i].isOff = in.flag("off");
+        out[i].isCutOff = in.flag("cut_off");
+        if (!in.isSound() || out[i].name.empty())
+            line.spoil();
+    }
     return out;
 }
 
@@ -144,6 +184,10 @@ std::string view(const ViewChange& change, Time start, const BodyNumber& numberO
     };
     list("nodes", change.nodes);
     list("links", change.links);
+    if (change.site) {
+        views::writePlaces(out, "machines", change.site->machines);
+        views::writePlaces(out, "zones", change.site->zones);
+    }
     if (!change.gone.empty()) {
         out.key("gone").beginArray();
         for (const auto& name : change.gone)
@@ -174,6 +218,9 @@ std::optional<RecordedEntry> readView(FieldReader& line, Time start, const BodyO
     const auto& links = line.value("links");
     for (std::size_t i = 0; i < links.size(); ++i)
         out.links.push_back(views::readLink(links.at(i), line));
+    if (line.has("machines"))
+        out.site = SiteView{.machines = views::readPlaces<MachineView>(line.value("machines"), line),
+            .zones = views::readPlaces<ZoneView>(line.value("zones"), line)};
     const auto& gone = line.value("gone");
     for (std::size_t i = 0; i < gone.size(); ++i)
         out.gone.push_back(gone.at(i).text());

@@ -1,9 +1,11 @@
 #include "lab/runner/asked_for.h"
 
 #include "host/vocabulary.h"
+#include "lab/nodes/faults.h"
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string_view>
 #include <vector>
 
@@ -11,25 +13,23 @@ namespace halab::lab {
 
 namespace asked_for_detail {
 
-/// What people do, by its kind of event, and the faults (lab/nodes/faults.h) that lead to it.
-const std::map<std::string_view, std::vector<std::string_view>>& faultsByKind()
-{
-    static const std::map<std::string_view, std::vector<std::string_view>> all{
-        {kind::nodeStarted, {"start", "restart"}}, {kind::nodeStopped, {"stop", "restart"}},
-        {kind::nodeKilled, {"kill"}}, {kind::nodePaused, {"pause"}}, {kind::nodeResumed, {"resume"}},
-        {kind::nodeWiped, {"wipe"}}, {kind::nodeSkewed, {"skew"}}, {kind::linkChanged, {"partition", "heal", "link"}},
-        {kind::configChanged, {"config.set"}}, {kind::flagsChanged, {"args.set"}}, {kind::silenceCreated, {}},
-        {kind::answerGiven, {}}};
-    return all;
-}
-
 const Event* commandAt(EventId id, const Evidence& evidence)
 {
-    for (const auto& [kind, faults] : faultsByKind()) {
+    std::set<std::string_view> kinds{kind::fault, kind::silenceCreated, kind::answerGiven};
+    for (const Fault& fault : faults())
+        kinds.insert(fault.events.begin(), fault.events.end());
+    for (const auto kind : kinds) {
         if (const auto* event = evidence.events().first(kind, id, [&](const Event& one) { return one.id == id; }))
             return event;
     }
     return nullptr;
+}
+
+/// Of a node that went or came with its machine.
+bool isInPlace(const Event& event, const Fault& fault, const std::string& place, const Evidence& evidence)
+{
+    const auto* machine = evidence.exercise().site.machine(event.fieldText("place"));
+    return machine && (fault.target == Fault::Target::Zone ? machine->zone : machine->name) == place;
 }
 
 bool isOnLink(const Event& event, const LabCommand& command, const Evidence& evidence)
@@ -49,9 +49,17 @@ bool leadsTo(const Action& action, const Event& event, const Evidence& evidence)
         return event.kind == kind::answerGiven && event.fieldText("id") == action.id;
     if (action.kind == Action::Kind::SilenceCreate)
         return event.kind == kind::silenceCreated;
-    const auto& faults = faultsByKind().at(event.kind);
-    if (action.kind != Action::Kind::Fault || std::ranges::find(faults, action.command.fault) == faults.end())
+    const auto* fault = action.kind == Action::Kind::Fault ? faultNamed(action.command.fault) : nullptr;
+    if (fault && event.kind == kind::fault) {
+        const auto done = commandIn(event);
+        return done.fault == fault->word &&
+            (fault->isOfPlace() ? done.place == action.command.place
+                                : isNamed(done.node, action.command.node, evidence));
+    }
+    if (!fault || std::ranges::find(fault->events, event.kind) == fault->events.end())
         return false;
+    if (fault->isOfPlace())
+        return isInPlace(event, *fault, action.command.place, evidence);
     if (event.kind == kind::linkChanged)
         return isOnLink(event, action.command, evidence);
     return isNamed(event.node, action.command.node, evidence) &&
@@ -93,6 +101,8 @@ bool takesBack(const Event& event, const Event& earlier)
     const auto isSame = [&](const char* field) { return event.fieldText(field) == earlier.fieldText(field); };
     if (event.kind == kind::linkChanged)
         return earlier.kind == event.kind && isSame("from") && isSame("to") && !isSame("state");
+    if (event.kind == kind::fault)
+        return undoes(event, earlier);
     if (event.kind == kind::silenceExpired)
         return (earlier.kind == kind::silenceCreated || earlier.kind == kind::silenceMerged) && isSame("id");
     const auto ends = endedBy.find(earlier.kind);

@@ -3,6 +3,8 @@
 #include "base/words.h"
 #include "host/vocabulary.h"
 #include "lab/evidence/absence.h"
+#include "lab/nodes/faults.h"
+#include "lab/words/event_words.h"
 
 #include <algorithm>
 #include <map>
@@ -30,18 +32,47 @@ const Event* leavingOf(const std::string& node, const Evidence& evidence)
 
 using Ends = std::pair<std::string, std::string>;
 
-/// What has cut each link that is still cut, in one direction or both.
+/// What has cut or blocked each link that is still so, in one direction or both.
 std::map<Ends, std::vector<const Event*>> cutsOf(const Evidence& evidence)
 {
     std::map<Ends, const Event*> newest;
     for (const auto& event : evidence.events().of(kind::linkChanged))
-        newest[{event.fieldText("from"), event.fieldText("to")}] = &event;
+        if (!event.field("place"))
+            newest[{event.fieldText("from"), event.fieldText("to")}] = &event;
     std::map<Ends, std::vector<const Event*>> out;
     for (const auto& [ends, event] : newest) {
-        if (event->fieldText("state") == "cut")
+        if (event->fieldText("state") == "cut" || event->field("blocked"))
             out[std::minmax(ends.first, ends.second)].push_back(event);
     }
     return out;
+}
+
+/// The events `fault` that can be taken back, and were not.
+std::vector<const Event*> standingFaults(const Evidence& evidence)
+{
+    std::vector<const Event*> out;
+    for (const auto& event : evidence.events().of(kind::fault)) {
+        const auto now = commandIn(event);
+        std::erase_if(out, [&](const Event* earlier) {
+            const auto before = commandIn(*earlier);
+            return undoes(event, *earlier) ||
+                (before.fault == now.fault && before.node == now.node && before.place == now.place);
+        });
+        if (const auto* fault = faultNamed(now.fault); fault && !fault->undo.empty())
+            out.push_back(&event);
+    }
+    return out;
+}
+
+/// The word of the fault that takes back what an event tells of.
+std::string cureFor(const Event& command)
+{
+    const auto all = faults();
+    const auto found = std::ranges::find_if(all, [&](const Fault& fault) {
+        return command.kind == kind::fault ? fault.word == command.fieldText("fault")
+                                           : fault.events.front() == command.kind && !fault.undo.empty();
+    });
+    return found == all.end() ? std::string() : std::string(found->undo);
 }
 
 std::string unaskedText(const std::string& state)
@@ -57,18 +88,42 @@ std::vector<Obstacle> leftovers(const Evidence& evidence, const IsWanted& isWant
     std::vector<Obstacle> out;
     for (const auto& node : evidence.exercise().nodes) {
         const auto* command = detail::leavingOf(node.name, evidence);
-        if (detail::isUnwanted(command, isWanted))
+        if (detail::isUnwanted(command, isWanted) && !command->field("place"))
             out.push_back({.text = detail::unaskedText(absenceInWords(node.name, evidence)),
                 .node = node.name,
-                .cure = command->kind == kind::nodePaused ? "resume" : "start"});
+                .cure = detail::cureFor(*command)});
     }
     for (const auto& [ends, cuts] : detail::cutsOf(evidence)) {
         if (!std::ranges::all_of(cuts, [&](const Event* command) { return detail::isUnwanted(command, isWanted); }))
             continue;
-        const auto state = filled(Words::tr("The link between %1 and %2 is cut"), {ends.first, ends.second});
-        out.push_back({.text = detail::unaskedText(state), .node = ends.first, .cure = "heal", .other = ends.second});
+        const Event& cut = *cuts.front();
+        const auto text = cut.fieldText("state") == "cut" ? Words::tr("The link between %1 and %2 is cut")
+                                                          : Words::tr("The link between %1 and %2 is closed for %3");
+        const auto state = filled(text, {ends.first, ends.second, cut.fieldText("blocked")});
+        out.push_back({.text = detail::unaskedText(state),
+            .node = ends.first,
+            .cure = detail::cureFor(cut),
+            .other = ends.second});
+    }
+    for (const Event* event : detail::standingFaults(evidence)) {
+        if (!detail::isUnwanted(event, isWanted))
+            continue;
+        const auto done = commandIn(*event);
+        out.push_back({.text = detail::unaskedText(eventInWords(*event)),
+            .node = done.node,
+            .cure = detail::cureFor(*event),
+            .other = done.other,
+            .place = done.place});
     }
     return out;
+}
+
+Obstacle absenceOf(const std::string& node, const Evidence& evidence)
+{
+    const auto* leaving = leftovers_detail::leavingOf(node, evidence);
+    const auto machine = leaving ? leaving->fieldText("place") : std::string();
+    const auto* cure = !machine.empty() ? "machine.on" : evidence.state(node) == NodeState::Paused ? "resume" : "start";
+    return {.text = absenceInWords(node, evidence) + ".", .node = node, .cure = cure, .place = machine};
 }
 
 } // namespace halab::lab

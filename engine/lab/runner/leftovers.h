@@ -17,4 +17,7 @@ using IsWanted = std::function<bool(const Event& command)>;
 /// Each with its cure, nodes first.
 std::vector<Obstacle> leftovers(const Evidence& evidence, const IsWanted& isWanted);
 
+/// Of a node that is away, with what brings it back.
+Obstacle absenceOf(const std::string& node, const Evidence& evidence);
+
 } // namespace halab::lab

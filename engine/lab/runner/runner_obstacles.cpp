@@ -41,9 +41,7 @@ std::vector<Obstacle> Runner::missedNodes() const
     for (const auto& node : away) {
         if (std::ranges::any_of(out, [&](const Obstacle& one) { return one.node == node; }))
             continue;
-        const bool isAsleep = m_evidence.state(node) == NodeState::Paused;
-        out.push_back(
-            {.text = absenceInWords(node, m_evidence) + ".", .node = node, .cure = isAsleep ? "resume" : "start"});
+        out.push_back(absenceOf(node, m_evidence));
     }
     return out;
 }
@@ -69,7 +67,8 @@ std::vector<Obstacle> Runner::obstacles() const
     auto out = unusedChanges(m_evidence);
     const auto add = [&](std::vector<Obstacle> more) { // a node has the first thing that is said about it
         for (auto& one : more) {
-            if (!one.other.empty() || std::ranges::find(out, one.node, &Obstacle::node) == out.end())
+            if (!one.other.empty() || one.node.empty() ||
+                std::ranges::find(out, one.node, &Obstacle::node) == out.end())
                 out.push_back(std::move(one));
         }
     };

@@ -7,6 +7,7 @@
 #include "lab/checks/judge.h"
 #include "lab/cluster/vocabulary.h"
 #include "lab/exercise/vocabulary.h"
+#include "lab/nodes/faults.h"
 
 #include <algorithm>
 #include <array>
@@ -70,6 +71,21 @@ std::string nounOf(std::string_view name)
     return name == "alerts" ? "alert" : name == "samples" ? "sample" : name == "members" ? "Alertmanager" : "";
 }
 
+struct Filled {
+    std::string text;
+    bool isWhole = true; ///< each field had a value
+};
+
+Filled fill(const Event& event, std::string_view text);
+
+/// Of the event `fault`, by its row. A recording of a later version may have one that has none.
+std::string faultWords(const Event& event, std::string_view Fault::*which)
+{
+    const auto* fault = faultNamed(event.fieldText("fault"));
+    const bool hasWords = fault && !(fault->*which).empty();
+    return hasWords ? fill(event, Words::tr((fault->*which).data())).text : event.fieldText("fault");
+}
+
 /// A field as it is told; some are made of others.
 std::string valueOf(const Event& event, std::string_view name)
 {
@@ -81,6 +97,15 @@ std::string valueOf(const Event& event, std::string_view name)
         return more(event);
     if (name == "node")
         return event.node;
+    if (name == "fault_done" || name == "fault_label")
+        return faultWords(event, name == "fault_done" ? &Fault::done : &Fault::label);
+    if (name == "fault_sentence")
+        return filled(event.fieldText("by") == "student" ? Words::tr("You %1") : Words::tr("The lab %1"),
+            {faultWords(event, &Fault::done)});
+    if (name == "no_volume")
+        return event.fieldBool(name) ? Words::tr("it has no volume") : std::string();
+    if (name == "state" && event.fieldText(name) == "bad" && event.field("blocked"))
+        return filled(Words::tr("closed for %1", "a link, for UDP"), {event.fieldText("blocked")});
     if (name == "pace")
         return pace(event);
     if (name == "value" && !event.fieldText("says").empty())
@@ -115,11 +140,6 @@ std::string valueOf(const Event& event, std::string_view name)
     return name == "id" && value.size() == identifierLength ? value.substr(0, identifierShown) + "…" : value;
 }
 
-struct Filled {
-    std::string text;
-    bool isWhole = true; ///< each field had a value
-};
-
 Filled fill(const Event& event, std::string_view text)
 {
     Filled filled;
@@ -139,6 +159,8 @@ Filled fill(const Event& event, std::string_view text)
 const char* commandOnLink(const Event& event)
 {
     const auto state = event.fieldText("state");
+    if (state == "bad" && event.field("blocked"))
+        return Words::marked("blocked {blocked} on the link from {from} to {to}");
     return state == "cut"    ? Words::marked("cut the link from {from} to {to}")
         : state == "healthy" ? Words::marked("restored the link from {from} to {to}")
                              : Words::marked("degraded the link from {from} to {to}");
@@ -169,8 +191,8 @@ const std::map<std::string_view, EventWords>& eventWords()
             {Words::marked("is resumed[ by {by}]"), told, Node, Words::marked("resumed {node}"),
                 Words::marked("resumed[ by {by}]")}},
         {kind::nodeWiped,
-            {Words::marked("has its disk wiped[ by {by}]"), told, Node, Words::marked("wiped the disk of {node}"),
-                Words::marked("disk wiped[ by {by}]")}},
+            {Words::marked("has its disk wiped[ by {by}][, because {no_volume}]"), told, Node,
+                Words::marked("wiped the disk of {node}"), Words::marked("disk wiped[ by {by}]")}},
         {kind::nodeSkewed,
             {Words::marked("has a clock that is {by_seconds} s off[, set by {by}]"), told, Node,
                 Words::marked("set the clock of {node}"), Words::marked("clock {by_seconds} s off[ by {by}]")}},
@@ -181,6 +203,7 @@ const std::map<std::string_view, EventWords>& eventWords()
         {kind::linkChanged,
             {Words::marked("the link from {from} to {to} is {state}[ by {by}]"), told, Lab, {},
                 Words::marked("{state}[ by {by}]")}},
+        {kind::fault, {"{fault_sentence}", told, Lab, "{fault_done}", "{fault_label}"}},
         {kind::log, {Words::marked("{level}: [{component}: ]{msg}[: {err}]"), quiet, Other}},
         {kind::configReloaded,
             {Words::marked("reloads its configuration[: {error}]"), quiet, Node, {}, Words::marked("{reload_result}")}},
@@ -279,6 +302,9 @@ const std::map<std::string_view, EventWords>& eventWords()
         {kind::notificationReceived,
             {Words::marked("receives a[ {status}] notification from {from}[: {alertname}][ ({instances})][: {title}]"),
                 told, Node, {}, Words::marked("notified by {from}")}},
+        {kind::notificationRefused,
+            {Words::marked("refuses a[ {status}] notification from {from} with the status {answer}[: {alertname}]"),
+                told}},
 
         {kind::silenceCreated,
             {Words::marked("gets a new silence {matchers}"), told, Node, Words::marked("created a silence on {node}"),
@@ -366,7 +392,8 @@ std::string sentenceOf(const Event& event)
     const auto found = eventWords().find(event.kind);
     const bool isTold = found != eventWords().end() && found->second.isTold;
     const bool isNoWait = event.kind == kind::notifyWait && event.fieldNumber("wait") <= 0; // the first in line
-    return isTold && !isNoWait ? eventInWords(event) : std::string();
+    const bool isOfPlace = event.kind == kind::linkChanged && event.field("place"); // one of many
+    return isTold && !isNoWait && !isOfPlace ? eventInWords(event) : std::string();
 }
 
 std::optional<std::string> commandOf(const Event& event)
@@ -375,7 +402,8 @@ std::optional<std::string> commandOf(const Event& event)
     const bool isOnPurpose = event.kind == kind::answerGiven || event.kind == kind::silenceCreated ||
         std::ranges::find(people, event.fieldText("by")) != people.end();
     const auto found = eventWords().find(event.kind);
-    if (!isOnPurpose || found == eventWords().end())
+    const bool cameWithPlace = event.kind != kind::fault && event.field("place"); // whose fault is the command
+    if (!isOnPurpose || cameWithPlace || found == eventWords().end())
         return std::nullopt;
     const auto command =
         event.kind == kind::linkChanged ? event_words_detail::commandOnLink(event) : found->second.command;

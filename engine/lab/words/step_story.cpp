@@ -36,6 +36,7 @@ const std::map<std::string_view, StoryReader::Handler>& StoryReader::handlers()
         {kind::flagsChanged, &S::tell},
         {kind::configReloaded, &S::noteReload},
         {kind::linkChanged, &S::noteLink},
+        {kind::fault, &S::tell},
         {kind::memberFailed, &S::losePeer},
         {kind::memberJoined, &S::findPeer},
         {kind::targetDown, &S::noteTarget},
@@ -208,7 +209,7 @@ bool StoryReader::isOfThisStep(const StoryBlock& block) const
 void StoryReader::tell(const Event& event)
 {
     const auto told = storyKindOf(event);
-    if (told)
+    if (told && (event.kind != kind::fault || event.fieldText("target") == event.node)) // a machine has no row
         append(event, *told);
     if (told == StoryBlock::Kind::Silence && event.kind != kind::silenceMerged)
         m_logged.insert(keyOf(event, "silence"));

@@ -38,6 +38,7 @@ const std::map<std::string_view, Kind>& kinds()
         {kind::flagsChanged, Kind::Changed},
         {kind::configReloaded, Kind::Changed},
         {kind::linkChanged, Kind::Link},
+        {kind::fault, Kind::Changed},
         {kind::memberFailed, Kind::LostPeer},
         {kind::targetDown, Kind::Target},
         {kind::targetUp, Kind::TargetBack},

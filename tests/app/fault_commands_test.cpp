@@ -1,0 +1,134 @@
+// Faults as people cause them: typed into `halab run`, from a script, and by the window's menus.
+
+#include "lab/placed_pair.h"
+#include "screenshots.h"
+#include "support/registry.h"
+#include "waiting.h"
+#include "widgets/wrap_label.h"
+#include "window/fault_menu.h"
+
+#include <QDialog>
+#include <QFile>
+#include <QLineEdit>
+#include <QMenu>
+#include <QProcess>
+#include <QTemporaryDir>
+#include <QTest>
+
+class FaultCommandsTest : public QObject {
+    Q_OBJECT
+
+    void write(const QString& name, const QByteArray& text) const
+    {
+        QFile file(m_folder.filePath(name));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(text);
+    }
+
+    /// All that it prints, and "exit 0".
+    QString run(const QStringList& arguments, const QByteArray& typed = {}) const
+    {
+        QProcess program;
+        program.setWorkingDirectory(m_folder.path());
+        program.setProcessChannelMode(QProcess::MergedChannels);
+        program.start(
+            qEnvironmentVariable("HALAB_BIN_DIR") + "/halab", QStringList{"run", "--runtime=simulated"} + arguments);
+        program.write(typed);
+        program.closeWriteChannel();
+        program.waitForFinished(halab::test::patience);
+        return QString::fromUtf8(program.readAll()) + "exit " + QString::number(program.exitCode());
+    }
+
+    static QString entriesOf(const QMenu* menu)
+    {
+        QStringList out;
+        for (const auto* action : menu ? menu->actions() : QList<QAction*>())
+            out << action->objectName();
+        return out.join(", ");
+    }
+
+    QTemporaryDir m_folder;
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        for (const auto& [path, text] : halab::test::pair::files())
+            write(QString::fromStdString(path), QByteArray::fromStdString(text));
+    }
+
+    void scripts_data()
+    {
+        QTest::addColumn<QString>("script");
+        QTest::addColumn<QString>("prints");
+        QTest::addColumn<int>("code");
+        const auto row = [](const char* script, const char* prints, int code) {
+            QTest::newRow(script) << script << prints << code;
+        };
+        row("# a note;;wait 9s;machine.off a;fire X team=\"db ops\";wait 20s",
+            "receives a firing notification from am-2: X", 0);
+        row("fire X;wait 20s;resolve X;wait 2m", "receives a resolved notification from am-1", 0);
+        row("wait 5m;kill am-1", "05:01.0  am-1 is killed by you", 0);
+        row("stop am-1;wipe am-1;start am-1;wait 9s", "am-1 is ready", 0);
+        row("wait 1s;machine.off z;kill am-1", "script:2: there is no machine “z”", 2);
+        row("block.port am-1 am-2", "Write it so: block.port NODE NODE PORT.", 2);
+        row("wait soon", "wait needs a duration", 2);
+        row("fire X team", "Write it so: fire NAME", 2);
+        row("resolve X", "No alert “X”", 2);
+        row("dance", "There is no command “dance”", 2);
+    }
+
+    void scripts()
+    {
+        QFETCH(const QString, script);
+        QFETCH(const QString, prints);
+        QFETCH(const int, code);
+        write("script", script.toUtf8().replace(';', '\n'));
+        const auto out = run({m_folder.path(), "--script=script"});
+        QVERIFY2(out.contains(prints) && out.endsWith("exit " + QString::number(code)), qPrintable(out));
+    }
+
+    /// A typing error does not end the run, and its journal brings the faults back.
+    void typedCommandsAreRecorded()
+    {
+        const auto first =
+            run({m_folder.path(), "--record=run.halab"}, "dance\nzone.off west\nreceiver.fail pager 429\nwait 9s\n");
+        QVERIFY2(first.endsWith("exit 0"), qPrintable(first));
+        const auto then = run({"run.halab"}, "start am-2\nfire X\nwait 20s");
+        QVERIFY2(then.contains("which is off") && then.contains("with the status 429"), qPrintable(then));
+    }
+
+    void menusOfferWhatCanBeDone()
+    {
+        const auto session = halab::test::pair::open({.runtime = "simulated", .headless = true});
+        QVERIFY(session);
+        QWidget page;
+        const auto perform = [&](const halab::lab::LabCommand& command) {
+            QVERIFY((*session)->perform(command, halab::lab::Actor::Student));
+        };
+        const auto menuOf = [&](const char* node, const char* part) {
+            return halab::app::makeNodeMenu((*session)->snapshot(), node, &page, perform)->findChild<QMenu*>(part);
+        };
+        QCOMPARE(entriesOf(menuOf("am-1", "moreFaults")), "Restart with a new address, Restart slowly, Set clock");
+        QCOMPARE(entriesOf(menuOf("am-1", "ownMachine")), "Switch off, Cut off");
+        menuOf("am-1", "ownMachine")->actions().front()->trigger();
+        QCOMPARE(entriesOf(menuOf("am-1", "ownMachine")), "Switch on, Cut off");
+        QCOMPARE(entriesOf(menuOf("am-1", "ownZone")), "Switch off, Switch on, Cut off");
+        QCOMPARE(entriesOf(menuOf("am-1", "moreFaults")), "Set clock");
+
+        menuOf("pager", "moreFaults")->findChild<QAction*>("Refuse notifications")->trigger();
+        auto* dialog = page.findChild<QDialog*>("faultDialog");
+        QVERIFY(dialog);
+        auto* field = dialog->findChild<QLineEdit*>("faultValue");
+        field->setText("200");
+        QTest::keyClick(field, Qt::Key_Return);
+        QVERIFY(dialog->findChild<halab::app::WrapLabel*>("faultProblem")->text().contains("from 400 to 599"));
+        halab::test::saveScreenshot(*dialog, "fault-dialog");
+        field->setText("429");
+        QTest::keyClick(field, Qt::Key_Return);
+        QCOMPARE((*session)->snapshot().nodes.back().trouble, std::string("answers 429"));
+        QVERIFY(entriesOf(menuOf("pager", "moreFaults")).contains("Answer normally"));
+    }
+};
+
+HALAB_TEST(FaultCommandsTest, "fault_commands")
+#include "fault_commands_test.moc"

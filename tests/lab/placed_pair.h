@@ -1,0 +1,121 @@
+#pragma once
+
+// Two Alertmanagers on two machines in two zones, and a pager on a third machine. Its times are short.
+
+#include "host/vocabulary.h"
+#include "lab/loading/loader.h"
+#include "lab/nodes/faults.h"
+#include "lab/runner/posted_alerts.h"
+#include "lab/runner/runner.h"
+#include "lab/session.h"
+
+#include <QString>
+#include <QStringList>
+
+namespace halab::test::pair {
+
+inline std::string labText()
+{
+    return R"(halab: 2
+id: placed
+title: A placed pair
+topology:
+  zones: [east, west, void]
+  machines: {a: {zone: east}, b: {zone: west}, c: {zone: east}, spare: {}}
+  defaults:
+    alertmanager:
+      files: {/etc/am.yml: am.yml}
+      args:
+        config.file: /etc/am.yml
+        storage.path: /data
+        cluster.peer: ["am-1:9094", "am-2:9094"]
+        cluster.peer-timeout: 3s
+        cluster.settle-timeout: 1s
+        cluster.reconnect-interval: 1s
+  nodes:
+    am-1: {kind: alertmanager, machine: a, args: {cluster.peer-name: am-1}}
+    am-2: {kind: alertmanager, machine: b, localhost: own, volume: false, args: {cluster.peer-name: am-2}}
+    pager: {kind: receiver, machine: c, may_share_machine: true, names: [192.0.2.7, pager.example]}
+)";
+}
+
+inline std::map<std::string, std::string> files(const std::string& lab = labText(), const std::string& pager = "pager")
+{
+    return {{"lab.yaml", lab},
+        {"am.yml",
+            "route: {receiver: pager, group_by: [alertname], group_wait: 1s, group_interval: 1m}\n"
+            "receivers: [{name: pager, webhook_configs: [{url: 'http://" +
+                pager + ":8080/'}]}]\n"}};
+}
+
+inline Result<halab::lab::Exercise> load(const std::map<std::string, std::string>& texts)
+{
+    const auto world = makeSimulatedWorld();
+    auto& disk = world->addHost({.name = "desk"}).disk();
+    for (const auto& [path, text] : texts)
+        HALAB_TRY(disk.replace("/lab/" + path, text));
+    return halab::lab::loadExercise(disk, "/lab", {});
+}
+
+inline Result<std::unique_ptr<halab::lab::Session>> open(
+    const halab::lab::SessionOptions& options, const std::map<std::string, std::string>& texts = files())
+{
+    auto exercise = load(texts);
+    HALAB_TRY(exercise);
+    return halab::lab::Session::open(options, std::move(*exercise));
+}
+
+/// Does "machine.off a; fire X; wait 10s", in the words of `halab run`. The error is that of the first that is refused.
+inline Status play(halab::lab::Session& session, const QString& commands)
+{
+    for (const auto& one : commands.split(u';', Qt::SkipEmptyParts)) {
+        const auto words = one.split(u' ', Qt::SkipEmptyParts);
+        const auto word = [&](qsizetype at) { return words.value(at).toStdString(); };
+        if (word(0) == "wait") {
+            session.world().runUntil([] { return false; }, std::chrono::seconds{words[1].chopped(1).toInt()});
+        } else if (word(0) == "fire") {
+            HALAB_TRY(
+                session.fire({.nodes = {"am-1", "am-2"}, .labels = {{"alertname", word(1)}}}, [](const Status&) {}));
+        } else {
+            const auto& fault = *halab::lab::faultNamed(word(0));
+            halab::lab::LabCommand command{.fault = word(0), .node = {}, .other = {}};
+            (fault.isOfPlace() ? command.place : command.node) = word(1);
+            if (fault.target == halab::lab::Fault::Target::Pair)
+                command.other = word(2);
+            if (!fault.value.key.empty())
+                HALAB_TRY(halab::lab::readValue(fault, word(words.size() - 1), command));
+            HALAB_TRY(session.perform(command, halab::lab::Actor::Student));
+        }
+    }
+    return {};
+}
+
+/// Both run, and each has the other as its peer.
+inline bool settle(halab::lab::Session& session)
+{
+    Time next = zeroTime;
+    const auto isWhole = [](const halab::lab::NodeView& node) {
+        return node.state == halab::lab::NodeState::Running && node.members == node.membersExpected;
+    };
+    return session.world().runUntil(
+        [&] {
+            if (session.world().now() < next)
+                return false;
+            next = session.world().now() + std::chrono::milliseconds{250};
+            return std::ranges::all_of(session.snapshot().nodes, isWhole);
+        },
+        std::chrono::minutes{1});
+}
+
+/// What the pager has received: "X from am-1, X from am-2".
+inline QString received(const std::vector<Event>& events)
+{
+    QStringList out;
+    for (const Event& event : events)
+        if (event.kind == kind::notificationReceived)
+            out << QString::fromStdString(event.fieldText("alertname") + " from " + event.fieldText("from"));
+    out.sort();
+    return out.join(QStringLiteral(", "));
+}
+
+} // namespace halab::test::pair
