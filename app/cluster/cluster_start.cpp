@@ -3,7 +3,7 @@
 #include "host/world.h"
 #include "lab/cluster/lab_text.h"
 #include "lab/loading/loader.h"
-#include "lab/nodes/wiring.h"
+#include "lab/picture/plan.h"
 #include "program/open_cluster.h"
 
 #include <QCoreApplication>
@@ -83,25 +83,14 @@ Result<lab::Exercise> loadCluster(const deploy::ClusterFiles& files)
 lab::SnapshotPtr previewOf(const deploy::ClusterFiles& files)
 {
     const auto exercise = loadCluster(files);
-    auto out = std::make_shared<lab::Snapshot>();
-    if (!exercise)
-        return out;
-    for (const auto& spec : exercise->nodes) {
-        auto& node = out->nodes.emplace_back();
-        node.name = spec.name;
-        node.kind = spec.kind;
-        node.machine = spec.machine;
-        node.state = lab::NodeState::Running;
+    auto out = std::make_shared<lab::Snapshot>(exercise ? lab::stillSnapshot(*exercise) : lab::Snapshot{});
+    for (auto& node : out->nodes) {
+        const auto& spec = *exercise->node(node.name);
         const auto published = spec.publish.find(spec.webPort);
         node.address = published != spec.publish.end() ? "127.0.0.1:" + std::to_string(published->second)
                                                        : spec.name + ":" + std::to_string(spec.webPort);
         node.stateText = node.address;
     }
-    for (const auto& machine : exercise->site.machines)
-        out->site.machines.push_back({.name = machine.name, .zone = machine.zone});
-    for (const auto& zone : exercise->site.zones)
-        out->site.zones.push_back({.name = zone});
-    out->links = lab::wiringOf(*exercise);
     return out;
 }
 

@@ -6,6 +6,7 @@
 #include <QMenu>
 
 #include <algorithm>
+#include <map>
 
 namespace halab::app {
 
@@ -48,6 +49,22 @@ void addMachineMenu(
         isEmpty ? DesignText::tr("Remove the machine") : DesignText::tr("To remove it, move its nodes first"),
         {.verb = Redesign::remove, .name = machine.name}, redesign)
         ->setEnabled(isEmpty);
+}
+
+/// A stand-in counts for all that it plays.
+int targetsOf(const lab::Snapshot& snapshot)
+{
+    std::map<std::string_view, int> counts;
+    for (const auto& node : snapshot.nodes)
+        if (node.kind == lab::NodeKind::Target)
+            counts[node.name] = 1;
+    for (const auto& link : snapshot.links)
+        if (const auto found = counts.find(link.to); found != counts.end())
+            found->second = std::max(found->second, link.addresses);
+    int out = 0;
+    for (const auto& [name, count] : counts)
+        out += count;
+    return out;
 }
 
 } // namespace design_menu
@@ -123,7 +140,7 @@ QString clusterSummary(const lab::Snapshot& snapshot)
     add(int(snapshot.site.machines.size()), DesignText::tr("1 machine"), DesignText::tr("%1 machines"));
     add(nodes(lab::NodeKind::Prometheus), DesignText::tr("1 Prometheus"), DesignText::tr("%1 Prometheus"));
     add(nodes(lab::NodeKind::Alertmanager), DesignText::tr("1 Alertmanager"), DesignText::tr("%1 Alertmanagers"));
-    add(nodes(lab::NodeKind::Target), DesignText::tr("1 target"), DesignText::tr("%1 targets"));
+    add(design_menu::targetsOf(snapshot), DesignText::tr("1 target"), DesignText::tr("%1 targets"));
     return parts.join(QStringLiteral(" · "));
 }
 

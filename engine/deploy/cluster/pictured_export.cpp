@@ -19,6 +19,10 @@ Result<std::string> pictureOf(const Export& what)
         texts[file.path] = textOf(file.lines);
     auto cluster = nodesOf(readDeployment(std::move(texts)).deployment);
     HALAB_TRY(cluster);
+    std::erase_if(cluster->nodes, [&](const lab::NodeSpec& node) { // that a lab adds, so that something happens
+        return node.plays.empty() &&
+            std::ranges::none_of(cluster->nodeNames, [&](const auto& one) { return one.second == node.name; });
+    });
     lab::Exercise exercise;
     exercise.nodes = std::move(cluster->nodes);
     exercise.site = std::move(cluster->site);
