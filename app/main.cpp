@@ -2,6 +2,7 @@
 
 #include "commands/asking.h"
 #include "commands/commands.h"
+#include "commands/draw.h"
 #include "commands/lab_play.h"
 #include "commit.h"
 #include "program/data_folder.h"
@@ -44,6 +45,7 @@ constexpr Subcommand subcommands[] = {
     {"check", "find what keeps a deployment from being highly available", halab::app::checkDeployment, Loop::Plain},
     {"watch", "show what happens in a running cluster", halab::app::watchCluster, Loop::Plain},
     {"export", "write a lab as files for real servers", halab::app::exportLab, Loop::Plain},
+    {"draw", "draw a lab or a deployment as SVG or PNG", [](const Arguments& words) { return halab::app::drawPicture(words, {}); }, Loop::Plain},
     {"labs", "list the labs", halab::app::listLabs, Loop::Plain},
     {"explain", "explain duplicate or missing notifications from your Alertmanagers' logs", halab::app::explainMessages, Loop::Plain},
     {"prometheus", "run one Prometheus with the real program's flags", halab::app::runPrometheus, Loop::Plain},

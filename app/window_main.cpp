@@ -1,15 +1,17 @@
 // `halab-window`: the window. People start it as `halab`, which becomes this program when it is asked for a window, or
-// for a report, whose pictures only this one can draw.
+// for a report or a PNG, which only this one can draw.
 
 #include "program/terminal.h"
 #include "report/write_reports.h"
+#include "topology/picture_file.h"
 #include "window/run_window.h"
 
 int main(int argc, char** argv)
 {
     const halab::app::Arguments arguments(argv + 1, argv + argc);
-    if (arguments.empty() || arguments.front() != "report")
+    if (arguments.empty() || (arguments.front() != "report" && arguments.front() != "draw"))
         return halab::app::runWindow(arguments);
     halab::app::terminal::begin();
-    return halab::app::terminal::finish(halab::app::writeReports({arguments.begin() + 1, arguments.end()}));
+    const auto command = arguments.front() == "draw" ? halab::app::drawWithFonts : halab::app::writeReports;
+    return halab::app::terminal::finish(command({arguments.begin() + 1, arguments.end()}));
 }

@@ -446,6 +446,9 @@ void LabPanes::arrange()
     const int history = m_isCalm ? 0 : historyHeight(), story = m_isCalm ? storyHeight() : 0;
     rows()->setSizes({std::max(1, height() - history - story), history, story});
     placeInspector();
+    const bool opensBeside = m_isCalm && m_fold == Fold::Nothing && !m_isWide;
+    const QSize room(inspectorWidth() + m_middle->handleWidth(), m_story && !hasStory() ? story + 1 : 0);
+    Q_EMIT panelRoomChanged(opensBeside ? room : QSize(0, 0), m_isNodeOpen);
 }
 
 int LabPanes::guideWidth() const

@@ -64,6 +64,8 @@ public:
 
 Q_SIGNALS:
     void foldChanged();
+    /// What the inspector of the calm view takes from the picture's width when it opens, and adds to its height.
+    void panelRoomChanged(const QSize& room, bool isOpen);
     void detailsWanted(); ///< somebody wants to see a page that the calm view does not have
     void closeWanted(); ///< Esc, while the inspector is open in the calm view
 

@@ -71,6 +71,7 @@ void RunPanes::connectPanes()
     connect(m_inspector, &InspectorPanel::wideWanted, m_panes, &LabPanes::widenInspector);
     connect(m_inspector, &InspectorPanel::tallWanted, m_panes, &LabPanes::heightenInspector);
     connect(m_inspector, &InspectorPanel::closeWanted, this, &RunPanes::closeNode);
+    connect(m_panes, &LabPanes::panelRoomChanged, m_topology, &TopologyView::setPanelRoom);
     connect(m_panes, &LabPanes::closeWanted, this, &RunPanes::closeNode);
     connect(m_panes, &LabPanes::foldChanged, this,
         [this] { m_inspector->setAlone(m_panes->fold() == LabPanes::Fold::Everything); });

@@ -143,6 +143,7 @@ QFrame* NotesView::makeProjector()
     m_picture = new TopologyView(card);
     m_picture->setAttribute(Qt::WA_TransparentForMouseEvents);
     m_picture->setFocusPolicy(Qt::NoFocus);
+    m_picture->setAlwaysFitted(true);
     m_picture->setMinimumSize(1, 1);
     m_sentence = new WrapLabel(card);
     m_sentence->setObjectName(QStringLiteral("sentence"));

@@ -27,6 +27,7 @@ std::vector<ReportPicture> picturesOf(const lab::Recording& recording, const lab
 {
     std::vector<ReportPicture> out;
     TopologyView view;
+    view.setAlwaysFitted(true);
     view.resize(pictureSize);
     const auto draw = [&](QImage ReportPicture::*image) {
         std::size_t next = 0;

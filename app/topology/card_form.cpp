@@ -2,13 +2,14 @@
 
 #include "base/words.h"
 #include "theme/theme.h"
-#include "topology/topology_layout.h"
+#include "topology/figure_painting.h"
 #include "widgets/shown_text.h"
 
 #include <QFontMetricsF>
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 namespace halab::app {
 
@@ -18,7 +19,7 @@ namespace {
 struct Measure {
     qreal letters, gap;
 };
-constexpr std::array<Measure, 8> measures{
+constexpr std::array<Measure, 8> nearMeasures{
     {{1.12, 90}, {1.05, 74}, {1, 60}, {0.94, 48}, {0.88, 38}, {0.82, 30}, {0.76, 26}, {0.7, 24}}};
 /// The same for who sits far away.
 constexpr std::array<Measure, 9> farMeasures{
@@ -69,19 +70,51 @@ QSizeF targetFor(const CardForm& form)
     return (form.kind == CardForm::Kind::Large ? QSizeF(5.4, 6.2) : QSizeF(6, 5.6)) * form.em();
 }
 
-/// With the letters of a measure; null where the cards have no room.
-CardForm tried(const std::vector<lab::NodeView>& nodes, const QSizeF& room, CardForm::Kind kind, const Measure& measure)
+CardForm formWith(const lab::picture::Plan& plan, CardForm::Kind kind, const Measure& measure)
 {
-    auto form = smallestCardForm(nodes, kind, measure.letters);
-    const auto needed = form.card, most = largestCard(nodes, room, form.target, measure.gap);
-    if (needed.width() > most.width() || needed.height() > most.height()) {
-        form.card = {};
-        return form;
-    }
-    const qreal limit = (kind == CardForm::Kind::Large ? widestLarge : widest) * form.em();
-    if (kind != CardForm::Kind::Shape)
-        widenCards(form, nodes, std::min(most.width(), limit));
+    auto form = smallestCardForm(plan.nodes, kind, measure.letters);
+    form.gap = measure.gap;
+    form.rowGap = std::max(measure.gap / 2, form.em() * 0.9);
     return form;
+}
+
+/// With the letters of a measure; none where the cards have no room.
+std::optional<CardForm> tried(
+    const lab::picture::Plan& plan, const QSizeF& room, CardForm::Kind kind, const Measure& measure)
+{
+    auto form = formWith(plan, kind, measure);
+    const auto spare = spareWidth(plan, measuresFor(plan, form, room), room);
+    if (!spare)
+        return std::nullopt;
+    std::set<std::size_t> columns; // of cards, which share what is spare
+    for (const auto& node : plan.nodes)
+        if (node.kind != lab::NodeKind::Target)
+            columns.insert(lab::columnOf(node.kind));
+    const qreal limit = (kind == CardForm::Kind::Large ? widestLarge : widest) * form.em();
+    if (kind != CardForm::Kind::Shape && !columns.empty())
+        widenCards(form, plan.nodes, std::min(form.card.width() + *spare / qreal(columns.size()), limit));
+    return form;
+}
+
+/// `share` is the height that each target can have.
+lab::picture::Measures::Card measured(
+    const lab::picture::Plan& plan, const lab::NodeView& node, const CardForm& form, qreal share)
+{
+    constexpr qreal circle = 3.5, flattest = 0.72, besideChip = 30;
+    const auto* job = plan.jobOf(node.name);
+    if (!job && node.kind == lab::NodeKind::Target) {
+        const QFontMetricsF name(form.targetFont());
+        const qreal high = std::clamp(share, form.target.height() * flattest, form.target.height());
+        return {.size = {std::max(form.target.width(), name.horizontalAdvance(shownLine(node.name)) + 2), high},
+            .rim = std::min(circle * form.em(), high - name.height() - 2)};
+    }
+    if (!job && form.kind == CardForm::Kind::Shape)
+        return {.size = {form.card.width(), form.card.height()}, .rim = form.shapeSide()};
+    auto size =
+        job ? jobSize(*job, form.em(), paintedWidth) : lab::picture::Size{form.card.width(), form.card.height()};
+    if (const auto marks = shownLine(lab::picture::marksOf(node)); !marks.isEmpty())
+        size.width = std::max(size.width, QFontMetricsF(form.chipFont()).horizontalAdvance(marks) + besideChip);
+    return {.size = size};
 }
 
 } // namespace
@@ -95,6 +128,7 @@ QFont CardForm::roleFont() const { return font(kind == Kind::Large ? 1 : 0.98); 
 QFont CardForm::pillFont() const { return font(kind == Kind::Large ? 1 : 0.92, QFont::DemiBold); }
 QFont CardForm::targetFont() const { return pillFont(); }
 QFont CardForm::targetStateFont() const { return font(kind == Kind::Large ? 1 : 0.8); }
+QFont CardForm::chipFont() const { return font(0.78, QFont::DemiBold); }
 qreal CardForm::em() const { return letters * Theme::letter(); }
 qreal CardForm::pillHeight() const { return em() * (kind == Kind::Low ? 1.5 : 1.75); }
 
@@ -115,30 +149,41 @@ void widenCards(CardForm& form, const std::vector<lab::NodeView>& nodes, qreal w
     form.hasShape = besideName >= QFontMetricsF(form.nameFont()).height() + form.em() / 2;
 }
 
-CardForm cardFormFor(const std::vector<lab::NodeView>& nodes, const QSizeF& room, bool isStill, bool isFar)
+lab::picture::Measures measuresFor(const lab::picture::Plan& plan, const CardForm& form, const QSizeF& room)
+{
+    constexpr qreal edges = 24, between = 4;
+    lab::picture::Measures out{.em = form.em(), .gap = form.gap, .rowGap = form.rowGap, .gossipGap = form.rowGap};
+    const auto targets =
+        std::max(1.0, qreal(std::ranges::count(plan.nodes, lab::NodeKind::Target, &lab::NodeView::kind)));
+    for (const auto& node : plan.nodes)
+        out.cards[node.name] = measured(plan, node, form, (room.height() - edges) / targets - between);
+    for (const auto& frame : plan.frames)
+        out.titles.push_back(titleWidth(frame, form.em(), paintedWidth));
+    return out;
+}
+
+std::optional<qreal> spareWidth(
+    const lab::picture::Plan& plan, const lab::picture::Measures& measures, const QSizeF& room)
+{
+    constexpr qreal rounding = 0.01;
+    const auto least = leastSize(plan, measures);
+    if (least.width > room.width() + rounding || least.height > room.height() + rounding)
+        return std::nullopt;
+    return std::max(0.0, room.width() - least.width);
+}
+
+CardForm cardFormFor(const lab::picture::Plan& plan, const QSizeF& room, bool isStill, bool isFar)
 {
     using Kind = CardForm::Kind;
     for (const auto& measure : farMeasures)
-        if (isFar && !needsRing(nodes))
-            if (const auto form = tried(nodes, room, Kind::Large, measure); !form.card.isEmpty())
-                return form;
-    std::vector<Kind> kinds{Kind::Full, Kind::Low, Kind::Shape};
-    if (isStill)
-        kinds.erase(kinds.begin());
-    if (needsRing(nodes))
-        kinds = {Kind::Shape};
-    for (const auto kind : kinds)
-        for (const auto& measure : measures)
-            if (measure.letters * Theme::letter() >= leastPixels)
-                if (const auto form = tried(nodes, room, kind, measure); !form.card.isEmpty())
-                    return form;
-    // Too many for any letters: names are cut rather than that cards cover each other.
-    CardForm form;
-    form.kind = Kind::Shape;
-    form.letters = std::max(measures.back().letters, leastPixels / Theme::letter());
-    form.target = targetFor(form);
-    form.card = neededCard(nodes, form).boundedTo(largestCard(nodes, room, form.target, measures.back().gap));
-    return form;
+        if (const auto form = isFar ? tried(plan, room, Kind::Large, measure) : std::nullopt)
+            return *form;
+    for (const auto kind : {Kind::Full, Kind::Low, Kind::Shape})
+        for (const auto& measure : nearMeasures)
+            if (measure.letters * Theme::letter() >= leastPixels && !(isStill && kind == Kind::Full))
+                if (const auto form = tried(plan, room, kind, measure))
+                    return *form;
+    return formWith(plan, Kind::Low, {.letters = 0.92, .gap = 24});
 }
 
 } // namespace halab::app

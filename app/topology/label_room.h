@@ -26,9 +26,9 @@ public:
     Place find(const QPainterPath& path, qreal side, const QSizeF& words, qreal gap) const;
     /// From now on others keep away from there.
     void take(const Place& place);
+    bool isFree(const QRectF& box) const;
 
 private:
-    bool isFree(const QRectF& box) const;
     QRectF besideMark(const QRectF& mark, const QSizeF& words, qreal gap, int& crossed) const;
 
     QRectF m_room;

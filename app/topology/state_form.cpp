@@ -1,15 +1,14 @@
 #include "topology/state_form.h"
 
-#include "theme/kind_looks.h"
 #include "theme/theme.h"
 #include "topology/state_texts.h"
-#include "topology/topology_layout.h"
 #include "widgets/shown_text.h"
 
 #include <QFontMetricsF>
 
 #include <algorithm>
 #include <array>
+#include <numeric>
 
 namespace halab::app {
 
@@ -25,7 +24,6 @@ constexpr auto full = CardForm::Kind::Full, low = CardForm::Kind::Low;
 constexpr std::array<Try, 7> stateTries{{{full, 1.08, 60}, {full, 1, 46}, {full, 0.94, 34}, {low, 1, 46},
     {full, 0.88, 24}, {low, 0.94, 34}, {low, 0.88, 24}}};
 constexpr qreal leastStateLetters = 11; ///< of the letters that the others are measured by
-constexpr qreal sides = 28; ///< beside all cards
 // In letters.
 constexpr qreal widestCard = 18, widestPhone = 14.5, widestTarget = 12;
 constexpr qreal gossipGap = 2.9, rowGap = 1; ///< between Alertmanagers an entry travels, and a cut has its mark
@@ -36,23 +34,21 @@ qreal widthOf(const QFont& font, const QString& text) { return QFontMetricsF(fon
 /// Measures all that a card may have to say, now and later: it would jump while the words change.
 class Widths {
 public:
-    Widths(const lab::Snapshot& snapshot, const PictureState& state, const CardForm& form)
-        : m_snapshot(snapshot)
+    Widths(const lab::picture::Plan& plan, const PictureState& state, const CardForm& form)
+        : m_plan(plan)
         , m_state(state)
         , m_form(form)
         , m_measures(form)
     {
     }
 
-    qreal of(const lab::NodeView& node) const
+    qreal of(const lab::NodeView& node, const HeldState& card) const
     {
-        const auto* card = m_state.of(node.name);
         const qreal name = widthOf(m_form.nameFont(), shownLine(node.name));
-        if (card && card->phone)
+        if (card.phone)
             return std::max(name, phone()) + 2 * (m_measures.frame + m_measures.air);
-        if (node.kind == lab::NodeKind::Target)
-            return card ? std::max(name + 2 * m_form.em(), inside(*card)) + 2 * m_form.pad() : m_form.target.width();
-        return std::max(m_form.card.width(), card ? inside(*card) + 2 * m_form.pad() : 0);
+        return std::max(node.kind == lab::NodeKind::Target ? name + 2 * m_form.em() : 0, inside(card)) +
+            2 * m_form.pad();
     }
 
 private:
@@ -62,7 +58,7 @@ private:
     qreal fromPeer() const
     {
         qreal wide = 0;
-        for (const auto& node : m_snapshot.nodes)
+        for (const auto& node : m_plan.nodes)
             if (node.kind == lab::NodeKind::Alertmanager)
                 wide = std::max(wide, widthOf(m_measures.plain, StateText::callSender({.sender = node.name})));
         return wide;
@@ -73,7 +69,7 @@ private:
         constexpr int many = 888;
         const auto& m = m_measures;
         qreal wide = 0;
-        for (const auto& link : m_snapshot.links)
+        for (const auto& link : m_plan.links)
             if (card.strip && link.layer == lab::LinkLayer::Scrape)
                 wide = std::max(wide, widthOf(m.plain, StateText::stripCaption(link.from, link.to)));
         for (const auto& count : card.scrapes)
@@ -97,85 +93,71 @@ private:
         return std::max(words + 2 * m.air, widthOf(m.count, StateText::received(many)));
     }
 
-    const lab::Snapshot& m_snapshot;
+    const lab::picture::Plan& m_plan;
     const PictureState& m_state;
     const CardForm& m_form;
     StateMeasures m_measures;
 };
 
-struct Column {
-    std::vector<const lab::NodeView*> nodes;
-    qreal needed = 0, widest = 0;
-};
-
-/// False if the cards of the column do not fit below each other. A phone is as high as it can be, and a circle shrinks.
-bool setHeights(const Column& column, const PictureState& state, qreal room, StateForm& out)
+/// Of a card with state. A phone has room for so many calls.
+qreal heightOf(const lab::NodeView& node, const HeldState& card, const CardForm& form, int calls)
 {
-    const auto& form = out.cards;
     const StateMeasures m(form);
-    const auto count = qreal(column.nodes.size());
-    const bool gossips = column.nodes.front()->kind == lab::NodeKind::Alertmanager;
-    const qreal share = (room - (count - 1) * form.em() * (gossips ? gossipGap : rowGap)) / count;
-    const auto phoneWith = [&](int calls) { return 2 * m.frame + m.phoneHead + calls * (m.call + m.air) + m.line; };
-    for (const auto* node : column.nodes) {
-        const auto* card = state.of(node->name);
-        const bool isTarget = node->kind == lab::NodeKind::Target;
-        qreal high = form.card.height();
-        if (card && card->phone) {
-            int calls = callsMost;
-            while (calls > callsLeast && phoneWith(calls) > share)
-                --calls;
-            high = phoneWith(calls);
-        } else if (card) {
-            high += m.heightOf(*card) - (isTarget && form.kind == CardForm::Kind::Full ? form.pillHeight() : 0);
-        } else if (isTarget) {
-            high = std::clamp(share, form.target.height() * 3 / 4, form.target.height());
-        }
-        if (high > share)
-            return false;
-        out.sizes[QString::fromStdString(node->name)].setHeight(high);
-    }
-    return true;
+    if (card.phone)
+        return 2 * m.frame + m.phoneHead + calls * (m.call + m.air) + m.line;
+    const bool lacksPill = node.kind == lab::NodeKind::Target && form.kind == CardForm::Kind::Full;
+    return form.card.height() + m.heightOf(card) - (lacksPill ? form.pillHeight() : 0);
 }
 
-std::optional<StateForm> tried(const lab::Snapshot& snapshot, const PictureState& state, const QSizeF& room, Try how)
+/// The cards get a part of the spare width, and the lines the rest.
+void widen(const lab::picture::Plan& plan, const PictureState& state, qreal spare, StateForm& out)
 {
-    StateForm out{.cards = smallestCardForm(snapshot.nodes, how.kind, how.letters), .sizes = {}};
-    const qreal em = out.cards.em();
-    const Widths widths(snapshot, state, out.cards);
-    std::map<int, Column> columns;
-    for (const auto& node : snapshot.nodes) {
+    constexpr qreal forCards = 0.55;
+    std::array<qreal, lab::columnCount> needed{}, widest{};
+    for (const auto& node : plan.nodes) {
         const auto* card = state.of(node.name);
-        qreal widest = card && card->phone ? widestPhone : widestCard;
+        qreal letters = card && card->phone ? widestPhone : widestCard;
         if (node.kind == lab::NodeKind::Target)
-            widest = card ? widestTarget : 0;
-        auto& column = columns[lookOf(node.kind).column];
-        column.nodes.push_back(&node);
-        column.needed = std::max(column.needed, widths.of(node));
-        column.widest = std::max({column.widest, column.needed, widest * em});
+            letters = card ? widestTarget : 0;
+        const auto column = lab::columnOf(node.kind);
+        needed[column] = std::max(needed[column], out.measures.cards[node.name].size.width);
+        widest[column] = std::max({widest[column], needed[column], letters * out.cards.em()});
     }
-    qreal spare = room.width() - sides - how.gap * qreal(columns.size() - 1), wanted = 1;
-    for (const auto& [place, column] : columns) {
-        spare -= column.needed;
-        wanted += column.widest - column.needed;
-    }
-    if (spare < 0)
-        return std::nullopt;
-    constexpr qreal forCards = 0.55; // of what is spare; the lines get the rest
+    const qreal wanted =
+        std::accumulate(widest.begin(), widest.end(), 1.0) - std::accumulate(needed.begin(), needed.end(), 0.0);
     const qreal growth = std::min(1.0, spare * forCards / wanted);
-    qreal narrowest = room.width();
-    for (const auto& [place, column] : columns) {
-        if (!setHeights(column, state, room.height(), out))
-            return std::nullopt;
-        const qreal wide = column.needed + (column.widest - column.needed) * growth;
-        for (const auto* node : column.nodes) {
-            out.sizes[QString::fromStdString(node->name)].setWidth(wide);
-            if (node->kind != lab::NodeKind::Target)
-                narrowest = std::min(narrowest, wide);
+    qreal narrowest = std::ranges::max(widest);
+    for (const auto& node : plan.nodes) {
+        const auto column = lab::columnOf(node.kind);
+        const qreal wide = needed[column] + (widest[column] - needed[column]) * growth;
+        out.measures.cards[node.name].size.width = wide;
+        if (node.kind != lab::NodeKind::Target)
+            narrowest = std::min(narrowest, wide);
+    }
+    widenCards(out.cards, plan.nodes, narrowest);
+}
+
+std::optional<StateForm> tried(const lab::picture::Plan& plan, const PictureState& state, const QSizeF& room, Try how)
+{
+    auto form = smallestCardForm(plan.nodes, how.kind, how.letters);
+    form.gap = how.gap;
+    form.rowGap = rowGap * form.em();
+    StateForm out{.cards = form, .measures = measuresFor(plan, form, room)};
+    out.measures.gossipGap = gossipGap * form.em();
+    const Widths widths(plan, state, form);
+    for (int calls = callsMost; calls >= callsLeast; --calls) {
+        for (const auto& node : plan.nodes) {
+            const auto* card = plan.jobOf(node.name) ? nullptr : state.of(node.name);
+            if (auto& measured = out.measures.cards[node.name]; card)
+                measured = {.size = {std::max(measured.size.width, widths.of(node, *card)),
+                                heightOf(node, *card, form, calls)}};
+        }
+        if (const auto spare = spareWidth(plan, out.measures, room)) {
+            widen(plan, state, *spare, out);
+            return out;
         }
     }
-    widenCards(out.cards, snapshot.nodes, narrowest);
-    return out;
+    return std::nullopt;
 }
 
 } // namespace state_form_detail
@@ -208,15 +190,15 @@ qreal StateMeasures::heightOf(const HeldState& state) const
     return high;
 }
 
-std::optional<StateForm> stateFormFor(const lab::Snapshot& snapshot, const PictureState& state, const QSizeF& room)
+std::optional<StateForm> stateFormFor(const lab::picture::Plan& plan, const PictureState& state, const QSizeF& room)
 {
     using namespace state_form_detail;
     const auto hasState = [&](const lab::NodeView& node) { return state.of(node.name) != nullptr; };
-    if (std::ranges::none_of(snapshot.nodes, hasState) || needsRing(snapshot.nodes))
+    if (std::ranges::none_of(plan.nodes, hasState) || !plan.bundles.empty())
         return std::nullopt;
     for (const auto& how : stateTries)
         if (how.letters * Theme::letter() >= leastStateLetters)
-            if (auto form = tried(snapshot, state, room, how))
+            if (auto form = tried(plan, state, room, how))
                 return form;
     return std::nullopt;
 }

@@ -6,9 +6,7 @@
 #include "topology/card_form.h"
 #include "topology/picture_state.h"
 
-#include <QMap>
 #include <QSizeF>
-#include <QString>
 
 #include <optional>
 
@@ -31,10 +29,10 @@ struct StateMeasures {
 
 struct StateForm {
     CardForm cards; ///< `card` is the size of a head
-    QMap<QString, QSizeF> sizes; ///< of each node's whole card
+    lab::picture::Measures measures; ///< with each node's whole card
 };
 
 /// None if `state` has nothing for these nodes, or `room` is too small.
-std::optional<StateForm> stateFormFor(const lab::Snapshot& snapshot, const PictureState& state, const QSizeF& room);
+std::optional<StateForm> stateFormFor(const lab::picture::Plan& plan, const PictureState& state, const QSizeF& room);
 
 } // namespace halab::app

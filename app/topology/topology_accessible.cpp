@@ -8,38 +8,43 @@ namespace halab::app {
 
 namespace {
 
-/// One node of the picture.
+/// A card of the picture; after the cards, its zones and machines.
 class PictureNode : public AccessibleItem<TopologyView>, public QAccessibleActionInterface {
 public:
     using AccessibleItem::AccessibleItem;
 
-    static int countIn(const TopologyView& view) { return view.snapshot() ? int(view.snapshot()->nodes.size()) : 0; }
+    static int countIn(const TopologyView& view) { return int(view.plan().nodes.size() + view.plan().frames.size()); }
 
-    bool isValid() const override { return node() != nullptr; }
+    bool isValid() const override { return place() < countIn(*view()); }
 
     QAccessible::State state() const override
     {
         auto state = AccessibleItem::state();
-        state.selected = isValid() && view()->selected() == name();
+        const auto focus = view()->focus();
+        state.selected = card() ? focus.selected == card()->name : isValid() && focus.frame == frame();
         return state;
     }
 
     QString text(QAccessible::Text kind) const override
     {
-        const auto* shown = node();
-        if (!shown)
-            return {};
-        if (kind == QAccessible::Name)
-            return shownLine(shown->name);
-        if (kind == QAccessible::Description)
-            return view()->descriptionOf(*shown);
+        const auto* job = card() ? view()->plan().jobOf(card()->name) : nullptr;
+        if (kind == QAccessible::Name && card())
+            return shownLine(job ? job->title : card()->name);
+        if (kind == QAccessible::Description && card())
+            return view()->descriptionOf(*card());
+        if (kind == QAccessible::Name && frame())
+            return shownLine(titleOf(*frame()));
+        if (kind == QAccessible::Description && frame() && !frame()->zone.empty())
+            return shownLine(lab::picture::titleOf({.name = frame()->zone, .isZone = true}));
         return {};
     }
 
     QRect rect() const override
     {
-        const auto box = view()->cardOf(name()).toRect();
-        return {view()->mapToGlobal(box.topLeft()), box.size()};
+        if (!isValid())
+            return {};
+        const auto box = card() ? view()->cardOf(QString::fromStdString(card()->name)) : view()->titleOf(framePlace());
+        return {view()->mapToGlobal(box.toRect().topLeft()), box.toRect().size()};
     }
 
     void* interface_cast(QAccessible::InterfaceType type) override
@@ -48,26 +53,27 @@ public:
     }
 
     QStringList actionNames() const override { return {pressAction(), showMenuAction()}; }
-    QStringList keyBindingsForAction(const QString&) const override { return {}; }
+    QStringList keyBindingsForAction(const QString& /*action*/) const override { return {}; }
     void doAction(const QString& action) override
     {
-        if (!isValid())
-            return;
-        if (action == pressAction())
-            Q_EMIT view()->nodeSelected(name());
-        else if (action == showMenuAction())
-            Q_EMIT view()->menuWanted(name(), rect().center());
+        if (card() && (action == showMenuAction() || view()->plan().jobOf(card()->name)))
+            view()->chooseOnCard(card()->name, rect().center(), action == showMenuAction());
+        else if (card())
+            Q_EMIT view()->nodeSelected(QString::fromStdString(card()->name));
+        else if (frame())
+            view()->chooseFrame(*frame(), rect().center());
     }
 
 private:
-    const lab::NodeView* node() const
+    const lab::NodeView* card() const
     {
-        return place() < countIn(*view()) ? &view()->snapshot()->nodes[std::size_t(place())] : nullptr;
+        const auto& cards = view()->plan().nodes;
+        return std::size_t(place()) < cards.size() ? &cards[std::size_t(place())] : nullptr;
     }
-    QString name() const
+    std::size_t framePlace() const { return std::size_t(place()) - view()->plan().nodes.size(); }
+    const lab::picture::Frame* frame() const
     {
-        const auto* shown = node();
-        return shown ? QString::fromStdString(shown->name) : QString();
+        return isValid() && !card() ? &view()->plan().frames[framePlace()] : nullptr;
     }
 };
 

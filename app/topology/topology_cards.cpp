@@ -3,6 +3,7 @@
 
 #include "theme/shapes.h"
 #include "theme/theme.h"
+#include "topology/figure_painting.h"
 #include "topology/node_texts.h"
 #include "topology/state_painting.h"
 #include "topology/state_texts.h"
@@ -45,7 +46,9 @@ CardTexts markedTexts(const lab::NodeView& view, const NodeMark& mark)
 void TopologyView::paintNode(QPainter& painter, const lab::NodeView& view) const
 {
     const auto* state = shownStateOf(view.name);
-    if (state && state->phone)
+    if (plan().jobOf(view.name))
+        paintJob(painter, view);
+    else if (state && state->phone)
         paintPhone(painter, view);
     else if (view.kind == lab::NodeKind::Target && !state)
         paintTarget(painter, view);
@@ -67,7 +70,7 @@ qreal TopologyView::settledShare(const lab::NodeView& view) const
 void TopologyView::paintCard(QPainter& painter, const lab::NodeView& view) const
 {
     const auto name = QString::fromStdString(view.name);
-    QRectF box = m_cards.value(name);
+    QRectF box = boxOf(view);
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
     const auto mark = m_marks.value(name);
@@ -119,7 +122,7 @@ QRectF TopologyView::paintBand(QPainter& painter, const QRectF& card, const lab:
 
 void TopologyView::paintPhone(QPainter& painter, const lab::NodeView& view) const
 {
-    const QRectF box = m_cards.value(QString::fromStdString(view.name));
+    const QRectF box = boxOf(view);
     paintGround(painter, box, view, StatePainter::phoneRadius(m_form));
     StatePainter(painter, m_form, m_state).paintPhone(box, view);
     paintChip(painter, box, view);
@@ -129,7 +132,7 @@ void TopologyView::paintPhone(QPainter& painter, const lab::NodeView& view) cons
 void TopologyView::paintLarge(QPainter& painter, const lab::NodeView& view) const
 {
     const auto name = QString::fromStdString(view.name);
-    QRectF box = m_cards.value(name);
+    QRectF box = boxOf(view);
     const auto& colors = Theme::instance().colors();
     const auto texts = markedTexts(view, m_marks.value(name));
     paintGround(painter, box, view, cardRadius);
@@ -185,41 +188,45 @@ void TopologyView::paintPill(QPainter& painter, const QRectF& box, const lab::No
     painter.drawText(box, int(Qt::AlignCenter) | (isLarge ? int(Qt::TextWordWrap) : 0), fitted.text);
 }
 
-/// On the card's upper edge: the machine that it runs on, or that it is not the service whose name it has.
+void TopologyView::paintJob(QPainter& painter, const lab::NodeView& view) const
+{
+    const QRectF box = boxOf(view);
+    paintGround(painter, box, view, cardRadius);
+    lab::picture::Figures figures;
+    addJob(m_scene, view, m_selected.toStdString(), figures);
+    paintFigures(painter, figures, box);
+    paintChip(painter, box, view);
+}
+
+/// On the card's upper edge: what is special about the node.
 void TopologyView::paintChip(QPainter& painter, const QRectF& box, const lab::NodeView& view) const
 {
-    if (view.plays.empty() && view.machine.empty())
+    const auto text = shownLine(lab::picture::marksOf(view));
+    if (text.isEmpty())
         return;
     const auto& colors = Theme::instance().colors();
-    const QFont font = m_form.font(0.78, QFont::DemiBold);
+    const QFont font = m_form.chipFont();
     const QFontMetricsF metrics(font);
-    const auto text =
-        metrics.elidedText(view.plays.empty() ? tr("machine %1").arg(shownLine(view.machine)) : tr("stand-in"),
-            Qt::ElideMiddle, box.width() - 28);
     const qreal wide = metrics.horizontalAdvance(text) + 12, high = metrics.height() + 2;
     const QRectF chip(box.right() - wide - 8, box.top() - high / 2, wide, high);
     painter.setPen(QPen(colors.hairline, 1));
     painter.setBrush(colors.canvas);
     painter.drawRoundedRect(chip, 5, 5);
     painter.setFont(font);
-    painter.setPen(colors.muted);
+    painter.setPen(view.hasVolume && !view.mayShareMachine ? colors.muted : colors.pending);
     painter.drawText(chip, Qt::AlignCenter, text);
 }
 
 void TopologyView::paintTarget(QPainter& painter, const lab::NodeView& view) const
 {
     const auto name = QString::fromStdString(view.name);
-    const QRectF card = m_cards.value(name), rim = rimOf(name);
+    const QRectF card = boxOf(view), rim = rectOf(m_scene.layout.places.at(view.name).rim);
     const auto& colors = Theme::instance().colors();
-    const bool isSelected = name == m_crowd.placeOf(m_selected);
+    const bool isSelected = name == m_selected;
     painter.setPen(Qt::NoPen);
     painter.setBrush(colors.panel);
     painter.drawEllipse(rim);
-    const bool isCrowd = m_crowd.isCrowd(name);
-    if (isCrowd)
-        paintCrowd(painter, rim, view);
-    else
-        drawNodeShape(painter, rim.adjusted(2, 2, -2, -2), view.kind, view.state);
+    drawNodeShape(painter, rim.adjusted(2, 2, -2, -2), view.kind, view.state);
     if (isSelected || m_marks.value(name).strength > 0) {
         QColor halo = isSelected ? colors.accent : colors.gossip;
         halo.setAlphaF(isSelected && hasFocus() ? 0.6F : 0.25F);
@@ -236,35 +243,12 @@ void TopologyView::paintTarget(QPainter& painter, const lab::NodeView& view) con
         return top + metrics.height();
     };
     const bool isUp = view.state == lab::NodeState::Running || view.state == lab::NodeState::Settling;
-    const auto called = !isCrowd ? name : m_crowd.names().contains(m_selected) ? shownLine(m_selected) : tr("targets");
-    const qreal below = write(fittedName(called, m_form.targetFont(), wide), m_form.targetFont(),
+    const qreal below = write(fittedName(shownLine(name), m_form.targetFont(), wide), m_form.targetFont(),
         isUp ? colors.text : colors.muted, rim.bottom() + 1);
-    const auto more = isCrowd ? (m_crowd.downCount() > 0 ? tr("%1 down").arg(m_crowd.downCount()) : QString())
-        : !isUp               ? cardTexts(view).role
-        : view.plays.empty()  ? QString()
-                              : tr("stand-in");
+    const auto more = isUp ? shownLine(lab::picture::marksOf(view)) : cardTexts(view).role;
     if (const QFont small = m_form.targetStateFont();
         !more.isEmpty() && below + QFontMetricsF(small).height() <= card.bottom() + 6)
         write(fittedText(more, small, wide), small, colors.muted, below - 2);
-}
-
-/// One behind the other, and how many there are.
-void TopologyView::paintCrowd(QPainter& painter, const QRectF& rim, const lab::NodeView& view) const
-{
-    const auto& colors = Theme::instance().colors();
-    constexpr int behind = 2;
-    constexpr qreal shift = 4;
-    painter.setPen(QPen(colors.muted, 1.2));
-    painter.setBrush(colors.panel);
-    for (int i = behind; i > 0; --i)
-        painter.drawEllipse(rim.adjusted(2, 2, -2, -2).translated(shift * i, -shift * i / 2));
-    drawNodeShape(painter, rim.adjusted(2, 2, -2, -2), view.kind, view.state);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(colors.panel);
-    painter.drawEllipse(rim.center(), rim.width() * 0.34, rim.height() * 0.34);
-    painter.setPen(colors.text);
-    painter.setFont(m_form.font(1.1, QFont::DemiBold));
-    painter.drawText(rim, Qt::AlignCenter, QString::number(m_crowd.names().size()));
 }
 
 void TopologyView::paintGround(QPainter& painter, const QRectF& box, const lab::NodeView& view, qreal radius) const
@@ -273,7 +257,7 @@ void TopologyView::paintGround(QPainter& painter, const QRectF& box, const lab::
     const auto& colors = Theme::instance().colors();
     const bool gone = isGone(view),
                isAlarming = view.state == lab::NodeState::Killed || view.state == lab::NodeState::Failed;
-    const bool isSelected = name == m_selected;
+    const bool isSelected = view.name == cardName(m_selected);
     if (isSelected && hasFocus()) {
         QColor halo = colors.accent;
         halo.setAlphaF(0.3F);
@@ -290,7 +274,7 @@ void TopologyView::paintGround(QPainter& painter, const QRectF& box, const lab::
     }
     const auto& rim = isSelected ? colors.accent
         : isAlarming             ? colors.alert
-        : name == m_hovered      ? colors.muted
+        : view.name == m_hovered ? colors.muted
                                  : colors.hairline;
     painter.setPen(QPen(rim, isSelected ? 2 : 1.2, gone || view.isGuest ? Qt::DashLine : Qt::SolidLine));
     painter.setBrush(gone ? colors.canvas : colors.panel);
@@ -306,7 +290,7 @@ void TopologyView::paintGround(QPainter& painter, const QRectF& box, const lab::
 void TopologyView::paintSmall(QPainter& painter, const lab::NodeView& view) const
 {
     const auto name = QString::fromStdString(view.name);
-    const QRectF card = m_cards.value(name), box = rimOf(name);
+    const QRectF card = boxOf(view), box = rectOf(m_scene.layout.places.at(view.name).rim);
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
     const auto texts = markedTexts(view, m_marks.value(name));

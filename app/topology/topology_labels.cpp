@@ -2,6 +2,7 @@
 
 #include "theme/shapes.h"
 #include "theme/theme.h"
+#include "topology/figure_painting.h"
 #include "topology/state_texts.h"
 #include "topology/topology_view.h"
 #include "widgets/shown_text.h"
@@ -43,63 +44,50 @@ std::vector<QPointF> TopologyView::linePoints() const
 {
     constexpr int pieces = 24;
     std::vector<QPointF> points;
-    for (const auto& link : m_snapshot->links) {
-        const auto path = isShown(link) ? wayOf(link) : QPainterPath();
-        for (int i = 0; i <= pieces && !path.isEmpty(); ++i)
-            points.push_back(path.pointAtPercent(qreal(i) / pieces));
-    }
+    for (const auto& figure : *m_figures)
+        for (int i = 0; i <= pieces && !figure.way.empty() && figure.fill == lab::picture::Tone::None; ++i)
+            points.push_back(pointOf(lab::picture::pointOn(figure.way, qreal(i) / pieces)));
     return points;
 }
 
-bool TopologyView::isLookedAt(const lab::LinkView& link) const
-{
-    const auto hovered = m_hovered.toStdString();
-    return hovered == link.from || hovered == link.to;
-}
-
-/// A cut holds for all that goes between two nodes: it is told once.
-bool TopologyView::isFaultTold(const lab::LinkView& link) const
-{
-    const auto& links = m_snapshot->links;
-    const auto first = [&](bool lab::LinkView::*fault) {
-        return std::ranges::find_if(links, [&](const lab::LinkView& other) {
-            return other.*fault && isPair(other, link) && isLayerVisible(other.layer);
-        });
-    };
-    const auto cut = first(&lab::LinkView::cut);
-    const auto told = cut != links.end() ? cut : first(&lab::LinkView::degraded);
-    return told == links.end() ? link.cut : &*told == &link; // one that is missing is in no snapshot
-}
-
+/// A fault holds for all that goes between two nodes: it is told once, a cut before anything else.
 void TopologyView::placeLabels()
 {
     m_labels.clear();
-    if (!m_snapshot)
-        return;
-    std::vector<const lab::LinkView*> faults;
-    for (const auto* links : {&std::as_const(m_snapshot->links), &std::as_const(m_missing)})
-        for (const auto& link : *links) {
-            const bool isShown = links == &m_missing || isLayerVisible(link.layer);
-            const auto isSame = [&](const lab::LinkView* other) { return isPair(*other, link); };
-            if (isShown && isFaultTold(link) && std::ranges::none_of(faults, isSame))
-                faults.push_back(&link);
-        }
+    const auto looked = focus();
+    std::vector<lab::LinkView> faults;
+    for (const bool isCut : {true, false})
+        for (const auto* links : {&plan().links, &std::as_const(m_missing), &plan().missing})
+            for (const auto& link : *links) {
+                if (!(isCut ? link.cut : link.degraded))
+                    continue;
+                const auto line = lineOf(link);
+                const auto isSame = [&](const lab::LinkView& other) { return isPair(other, line); };
+                if (howShown(plan(), line, looked) == lab::picture::Shown::Alone &&
+                    std::ranges::none_of(faults, isSame))
+                    faults.push_back(line);
+            }
     if (faults.empty())
         return;
-    std::vector<QRectF> cards;
-    cards.reserve(std::size_t(m_cards.size()));
-    for (const auto& card : std::as_const(m_cards))
-        cards.push_back(card.adjusted(-besideCard, -besideCard, besideCard, besideCard));
+    const auto& layout = m_scene.layout;
+    std::vector<QRectF> taken;
+    taken.reserve(layout.places.size() + layout.frames.size());
+    for (const auto& [name, place] : layout.places)
+        taken.push_back(rectOf(place.card.grown(besideCard)));
+    for (const auto& frame : layout.frames)
+        taken.push_back(rectOf(frame.title));
     const auto lines = linePoints();
-    LabelRoom free(QRectF(QPointF(), room()).adjusted(0, m_topRoom / m_scale, 0, 0), std::move(cards), lines);
-    for (const auto* link : faults)
-        placeFault(*link, free, faults.size() <= faultsMax || isLookedAt(*link));
+    LabelRoom free({0, 0, layout.size.width, layout.size.height}, std::move(taken), lines);
+    for (const auto& link : faults) {
+        const bool isPointedAt = m_hovered == link.from || m_hovered == link.to;
+        placeFault(link, free, faults.size() <= faultsMax || isPointedAt, !plan().bundles.empty());
+    }
 }
 
 /// With less room only what has happened is written, then nothing: the mark is there, and the link's tooltip.
-void TopologyView::placeFault(const lab::LinkView& link, LabelRoom& room, bool hasWords)
+void TopologyView::placeFault(const lab::LinkView& link, LabelRoom& room, bool hasWords, bool mayBeLeftOut)
 {
-    const auto path = wayOf(link);
+    const auto path = pathOf(way(link));
     if (path.isEmpty())
         return;
     const auto told = hasWords ? shownLine(link.fault) : QString();
@@ -123,6 +111,8 @@ void TopologyView::placeFault(const lab::LinkView& link, LabelRoom& room, bool h
             break;
         lines.removeLast();
     }
+    if (mayBeLeftOut && !room.isFree(place.mark)) // the line itself shows the fault
+        return;
     room.take(place);
     m_labels.push_back({.link = link, .place = place, .lines = lines, .hasLoss = hasLoss});
 }

@@ -3,8 +3,11 @@
 
 #include "theme/shapes.h"
 #include "theme/theme.h"
+#include "topology/figure_painting.h"
+#include "topology/picture_port.h"
 #include "topology/state_painting.h"
 #include "topology/topology_view.h"
+#include "widgets/shown_text.h"
 
 #include <QPaintEvent>
 #include <QPainter>
@@ -22,42 +25,12 @@ constexpr qreal gridStep = 32;
 /// What a node has around its card: a shadow, a frame, a chip.
 constexpr qreal nodeRim = 14;
 
-bool isAlive(const lab::NodeView& view)
-{
-    return view.state != lab::NodeState::Stopped && view.state != lab::NodeState::Killed;
-}
-
-struct LineLook {
-    QColor color;
-    qreal width = 1;
-    Qt::PenStyle style = Qt::SolidLine;
-};
-
-LineLook lineLook(lab::LinkLayer layer, bool isBusy)
-{
-    const auto& colors = Theme::instance().colors();
-    switch (layer) {
-    case lab::LinkLayer::Alert:
-        return {.color = colors.alert, .width = isBusy ? 2.0 : 1.5};
-    case lab::LinkLayer::Gossip:
-        return {.color = colors.gossip, .width = 1.8, .style = Qt::DashLine};
-    case lab::LinkLayer::Notification:
-        return {.color = colors.notification, .width = isBusy ? 2.6 : 1.5};
-    case lab::LinkLayer::Write:
-        return {.color = colors.scrape, .width = 1.6};
-    case lab::LinkLayer::Scrape:
-        break;
-    }
-    return {.color = colors.scrape, .width = 1};
-}
-
 } // namespace
 
 void TopologyView::paintEvent(QPaintEvent* event)
 {
     const qreal ratio = devicePixelRatioF();
     if (m_static.isNull() || m_static.size() != size() * ratio) {
-        placeLabels();
         m_static = QPixmap(size() * ratio);
         m_static.setDevicePixelRatio(ratio);
         m_stale = rect();
@@ -70,11 +43,13 @@ void TopologyView::paintEvent(QPaintEvent* event)
     if (!m_flying.empty()) {
         painter.save();
         painter.setRenderHint(QPainter::Antialiasing);
-        painter.scale(m_scale, m_scale);
+        painter.setTransform(m_port->transform());
         for (const auto& message : m_flying)
             paintMessage(painter, message);
         painter.restore();
     }
+    if (m_press && m_press->isDrag && !m_press->node.isEmpty())
+        paintDragged(painter);
     if (!m_isDropWanted)
         return;
     painter.setPen(QPen(Theme::instance().colors().accent, 3));
@@ -82,22 +57,64 @@ void TopologyView::paintEvent(QPaintEvent* event)
     painter.drawRect(rect().adjusted(1, 1, -2, -2));
 }
 
+/// Its name, beside the pointer.
+void TopologyView::paintDragged(QPainter& painter) const
+{
+    const auto& colors = Theme::instance().colors();
+    const auto name = shownLine(m_press->node);
+    const qreal em = Theme::letter();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setFont(Theme::font(1, QFont::DemiBold));
+    QRectF box(0, 0, QFontMetricsF(painter.font()).horizontalAdvance(name) + 2 * em, 2.4 * em);
+    box.moveCenter(m_press->at - QPointF(0, 1.6 * em));
+    painter.setPen(QPen(colors.accent, 2));
+    painter.setBrush(colors.panel);
+    painter.drawRoundedRect(box, em / 2, em / 2);
+    painter.setPen(colors.text);
+    painter.drawText(box, Qt::AlignCenter, name);
+}
+
+void TopologyView::prepareStatic()
+{
+    if (!m_figures) {
+        const auto looked = focus();
+        addFrames(m_scene, looked, m_figures.emplace());
+        addLines(m_scene, looked, *m_figures);
+        for (const auto& link : m_missing)
+            addLine(m_scene, lineOf(link), looked, *m_figures);
+    }
+    if (std::exchange(m_areLabelsStale, false))
+        placeLabels();
+}
+
+void TopologyView::paintWhole(QPainter& painter)
+{
+    prepareStatic();
+    paintStatic(painter, {0, 0, m_scene.layout.size.width, m_scene.layout.size.height});
+}
+
 void TopologyView::paintStale()
 {
+    prepareStatic();
     QPainter painter(&m_static);
     painter.setRenderHint(QPainter::Antialiasing);
+    const auto transform = m_port->transform();
     for (const QRect& part : std::exchange(m_stale, {})) {
         painter.resetTransform();
         painter.setClipRect(part);
-        painter.scale(m_scale, m_scale);
-        paintStatic(painter, {QPointF(part.topLeft()) / m_scale, QSizeF(part.size()) / m_scale});
+        painter.fillRect(part, Theme::instance().colors().canvas);
+        painter.setTransform(transform);
+        const auto area = transform.inverted().mapRect(QRectF(part));
+        paintGrid(painter, area);
+        paintStatic(painter, area);
     }
 }
 
 void TopologyView::paintGrid(QPainter& painter, const QRectF& area) const
 {
     const auto& colors = Theme::instance().colors();
-    painter.fillRect(area, colors.canvas);
+    if (scale() < 0.6) // its dots would be a haze
+        return;
     painter.setPen(QPen(colors.hairline, 1.6));
     const auto firstFrom = [](qreal edge) { return std::floor(edge / gridStep) * gridStep + gridStep / 2; };
     QPolygonF dots;
@@ -110,81 +127,26 @@ void TopologyView::paintGrid(QPainter& painter, const QRectF& area) const
 /// All that reaches into `area`.
 void TopologyView::paintStatic(QPainter& painter, const QRectF& area) const
 {
-    paintGrid(painter, area);
-    if (!m_snapshot)
-        return;
-    for (const auto& link : m_snapshot->links)
-        if (isShown(link))
-            paintLink(painter, link, area);
-    for (const auto& link : m_missing)
-        paintLink(painter, link, area);
+    paintFigures(painter, *m_figures, area);
+    paintFrameSigns(painter, area);
     for (const auto& label : m_labels)
         paintFault(painter, label);
-    for (const auto& view : m_snapshot->nodes)
-        if (m_cards.value(QString::fromStdString(view.name)).adjusted(-nodeRim, -nodeRim, nodeRim, nodeRim).intersects(area))
+    for (const auto& view : plan().nodes)
+        if (boxOf(view).adjusted(-nodeRim, -nodeRim, nodeRim, nodeRim).intersects(area))
             paintNode(painter, view);
 }
 
-/// Servers scrape each other, too: those lines would hide what the picture is about. They are there while one of the
-/// two is looked at, is down or is cut off, and where a node counts its scrapes.
-bool TopologyView::isShown(const lab::LinkView& link) const
+/// After each title: it opens a menu.
+void TopologyView::paintFrameSigns(QPainter& painter, const QRectF& area) const
 {
-    if (!isLayerVisible(link.layer))
-        return false;
-    const auto* target = node(QString::fromStdString(link.to));
-    if (const auto* state = shownStateOf(link.to); state && !state->scrapes.empty())
-        return true;
-    return link.layer != lab::LinkLayer::Scrape || !target || target->kind == lab::NodeKind::Target || !isAlive(*target) ||
-        link.cut || link.degraded || isLookedAt(link);
-}
-
-/// Something goes there, or would if the other end could take it.
-bool TopologyView::isBusy(const lab::Snapshot& snapshot, const lab::LinkView& link)
-{
-    const auto source = std::ranges::find(snapshot.nodes, link.from, &lab::NodeView::name);
-    const bool fires = link.layer == lab::LinkLayer::Alert && source != snapshot.nodes.end() && source->alertsFiring > 0;
-    return fires || link.layer == lab::LinkLayer::Gossip || link.perSecond > 0;
-}
-
-void TopologyView::paintLink(QPainter& painter, const lab::LinkView& link, const QRectF& area) const
-{
-    const auto from = QString::fromStdString(link.from), to = QString::fromStdString(link.to);
-    // Both talk on one line, whose dashes fall on each other.
-    const bool isSecond = link.layer == lab::LinkLayer::Gossip && to < from;
-    const auto way = isSecond ? wayOf({.from = link.to, .to = link.from, .layer = link.layer}) : wayOf(link);
-    const auto *source = node(from), *target = node(to);
-    constexpr qreal tip = 6;
-    if (way.isEmpty() || !source || !target || !way.boundingRect().adjusted(-tip, -tip, tip, tip).intersects(area))
-        return;
-    const auto& colors = Theme::instance().colors();
-    const bool works = isAlive(*source) && isAlive(*target) && !link.cut, isActive = isBusy(*m_snapshot, link);
-    // Old recordings and clusters that are only watched have the numbers of members alone.
-    const bool areAlone = link.layer == lab::LinkLayer::Gossip && source->members < 2 && target->members < 2;
-    if (!link.cut && (link.areStrangers || areAlone))
-        return;
-    auto look = lineLook(link.layer, isActive);
-    const float faint = 0.16F, quiet = Theme::instance().isDark() ? 0.5F : 0.34F, usual = 0.9F;
-    if (!works)
-        look = {.color = link.cut ? colors.alert : colors.muted, .width = 1.4, .style = link.cut ? Qt::DotLine : look.style};
-    const bool isOther = !m_hovered.isEmpty() && !isLookedAt(link);
-    look.color.setAlphaF(isOther ? faint : !works || !isActive || link.layer == lab::LinkLayer::Scrape ? quiet : usual);
-    painter.setBrush(Qt::NoBrush);
-    painter.setPen(QPen(look.color, look.width, look.style, Qt::FlatCap, Qt::RoundJoin));
-    painter.drawPath(way);
-    if (link.layer != lab::LinkLayer::Gossip && works)
-        paintArrow(painter, way, look.color);
-}
-
-/// Where the line leads to.
-void TopologyView::paintArrow(QPainter& painter, const QPainterPath& way, const QColor& color) const
-{
-    constexpr qreal length = 7, half = 3.2;
-    const qreal back = std::clamp(1 - length / std::max(length + 1, way.length()), 0.0, 1.0);
-    const QLineF tip(way.pointAtPercent(back), way.pointAtPercent(1));
-    const QPointF along = (tip.p2() - tip.p1()) / std::max(0.1, tip.length()), across(-along.y(), along.x());
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(color);
-    painter.drawPolygon(QPolygonF{tip.p2(), tip.p2() - along * length + across * half, tip.p2() - along * length - across * half});
+    for (std::size_t i = 0; i < plan().frames.size() && !m_isStill && !m_isReadOnly && !m_isFar; ++i) {
+        if (!rectOf(m_scene.layout.frames[i].title).intersects(area))
+            continue;
+        const auto title = titleFigure(m_scene, i);
+        const qreal side = m_scene.em * 0.85, x = title.box.x + paintedWidth(title.text, title.width, true);
+        drawSymbol(painter, {x + side / 4, title.box.middle().y - side / 2, side, side}, Symbol::Down,
+            Theme::instance().colors().muted);
+    }
 }
 
 bool TopologyView::Flying::looksLike(const Flying& other) const
@@ -206,7 +168,7 @@ void TopologyView::showMessages(const std::vector<MovingGlyph>& messages)
         return update();
     for (const auto* all : {&before, &std::as_const(m_flying)})
         for (const auto& message : *all)
-            update(QRectF(message.area.topLeft() * m_scale, message.area.size() * m_scale).toAlignedRect());
+            update(m_port->transform().mapRect(message.area).toAlignedRect());
 }
 
 void TopologyView::placeMessages()
@@ -215,12 +177,17 @@ void TopologyView::placeMessages()
     std::vector<QRectF> written;
     for (const auto& label : m_labels)
         written.insert(written.end(), {label.place.mark, label.place.words});
+    auto looked = m_glyphs.empty() ? lab::picture::Focus() : focus();
+    looked.selected.clear();
     for (const auto& glyph : m_glyphs) {
-        const bool isRoutine = glyph.glyph == Glyph::Scrape;
-        const lab::LinkView link{.from = glyph.from.toStdString(), .to = glyph.to.toStdString(), .layer = glyph.layer};
-        if (!isLayerVisible(glyph.layer) || (isRoutine && !isShown(link)) || wayOf(link).isEmpty())
+        const auto line = lineOf({.from = glyph.from.toStdString(), .to = glyph.to.toStdString(), .layer = glyph.layer});
+        // In a large cluster they would never rest, and hide the few that matter.
+        const bool isRoutine = glyph.layer == lab::LinkLayer::Scrape || !glyph.isNews;
+        if (isRoutine && !plan().bundles.empty() && m_hovered != line.from && m_hovered != line.to)
             continue;
-        m_flying.push_back(placed(glyph, written));
+        const bool isHidden = glyph.glyph == Glyph::Scrape && howShown(plan(), line, looked) == lab::picture::Shown::Not;
+        if (isLayerVisible(glyph.layer) && !isHidden && !way(line).empty())
+            m_flying.push_back(placed(glyph, written));
     }
     for (auto& one : m_flying) { // a name gives way to another packet
         const auto isBelow = [&](const Flying& other) {
@@ -255,10 +222,8 @@ TopologyView::Flying TopologyView::placed(const MovingGlyph& message, std::vecto
     const qreal share = (Theme::instance().accessibility().lessMotion ? middle : std::clamp(message.progress, 0.0, 1.0)) *
         (isLostAtCut(message) ? middle : 1);
     const bool isSmall = message.layer == lab::LinkLayer::Scrape, isNamed = !isSmall && (message.isHeld || message.isAgain);
-    Flying out{.glyph = message,
-        .at = m_ways.find(m_crowd.placeOf(message.from), m_crowd.placeOf(message.to), message.layer).pointAtPercent(share),
-        .words = {},
-        .area = {}};
+    const auto line = lineOf({.from = message.from.toStdString(), .to = message.to.toStdString(), .layer = message.layer});
+    Flying out{.glyph = message, .at = pointOf(lab::picture::pointOn(way(line), share)), .words = {}, .area = {}};
     const qreal reach = isNamed ? 16 : 12;
     out.area = {out.at.x() - reach, out.at.y() - reach, 2 * reach, 2 * reach};
     const QFontMetricsF metrics(m_form.font(0.88, QFont::DemiBold));
@@ -271,7 +236,8 @@ TopologyView::Flying TopologyView::placed(const MovingGlyph& message, std::vecto
         const qreal wide = metrics.horizontalAdvance(message.label) + 2;
         const QRectF label(out.at.x() - wide / 2, out.at.y() - (isNamed ? 16 : 12) - metrics.height(), wide, metrics.height());
         const auto covers = [&](const QRectF& other) { return other.intersects(label); };
-        if (std::ranges::none_of(m_cards, covers) && std::ranges::none_of(written, covers))
+        const auto coversCard = [&](const auto& place) { return covers(rectOf(place.second.card)); };
+        if (std::ranges::none_of(m_scene.layout.places, coversCard) && std::ranges::none_of(written, covers))
             out.words = label;
         written.push_back(out.words);
     }

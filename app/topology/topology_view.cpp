@@ -1,25 +1,17 @@
+// What the picture of the cluster shows, and which parts of it have to be painted again.
+
 #include "topology/topology_view.h"
 
-#include "lab/nodes/kinds.h"
-#include "theme/shapes.h"
+#include "lab/picture/ways.h"
 #include "theme/theme.h"
-#include "topology/node_texts.h"
-#include "topology/state_form.h"
-#include "topology/state_painting.h"
+#include "topology/figure_painting.h"
+#include "topology/picture_form.h"
+#include "topology/picture_port.h"
 #include "topology/state_texts.h"
 #include "topology/topology_accessible.h"
-#include "topology/topology_layout.h"
 #include "widgets/shown_text.h"
 
-#include <QContextMenuEvent>
-#include <QKeyEvent>
-#include <QMenu>
-#include <QMouseEvent>
-#include <QPainterPathStroker>
-#include <QToolTip>
-
 #include <algorithm>
-#include <cmath>
 #include <tuple>
 #include <utility>
 
@@ -29,28 +21,26 @@ namespace {
 
 /// What is painted around a card: its shadow, the frame of a chosen one, a chip on its edge.
 constexpr qreal cardRim = 12;
-/// Between the cards and the edges of the picture.
-constexpr qreal pictureEdge = 12;
 
 /// Whether a node's card would look the same: what only counts on is no news.
 bool looksLike(const lab::NodeView& one, const lab::NodeView& other)
 {
     const auto shown = [](const lab::NodeView& node) {
         constexpr int finely = 200;
-        return std::make_tuple(node.stateText, node.badge, node.badgeKind, int(node.waitFraction * finely), node.position,
-            node.turn, node.members, node.membersExpected, node.isGuest, node.plays);
+        return std::make_tuple(node.stateText, node.badge, node.badgeKind, int(node.waitFraction * finely),
+            node.position, node.turn, node.members, node.membersExpected, node.isGuest);
     };
     return shown(one) == shown(other) && one.state != lab::NodeState::Settling; // that one turns on
 }
 
-bool hasSameLines(const lab::Snapshot& one, const lab::Snapshot& other)
+bool hasSameLines(const lab::picture::Plan& one, const lab::picture::Plan& other)
 {
     const auto line = [](const lab::LinkView& link) {
-        return std::make_tuple(link.from, link.to, link.layer, link.cut, link.degraded, link.fault, link.areStrangers);
+        return std::tie(link.from, link.to, link.layer, link.cut, link.degraded, link.fault, link.areStrangers);
     };
     // Alertmanagers that know nobody have no line of gossip.
     const auto node = [](const lab::NodeView& view) { return std::pair(view.state, view.members < 2); };
-    return std::ranges::equal(one.links, other.links, {}, line, line) &&
+    return one.frames == other.frames && std::ranges::equal(one.links, other.links, {}, line, line) &&
         std::ranges::equal(one.nodes, other.nodes, {}, node, node);
 }
 
@@ -65,19 +55,22 @@ TopologyView::TopologyView(QWidget* parent)
     setAttribute(Qt::WA_OpaquePaintEvent);
     installTopologyAccessible();
     setAccessibleName(tr("Picture of the cluster"));
+    m_port = new PicturePort(*this); // not before: its widgets make event() ask for it
+    connect(m_port, &PicturePort::moved, this, [this] {
+        m_stale = rect();
+        update();
+    });
     connect(&Theme::instance(), &Theme::changed, this, &TopologyView::layOut);
 }
 
 void TopologyView::showSnapshot(const lab::SnapshotPtr& snapshot, PictureState state)
 {
-    const auto before = std::exchange(m_snapshot, m_crowd.fold(snapshot));
+    const bool isFirst = std::exchange(m_snapshot, snapshot) == nullptr;
+    const auto before = std::exchange(m_scene.plan, lab::picture::planOf(*snapshot));
     const auto stateBefore = std::exchange(m_state, std::move(state));
-    QString names;
-    for (const auto& view : m_snapshot->nodes)
-        names += QString::fromStdString(view.name) + u'\n';
-    if (std::exchange(m_layoutKey, names) != names || !before || !m_state.hasSameParts(stateBefore))
+    if (isFirst || !plan().hasShapeOf(before) || !m_state.hasSameParts(stateBefore))
         return layOut();
-    invalidateChanges(*before);
+    invalidateChanges(before);
     invalidateChanges(stateBefore);
 }
 
@@ -89,64 +82,117 @@ void TopologyView::invalidateChanges(const PictureState& before)
         return;
     for (const auto& [name, card] : m_state.cards)
         if (card != *before.of(name))
-            invalidateNode(QString::fromStdString(name));
+            invalidateCard(name);
+}
+
+/// Lines change with the state of their ends, and then the words beside them look for other places.
+void TopologyView::invalidateChanges(const lab::picture::Plan& before)
+{
+    const auto& now = plan();
+    if (!hasSameLines(before, now))
+        return invalidate();
+    for (std::size_t i = 0; i < now.nodes.size(); ++i) {
+        const auto& name = now.nodes[i].name;
+        if (!looksLike(before.nodes[i], now.nodes[i]) || (now.jobOf(name) && *now.jobOf(name) != *before.jobOf(name)))
+            invalidateCard(name);
+    }
+    for (std::size_t i = 0; i < now.links.size(); ++i) {
+        if (isBusy(before, before.links[i]) == isBusy(now, now.links[i]))
+            continue;
+        if (now.bundleOf(now.links[i]))
+            return invalidate();
+        m_figures.reset();
+        invalidate(rectOf(lab::picture::boundsOf(way(now.links[i])).grown(cardRim)));
+    }
 }
 
 QString TopologyView::descriptionOf(const lab::NodeView& view) const
 {
-    QStringList parts{shownLine(view.stateText), shownLine(view.badge), StateText::spoken(m_state, view)};
+    const auto machine = view.machine.empty() ? std::string() : lab::picture::titleOf({.name = view.machine});
+    QStringList parts{shownLine(view.stateText), shownLine(view.badge), StateText::spoken(m_state, view),
+        shownLine(machine), shownLine(lab::picture::marksOf(view))};
     parts.removeAll(QString());
     return parts.join(QStringLiteral(". "));
 }
 
-/// Lines change with the state of their ends, and then the words beside them look for other places.
-void TopologyView::invalidateChanges(const lab::Snapshot& before)
-{
-    const auto& now = *m_snapshot;
-    if (!hasSameLines(before, now))
-        return invalidate();
-    for (std::size_t i = 0; i < now.nodes.size(); ++i)
-        if (!looksLike(before.nodes[i], now.nodes[i]))
-            invalidateNode(QString::fromStdString(now.nodes[i].name));
-    for (std::size_t i = 0; i < now.links.size(); ++i)
-        if (isBusy(before, before.links[i]) != isBusy(now, now.links[i]))
-            invalidate(wayOf(now.links[i]).boundingRect().adjusted(-cardRim, -cardRim, cardRim, cardRim));
-}
-
 void TopologyView::updateAccessibility()
 {
-    const auto* view = node(m_crowd.placeOf(m_selected));
-    const auto name = view && m_crowd.isCrowd(QString::fromStdString(view->name))
-        ? tr("%1, one of %2 targets").arg(shownLine(m_selected)).arg(m_crowd.names().size())
-        : shownLine(m_selected);
-    setAccessibleDescription(
-        view ? name + QStringLiteral(": ") + shownText(view->stateText + ". " + view->badge) : QString());
+    const auto text = [this]() -> QString {
+        if (const auto* frame = focus().frame)
+            return shownLine(lab::picture::titleOf(*frame));
+        if (!m_snapshot)
+            return {};
+        for (const auto& link : m_snapshot->links)
+            if (m_link && link.from == m_link->from && link.to == m_link->to && link.layer == m_link->layer)
+                return linkText(link);
+        const auto node = std::ranges::find(m_snapshot->nodes, m_selected.toStdString(), &lab::NodeView::name);
+        return node == m_snapshot->nodes.end() ? QString() : shownText(node->name + ": " + node->stateText + ". " + node->badge);
+    }();
+    if (text != accessibleDescription())
+        setAccessibleDescription(text);
 }
 
 void TopologyView::clear()
 {
     m_snapshot.reset();
+    m_scene = {};
     m_glyphs.clear();
     m_flying.clear();
-    m_layoutKey.clear();
     m_selected.clear();
     m_hovered.clear();
+    m_link.reset();
+    m_frame.reset();
+    m_press.reset();
     m_marks.clear();
     m_missing.clear();
-    m_cards.clear();
     m_state = {};
     m_showsState = m_showsBands = false;
+    m_port->setButtonsWanted(false);
+    m_port->reset();
     invalidate();
 }
 
 void TopologyView::setSelected(const QString& name)
 {
-    if (m_selected == name)
+    if (m_selected == name && !m_link && !m_frame)
         return;
-    const auto before = std::exchange(m_selected, name);
-    updateAccessibility();
-    invalidateNode(m_crowd.placeOf(before));
-    invalidateNode(m_crowd.placeOf(name));
+    m_selected = name;
+    m_link.reset();
+    m_frame.reset();
+    invalidate();
+    if (const auto card = cardOf(name); !card.isNull() && !m_press) // not from under the pointer
+        m_port->reveal(card.adjusted(-cardRim, -cardRim, cardRim, cardRim));
+}
+
+void TopologyView::selectPart(const std::optional<lab::LinkView>& link, const std::optional<lab::picture::Frame>& frame)
+{
+    if (link == m_link && frame == m_frame)
+        return;
+    m_link = link;
+    m_frame = frame;
+    invalidate();
+}
+
+void TopologyView::setHovered(const std::string& card)
+{
+    if (std::exchange(m_hovered, card) != card)
+        invalidate();
+}
+
+lab::picture::Focus TopologyView::focus() const
+{
+    lab::picture::Focus out{.pointed = m_hovered, .selected = cardName(m_selected), .hidden = m_hiddenLayers};
+    if (m_link)
+        out.link = lineOf(*m_link);
+    for (const auto& frame : plan().frames)
+        if (m_frame && frame.name == m_frame->name && frame.isZone == m_frame->isZone)
+            out.frame = &frame;
+    for (const auto& [name, card] : m_state.cards)
+        if (m_showsState && !card.scrapes.empty())
+            out.counting.insert(name);
+    if (Theme::instance().isDark())
+        out.quiet = 0.5;
+    return out;
 }
 
 void TopologyView::setMarks(const NodeMarks& marks)
@@ -170,20 +216,24 @@ void TopologyView::setStill(bool still)
     m_isStill = still;
     setFocusPolicy(still ? Qt::NoFocus : Qt::StrongFocus);
     updateGeometry();
-    layOut();
+    setAlwaysFitted(still);
 }
 
 void TopologyView::setScale(qreal scale)
 {
-    if (qFuzzyCompare(scale, m_scale))
-        return;
-    m_scale = scale;
-    layOut();
+    if (!qFuzzyCompare(std::exchange(m_scale, scale), scale))
+        layOut();
 }
 
 void TopologyView::setFar(bool far)
 {
     m_isFar = far;
+    setAlwaysFitted(far);
+}
+
+void TopologyView::setAlwaysFitted(bool on)
+{
+    m_port->setAlwaysFitted(on);
     layOut();
 }
 
@@ -193,323 +243,13 @@ void TopologyView::setTopRoom(int pixels)
         layOut();
 }
 
-void TopologyView::setLayerVisible(lab::LinkLayer layer, bool visible)
+void TopologyView::setPanelRoom(const QSize& room, bool isOpen)
 {
-    if (visible)
-        m_hiddenLayers.remove(int(layer));
-    else
-        m_hiddenLayers.insert(int(layer));
-    placeMessages();
-    invalidate();
-}
-
-void TopologyView::invalidate()
-{
-    m_static = {};
-    update();
-}
-
-void TopologyView::invalidate(const QRectF& area)
-{
-    const auto pixels = QRectF(area.topLeft() * m_scale, area.size() * m_scale).toAlignedRect() & rect();
-    m_stale += pixels;
-    update(pixels);
-}
-
-void TopologyView::invalidateNode(const QString& place)
-{
-    if (place == m_crowd.placeOf(m_selected))
-        updateAccessibility();
-    if (const auto card = m_cards.value(place); !card.isNull())
-        invalidate(card.adjusted(-cardRim, -cardRim, cardRim, cardRim));
-}
-
-QRectF TopologyView::rimOf(const QString& wanted) const
-{
-    const auto name = m_crowd.placeOf(wanted);
-    const auto card = m_cards.value(name);
-    const auto* view = node(name);
-    if (view == nullptr || card.isNull())
-        return card;
-    const bool isTarget = view->kind == lab::NodeKind::Target && !shownStateOf(view->name);
-    if (!isTarget && m_form.kind != CardForm::Kind::Shape)
-        return card;
-    constexpr qreal circle = 3.5;
-    const qreal below = QFontMetricsF(m_form.targetFont()).height(); // its name
-    const qreal side = isTarget ? std::min(circle * m_form.em(), card.height() - below - 2)
-                                : std::min(m_form.shapeSide(), card.height() - 2 * QFontMetricsF(m_form.nameFont()).height() - 3);
-    return {card.center().x() - side / 2, card.top() + 1, side, side};
-}
-
-void TopologyView::layOut()
-{
-    const auto free = QRectF(QPointF(), room()).adjusted(0, m_topRoom / m_scale + pictureEdge, 0, -pictureEdge);
-    m_cards.clear();
-    const auto withState = m_snapshot && !m_isFar ? stateFormFor(*m_snapshot, m_state, free.size()) : std::nullopt;
-    m_showsState = withState.has_value();
-    m_showsBands = false;
-    if (withState) {
-        m_form = withState->cards;
-        m_cards = layoutTopology(m_snapshot->nodes, free, withState->sizes);
-    } else if (m_snapshot) {
-        m_form = cardFormFor(m_snapshot->nodes, free.size(), m_isStill, m_isFar);
-        m_showsBands = makeRoomForBands(free.size());
-        m_cards = layoutTopology(m_snapshot->nodes, free, m_form.card, m_form.target);
-    }
-    LinkWays::Places places;
-    for (auto card = m_cards.cbegin(); card != m_cards.cend(); ++card)
-        places[card.key()] = {.card = *card, .rim = rimOf(card.key())};
-    m_ways = LinkWays(std::move(places), free.adjusted(4, -pictureEdge / 2, -4, pictureEdge / 2));
-    placeMessages();
-    invalidate();
-    Q_EMIT laidOut();
-}
-
-/// Plain cards have one line for their state, if all of them can grow by it.
-bool TopologyView::makeRoomForBands(const QSizeF& room)
-{
-    const qreal high = m_form.card.height() + StatePainter::bandHeight(m_form);
-    if (m_form.kind == CardForm::Kind::Shape || m_state.cards.empty() ||
-        high > largestCard(m_snapshot->nodes, room, m_form.target, m_form.em()).height())
-        return false;
-    m_form.card.setHeight(high);
-    return true;
-}
-
-QPainterPath TopologyView::wayOf(const lab::LinkView& link) const
-{
-    return m_ways.find(m_crowd.placeOf(QString::fromStdString(link.from)), m_crowd.placeOf(QString::fromStdString(link.to)), link.layer);
-}
-
-QRectF TopologyView::cardOf(const QString& name) const
-{
-    const auto card = m_cards.value(m_crowd.placeOf(name));
-    return {card.topLeft() * m_scale, card.size() * m_scale};
-}
-
-QString TopologyView::crowdText() const
-{
-    const auto all = tr("%1 targets").arg(m_crowd.names().size());
-    return m_crowd.downCount() == 0 ? all : tr("%1, %2 down").arg(all).arg(m_crowd.downCount());
-}
-
-void TopologyView::showCrowd(const QPoint& at, bool forMenu)
-{
-    auto* menu = new QMenu(this);
-    menu->setObjectName(QStringLiteral("targetCrowd"));
-    menu->setAttribute(Qt::WA_DeleteOnClose);
-    for (const auto& name : m_crowd.names()) {
-        auto* action = menu->addAction(shownName(name));
-        action->setCheckable(true);
-        action->setChecked(name == m_selected);
-        connect(action, &QAction::triggered, this, [this, name, at, forMenu] {
-            if (forMenu)
-                Q_EMIT menuWanted(name, at);
-            else {
-                Q_EMIT nodeSelected(name);
-                Q_EMIT nodePressed(name);
-            }
-        });
-    }
-    menu->popup(at);
-}
-
-const lab::NodeView* TopologyView::node(const QString& name) const
-{
-    if (!m_snapshot)
-        return nullptr;
-    const auto wanted = name.toStdString();
-    const auto found = std::find_if(m_snapshot->nodes.begin(), m_snapshot->nodes.end(),
-        [&](const lab::NodeView& view) { return view.name == wanted; });
-    return found == m_snapshot->nodes.end() ? nullptr : &*found;
-}
-
-QString TopologyView::nodeAt(const QPointF& position) const
-{
-    for (auto card = m_cards.cbegin(); card != m_cards.cend(); ++card)
-        if (card->contains(position / m_scale))
-            return card.key();
-    return {};
-}
-
-const lab::LinkView* TopologyView::linkAt(const QPointF& position) const
-{
-    static constexpr qreal reach = 14; // pixels around a line that count as on it
-    QPainterPathStroker stroker;
-    stroker.setWidth(reach);
-    if (!m_snapshot)
-        return nullptr;
-    for (const auto& link : m_snapshot->links) {
-        if (m_crowd.isCrowd(QString::fromStdString(link.to)) || m_crowd.isCrowd(QString::fromStdString(link.from)))
-            continue; // several ways in one
-        const auto path = isShown(link) ? wayOf(link) : QPainterPath();
-        if (!path.isEmpty() && stroker.createStroke(path).contains(position / m_scale))
-            return &link;
-    }
-    return nullptr;
-}
-
-QString TopologyView::messageAt(const QPointF& position) const
-{
-    const auto found = std::ranges::find_if(m_flying, [&](const Flying& one) {
-        return one.glyph.isHeld && !one.glyph.label.isEmpty() && one.area.contains(position / m_scale);
-    });
-    if (found == m_flying.end())
-        return {};
-    const auto& message = found->glyph;
-    const auto text = message.layer == lab::LinkLayer::Gossip
-        ? tr("On its way by gossip from %2 to %3: %1")
-        : tr("On its way from %2 to %3: %1");
-    return text.arg(shownLine(message.label), shownLine(message.from), shownLine(message.to));
-}
-
-void TopologyView::resizeEvent(QResizeEvent*) { layOut(); }
-
-void TopologyView::mousePressEvent(QMouseEvent* event)
-{
-    const auto name = nodeAt(event->position());
-    if (event->button() != Qt::LeftButton)
+    if (room == m_panelRoom && isOpen == m_isPanelOpen)
         return;
-    if (m_crowd.isCrowd(name))
-        return m_isStill ? void() : showCrowd(event->globalPosition().toPoint(), false);
-    if (!name.isEmpty()) {
-        Q_EMIT nodeSelected(name);
-        Q_EMIT nodePressed(name);
-    } else if (const auto message = messageAt(event->position()); !message.isEmpty()) {
-        QToolTip::showText(event->globalPosition().toPoint(), message, this);
-    } else if (const auto* link = linkAt(event->position()); !link) {
-        Q_EMIT clusterSelected();
-    } else if (!m_isStill) {
-        Q_EMIT linkMenuWanted(
-            QString::fromStdString(link->from), QString::fromStdString(link->to), event->globalPosition().toPoint());
-    }
-}
-
-void TopologyView::mouseMoveEvent(QMouseEvent* event)
-{
-    const auto name = nodeAt(event->position());
-    setHovered(name);
-    const auto* view = node(name);
-    if (m_crowd.isCrowd(name)) {
-        setCursor(m_isStill ? Qt::ArrowCursor : Qt::PointingHandCursor);
-        return setToolTip(m_isStill ? crowdText() : tr("%1\nClick to choose one of them").arg(crowdText()));
-    }
-    if (m_isStill)
-        return setToolTip(view ? tr("%1 will listen on %2").arg(name, shownText(view->address)) : QString());
-    const auto* link = view ? nullptr : linkAt(event->position());
-    setCursor(view || (link && !m_isReadOnly) ? Qt::PointingHandCursor : Qt::ArrowCursor);
-    if (const auto message = view ? QString() : messageAt(event->position()); !message.isEmpty())
-        return setToolTip(message);
-    if (link) {
-        const auto from = QString::fromStdString(link->from), to = QString::fromStdString(link->to);
-        const auto state = !link->fault.empty() ? shownLine(link->fault) : link->cut ? tr("cut") : link->degraded ? tr("bad") : tr("healthy");
-        const auto text = tr("%1 to %2: %3\nClick to cut, restore or slow the link").arg(from, to, state);
-        return setToolTip(m_isReadOnly ? text.section(u'\n', 0, 0) : text);
-    }
-    if (!view)
-        return setToolTip({});
-    QStringList lines{tr("%1: %2").arg(name, shownText(view->stateText)), shownText(view->address)};
-    if (view->kind == lab::NodeKind::Alertmanager && view->position >= 0)
-        lines << positionTold(view->position);
-    if (!m_isReadOnly)
-        lines << tr("Right-click to stop, kill, pause or start this node");
-    lines.removeAll(QString());
-    setToolTip(lines.join(u'\n'));
-}
-
-void TopologyView::setHovered(const QString& name)
-{
-    if (name == m_hovered)
-        return;
-    m_hovered = name;
-    invalidate();
-}
-
-void TopologyView::leaveEvent(QEvent*) { setHovered({}); }
-
-void TopologyView::contextMenuEvent(QContextMenuEvent* event)
-{
-    if (m_isStill)
-        return;
-    const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
-    const auto name = byKey ? m_selected : nodeAt(event->pos());
-    if (const auto* link = name.isEmpty() && !byKey ? linkAt(event->pos()) : nullptr)
-        Q_EMIT linkMenuWanted(QString::fromStdString(link->from), QString::fromStdString(link->to), event->globalPos());
-    if (name.isEmpty())
-        return;
-    if (m_crowd.isCrowd(name))
-        return showCrowd(event->globalPos(), true);
-    const QPoint at = byKey ? cardOf(name).center().toPoint() : event->pos();
-    Q_EMIT menuWanted(name, mapToGlobal(at));
-}
-
-void TopologyView::moveSelection(const QPointF& direction)
-{
-    if (m_cards.isEmpty())
-        return;
-    const auto select = [this](const QString& place) {
-        Q_EMIT nodeSelected(m_crowd.isCrowd(place) ? m_crowd.names().front() : place);
-    };
-    const auto selected = m_crowd.placeOf(m_selected);
-    if (!m_cards.contains(selected))
-        return select(QString::fromStdString(m_snapshot->nodes.front().name));
-    const QPointF origin = m_cards.value(selected).center();
-    // Sideways the next column comes first, however high its cards are.
-    const qreal detour = direction.x() != 0 && !needsRing(m_snapshot->nodes) ? 0.25 : 2;
-    QString best;
-    qreal bestCost = 0;
-    for (auto card = m_cards.cbegin(); card != m_cards.cend(); ++card) {
-        const QPointF delta = card->center() - origin;
-        const qreal along = QPointF::dotProduct(delta, direction);
-        if (card.key() == selected || along <= 1)
-            continue;
-        const qreal across = std::abs(delta.x() * direction.y() - delta.y() * direction.x());
-        const qreal cost = std::round(along + detour * across);
-        if (best.isEmpty() || cost < bestCost) {
-            best = card.key();
-            bestCost = cost;
-        }
-    }
-    if (!best.isEmpty())
-        select(best);
-}
-
-void TopologyView::keyPressEvent(QKeyEvent* event)
-{
-    switch (event->key()) {
-    case Qt::Key_Left:
-        return moveSelection({-1, 0});
-    case Qt::Key_Right:
-        return moveSelection({1, 0});
-    case Qt::Key_Up:
-        return moveSelection({0, -1});
-    case Qt::Key_Down:
-        return moveSelection({0, 1});
-    case Qt::Key_Return:
-    case Qt::Key_Enter:
-    case Qt::Key_Space:
-        if (m_crowd.names().contains(m_selected))
-            showCrowd(mapToGlobal(cardOf(m_selected).center().toPoint()), false);
-        else if (!m_selected.isEmpty())
-            Q_EMIT nodeSelected(m_selected);
-        return;
-    case Qt::Key_M:
-    case Qt::Key_Menu:
-        if (!m_selected.isEmpty())
-            Q_EMIT menuWanted(m_selected, mapToGlobal(cardOf(m_selected).center().toPoint()));
-        return;
-    case Qt::Key_Delete:
-        if (!m_selected.isEmpty())
-            Q_EMIT stopWanted(m_selected);
-        return;
-    case Qt::Key_Escape:
-        if (m_selected.isEmpty())
-            return QWidget::keyPressEvent(event);
-        Q_EMIT clusterSelected();
-        return;
-    default:
-        QWidget::keyPressEvent(event);
-    }
+    m_panelRoom = room;
+    m_isPanelOpen = isOpen;
+    layOut();
 }
 
 void TopologyView::setDropWanted(bool on)
@@ -518,13 +258,130 @@ void TopologyView::setDropWanted(bool on)
         update();
 }
 
-void TopologyView::focusInEvent(QFocusEvent* event)
+void TopologyView::setLayerVisible(lab::LinkLayer layer, bool visible)
 {
-    if (m_selected.isEmpty() && m_snapshot && !m_snapshot->nodes.empty() && (event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason))
-        moveSelection({});
-    invalidateNode(m_crowd.placeOf(m_selected));
+    if (visible)
+        m_hiddenLayers.erase(layer);
+    else
+        m_hiddenLayers.insert(layer);
+    invalidate();
 }
 
-void TopologyView::focusOutEvent(QFocusEvent*) { invalidateNode(m_crowd.placeOf(m_selected)); }
+void TopologyView::invalidate()
+{
+    m_figures.reset();
+    m_ways.clear();
+    m_areLabelsStale = true;
+    m_stale = rect();
+    placeMessages();
+    updateAccessibility();
+    update();
+}
+
+void TopologyView::invalidate(const QRectF& area)
+{
+    const auto pixels = m_port->transform().mapRect(area).toAlignedRect() & rect();
+    m_stale += pixels;
+    update(pixels);
+}
+
+void TopologyView::invalidateCard(const std::string& card)
+{
+    if (card == cardName(m_selected))
+        updateAccessibility();
+    if (const auto place = m_scene.layout.places.find(card); place != m_scene.layout.places.end())
+        invalidate(rectOf(place->second.card.grown(cardRim)));
+}
+
+void TopologyView::resizeEvent(QResizeEvent* /*event*/) { layOut(); }
+
+void TopologyView::layOut()
+{
+    if (m_snapshot) {
+        m_port->setButtonsWanted(m_snapshot->guide.isCluster);
+        QRectF room(0, m_topRoom, width(), height() - m_topRoom - (m_isPanelOpen ? m_panelRoom.height() : 0));
+        layOutIn(room);
+        const auto buttons = m_port->transform().inverted().mapRect(QRectF(m_port->covered()));
+        const auto isCovered = [&](const auto& place) { return rectOf(place.second.card).intersects(buttons); };
+        if (std::ranges::any_of(m_scene.layout.places, isCovered)) {
+            room.setBottom(m_port->covered().top());
+            layOutIn(room);
+        }
+    }
+    invalidate();
+    Q_EMIT laidOut();
+}
+
+/// It keeps off the room of a closed panel, unless it would show less then.
+void TopologyView::layOutIn(QRectF room)
+{
+    const auto formIn = [this](const QRectF& area) {
+        return pictureFormFor(plan(), m_state, area.size() / m_scale, m_isStill, m_isFar);
+    };
+    auto form = formIn(room);
+    if (!m_isPanelOpen && m_panelRoom.width() > 0) {
+        const auto beside = room.adjusted(0, 0, -m_panelRoom.width(), 0);
+        auto narrow = formIn(beside);
+        const bool isAsGood = narrow.showsState == form.showsState && narrow.cards.kind != CardForm::Kind::Shape;
+        if (isAsGood && spareWidth(plan(), narrow.measures, beside.size() / m_scale)) {
+            form = std::move(narrow);
+            room = beside;
+        }
+    }
+    m_form = form.cards;
+    m_showsState = form.showsState;
+    m_showsBands = form.showsBands;
+    m_scene.em = form.measures.em;
+    m_scene.layout = lab::picture::layOut(plan(), form.measures, {room.width() / m_scale, room.height() / m_scale});
+    m_port->setContent({m_scene.layout.size.width, m_scene.layout.size.height}, room, m_scale);
+}
+
+std::string TopologyView::cardName(const QString& node) const
+{
+    const auto* card = plan().cardOf(node.toStdString());
+    return card ? card->name : std::string();
+}
+
+lab::LinkView TopologyView::lineOf(lab::LinkView link) const
+{
+    for (auto* end : {&link.from, &link.to})
+        if (const auto* card = plan().cardOf(*end))
+            *end = card->name;
+    return link;
+}
+
+const lab::picture::Way& TopologyView::way(const lab::LinkView& line) const
+{
+    const auto [place, isNew] = m_ways.try_emplace({line.from, line.to, line.layer});
+    if (isNew) {
+        const auto known = std::ranges::find_if(plan().links, [&](const lab::LinkView& one) {
+            return one.layer == line.layer && one.from == line.from && one.to == line.to;
+        });
+        place->second = known == plan().links.end() && line.cut
+            ? lab::picture::ownWay(m_scene.layout, line) // it is missing
+            : lab::picture::wayOf(m_scene, known == plan().links.end() ? line : *known, focus());
+    }
+    return place->second;
+}
+
+QPainterPath TopologyView::wayOf(const lab::LinkView& link) const
+{
+    return m_port->transform().map(pathOf(way(lineOf(link))));
+}
+
+QRectF TopologyView::boxOf(const lab::NodeView& card) const { return rectOf(m_scene.layout.places.at(card.name).card); }
+
+QRectF TopologyView::cardOf(const QString& name) const
+{
+    const auto* card = plan().cardOf(name.toStdString());
+    return card ? m_port->transform().mapRect(boxOf(*card)) : QRectF();
+}
+
+QRectF TopologyView::titleOf(std::size_t frame) const
+{
+    return m_port->transform().mapRect(rectOf(m_scene.layout.frames[frame].title));
+}
+
+qreal TopologyView::scale() const { return m_port->scale(); }
 
 } // namespace halab::app

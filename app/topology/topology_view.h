@@ -4,25 +4,27 @@
 // still is painted into a pixmap, of which only those parts are painted again that change. What travels is drawn over
 // it, and only where it was and where it is.
 //
-// Keyboard: arrows walk from node to node, Enter or Space selects, the menu key (or M) opens the
-// node's verbs, Delete stops it, Esc chooses the cluster as a whole. Where many targets are one circle, Enter lists them.
+// Where everything stands, and which lines are drawn, is the engine's business (lab/picture).
+//
+// Keyboard: arrows walk from node to node, L through its links, G through machines and zones. Enter or Space selects, the
+// menu key (or M) opens the verbs, Delete stops a node, Esc chooses the cluster as a whole. On a job Enter lists its nodes.
 
-#include "lab/exercise/snapshot.h"
+#include "lab/picture/figures.h"
 #include "link/message_animator.h"
 #include "link/node_mark.h"
 #include "topology/card_form.h"
 #include "topology/label_room.h"
-#include "topology/link_ways.h"
 #include "topology/picture_state.h"
-#include "topology/target_crowd.h"
 
-#include <QMap>
 #include <QPixmap>
 #include <QRegion>
-#include <QSet>
 #include <QWidget>
 
+#include <tuple>
+
 namespace halab::app {
+
+class PicturePort;
 
 class TopologyView : public QWidget {
     Q_OBJECT
@@ -42,6 +44,8 @@ public:
     void setSelected(const QString& node);
     QString selected() const { return m_selected; }
     const lab::SnapshotPtr& snapshot() const { return m_snapshot; } ///< null before there is one
+    const lab::picture::Scene& scene() const { return m_scene; }
+    const lab::picture::Plan& plan() const { return m_scene.plan; }
     /// They stand where a node's own badge would.
     void setMarks(const NodeMarks& marks);
     /// Ways that should be there, drawn as if they were cut.
@@ -54,23 +58,34 @@ public:
     void setScale(qreal scale);
     /// The same for a whole room: no letters smaller than the theme's, times the scale.
     void setFar(bool far);
+    /// Nobody can scroll it, so all of it is always seen. Still and far ones are so by themselves.
+    void setAlwaysFitted(bool on);
+    /// An open panel takes the width of `room` at the right, and frees its height below.
+    void setPanelRoom(const QSize& room, bool isOpen);
     /// So many pixels at the top are for something that lies over the picture: no card and no line is there.
     void setTopRoom(int pixels);
     /// Shows that a new node can be let go here.
     void setDropWanted(bool on);
+    /// Nodes can be dragged to machines and zones.
     void setMovable(bool on) { m_isMovable = on; }
     void setLayerVisible(lab::LinkLayer layer, bool visible);
-    bool isLayerVisible(lab::LinkLayer layer) const { return !m_hiddenLayers.contains(int(layer)); }
+    bool isLayerVisible(lab::LinkLayer layer) const { return !m_hiddenLayers.contains(layer); }
     void clear();
 
     /// Where a node's card is, for tests and menus; empty if unknown.
     QRectF cardOf(const QString& node) const;
     const CardForm& cardForm() const { return m_form; }
-    /// The line of a link, in the picture's own pixels.
     QPainterPath wayOf(const lab::LinkView& link) const;
-    /// It is drawn now: its layer is shown, and it does not only hide others.
-    bool isShown(const lab::LinkView& link) const;
-    qreal scale() const { return m_scale; }
+    QRectF titleOf(std::size_t frame) const; ///< of the plan
+    qreal scale() const; ///< with the zoom
+    const std::optional<lab::LinkView>& selectedLink() const { return m_link; }
+    lab::picture::Focus focus() const;
+
+    /// As a click does. A card of several nodes lists them first. `at` is on the screen.
+    void chooseOnCard(const std::string& card, const QPoint& at, bool forMenu);
+    void chooseFrame(const lab::picture::Frame& frame, const QPoint& at);
+    /// All that stands still, in the picture's own pixels.
+    void paintWhole(QPainter& painter);
 
     /// What is written beside a link.
     struct LinkLabel {
@@ -91,15 +106,18 @@ Q_SIGNALS:
     void clusterSelected(); ///< no node: a click beside them, or Esc
     void menuWanted(const QString& node, const QPoint& globalPosition);
     void linkMenuWanted(const QString& one, const QString& other, const QPoint& globalPosition);
-    void nodeDropped(const QString& node, const QString& place);
+    void placeMenuWanted(const QString& place, bool isZone, const QPoint& globalPosition);
+    void nodeDropped(const QString& node, const QString& place); ///< on a zone, or on another machine than its own
     void stopWanted(const QString& node);
     void laidOut(); ///< other nodes, other state or another size
 
 protected:
+    bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
+    void mouseReleaseEvent(QMouseEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void focusInEvent(QFocusEvent* event) override;
@@ -117,37 +135,59 @@ private:
         bool looksLike(const Flying& other) const;
     };
 
-    QSizeF room() const { return QSizeF(size()) / m_scale; } ///< in the picture's own pixels
+    /// The left button, while it is down.
+    struct Press {
+        QPointF from, at;
+        QString node; ///< that can be dragged
+        bool isDrag = false;
+    };
+
+    // Positions are in the widget's pixels; areas, boxes and ways in the picture's own.
+    QPointF inPicture(const QPointF& position) const;
+    std::string cardAt(const QPointF& position) const;
     QString nodeAt(const QPointF& position) const;
-    const lab::LinkView* linkAt(const QPointF& position) const;
+    const lab::picture::Frame* frameAt(const QPointF& position, bool byTitle) const;
+    std::vector<lab::LinkView> linksAt(const QPointF& position) const;
+    std::vector<lab::LinkView> linksBehind(const std::function<bool(const lab::LinkView&)>& wanted) const;
     QString messageAt(const QPointF& position) const; ///< in words, if one is held there
+    QString tipAt(const QPointF& position) const;
+    QString nodeTip(const lab::NodeView& view) const;
+    static QString linkText(const lab::LinkView& link);
+    void click(const QPointF& position, bool forMenu);
+    void dragTo(const QPointF& position);
+    void chooseLink(const std::vector<lab::LinkView>& links, const QPoint& at);
     void moveSelection(const QPointF& direction);
+    void selectNextLink();
+    void selectNextFrame();
+    void openSelected(bool forMenu);
+    void selectPart(const std::optional<lab::LinkView>& link, const std::optional<lab::picture::Frame>& frame);
+    void setHovered(const std::string& card);
+
     void layOut();
-    bool makeRoomForBands(const QSizeF& room);
+    void layOutIn(QRectF room);
     void invalidate(); ///< all of it
-    void invalidate(const QRectF& area); ///< in the picture's own pixels
-    void invalidateNode(const QString& place);
-    void invalidateChanges(const lab::Snapshot& before);
+    void invalidate(const QRectF& area);
+    void invalidateCard(const std::string& card);
+    void invalidateChanges(const lab::picture::Plan& before);
     void invalidateChanges(const PictureState& before);
     /// Null for a plain card.
     const HeldState* shownStateOf(const std::string& node) const { return m_showsState ? m_state.of(node) : nullptr; }
-    /// Where links begin and end: a card's edge, a target's circle, a shape.
-    QRectF rimOf(const QString& node) const;
+    std::string cardName(const QString& node) const; ///< empty if it has none
+    lab::LinkView lineOf(lab::LinkView link) const; ///< between the cards of its ends
+    const lab::picture::Way& way(const lab::LinkView& line) const;
+    QRectF boxOf(const lab::NodeView& card) const;
 
+    void prepareStatic();
     void paintStale();
     void paintStatic(QPainter& painter, const QRectF& area) const;
     void paintGrid(QPainter& painter, const QRectF& area) const;
-    void paintLink(QPainter& painter, const lab::LinkView& link, const QRectF& area) const;
-    void paintArrow(QPainter& painter, const QPainterPath& way, const QColor& color) const;
+    void paintFrameSigns(QPainter& painter, const QRectF& area) const;
+    void paintDragged(QPainter& painter) const;
     std::vector<QPointF> linePoints() const;
-    bool isFaultTold(const lab::LinkView& link) const;
-    bool isLookedAt(const lab::LinkView& link) const; ///< an end of it is
-    static bool isBusy(const lab::Snapshot& snapshot, const lab::LinkView& link);
     void placeLabels();
-    void placeFault(const lab::LinkView& link, LabelRoom& room, bool hasWords);
+    void placeFault(const lab::LinkView& link, LabelRoom& room, bool hasWords, bool mayBeLeftOut);
     void paintFault(QPainter& painter, const LinkLabel& label) const;
     void paintGround(QPainter& painter, const QRectF& box, const lab::NodeView& view, qreal radius) const;
-    void setHovered(const QString& node);
     qreal settledShare(const lab::NodeView& view) const;
     void paintNode(QPainter& painter, const lab::NodeView& view) const;
     void paintCard(QPainter& painter, const lab::NodeView& view) const;
@@ -156,6 +196,7 @@ private:
     void paintPhone(QPainter& painter, const lab::NodeView& view) const;
     void paintLarge(QPainter& painter, const lab::NodeView& view) const;
     void paintTarget(QPainter& painter, const lab::NodeView& view) const;
+    void paintJob(QPainter& painter, const lab::NodeView& view) const;
     void paintChip(QPainter& painter, const QRectF& box, const lab::NodeView& view) const;
     void paintSmall(QPainter& painter, const lab::NodeView& view) const;
     void paintPill(QPainter& painter, const QRectF& box, const lab::NodeView& view) const;
@@ -164,27 +205,24 @@ private:
     bool isLostAtCut(const MovingGlyph& message) const;
     Flying placed(const MovingGlyph& message, std::vector<QRectF>& written) const;
     void paintMessage(QPainter& painter, const Flying& message) const;
-    const lab::NodeView* node(const QString& name) const;
     void updateAccessibility();
 
-    /// The targets that are one circle, by their names: to choose one, or to open its menu.
-    void showCrowd(const QPoint& at, bool forMenu);
-    QString crowdText() const;
-    void paintCrowd(QPainter& painter, const QRectF& rim, const lab::NodeView& view) const;
-
-    lab::SnapshotPtr m_snapshot; ///< with one node for many targets
-    TargetCrowd m_crowd;
+    lab::SnapshotPtr m_snapshot;
+    lab::picture::Scene m_scene;
+    PicturePort* m_port = nullptr;
     PictureState m_state;
     bool m_showsState = false, m_showsBands = false;
     qreal m_scale = 1;
     int m_topRoom = 0;
-    QMap<QString, QRectF> m_cards; ///< the picture's own pixels
+    QSize m_panelRoom{0, 0};
+    bool m_isPanelOpen = false;
     CardForm m_form;
-    LinkWays m_ways;
-    QString m_layoutKey; ///< node names; a change lays out again
-    QString m_selected;
-    QString m_hovered;
-    QSet<int> m_hiddenLayers;
+    QString m_selected; ///< a node
+    std::optional<lab::LinkView> m_link; ///< that is selected beside it
+    std::optional<lab::picture::Frame> m_frame; ///< likewise
+    std::string m_hovered; ///< a card
+    std::optional<Press> m_press;
+    std::set<lab::LinkLayer> m_hiddenLayers;
     NodeMarks m_marks;
     std::vector<lab::LinkView> m_missing;
     bool m_isStill = false;
@@ -193,7 +231,10 @@ private:
     bool m_isDropWanted = false; ///< a new node hovers over it
     QPixmap m_static;
     QRegion m_stale; ///< of m_static, in the widget's pixels
+    std::optional<lab::picture::Figures> m_figures; ///< its frames and lines
     std::vector<LinkLabel> m_labels; ///< of m_static
+    bool m_areLabelsStale = true;
+    mutable std::map<std::tuple<std::string, std::string, lab::LinkLayer>, lab::picture::Way> m_ways;
     std::vector<MovingGlyph> m_glyphs;
     std::vector<Flying> m_flying; ///< those of them that are shown
 };

@@ -5,16 +5,19 @@
 #include <QApplication>
 #include <QContextMenuEvent>
 #include <QHelpEvent>
+#include <QLineF>
 #include <QMouseEvent>
 #include <QScrollBar>
 
 #include <cmath>
+#include <utility>
 
 namespace halab::app {
 
 namespace touch_detail {
 
 constexpr char keepsDrags[] = "keepsDrags";
+constexpr char takesPinches[] = "takesPinches";
 constexpr int stayMs = 600;
 constexpr QPointF outside(-10'000, -10'000);
 
@@ -56,11 +59,33 @@ void Touch::install()
 
 void Touch::keepDrags(QWidget& widget) { widget.setProperty(touch_detail::keepsDrags, true); }
 
+void Touch::takePinches(QWidget& widget) { widget.setProperty(touch_detail::takesPinches, true); }
+
+void Touch::pinch(const QTouchEvent& touch)
+{
+    constexpr qreal zoomOfNotch = 1.2, notch = 120;
+    const auto& points = touch.points();
+    const auto between = points.size() == 2 ? QLineF(points[0].globalPosition(), points[1].globalPosition()) : QLineF();
+    const qreal before = std::exchange(m_span, between.length());
+    auto* below = m_span > 0 ? QApplication::widgetAt(between.center().toPoint()) : nullptr;
+    if (!below || !below->property(touch_detail::takesPinches).toBool())
+        return;
+    m_timer.stop();
+    if (std::exchange(m_phase, Phase::Stayed) != Phase::Stayed) // the first finger is no mouse any more
+        letGo();
+    const int turn = before > 0 ? qRound(std::log(m_span / before) / std::log(zoomOfNotch) * notch) : 0;
+    QWheelEvent wheel(below->mapFromGlobal(between.center()), between.center(), {}, {0, turn}, Qt::NoButton,
+        Qt::ControlModifier, Qt::NoScrollPhase, false);
+    QApplication::sendEvent(below, &wheel);
+}
+
 /// Qt makes a mouse of a finger where nobody asks for touches. Windows get each event once, their widgets perhaps many
 /// times.
 bool Touch::eventFilter(QObject* watched, QEvent* event)
 {
     const auto type = event->type();
+    if ((type == QEvent::TouchBegin || type == QEvent::TouchUpdate) && watched->isWindowType())
+        pinch(*static_cast<QTouchEvent*>(event));
     const bool isMouse =
         type == QEvent::MouseButtonPress || type == QEvent::MouseMove || type == QEvent::MouseButtonRelease;
     if (!isMouse || !watched->isWindowType())

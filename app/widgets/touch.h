@@ -7,6 +7,7 @@
 
 class QAbstractScrollArea;
 class QMouseEvent;
+class QTouchEvent;
 class QWidget;
 
 namespace halab::app {
@@ -22,6 +23,8 @@ public:
 
     /// A finger that moves on `widget` means it, and not the page: a slider, a range to be chosen.
     static void keepDrags(QWidget& widget);
+    /// Two fingers that spread or close on `widget` are its wheel with Ctrl, as they are on a web page.
+    static void takePinches(QWidget& widget);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -32,6 +35,7 @@ private:
     void press(const QPointF& at);
     bool move(const QPointF& at);
     bool release(const QPointF& at);
+    void pinch(const QTouchEvent& touch);
     void stay();
     void scrollTo(const QPointF& at);
     /// The widget below is not clicked any more.
@@ -42,6 +46,7 @@ private:
     Phase m_phase = Phase::Nothing;
     QPointF m_from; ///< on the screen, as all places here
     QPointF m_last;
+    qreal m_span = 0; ///< between two fingers; 0 = there are not two
     QPointer<QWidget> m_below;
     QPointer<QAbstractScrollArea> m_area;
     QTimer m_timer;

@@ -7,11 +7,14 @@
 #include "guide/guide_panel.h"
 #include "link/lab_controller.h"
 #include "panes/lab_panes.h"
+#include "panes/run_panes.h"
 #include "platform/abilities.h"
 #include "platform/keys.h"
 #include "recordings/recording_page.h"
+#include "topology/picture_file.h"
 #include "watching/watch_page.h"
 #include "widgets/button_menu.h"
+#include "widgets/message.h"
 #include "window/cluster_tools.h"
 #include "window/course_day.h"
 #include "window/explainer.h"
@@ -88,6 +91,14 @@ void MainMenu::fillFileMenu(QMenu& menu)
     menu.addAction(tr("Open a &recording…"), keysHere(Qt::CTRL | Qt::ALT | Qt::Key_O), &runs, &RunFiles::choose);
     menu.addAction(tr("Save a re&cording…"), keysHere(Qt::CTRL | Qt::ALT | Qt::Key_S), &runs, &RunFiles::save);
     menu.addAction(tr("Save a repor&t…"), keysHere(Qt::CTRL | Qt::ALT | Qt::Key_R), &runs, &RunFiles::report);
+    menu.addAction(tr("Save the &picture…"), this, [this] {
+        const auto* panes =
+            m_pages.currentWidget()->findChild<RunPanes*>(); // of a lab, a recording or a watched cluster
+        if (panes)
+            savePicture(*panes->topology());
+        else
+            tell(&m_window, tr("Open an exercise, a cluster or a recording first."));
+    });
     m_ofClusters << save;
     if (!can(Ability::Quitting))
         return;

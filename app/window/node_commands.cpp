@@ -26,6 +26,7 @@ NodeCommands::NodeCommands(LabController& controller, RunPanes& panes, QWidget* 
     connect(panes.inspector(), &InspectorPanel::menuWanted, this, &NodeCommands::showMenu);
     connect(panes.topology(), &TopologyView::menuWanted, this, &NodeCommands::showMenu);
     connect(panes.topology(), &TopologyView::linkMenuWanted, this, &NodeCommands::showLinkMenu);
+    connect(panes.topology(), &TopologyView::placeMenuWanted, this, &NodeCommands::showPlaceMenu);
     connect(panes.topology(), &TopologyView::stopWanted, this, stop);
     connect(panes.table(), &NodeTable::menuWanted, this, &NodeCommands::showMenu);
     connect(panes.table(), &NodeTable::stopWanted, this, stop);
@@ -60,6 +61,22 @@ void NodeCommands::showLinkMenu(const QString& one, const QString& other, const 
         return;
     auto* menu =
         makeLinkMenu(*snapshot, one, other, m_page, [this](const lab::LabCommand& command) { perform(command); });
+    greyInPast(*menu);
+    menu->popup(globalPosition);
+}
+
+void NodeCommands::showPlaceMenu(const QString& place, bool isZone, const QPoint& globalPosition)
+{
+    const auto snapshot = m_controller.snapshot();
+    if (!snapshot)
+        return;
+    auto* menu = new QMenu(m_page);
+    menu->setObjectName(QStringLiteral("placeMenu"));
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setAccessibleName(shownLine(place));
+    menu->setToolTipsVisible(true);
+    fillPlaceMenu(*menu, *snapshot, isZone ? lab::Fault::Target::Zone : lab::Fault::Target::Machine, place,
+        [this](const lab::LabCommand& command) { perform(command); });
     greyInPast(*menu);
     menu->popup(globalPosition);
 }

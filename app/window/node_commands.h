@@ -27,6 +27,7 @@ Q_SIGNALS:
 
 private:
     void showLinkMenu(const QString& one, const QString& other, const QPoint& globalPosition);
+    void showPlaceMenu(const QString& place, bool isZone, const QPoint& globalPosition);
     void greyInPast(QMenu& menu);
 
     LabController& m_controller;

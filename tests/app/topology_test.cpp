@@ -1,9 +1,8 @@
 // The picture of the cluster: where nodes stand, how it is walked with keys, what travels.
 
+#include "lab/picture/ways.h"
 #include "link/message_animator.h"
-#include "topology/link_ways.h"
 #include "topology/node_texts.h"
-#include "topology/topology_layout.h"
 #include "topology/topology_view.h"
 
 #include "app/sample_snapshot.h"
@@ -29,11 +28,13 @@ private Q_SLOTS:
 
     void kindsStandInColumns()
     {
-        const auto places = layoutTopology(sample()->nodes, QRectF(0, 0, 760, 520), QSizeF(180, 74));
-        QVERIFY(places["prometheus-1"].left() < places["alertmanager-1"].left());
-        QVERIFY(places["alertmanager-1"].left() < places["webhook"].left());
-        QCOMPARE(places["prometheus-1"].left(), places["prometheus-2"].left());
-        QVERIFY(places["prometheus-1"].top() < places["prometheus-2"].top());
+        TopologyView view;
+        view.resize(760, 520);
+        view.showSnapshot(sample());
+        QVERIFY(view.cardOf("prometheus-1").left() < view.cardOf("alertmanager-1").left());
+        QVERIFY(view.cardOf("alertmanager-1").left() < view.cardOf("webhook").left());
+        QCOMPARE(view.cardOf("prometheus-1").left(), view.cardOf("prometheus-2").left());
+        QVERIFY(view.cardOf("prometheus-1").top() < view.cardOf("prometheus-2").top());
     }
 
     void cardsDoNotOverlap_data()
@@ -144,20 +145,20 @@ private Q_SLOTS:
     /// The name below a shape is wider than the shape, and links come from above and from below.
     void noLineCrossesTheNamesAtItsEnds()
     {
-        const QMap<QString, QRectF> cards{{"left", {0, 200, 80, 62}}, {"high", {120, 0, 80, 62}}, {"low", {120, 400, 80, 62}}};
-        LinkWays::Places places;
-        for (const auto& [name, card] : cards.asKeyValueRange())
-            places[name] = {.card = card, .rim = {card.center().x() - 18, card.top() + 1, 36, 36}};
-        const LinkWays ways(places, {0, 0, 200, 500});
-        for (const auto& from : cards.keys())
-            for (const auto& to : cards.keys())
-                for (int i = 0; i <= 100 && from != to; ++i)
-                    for (const auto& card : cards)
-                        QVERIFY2(!card.adjusted(1, 39, -1, -1).contains(ways.find(from, to, lab::LinkLayer::Alert).pointAtPercent(i / 100.0)),
-                            qPrintable(from + QStringLiteral(" to ") + to));
+        const auto plan = lab::picture::planOf(*sample());
+        lab::picture::Measures measures{.gap = 24, .rowGap = 12, .gossipGap = 12};
+        for (const auto& node : plan.nodes)
+            measures.cards[node.name] = {.size = {80, 62}, .rim = 36};
+        const auto layout = layOut(plan, measures, {200, 500});
+        for (const auto& link : plan.links)
+            for (int i = 0; i <= 100; ++i) {
+                const auto at = pointOn(ownWay(layout, link), i / 100.0);
+                for (const auto& [name, place] : layout.places)
+                    QVERIFY2(!QRectF(place.card.x + 1, place.card.y + 39, 78, 22).contains(at.x, at.y), (link.from + " to " + link.to).c_str());
+            }
     }
 
-    void manyStandInARing_data()
+    void manyFitWhenAsked_data()
     {
         QTest::addColumn<int>("count");
         QTest::addColumn<QSize>("size");
@@ -167,8 +168,8 @@ private Q_SLOTS:
         QTest::newRow("twelve, large") << 12 << QSize(1200, 900);
     }
 
-    /// More than a column can hold: all are there, within the picture, and none covers another.
-    void manyStandInARing()
+    /// More than the room can hold: after “Fit” all are there, within the picture, and none covers another.
+    void manyFitWhenAsked()
     {
         QFETCH(int, count);
         QFETCH(QSize, size);
@@ -180,6 +181,7 @@ private Q_SLOTS:
         view.resize(size);
         view.showSnapshot(many);
         view.show();
+        QTest::keyClick(&view, Qt::Key_0);
         for (const auto& one : many->nodes) {
             const auto card = view.cardOf(QString::fromStdString(one.name));
             QVERIFY2(!card.isEmpty() && QRectF(view.rect()).contains(card), one.name.c_str());
@@ -187,7 +189,7 @@ private Q_SLOTS:
                 QVERIFY2(&one == &other || !card.intersects(view.cardOf(QString::fromStdString(other.name))),
                     (one.name + " and " + other.name).c_str());
         }
-        test::saveScreenshot(view, QStringLiteral("topology-ring-%1").arg(count));
+        test::saveScreenshot(view, QStringLiteral("topology-many-%1").arg(count));
     }
 
     /// Targets are circles, and all stay apart.
@@ -232,7 +234,7 @@ private Q_SLOTS:
         QTest::newRow("beside a wide inspector") << QSize(420, 520) << 2 << 1.0;
         QTest::newRow("usual") << QSize(760, 520) << 3 << 1.0;
         QTest::newRow("small window, text at 150 %") << QSize(636, 470) << 3 << 1.5;
-        QTest::newRow("seven in a ring") << QSize(760, 520) << 7 << 1.0;
+        QTest::newRow("seven") << QSize(760, 520) << 7 << 1.0;
     }
 
     /// All that can be cut is cut: no words cover other words, a mark or a node.
@@ -277,8 +279,8 @@ private Q_SLOTS:
         QVERIFY2(written > 0 || text > 1, "somewhere it is said who has cut them; large text may leave room for the marks alone");
     }
 
-    /// More than five are one circle with their number, which lists them.
-    void manyTargetsAreOneCircle()
+    /// More than five are one card, whose title lists them.
+    void manyTargetsAreOneCard()
     {
         auto snapshot = std::make_shared<lab::Snapshot>(*sample());
         for (int i = 1; i <= 12; ++i) {
@@ -294,10 +296,10 @@ private Q_SLOTS:
         view.showSnapshot(snapshot);
         view.show();
         connect(&view, &TopologyView::nodeSelected, &view, &TopologyView::setSelected);
-        const auto circle = view.cardOf(QStringLiteral("app-1"));
-        QVERIFY(!circle.isEmpty());
-        QCOMPARE(view.cardOf(QStringLiteral("app-12")), circle);
-        QVERIFY(!circle.intersects(view.cardOf(QStringLiteral("prometheus-1"))));
+        const auto job = view.cardOf(QStringLiteral("app-1"));
+        QVERIFY(!job.isEmpty());
+        QCOMPARE(view.cardOf(QStringLiteral("app-12")), job);
+        QVERIFY(!job.intersects(view.cardOf(QStringLiteral("prometheus-1"))));
         test::saveScreenshot(view, QStringLiteral("topology-crowd"));
 
         const auto choose = [&](const QString& name) {
@@ -310,7 +312,7 @@ private Q_SLOTS:
             (*found)->trigger();
             delete menu;
         };
-        QTest::mouseClick(&view, Qt::LeftButton, {}, circle.center().toPoint());
+        QTest::mouseClick(&view, Qt::LeftButton, {}, job.topLeft().toPoint() + QPoint(20, 12));
         choose(QStringLiteral("app-7"));
         QCOMPARE(view.selected(), QStringLiteral("app-7"));
         QTest::keyClick(&view, Qt::Key_Return);

@@ -40,8 +40,8 @@ private Q_SLOTS:
     void everyFlagIsInItsPage_data()
     {
         QTest::addColumn<QStringList>("command");
-        for (const char* command : {"run", "grade", "replay", "report", "lint", "check", "export", "labs", "explain",
-                 "prometheus", "alertmanager", "receiver", "serve", "test rules"})
+        for (const char* command : {"run", "grade", "replay", "report", "lint", "check", "export", "draw", "labs",
+                 "explain", "prometheus", "alertmanager", "receiver", "serve", "test rules"})
             QTest::newRow(command) << QString(command).split(' ');
     }
     void everyFlagIsInItsPage()

@@ -14,7 +14,7 @@ enum class Tone {
     None,
     Canvas,
     Panel,
-    Hairline,
+
     Text,
     Muted,
     Accent,

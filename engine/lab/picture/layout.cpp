@@ -9,7 +9,7 @@ namespace halab::lab::picture {
 
 namespace {
 
-constexpr double sideEdge = 14, topEdge = 12;
+constexpr double sideEdge = 14, topEdge = 12, circleGap = 4;
 /// Nodes that are further apart are harder to see at one glance.
 constexpr double gapMax = 260, rowGapMax = 110, frameGapMax = 36;
 /// The share of the free width before each column: alerts fan out, notifications come together.
@@ -131,7 +131,9 @@ private:
             const auto column = columnOf(node.kind);
             const auto size = m_measures.cards.at(node.name).size;
             m_widths[column] = std::max(m_widths[column], size.width);
-            const double gap = node.kind == NodeKind::Alertmanager ? m_measures.gossipGap : m_measures.rowGap;
+            double gap = node.kind == NodeKind::Alertmanager ? m_measures.gossipGap : m_measures.rowGap;
+            if (node.kind == NodeKind::Target && m_measures.cards.at(node.name).rim > 0)
+                gap = circleGap;
             const auto* job = m_plan.jobOf(node.name);
             const bool isInZone = job && !job->zone.empty();
             put({.card = &node, .first = column, .last = column, .height = size.height, .gap = gap},
