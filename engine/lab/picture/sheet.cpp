@@ -143,6 +143,10 @@ void addFaults(const Plan& plan, Sheet& sheet)
 Sheet sheetOf(const Snapshot& snapshot, const std::string& title)
 {
     Scene scene{.plan = planOf(snapshot), .layout = {}, .em = sheetEm};
+    for (const auto& [card, job] : scene.plan.jobs)
+        if (isZero(snapshot.now)) // of files alone: nobody knows what runs
+            scene.plan.nodes[scene.plan.places.at(card)].stateText =
+                Words::tr("%n target|%n targets", nullptr, int(job.dots.size()));
     scene.layout = layOut(scene.plan, measuresOf(scene.plan), {});
     Sheet sheet{.title = visibleLine(title), .size = scene.layout.size, .figures = {}};
     const Focus focus{.quiet = 0.75};

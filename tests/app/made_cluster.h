@@ -1,0 +1,111 @@
+#pragma once
+
+// Clusters of any size as snapshots, for the picture.
+
+#include "app/sample_snapshot.h"
+
+#include <algorithm>
+#include <string>
+
+namespace halab::test {
+
+struct ClusterSize {
+    int prometheus = 2, alertmanagers = 2, targets = 1;
+    int machines = 0, zones = 0; ///< servers are dealt out to the machines, and those to the zones
+    int jobs = 1, receivers = 1, stores = 0;
+    bool hasPlacedTargets = false; ///< each on a machine of its own
+    std::string prefix = {}; ///< of every name
+};
+
+/// Everybody talks to everybody it can, and an alert is firing.
+inline lab::Snapshot madeCluster(const ClusterSize& size)
+{
+    using lab::LinkLayer;
+    using lab::NodeKind;
+    lab::Snapshot out;
+    out.guide.isCluster = true;
+    const auto named = [&](const char* word, int i) { return size.prefix + word + "-" + std::to_string(i + 1); };
+    const auto addMachine = [&](const std::string& name, int i) {
+        out.site.machines.push_back({.name = name, .zone = size.zones > 0 ? named("zone", i % size.zones) : ""});
+    };
+    for (int i = 0; i < size.zones; ++i)
+        out.site.zones.push_back({.name = named("zone", i)});
+    for (int i = 0; i < size.machines; ++i)
+        addMachine(named("machine", i), i);
+    const auto add = [&](const char* word, NodeKind kind, int count, int firstMachine = -1) {
+        for (int i = 0; i < count; ++i) {
+            auto& node =
+                out.nodes.emplace_back(sampleNode(named(word, i).c_str(), kind, lab::NodeState::Running, "ready"));
+            if (firstMachine >= 0 && size.machines > 0)
+                node.machine = named("machine", (firstMachine + i) % size.machines);
+            if (kind == NodeKind::Target && size.hasPlacedTargets)
+                addMachine(node.machine = named("host", i), i / size.jobs);
+            node.members = node.membersExpected = kind == NodeKind::Alertmanager ? count : 0;
+            node.position = kind == NodeKind::Alertmanager ? i : -1;
+            node.alertsFiring = kind == NodeKind::Prometheus ? 1 : 0;
+            node.badge = kind == NodeKind::Prometheus ? "1 firing" : "";
+            node.badgeKind = kind == NodeKind::Prometheus ? "alert" : "";
+        }
+    };
+    add("app", NodeKind::Target, size.targets);
+    add("prometheus", NodeKind::Prometheus, size.prometheus, 0);
+    add("store", NodeKind::Store, size.stores);
+    add("alertmanager", NodeKind::Alertmanager, size.alertmanagers, size.prometheus);
+    add("webhook", NodeKind::Receiver, size.receivers);
+    for (std::size_t source = std::size_t(size.targets); source < out.nodes.size(); ++source) {
+        const auto& from = out.nodes[source];
+        int place = 0;
+        for (const auto& to : out.nodes) {
+            const auto job = "service-" + std::to_string(place++ % size.jobs + 1);
+            const auto link = [&](NodeKind one, NodeKind other, LinkLayer layer) {
+                if (from.kind == one && to.kind == other && &from != &to)
+                    out.links.push_back({.from = from.name, .to = to.name, .layer = layer, .job = job});
+            };
+            for (const auto kind : {NodeKind::Target, NodeKind::Prometheus, NodeKind::Alertmanager})
+                link(NodeKind::Prometheus, kind, LinkLayer::Scrape);
+            link(NodeKind::Prometheus, NodeKind::Store, LinkLayer::Write);
+            link(NodeKind::Prometheus, NodeKind::Alertmanager, LinkLayer::Alert);
+            link(NodeKind::Alertmanager, NodeKind::Alertmanager, LinkLayer::Gossip);
+            link(NodeKind::Alertmanager, NodeKind::Receiver, LinkLayer::Notification);
+        }
+    }
+    return out;
+}
+
+inline lab::NodeView& nodeOf(lab::Snapshot& cluster, const std::string& name)
+{
+    return *std::ranges::find(cluster.nodes, name, &lab::NodeView::name);
+}
+
+inline void cutLinks(lab::Snapshot& cluster, const std::string& one, const std::string& other)
+{
+    for (auto& link : cluster.links)
+        if (std::minmax(link.from, link.to) == std::minmax(one, other)) {
+            link.cut = true;
+            link.fault = "cut by you, 00:24";
+        }
+}
+
+/// Switches a zone off, or cuts it off.
+inline void loseZone(lab::Snapshot& cluster, std::size_t zone, bool isOff)
+{
+    auto& lost = cluster.site.zones[zone];
+    (isOff ? lost.isOff : lost.isCutOff) = true;
+    const auto isIn = [&](const std::string& node) {
+        const auto machine =
+            std::ranges::find(cluster.site.machines, nodeOf(cluster, node).machine, &lab::MachineView::name);
+        return machine != cluster.site.machines.end() && machine->zone == lost.name;
+    };
+    for (auto& machine : cluster.site.machines)
+        machine.isOff = machine.isOff || (isOff && machine.zone == lost.name);
+    for (auto& node : cluster.nodes)
+        if (isOff && isIn(node.name)) {
+            node.state = lab::NodeState::Killed;
+            node.stateText = "off";
+            node.badge.clear();
+        }
+    for (auto& link : cluster.links)
+        link.cut = link.cut || (!isOff && isIn(link.from) != isIn(link.to));
+}
+
+} // namespace halab::test

@@ -1,0 +1,142 @@
+// The largest cluster in the window, drawn by software at 1920 × 1080: 8 Prometheus servers, 9 Alertmanagers and 500
+// targets in 5 jobs, on 9 machines in 3 zones, with the usual intervals of production. Each job has one stand-in, as in
+// an opened deployment; with "nodes" each target is a node.
+//
+//     QT_QPA_PLATFORM=offscreen benchmark_largest [loopback|simulated [nodes]]
+
+#include "benchmarks/usage.h"
+#include "link/lab_controller.h"
+#include "theme/theme.h"
+#include "topology/topology_view.h"
+#include "window/lab_opener.h"
+#include "window/lab_page.h"
+#include "window/main_window.h"
+
+#include <QApplication>
+#include <QEventLoop>
+#include <QFile>
+#include <QStandardPaths>
+#include <QTemporaryDir>
+#include <QTimer>
+
+#include <algorithm>
+#include <cstdio>
+
+using namespace halab;
+
+namespace {
+
+constexpr int prometheus = 8, alertmanagers = 9, jobs = 5, targetsOfJob = 100, machines = 9, zones = 3;
+
+QString listOf(const QString& pattern, int count)
+{
+    QStringList all;
+    for (int i = 1; i <= count; ++i)
+        all << pattern.arg(i);
+    return u'[' + all.join(QStringLiteral(", ")) + u']';
+}
+
+void writeLab(const QTemporaryDir& folder, bool areNodes)
+{
+    QString lab = "halab: 2\nid: largest\ntitle: The largest cluster\ntopology:\n  zones: " + listOf("zone-%1", zones) +
+        "\n  machines:\n";
+    for (int i = 0; i < machines; ++i)
+        lab += QString("    machine-%1: {zone: zone-%2}\n").arg(i + 1).arg(i % zones + 1);
+    lab += "  nodes:\n    pager: {kind: receiver}\n";
+    for (int i = 1; i <= prometheus; ++i)
+        lab += QString(
+            "    prometheus-%1: {kind: prometheus, machine: machine-%1, localhost: own, args: {config.file: /p.yml}, "
+            "files: {/p.yml: p.yml, /rules.yml: rules.yml}}\n")
+                   .arg(i);
+    for (int i = 1; i <= alertmanagers; ++i)
+        lab += QString(
+            "    alertmanager-%1: {kind: alertmanager, machine: machine-%1, localhost: own, files: {/a.yml: a.yml}, "
+            "args: {config.file: /a.yml, cluster.peer: %2}}\n")
+                   .arg(i)
+                   .arg(listOf("'alertmanager-%1:9094'", alertmanagers));
+    QString config = "global: {scrape_interval: 15s, evaluation_interval: 15s}\nrule_files: [/rules.yml]\n"
+                     "alerting: {alertmanagers: [{static_configs: [{targets: " +
+        listOf("'alertmanager-%1:9093'", alertmanagers) + "}]}]}\nscrape_configs:\n";
+    for (int job = 1; job <= jobs; ++job) {
+        const auto name = QString("app-%1").arg(job);
+        config += "- {job_name: " + name +
+            ", static_configs: [{targets: " + listOf("'" + name + "-%1:8080'", targetsOfJob) + "}]}\n";
+        if (!areNodes)
+            lab += "    " + name + ": {kind: target, names: " + listOf(name + "-%1", targetsOfJob) + "}\n";
+        for (int i = 1; i <= targetsOfJob && areNodes; ++i)
+            lab += QString("    %1-%2: {kind: target}\n").arg(name).arg(i);
+    }
+    const std::pair<QString, QString> files[] = {{"lab.yaml", lab}, {"p.yml", config},
+        {"rules.yml", "groups: [{name: all, rules: [{alert: Down, expr: up == 0}]}]\n"},
+        {"a.yml",
+            "route: {receiver: pager, group_by: [job], group_wait: 5s}\n"
+            "receivers: [{name: pager, webhook_configs: [{url: 'http://pager:8080/'}]}]\n"}};
+    for (const auto& [name, text] : files)
+        if (QFile file(folder.filePath(name)); file.open(QIODevice::WriteOnly))
+            file.write(text.toUtf8());
+}
+
+void waitFor(int milliseconds)
+{
+    QEventLoop loop;
+    QTimer::singleShot(milliseconds, &loop, &QEventLoop::quit);
+    loop.exec();
+}
+
+void measure(const char* what, int milliseconds)
+{
+    const auto all = benchmark::usageNow(), window = benchmark::usageNow(RUSAGE_THREAD);
+    waitFor(milliseconds);
+    const auto allAfter = benchmark::usageNow(), windowAfter = benchmark::usageNow(RUSAGE_THREAD);
+    const double wall = allAfter.wall - all.wall;
+    std::printf("%s: %.1f %% of a core, %.1f %% of it in the window's thread\n", what,
+        100 * (allAfter.cpu - all.cpu) / wall, 100 * (windowAfter.cpu - window.cpu) / wall);
+}
+
+/// All of it anew, as after each change of the selection.
+void measurePainting(const char* what, app::TopologyView& picture)
+{
+    std::vector<double> times;
+    for (int i = 0; i < 21; ++i) {
+        const auto before = benchmark::usageNow(RUSAGE_THREAD);
+        picture.setSelected(i % 2 == 0 ? QString() : QStringLiteral("alertmanager-1"));
+        picture.repaint();
+        times.push_back(1e3 * (benchmark::usageNow(RUSAGE_THREAD).cpu - before.cpu));
+    }
+    std::ranges::sort(times);
+    std::printf("painted anew, %s, %dx%d: %.1f ms (median), %.1f ms (most)\n", what, picture.width(), picture.height(),
+        times[times.size() / 2], times.back());
+}
+
+} // namespace
+
+int main(int argc, char** argv)
+{
+    if (qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM"))
+        qputenv("QT_QPA_PLATFORM", "offscreen");
+    QStandardPaths::setTestModeEnabled(true);
+    const QApplication application(argc, argv);
+    QApplication::setOrganizationName(QStringLiteral("halab-benchmark"));
+    app::Theme::instance().apply(app::Theme::Mode::Light);
+    const QTemporaryDir folder;
+    const bool areNodes = argc > 2;
+    writeLab(folder, areNodes);
+    app::MainWindow window(qEnvironmentVariable("HALAB_SOURCE_DIR", QStringLiteral(".")) + QStringLiteral("/labs"));
+    window.labs().setOptions({.runtime = argc > 1 ? argv[1] : "loopback"});
+    window.resize(1920, 1080);
+    window.show();
+    window.openFolder(folder.path(), {});
+    constexpr int oneScrape = 15'000;
+    waitFor(oneScrape + 5000);
+    if (const auto snapshot = window.controller().snapshot(); !snapshot || !snapshot->guide.ready) {
+        std::fprintf(stderr, "benchmark_largest: the cluster did not get ready\n");
+        return 1;
+    }
+    measure("nothing happens", oneScrape);
+    window.controller().perform({.fault = "stop", .node = areNodes ? "app-1-1" : "app-1", .other = {}});
+    measure(areNodes ? "a target is down" : "100 targets are down", 2 * oneScrape);
+    auto& picture = *window.labPage()->topology();
+    measurePainting("as it opens", picture);
+    picture.setAlwaysFitted(true);
+    measurePainting("fitted", picture);
+}

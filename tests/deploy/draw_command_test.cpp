@@ -1,0 +1,79 @@
+// `halab draw` as it is typed.
+
+#include "deploy/export_support.h"
+#include "oracle/processes.h"
+#include "support/registry.h"
+
+using namespace halab::test;
+
+class DrawCommandTest : public QObject {
+    Q_OBJECT
+
+    Ran draw(QString arguments) const
+    {
+        return run(ourProgram(),
+            QStringList{"draw"} + arguments.replace('@', m_folder.path() + '/').split(' ', Qt::SkipEmptyParts));
+    }
+
+    QByteArray written(const QString& name) const
+    {
+        QFile file(m_folder.filePath(name));
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+
+    QTemporaryDir m_folder;
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        qputenv("XDG_DATA_HOME", m_folder.filePath("data").toUtf8());
+        writeTexts({{"broken/prometheus.yml", "scrape_configs: [\n"},
+                       {"own/prometheus.yml",
+                           "scrape_configs:\n"
+                           "- job_name: '<web>'\n"
+                           "  static_configs: [{targets: ['a.example:80', 'b.example:80']}]\n"
+                           "  file_sd_configs: [{files: ['more/*.yml']}]\n"},
+                       {"own/more/web.yml", "- targets: ['c.example:80']\n"}},
+            m_folder.path());
+    }
+
+    void wrongUse_data()
+    {
+        QTest::addColumn<QString>("says");
+        QTest::newRow("--to=@x.svg") << "name a PATH";
+        QTest::newRow("ghost") << "--to must name a file";
+        QTest::newRow("ghost --to=@x.gif") << "ends with .svg or .png";
+        QTest::newRow("ghost --to=@no/x.svg") << "no/x.svg";
+        QTest::newRow("no-such-lab --to=@x.svg") << "there is no lab 'no-such-lab'";
+        QTest::newRow("no-such-lab --to=@x.png") << "there is no lab 'no-such-lab'";
+        QTest::newRow("@broken --to=@x.svg") << "prometheus.yml";
+    }
+    void wrongUse()
+    {
+        QFETCH(QString, says);
+        const auto ran = draw(QTest::currentDataTag());
+        QVERIFY2(ran.code == 2 && ran.err.contains(says.toUtf8()), ran.err.constData());
+        QVERIFY(written("x.svg").isEmpty() && written("x.png").isEmpty());
+    }
+
+    void aLabInBothForms()
+    {
+        for (const char* name : {"a.svg", "b.svg", "a.png"})
+            QCOMPARE(draw(QStringLiteral("build-a-pair --title=<Pair> --to=@") + name).code, 0);
+        QVERIFY(written("a.png").startsWith("\x89PNG"));
+        QCOMPARE(written("a.svg"), written("b.svg"));
+        for (const char* text : {">machine a</text>", ">alertmanager-2</text>", ">&lt;Pair&gt;</text>"})
+            QVERIFY2(written("a.svg").contains(text), text);
+    }
+
+    void aJobHasADotForEachAddress()
+    {
+        const auto ran = draw("@own --to=@own.svg");
+        QVERIFY2(ran.code == 0, ran.err.constData());
+        QVERIFY2(written("own.svg").contains(">job &lt;web&gt;<") && written("own.svg").contains(">3 targets<"),
+            written("own.svg").constData());
+    }
+};
+
+HALAB_TEST(DrawCommandTest, "draw_command")
+#include "draw_command_test.moc"
