@@ -35,15 +35,16 @@ public:
                 m_events.push_back(event);
         };
         auto opened = deploy::writeCluster(machine->host().disk(), path, *cluster)
-            ? lab::Session::open({.labFolder = path, .runtime = "simulated", .headless = true, .listener = listener})
+            ? halab::lab::Session::open(
+                  {.labFolder = path, .runtime = "simulated", .headless = true, .listener = listener})
             : fail(ErrorKind::NotFound, "cannot write " + path);
         if (!opened)
             qFatal("%s\n%s", opened.error().toString().c_str(), m_text.c_str());
         m_session = std::move(*opened);
-        m_session->run(1, lab::RunUntil::Nothing);
+        m_session->run(1, halab::lab::RunUntil::Nothing);
     }
 
-    lab::Session& session() { return *m_session; }
+    halab::lab::Session& session() { return *m_session; }
     /// lab.yaml, with the notes.
     const char* said() const { return m_text.c_str(); }
     bool notes(const std::string& words) const { return m_notes.find(words) != std::string::npos; }
@@ -54,7 +55,7 @@ public:
     }
     void stop(const std::string& node)
     {
-        if (!m_session->perform({.fault = "stop", .node = node, .other = {}}, lab::Actor::Student))
+        if (!m_session->perform({.fault = "stop", .node = node, .other = {}}, halab::lab::Actor::Student))
             qFatal("%s cannot be stopped\n%s", node.c_str(), said());
     }
 
@@ -88,7 +89,7 @@ private:
     QTemporaryDir m_folder;
     std::string m_notes, m_text;
     std::vector<Event> m_events;
-    std::unique_ptr<lab::Session> m_session;
+    std::unique_ptr<halab::lab::Session> m_session;
 };
 
 } // namespace halab::test
