@@ -221,7 +221,10 @@ private:
             return "nothing";
         auto file = node.files.begin();
         std::advance(file, std::ptrdiff_t(m_random.below(node.files.size())));
-        halab::lab::LabCommand command{.fault = "config.set", .node = node.name, .other = {}, .file = file->first};
+        halab::lab::LabCommand command;
+        command.fault = "config.set";
+        command.node = node.name;
+        command.file = file->first;
         if (file->second.find("route:") != std::string::npos && m_random.below(3) > 0) {
             command.path = "route.group_wait";
             command.text = "45s";
