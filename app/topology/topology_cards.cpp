@@ -82,7 +82,10 @@ void TopologyView::paintCard(QPainter& painter, const lab::NodeView& view) const
         box.setHeight(head);
     }
     box = paintBand(painter, box, view);
-    const bool hasPill = !texts.pill.isEmpty() && !m_isStill, hasRole = m_form.kind == CardForm::Kind::Full || !hasPill;
+    // A low card has one line, and missing peers say more than "no alerts".
+    const bool isFull = m_form.kind == CardForm::Kind::Full;
+    const bool lacksPeers = !isFull && view.badge.empty() && mark.text.isEmpty() && view.members < view.membersExpected;
+    const bool hasPill = !texts.pill.isEmpty() && !m_isStill && !lacksPeers, hasRole = isFull || !hasPill;
     const QFontMetricsF names(m_form.nameFont()), roles(m_form.roleFont());
     const qreal roleHigh = hasRole ? roles.height() + 2 : 0,
                 gap = m_form.em() * (m_form.kind == CardForm::Kind::Low ? 0.15 : 0.45);

@@ -185,7 +185,7 @@ void TopologyView::placeMessages()
         const bool isRoutine = glyph.layer == lab::LinkLayer::Scrape || !glyph.isNews;
         if (isRoutine && !plan().bundles.empty() && m_hovered != line.from && m_hovered != line.to)
             continue;
-        const bool isHidden = glyph.glyph == Glyph::Scrape && howShown(plan(), line, looked) == lab::picture::Shown::Not;
+        const bool isHidden = glyph.layer == lab::LinkLayer::Scrape && howShown(plan(), line, looked) == lab::picture::Shown::Not;
         if (isLayerVisible(glyph.layer) && !isHidden && !way(line).empty())
             m_flying.push_back(placed(glyph, written));
     }
@@ -229,15 +229,22 @@ TopologyView::Flying TopologyView::placed(const MovingGlyph& message, std::vecto
     const QFontMetricsF metrics(m_form.font(0.88, QFont::DemiBold));
     if (isSmall || !message.isNews)
         return out;
+    const auto coversCard = [this](const QRectF& words) {
+        return std::ranges::any_of(
+            m_scene.layout.places, [&](const auto& place) { return rectOf(place.second.card).intersects(words); });
+    };
     if (message.count > 1) {
         const auto times = QStringLiteral("×%1").arg(message.count);
         out.words = {out.at.x() + (isNamed ? 14 : 10), out.at.y() - metrics.height(), metrics.horizontalAdvance(times) + 2, metrics.height()};
+        if (coversCard(out.words)) // then on its other side
+            out.words.moveRight(2 * out.at.x() - out.words.left());
+        if (coversCard(out.words))
+            out.words = {};
     } else if (!message.label.isEmpty() && (isNamed || message.layer == lab::LinkLayer::Alert || isStateOnItsWay(message))) {
         const qreal wide = metrics.horizontalAdvance(message.label) + 2;
         const QRectF label(out.at.x() - wide / 2, out.at.y() - (isNamed ? 16 : 12) - metrics.height(), wide, metrics.height());
         const auto covers = [&](const QRectF& other) { return other.intersects(label); };
-        const auto coversCard = [&](const auto& place) { return covers(rectOf(place.second.card)); };
-        if (std::ranges::none_of(m_scene.layout.places, coversCard) && std::ranges::none_of(written, covers))
+        if (!coversCard(label) && std::ranges::none_of(written, covers))
             out.words = label;
         written.push_back(out.words);
     }

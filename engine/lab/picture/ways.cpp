@@ -60,7 +60,8 @@ Way leaving(const Place& place, bool isRight, double side)
     return {{isRight ? place.rim.right() : place.rim.x, y}, {isRight ? place.card.right() : place.card.x, y}};
 }
 
-/// Through the columns between two others, if there are any, near the straight line from `start` to `end`.
+/// Through the columns between two others, if there are any, from `start` to `end`. It keeps nearer to
+/// the height of its start, so that two links which cross pass a card on different sides.
 Way through(const Layout& layout, std::size_t from, std::size_t to, const Point& start, const Point& end)
 {
     Way way;
@@ -69,7 +70,7 @@ Way through(const Layout& layout, std::size_t from, std::size_t to, const Point&
         if (column.left == column.right)
             continue;
         const double share = ((column.left + column.right) / 2 - start.x) / (end.x - start.x);
-        const Point entry{column.left, freeLane(layout, i, start.y + (end.y - start.y) * share)};
+        const Point entry{column.left, freeLane(layout, i, start.y + (end.y - start.y) * share / 2)};
         if (way.empty())
             way.push_back(entry);
         else
