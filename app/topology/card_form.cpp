@@ -90,9 +90,10 @@ std::optional<CardForm> tried(
     for (const auto& node : plan.nodes)
         if (node.kind != lab::NodeKind::Target)
             columns.insert(lab::columnOf(node.kind));
+    const qreal forCards = plan.bundles.empty() ? 1 : 0.3; // many lines need wide gaps
     const qreal limit = (kind == CardForm::Kind::Large ? widestLarge : widest) * form.em();
     if (kind != CardForm::Kind::Shape && !columns.empty())
-        widenCards(form, plan.nodes, std::min(form.card.width() + *spare / qreal(columns.size()), limit));
+        widenCards(form, plan.nodes, std::min(form.card.width() + *spare * forCards / qreal(columns.size()), limit));
     return form;
 }
 
@@ -112,8 +113,10 @@ lab::picture::Measures::Card measured(
         return {.size = {form.card.width(), form.card.height()}, .rim = form.shapeSide()};
     auto size =
         job ? jobSize(*job, form.em(), paintedWidth) : lab::picture::Size{form.card.width(), form.card.height()};
-    if (const auto marks = shownLine(lab::picture::marksOf(node)); !marks.isEmpty())
+    if (const auto marks = shownLine(lab::picture::marksOf(node)); !marks.isEmpty()) {
         size.width = std::max(size.width, QFontMetricsF(form.chipFont()).horizontalAdvance(marks) + besideChip);
+        size.height += !job && form.kind == CardForm::Kind::Low ? form.em() * 0.7 : 0;
+    }
     return {.size = size};
 }
 

@@ -92,6 +92,7 @@ SentenceBanner::SentenceBanner(LabController& controller, QStackedWidget& canvas
     connect(&canvas, &QStackedWidget::currentChanged, this, &SentenceBanner::arrange);
     connect(&Theme::instance(), &Theme::changed, this, &SentenceBanner::arrange);
     canvas.installEventFilter(this);
+    connect(&picture, &TopologyView::laidOut, this, &SentenceBanner::arrange);
     hide();
 }
 
@@ -227,7 +228,9 @@ void SentenceBanner::arrange()
 {
     constexpr int widestLetters = 66;
     const QRect over = m_canvas.geometry();
-    const int room = std::min(over.width() - 4 * aboveBanner, widestLetters * Theme::letter());
+    const bool isOverPicture = m_canvas.currentWidget() == &m_picture; // which must not move when a panel opens
+    const int room = std::min((isOverPicture ? m_picture.widthBesidePanel() : over.width()) - 4 * aboveBanner,
+        widestLetters * Theme::letter());
     int usual = 0;
     for (const auto letters : letterSizes) {
         dress(letters);
@@ -252,8 +255,8 @@ void SentenceBanner::arrange()
     const int words = std::min(most, widthOfWords()), inside = heightOfWords(words);
     const int high = std::max(inside, m_goOn->isHidden() ? 0 : m_goOn->sizeHint().height()) + 2 * pad() * 3 / 4;
     const int wide = words + button + 2 * pad();
-    setGeometry(
-        over.center().x() - wide / 2 - shadow, over.top() + aboveBanner - shadow, wide + 2 * shadow, high + 2 * shadow);
+    const int middle = over.left() + (isOverPicture ? m_picture.usedWidth() : over.width()) / 2;
+    setGeometry(middle - wide / 2 - shadow, over.top() + aboveBanner - shadow, wide + 2 * shadow, high + 2 * shadow);
     const int x = shadow + pad(), y = shadow + (high - inside) / 2, first = m_sentence->heightForWidth(words);
     m_sentence->setGeometry(x, y, words, first);
     m_more->setGeometry(x, y + first, words, inside - first);

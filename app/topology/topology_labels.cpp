@@ -80,12 +80,12 @@ void TopologyView::placeLabels()
     LabelRoom free({0, 0, layout.size.width, layout.size.height}, std::move(taken), lines);
     for (const auto& link : faults) {
         const bool isPointedAt = m_hovered == link.from || m_hovered == link.to;
-        placeFault(link, free, faults.size() <= faultsMax || isPointedAt, !plan().bundles.empty());
+        placeFault(link, free, faults.size() <= faultsMax || isPointedAt);
     }
 }
 
 /// With less room only what has happened is written, then nothing: the mark is there, and the link's tooltip.
-void TopologyView::placeFault(const lab::LinkView& link, LabelRoom& room, bool hasWords, bool mayBeLeftOut)
+void TopologyView::placeFault(const lab::LinkView& link, LabelRoom& room, bool hasWords)
 {
     const auto path = pathOf(way(link));
     if (path.isEmpty())
@@ -101,17 +101,22 @@ void TopologyView::placeFault(const lab::LinkView& link, LabelRoom& room, bool h
     const QFontMetricsF metrics(faultFont(0));
     constexpr qreal markLines = 1.6;
     const qreal side = metrics.height() * markLines;
+    auto offTrunks = room; // a mark on a trunk would speak of all its links
+    for (const auto& bus : m_scene.layout.buses)
+        for (const auto& trunk : bus.trunk)
+            offTrunks.take({.mark = rectOf(boundsOf(trunk).grown(2))});
+    const auto& best = offTrunks.isFree(offTrunks.find(path, side, {}, besideMark).mark) ? offTrunks : room;
     LabelRoom::Place place;
     while (true) {
         qreal wide = 0;
         for (const auto& line : std::as_const(lines))
             wide = std::max(wide, metrics.horizontalAdvance(line) + 2);
-        place = room.find(path, side, {wide, metrics.height() * qreal(lines.size())}, besideMark);
+        place = best.find(path, side, {wide, metrics.height() * qreal(lines.size())}, besideMark);
         if (lines.isEmpty() || !place.words.isNull())
             break;
         lines.removeLast();
     }
-    if (mayBeLeftOut && !room.isFree(place.mark)) // the line itself shows the fault
+    if (!plan().bundles.empty() && !room.isFree(place.mark)) // the line itself shows the fault
         return;
     room.take(place);
     m_labels.push_back({.link = link, .place = place, .lines = lines, .hasLoss = hasLoss});
@@ -124,6 +129,10 @@ void TopologyView::paintFault(QPainter& painter, const LinkLabel& label) const
     const auto color = label.link.cut ? theme.colors().alert : theme.colors().pending;
     const auto& [ring, words] = label.place;
     painter.setPen(Qt::NoPen);
+    if (!words.isNull() && (!plan().bundles.empty() || !plan().frames.empty())) { // they cannot keep off every line
+        painter.setBrush(theme.colors().canvas);
+        painter.drawRoundedRect(words.adjusted(-2, 0, 2, 0), 4, 4);
+    }
     painter.setBrush(theme.soft(color));
     painter.drawEllipse(ring);
     const qreal inset = ring.width() * 0.2;

@@ -74,6 +74,16 @@ void TopologyView::paintDragged(QPainter& painter) const
     painter.drawText(box, Qt::AlignCenter, name);
 }
 
+/// In the room that is kept for it.
+void TopologyView::paintPanelHint(QPainter& painter) const
+{
+    const int em = Theme::letter();
+    painter.setFont(Theme::font(0.92));
+    painter.setPen(Theme::instance().colors().muted);
+    painter.drawText(QRect(m_usedWidth, m_topRoom, width() - m_usedWidth, height() - m_topRoom).adjusted(3 * em, 0, -3 * em, 0),
+        int(Qt::AlignCenter) | int(Qt::TextWordWrap), tr("Click a node to open its panel here."));
+}
+
 void TopologyView::prepareStatic()
 {
     if (!m_figures) {
@@ -103,6 +113,8 @@ void TopologyView::paintStale()
         painter.resetTransform();
         painter.setClipRect(part);
         painter.fillRect(part, Theme::instance().colors().canvas);
+        if (m_usedWidth < width() && part.right() > m_usedWidth && scale() <= m_scale)
+            paintPanelHint(painter);
         painter.setTransform(transform);
         const auto area = transform.inverted().mapRect(QRectF(part));
         paintGrid(painter, area);

@@ -297,6 +297,7 @@ void TopologyView::resizeEvent(QResizeEvent* /*event*/) { layOut(); }
 
 void TopologyView::layOut()
 {
+    m_usedWidth = width();
     if (m_snapshot) {
         m_port->setButtonsWanted(m_snapshot->guide.isCluster);
         QRectF room(0, m_topRoom, width(), height() - m_topRoom - (m_isPanelOpen ? m_panelRoom.height() : 0));
@@ -328,6 +329,7 @@ void TopologyView::layOutIn(QRectF room)
             room = beside;
         }
     }
+    m_usedWidth = int(room.width());
     m_form = form.cards;
     m_showsState = form.showsState;
     m_showsBands = form.showsBands;

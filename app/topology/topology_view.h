@@ -62,6 +62,8 @@ public:
     void setAlwaysFitted(bool on);
     /// An open panel takes the width of `room` at the right, and frees its height below.
     void setPanelRoom(const QSize& room, bool isOpen);
+    int widthBesidePanel() const { return width() - (m_isPanelOpen ? 0 : m_panelRoom.width()); }
+    int usedWidth() const { return m_usedWidth; } ///< from the left: that, or all
     /// So many pixels at the top are for something that lies over the picture: no card and no line is there.
     void setTopRoom(int pixels);
     /// Shows that a new node can be let go here.
@@ -182,10 +184,11 @@ private:
     void paintStatic(QPainter& painter, const QRectF& area) const;
     void paintGrid(QPainter& painter, const QRectF& area) const;
     void paintFrameSigns(QPainter& painter, const QRectF& area) const;
+    void paintPanelHint(QPainter& painter) const;
     void paintDragged(QPainter& painter) const;
     std::vector<QPointF> linePoints() const;
     void placeLabels();
-    void placeFault(const lab::LinkView& link, LabelRoom& room, bool hasWords, bool mayBeLeftOut);
+    void placeFault(const lab::LinkView& link, LabelRoom& room, bool hasWords);
     void paintFault(QPainter& painter, const LinkLabel& label) const;
     void paintGround(QPainter& painter, const QRectF& box, const lab::NodeView& view, qreal radius) const;
     qreal settledShare(const lab::NodeView& view) const;
@@ -213,7 +216,7 @@ private:
     PictureState m_state;
     bool m_showsState = false, m_showsBands = false;
     qreal m_scale = 1;
-    int m_topRoom = 0;
+    int m_topRoom = 0, m_usedWidth = 0;
     QSize m_panelRoom{0, 0};
     bool m_isPanelOpen = false;
     CardForm m_form;

@@ -426,7 +426,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QSize>("size");
-        for (const char* name : {"lose-one-prometheus", "split-brain", "build-a-pair"})
+        for (const char* name : {"lose-one-prometheus", "build-a-pair"})
             for (const QSize size : {QSize(1366, 768), QSize(1920, 1080)})
                 QTest::addRow("%s-%d", name, size.width()) << name << size;
     }

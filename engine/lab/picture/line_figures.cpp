@@ -129,6 +129,8 @@ Shown howShown(const Plan& plan, const LinkView& link, const Focus& focus)
         return isNews || touches(link, lookedAt(focus)) ? Shown::Alone : Shown::InBundle;
     if (link.layer != LinkLayer::Scrape || target->kind == NodeKind::Target || focus.counting.contains(link.to))
         return Shown::Alone;
+    if (link.cut && plan.bundleOf({.from = link.from, .to = link.to, .layer = LinkLayer::Alert}))
+        return Shown::Not; // the line of their alerts tells of it
     // Among many lines, those of the servers' scrapes would hide the others of the same node.
     return isNews || (!isLarge && (touches(link, lookedAt(focus)) || !isAlive(*target))) ? Shown::Alone : Shown::Not;
 }
