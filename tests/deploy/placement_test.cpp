@@ -165,7 +165,7 @@ private Q_SLOTS:
                 {{"values.yaml",
                     chart + "    podAntiAffinity: hard\n    podAntiAffinityTopologyKey: " + zoneKey + "\n"}},
                 "zone-a/node-1: @0!; zone-b/node-2: @1!", ""},
-            {"compose", {{"compose.yaml", "services:\n  a:\n" + service + "  b:\n    image: prom/alertmanager\n"}},
+            {"compose", {{"mine/compose.yaml", "services:\n  a:\n" + service + "  b:\n    image: prom/alertmanager\n"}},
                 "machine: a b!", ""},
             {"two projects",
                 {{"east/compose.yaml", "services:\n  a:\n" + service},
@@ -276,6 +276,9 @@ private Q_SLOTS:
             int machines;
             const char* seats; ///< of the kinds, by their first letters
         };
+        deploy::Answers answers;
+        answers.notifications = "https://pager.example.org/";
+        answers.heartbeat = "https://beat.example.org/";
         const char* pairs = "zone-a: ap; zone-b: ap";
         const char* singles = "zone-a: a; zone-a: p; zone-b: a; zone-b: p";
         for (const Case& one : std::vector<Case>{{"compose-two-machines", 2, pairs},
@@ -284,7 +287,7 @@ private Q_SLOTS:
                  {"helm", 2, "zone-a: a; zone-a: ap; zone-b: ap"}}) {
             const auto design = designed({.machines = one.machines, .zones = 2});
             QCOMPARE(int(deploy::machinesNeeded(design)), one.machines);
-            const auto made = deploy::picturedExport(design, *deploy::targetNamed(one.target), {});
+            const auto made = deploy::picturedExport(design, *deploy::targetNamed(one.target), answers);
             QVERIFY2(made, one.target);
             for (const auto& finding : made->findings)
                 QVERIFY2(finding.severity != deploy::lint::Severity::Error, finding.message.c_str());

@@ -21,8 +21,8 @@ std::string keyOf(const Server& server)
     return isNamedEverywhere ? machine : server.site + "|" + machine;
 }
 
-/// "mon1" for "Docker of compose project hosts/mon1". A folder that says nothing gives "machine".
-std::string shortName(const Placement& placement)
+/// "mon1" for "Docker of compose project hosts/mon1". The folder of the only one says nothing: it is "machine".
+std::string shortName(const Placement& placement, bool isOnlyOne)
 {
     std::string name = placement.machine.substr(0, placement.machine.find('|'));
     if (placement.by == By::Address)
@@ -30,6 +30,8 @@ std::string shortName(const Placement& placement)
     for (const std::string_view begin : {"Docker of ", "Podman of ", "compose project "})
         if (name.starts_with(begin))
             name.erase(0, begin.size());
+    if (isOnlyOne && name != placement.machine && placement.by == By::Files)
+        return "machine";
     name = std::string(fileNameOf(name.substr(0, name.find(", "))));
     return name.empty() || name == "." || name == "this machine" ? "machine" : name;
 }
@@ -64,8 +66,12 @@ Machines::Machines(const Deployment& deployment, std::set<std::string>& taken)
 {
     namespace detail = machines_detail;
     std::set<std::string> used = taken;
-    for (const Server& server : deployment.servers)
+    std::set<std::string> keys;
+    for (const Server& server : deployment.servers) {
         used.insert(server.name);
+        if (server.kind != Kind::Other)
+            keys.insert(detail::keyOf(server));
+    }
     const auto nameFor = [&](const std::string& wanted) { return *taken.insert(nodeName(wanted, used)).first; };
     std::map<std::string, std::string> zones;
     for (const Server& server : deployment.servers) {
@@ -74,7 +80,7 @@ Machines::Machines(const Deployment& deployment, std::set<std::string>& taken)
             continue;
         const auto [name, isNew] = m_names.try_emplace(detail::keyOf(server));
         if (isNew) {
-            name->second = nameFor(detail::shortName(placement));
+            name->second = nameFor(detail::shortName(placement, keys.size() == 1));
             m_site.machines.push_back({.name = name->second});
         }
         std::string& own = std::ranges::find(m_site.machines, name->second, &lab::MachineSpec::name)->zone;
