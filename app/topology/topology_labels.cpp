@@ -118,6 +118,9 @@ void TopologyView::placeFault(const lab::LinkView& link, LabelRoom& room, bool h
     }
     if (!plan().bundles.empty() && !room.isFree(place.mark)) // the line itself shows the fault
         return;
+    for (auto& earlier : m_labels) // words give way to a mark
+        if (earlier.place.words.intersects(place.mark))
+            earlier = {.link = earlier.link, .place = {.mark = earlier.place.mark}, .lines = {}};
     room.take(place);
     m_labels.push_back({.link = link, .place = place, .lines = lines, .hasLoss = hasLoss});
 }

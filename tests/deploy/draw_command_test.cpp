@@ -66,6 +66,14 @@ private Q_SLOTS:
             QVERIFY2(written("a.svg").contains(text), text);
     }
 
+    void onlyPeersGossip()
+    {
+        QCOMPARE(draw("split-brain --to=@peers.svg").code, 0);
+        QCOMPARE(draw("build-a-pair --to=@alone.svg").code, 0); // they do not name each other yet
+        QVERIFY(written("peers.svg").count("stroke-dasharray") > 1); // one is the legend's
+        QCOMPARE(written("alone.svg").count("stroke-dasharray"), 0);
+    }
+
     void aJobHasADotForEachAddress()
     {
         const auto ran = draw("@own --to=@own.svg");

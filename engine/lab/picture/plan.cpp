@@ -3,6 +3,7 @@
 #include "base/words.h"
 #include "lab/exercise/exercise.h"
 #include "lab/nodes/kinds.h"
+#include "lab/nodes/names.h"
 #include "lab/nodes/wiring.h"
 #include "lab/picture/columns.h"
 
@@ -20,16 +21,44 @@ bool isApp(const Snapshot& snapshot, const NodeView& node)
     return node.kind == NodeKind::Receiver && leadsHere(LinkLayer::Scrape) && !leadsHere(LinkLayer::Notification);
 }
 
+/// A number for each Alertmanager: the same for those that find each other by their flags, also by way of others.
+static std::map<std::string, std::size_t> peerGroupsOf(const Exercise& exercise)
+{
+    const auto gossips = [](const NodeSpec& node) {
+        return node.kind == NodeKind::Alertmanager &&
+            std::ranges::count(node.arguments, "--cluster.listen-address=") == 0;
+    };
+    constexpr std::string_view flag = "--cluster.peer=";
+    const NodeNames names(exercise.nodes);
+    std::map<std::string, std::size_t> groups;
+    for (const auto& node : exercise.nodes)
+        groups.emplace(node.name, groups.size());
+    const auto join = [&](std::size_t one, std::size_t other) {
+        for (auto& [name, group] : groups)
+            group = group == other ? one : group;
+    };
+    for (const auto& node : exercise.nodes)
+        for (const auto& argument : node.arguments)
+            if (gossips(node) && argument.starts_with(flag))
+                for (const auto& peer : names.at(node, argument.substr(flag.size())))
+                    if (const auto* other = exercise.node(peer); other && gossips(*other))
+                        join(groups.at(node.name), groups.at(peer));
+    return groups;
+}
+
 Snapshot stillSnapshot(const Exercise& exercise)
 {
     Snapshot out;
+    const auto groups = peerGroupsOf(exercise);
     for (const auto& spec : exercise.nodes) {
         auto& node = out.nodes.emplace_back();
         node.name = spec.name;
         node.kind = spec.kind;
         node.state = NodeState::Running;
-        node.stateText = kindOf(spec.kind).program;
-        node.plays = spec.plays;
+        node.stateText = spec.plays.empty() ? std::string(kindOf(spec.kind).program) : spec.plays;
+        if (spec.kind == NodeKind::Alertmanager)
+            node.members =
+                int(std::ranges::count(groups, groups.at(spec.name), [](const auto& one) { return one.second; }));
         node.machine = spec.machine;
         node.hasVolume = spec.hasVolume;
         node.mayShareMachine = spec.mayShareMachine;
@@ -40,6 +69,8 @@ Snapshot stillSnapshot(const Exercise& exercise)
     for (const auto& zone : site.zones)
         out.site.zones.push_back({.name = zone});
     out.links = wiringOf(exercise);
+    for (auto& link : out.links)
+        link.areStrangers = link.layer == LinkLayer::Gossip && groups.at(link.from) != groups.at(link.to);
     out.guide.isCluster = exercise.isCluster();
     return out;
 }

@@ -105,7 +105,7 @@ void addLegend(const Plan& plan, Sheet& sheet)
     double x = sheetSide;
     for (const auto& one : layers) {
         const auto isDrawn = [&](const LinkView& link) {
-            return link.layer == one.first && howShown(plan, link, {}) != Shown::Not;
+            return link.layer == one.first && !link.areStrangers && howShown(plan, link, {}) != Shown::Not;
         };
         if (std::ranges::none_of(plan.links, isDrawn))
             continue;
