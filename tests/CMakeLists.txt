@@ -46,6 +46,7 @@ set_tests_properties(oracle.two_notifications oracle.two_notifications_0.28 orac
     PROPERTIES PROCESSORS 2)
 # Three labs at once, and a lab cannot tell when a real program is late.
 set_tests_properties(oracle.real_programs PROPERTIES PROCESSORS 6)
+set_tests_properties(oracle.machine_faults PROPERTIES PROCESSORS 3) # eight small labs at once
 halab_tests(installed DEPENDS Qt6::Network)
 halab_tests(scripts DEPENDS Qt6::Network)
 add_dependencies(test_scripts test_model) # it has classes that can skip

@@ -177,6 +177,8 @@ void Progress::begin()
     for (const auto& node : snapshot.nodes) {
         const auto shown = snapshot.runtime == "simulated" ? node.address + " (in the simulated network)" : "http://" + node.address + "/";
         terminal::line("  " + node.name + "  " + shown + (node.addressNote.empty() ? "" : "  " + node.addressNote));
+        if (node.state == lab::NodeState::Failed) // a real program, before anybody listened
+            terminal::line("    " + node.stateText);
     }
 }
 

@@ -76,8 +76,12 @@ QString troublesIn(const Snapshot& lab)
 
 std::string exerciseWith(const std::string& action)
 {
-    return placed::labText() + "steps:\n- {id: one, title: One, text: Do it., kind: do, solve: [" + action +
-        "], checks: [{id: later, points: 100, answer: {id: q, ask: Well, choices: [a, b], is: a}}]}\n"
+    return placed::labText() +
+        "runtimes: [simulated]\ntimings: {usual: {}}\n"
+        "ready: [{id: up, title: it runs, node: {name: pager, state: running}, eventually: {within: 5s}}]\n"
+        "steps:\n- {id: one, title: One, text: Do it., kind: do, solve: [" +
+        action +
+        "], checks: [{id: later, points: 100, answer: {id: q, ask: Well, choices: [a, b], is: a, wrong: {b: No.}}}]}\n"
         "finish: {text: Done.}\n";
 }
 
@@ -220,10 +224,10 @@ private Q_SLOTS:
         row("pause am-1; restart.address am-1", "am-1 is paused, so it cannot be stopped");
         row("receiver.fail am-1 503",
             "receiver.fail needs a node of the kind receiver, but am-1 is of the kind alertmanager");
-        row("receiver.fail pager 200", "receiver.fail needs a number such as 503, from 400 to 599");
-        row("block.port am-1 am-2 65536", "block.port needs a number such as 9094, from 1 to 65535");
+        row("receiver.fail pager 200", "The value must be a number such as 503, from 400 to 599");
+        row("block.port am-1 am-2 65536", "The value must be a number such as 9094, from 1 to 65535");
         row("block.udp am-1 nobody", "there is no node “nobody” in this lab");
-        row("restart.slow am-1 -1s", "restart.slow needs a duration such as 1m, of at most 1d");
+        row("restart.slow am-1 -1s", "The value must be a duration such as 1m, of at most 1d");
     }
 
     void refusals()
@@ -326,6 +330,7 @@ private Q_SLOTS:
         QFETCH(const QString, error);
         const auto text =
             lt::with(faults_test_detail::exerciseWith("{kill: am-1}"), piece.toStdString(), other.toStdString());
+        QVERIFY(placed::load(placed::files(faults_test_detail::exerciseWith("{kill: am-1}"))));
         const auto loaded = placed::load(placed::files(text));
         QVERIFY(!loaded);
         QVERIFY2(QString::fromStdString(loaded.error().toString()).contains(error), loaded.error().toString().c_str());

@@ -5,6 +5,7 @@
 #include "oracle/processes.h"
 #include "support/real_time.h"
 
+#include <QDir>
 #include <QRegularExpression>
 
 #include <map>
@@ -27,6 +28,7 @@ class MachineFaultsTest : public QObject {
                 "X from am-1"}};
     }
 
+    static QString folder() { return halab::test::unpackedOriginals() + "/sid/usr/bin"; }
     static QStringList worlds() { return {"simulated", "loopback", "binaries"}; }
 
     void write(const QString& name, const QByteArray& text) const
@@ -39,19 +41,23 @@ class MachineFaultsTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        const auto world = halab::makeProgramWorld({});
+        const auto world = halab::makeProgramWorld({.folders = {folder().toStdString()}});
         if (!world)
             QSKIP(world.error().message.c_str());
         if ((*world)->programs()->find({"prometheus-alertmanager"}).empty())
             QSKIP("the real programs are not installed");
-        for (const auto& [path, text] : halab::test::pair::files())
+        if (!QDir(folder()).exists())
+            QSKIP("the later releases of the real programs are not unpacked");
+        for (const auto& [path, text] :
+            halab::test::pair::files(halab::test::pair::labText() + "like: {alertmanager: \"0.33\"}\n"))
             write(QString::fromStdString(path), QByteArray::fromStdString(text));
         for (const Case& one : cases()) {
             write(one.name, "wait 6s\n" + QByteArray(one.script).replace(';', '\n')); // the input: the pair settles
             for (const auto& runtime : worlds()) {
                 auto& process = *m_runs.emplace(runtime + one.name, std::make_unique<QProcess>()).first->second;
                 process.start(halab::test::ourProgram(),
-                    {"run", m_folder.path(), "--runtime=" + runtime, "--script=" + m_folder.filePath(one.name)});
+                    {"run", m_folder.path(), "--runtime=" + runtime, "--binaries=" + folder(),
+                        "--script=" + m_folder.filePath(one.name)});
             }
         }
     }

@@ -458,10 +458,10 @@ bool startsNodes(const Fault& fault)
 Error wrongValue(const Fault& fault)
 {
     const auto& value = fault.value;
-    auto text = value.isSpan ? filled(Words::tr("%1 needs a duration such as %2, of at most %3"),
-                                   {fault.word, value.usual, formatDuration(std::chrono::seconds{value.max})})
-                             : filled(Words::tr("%1 needs a number such as %2, from %3 to %4"),
-                                   {fault.word, value.usual, std::to_string(value.min), std::to_string(value.max)});
+    auto text = value.isSpan ? filled(Words::tr("The value must be a duration such as %1, of at most %2"),
+                                   {value.usual, formatDuration(std::chrono::seconds{value.max})})
+                             : filled(Words::tr("The value must be a number such as %1, from %2 to %3"),
+                                   {value.usual, std::to_string(value.min), std::to_string(value.max)});
     return {.kind = ErrorKind::InvalidInput, .message = std::move(text), .file = {}};
 }
 
