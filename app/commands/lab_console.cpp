@@ -326,8 +326,9 @@ bool LabConsole::isBusy() const
     if (session.world().now() < m_waitsUntil || runner.isFinished())
         return true;
     // Nobody watches who could type the next line at the right moment.
+    const bool awaitsStep = runner.currentStep() < 0 && !session.exercise().isCluster(); // or its last checks
     return (isSimulated() || m_lines.isScript()) &&
-        (!runner.isReady() || session.isResuming() || session.isSolving() || runner.isSolving());
+        (!runner.isReady() || awaitsStep || session.isSolving() || m_pilot.mode() != lab::LabMode::Student);
 }
 
 Duration LabConsole::patience() const

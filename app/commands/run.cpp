@@ -103,6 +103,8 @@ Result<PlayResult> playByHand(lab::Pilot& pilot, const Terminal& told, Progress&
         progress.leave();
         pilot.attend();
         HALAB_TRY(told.failure);
+        if (pilot.run()->world().speed() <= 0) // a repeated run stands still, as a window wants it
+            pilot.run()->run(1, lab::RunUntil::Nothing);
         progress.goOn(*pilot.run());
     }
 }

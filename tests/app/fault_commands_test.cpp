@@ -97,6 +97,16 @@ private Q_SLOTS:
         QVERIFY2(then.contains("which is off") && then.contains("with the status 429"), qPrintable(then));
     }
 
+    /// Each line waits until the lab has done the one before, also where that needs another run.
+    void anExerciseIsPlayedLineByLine()
+    {
+        const auto out =
+            run({qEnvironmentVariable("HALAB_SOURCE_DIR") + "/labs/lose-one-prometheus", "--timing=classroom"},
+                "solve\nstop prometheus-1\nagain\nwait 1s\n" + QByteArray("solve\n").repeated(20));
+        QVERIFY2(
+            out.contains("> wait 1s") && out.contains("Score ") && !out.contains("not be judged"), qPrintable(out));
+    }
+
     void menusOfferWhatCanBeDone()
     {
         const auto session = halab::test::pair::open({.runtime = "simulated", .headless = true});

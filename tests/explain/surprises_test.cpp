@@ -68,8 +68,6 @@ private Q_SLOTS:
             lab.configure({.interval = "45s"}).act("stop", "pager").act("stop", "app");
             lab.await(kind::notificationFailed, "am-2").pass(1s).act("start", "pager").pass(15s);
         });
-        row("a pager that answers with an error", "unconfirmed", "503", "waited",
-            [](Played& lab) { lab.setPager("answer.status", "503").pass(2s).act("stop", "app").pass(10s); });
         row("killed before the answer", "unconfirmed", "am-1 was killed", "peer-timeout", [](Played& lab) {
             lab.setPager("answer.delay", "1s").pass(2s).act("stop", "app").await(kind::notificationReceived, "pager");
             lab.act("kill", "am-1").pass(6s);
@@ -116,6 +114,16 @@ private Q_SLOTS:
                 lab.act("stop", "app").pass(15s).act("reload", "am-2").pass(2500ms).act("reload", "am-1").pass(1s);
                 endAfterFlush(lab);
             });
+    }
+
+    /// A notification that was refused has not come.
+    static void aPagerThatAnswersWithAnError()
+    {
+        Played lab;
+        lab.setPager("answer.status", "503").pass(2s).act("stop", "app").pass(10s);
+        const auto all = joined(explain::writeText(lab.account()), "\n");
+        QVERIFY2(
+            all.find("got no notification") != std::string::npos && all.find("503") != std::string::npos, all.c_str());
     }
 
     static void causes()

@@ -175,6 +175,30 @@ private Q_SLOTS:
         QTEST(placed::received(run.events), "received");
     }
 
+    void mail_data()
+    {
+        QTest::addColumn<QString>("command");
+        QTest::addColumn<int>("received");
+        QTest::addColumn<QString>("told");
+        QTest::newRow("well") << "wait 1s" << 1 << "";
+        QTest::newRow("slow") << "receiver.slow pager 10s" << 2 << "";
+        QTest::newRow("503") << "receiver.fail pager 503" << 0 << "451";
+        QTest::newRow("403") << "receiver.fail pager 403" << 0 << "554";
+    }
+
+    void mail()
+    {
+        QFETCH(const QString, command);
+        QFETCH(const QString, told);
+        auto files = placed::files(lt::with(placed::labText(), "pager.example", "'pager.example:25:2525'"));
+        files["am.yml"] = lt::with(files["am.yml"], "webhook_configs: [{url: 'http://pager:8080/'}]",
+            "email_configs: [{to: a@b.example, from: c@b.example, smarthost: 'pager.example:25', require_tls: false}]");
+        const Run run(files);
+        QCOMPARE(run.play(command + "; fire X; wait 20s"), QString());
+        QTEST(static_cast<int>(placed::received(run.events).count("from")), "received");
+        QVERIFY2(run.told().contains(told), qPrintable(run.told()));
+    }
+
     void aFormerAddressIsNoGuest()
     {
         const Run run;
