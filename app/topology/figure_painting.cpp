@@ -38,8 +38,23 @@ QPolygonF pointsOf(const lab::picture::Way& way)
     return points;
 }
 
+/// The ground of a frame is large: blending it takes longer than all the rest. Its outline smooths its edge.
+void paintTint(QPainter& painter, const Figure& figure)
+{
+    const QColor tint = colorOf(figure.fill, 1), ground = Theme::instance().colors().canvas;
+    const auto mixed = [&](float a, float b) { return a * float(figure.opacity) + b * float(1 - figure.opacity); };
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(QColor::fromRgbF(
+        mixed(tint.redF(), ground.redF()), mixed(tint.greenF(), ground.greenF()), mixed(tint.blueF(), ground.blueF())));
+    painter.setRenderHint(QPainter::Antialiasing, false);
+    painter.drawRoundedRect(rectOf(figure.box), figure.radius, figure.radius);
+    painter.setRenderHint(QPainter::Antialiasing);
+}
+
 void paint(QPainter& painter, const Figure& figure)
 {
+    if (figure.kind == Figure::Kind::Box && figure.fill != Tone::None && figure.opacity < 1)
+        return paintTint(painter, figure);
     constexpr std::array strokes{Qt::SolidLine, Qt::DashLine, Qt::DotLine};
     painter.setBrush(figure.fill == Tone::None ? QBrush() : QBrush(colorOf(figure.fill, figure.opacity)));
     painter.setPen(figure.ink == Tone::None ? QPen(Qt::NoPen)

@@ -268,7 +268,7 @@ void TopologyView::paintGround(QPainter& painter, const QRectF& box, const lab::
         painter.setBrush(Qt::NoBrush);
         const qreal out = m_form.kind == CardForm::Kind::Shape ? 1 : 3; // a shape has its name right below
         painter.drawRoundedRect(box.adjusted(-out, -out, out, out), radius + out, radius + out);
-    } else if (!gone) {
+    } else if (!gone && plan().bundles.empty()) { // the shadows of many cards take too long
         constexpr int depth = 4;
         painter.setPen(Qt::NoPen);
         painter.setBrush(QColor(0, 0, 0, 6));

@@ -13,6 +13,7 @@
 #include "window/main_window.h"
 
 #include <QApplication>
+#include <QDir>
 #include <QEventLoop>
 #include <QFile>
 #include <QStandardPaths>
@@ -72,7 +73,7 @@ void writeLab(const QTemporaryDir& folder, bool areNodes)
             "route: {receiver: pager, group_by: [job], group_wait: 5s}\n"
             "receivers: [{name: pager, webhook_configs: [{url: 'http://pager:8080/'}]}]\n"}};
     for (const auto& [name, text] : files)
-        if (QFile file(folder.filePath(name)); file.open(QIODevice::WriteOnly))
+        if (QFile file(folder.filePath("largest/" + name)); file.open(QIODevice::WriteOnly))
             file.write(text.toUtf8());
 }
 
@@ -120,12 +121,13 @@ int main(int argc, char** argv)
     app::Theme::instance().apply(app::Theme::Mode::Light);
     const QTemporaryDir folder;
     const bool areNodes = argc > 2;
+    QDir(folder.path()).mkdir(QStringLiteral("largest"));
     writeLab(folder, areNodes);
-    app::MainWindow window(qEnvironmentVariable("HALAB_SOURCE_DIR", QStringLiteral(".")) + QStringLiteral("/labs"));
+    app::MainWindow window(folder.path()); // as one of its own labs, which open without a question
     window.labs().setOptions({.runtime = argc > 1 ? argv[1] : "loopback"});
     window.resize(1920, 1080);
     window.show();
-    window.openFolder(folder.path(), {});
+    window.openLab(QStringLiteral("largest"), {});
     constexpr int oneScrape = 15'000;
     waitFor(oneScrape + 5000);
     if (const auto snapshot = window.controller().snapshot(); !snapshot || !snapshot->guide.ready) {

@@ -69,7 +69,8 @@ void CauseTable::prune()
     const auto old = Clock::now() - keep;
     while (!m_recent.empty() && m_recent.front().first < old)
         m_recent.pop_front();
-    if (m_lanes.size() > 64 + 4 * m_recent.size())
+    // Not for each new connection: thousands may stay open. Each adds two lanes.
+    if (m_lanes.size() % 128 < 2 && m_lanes.size() > 64 + 4 * m_recent.size())
         std::erase_if(m_lanes, [](const auto& entry) { return entry.second.expired(); });
 }
 
