@@ -47,7 +47,7 @@ struct Run {
         return QString::fromStdString(out);
     }
 
-    std::vector<Event> events;
+    mutable std::vector<Event> events; ///< the listener adds to them
     std::unique_ptr<Session> session;
 };
 
