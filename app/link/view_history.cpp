@@ -50,11 +50,15 @@ template <class Track> auto valueAt(const Track& track, Time moment) -> decltype
 }
 
 /// The track of `key`, made where it is new.
-template <class Tracks, class Key> auto& trackOf(Tracks& tracks, const Key& key)
+/// Snapshots keep their order, so it is looked for at `next` first.
+template <class Tracks, class Key> auto& trackOf(Tracks& tracks, const Key& key, std::size_t& next)
 {
-    const auto found = std::ranges::find(tracks, key, [](const auto& named) { return named.first; });
-    return found != tracks.end() ? found->second
-                                 : tracks.emplace_back(key, typename Tracks::value_type::second_type{}).second;
+    const auto isIt = [&](const auto& named) { return named.first == key; };
+    if (next >= tracks.size() || !isIt(tracks[next]))
+        next = std::size_t(std::ranges::find_if(tracks, isIt) - tracks.begin());
+    if (next == tracks.size())
+        tracks.emplace_back(key, typename Tracks::value_type::second_type{});
+    return tracks[next++].second;
 }
 
 } // namespace
@@ -113,9 +117,10 @@ void ViewHistory::add(const lab::Snapshot& snapshot)
     m_end = std::max(m_end, snapshot.now);
     const auto lag = Duration(noticedAfter) * std::max(1L, std::lround(snapshot.speed));
     std::set<std::string> names;
+    std::size_t nextNode = 0, nextLink = 0;
     for (const auto& node : snapshot.nodes) {
         names.insert(node.name);
-        auto& track = trackOf(m_nodes, node.name);
+        auto& track = trackOf(m_nodes, node.name, nextNode);
         append(track, dateOf(node.name, track, snapshot.now, lag), std::optional(node));
     }
     for (auto& [name, track] : m_nodes)
@@ -124,7 +129,7 @@ void ViewHistory::add(const lab::Snapshot& snapshot)
     for (const auto& link : snapshot.links) {
         auto kept = link;
         kept.perSecond = std::round(kept.perSecond * 2) / 2; // finer than that nobody sees it
-        auto& track = trackOf(m_links, LinkKey{link.from, link.to, link.layer});
+        auto& track = trackOf(m_links, LinkKey{link.from, link.to, link.layer}, nextLink);
         append(track, dateOf(linkName(link.from, link.to), track, snapshot.now, lag), std::optional(std::move(kept)));
     }
     append(m_site, dateOf({}, m_site, snapshot.now, lag), std::optional(snapshot.site));

@@ -138,6 +138,7 @@ QStringList waitTexts(const SequenceItem& item, Time now)
 void fitTexts(std::vector<PlacedItem>& placed, const TimeScale& scale, const SequenceSizes& sizes)
 {
     const QFontMetricsF metrics(sizes.font);
+    std::map<QString, qreal> widths; // a large cluster says the same few things thousands of times
     std::map<std::pair<bool, int>, std::vector<Extent>> rows;
     for (const auto& one : placed)
         rows[rowOf(one)].push_back({one.box.left(), one.box.right()});
@@ -149,7 +150,9 @@ void fitTexts(std::vector<PlacedItem>& placed, const TimeScale& scale, const Seq
             continue;
         auto& row = rows[rowOf(one)];
         const auto own = std::ranges::lower_bound(row, one.box.left(), {}, &Extent::left);
-        const qreal wanted = metrics.horizontalAdvance(one.text);
+        qreal& wanted = widths[one.text];
+        if (wanted == 0)
+            wanted = metrics.horizontalAdvance(one.text);
         if (kind == Kind::Decision) {
             constexpr qreal ends = 20; // of the pill
             const auto next = std::find_if(own, row.end(), [&](const Extent& other) { return other.left > own->left; });

@@ -51,6 +51,8 @@ lab::Snapshot randomCluster(std::mt19937& random)
     for (auto& node : cluster.nodes) {
         if (oneIn(6) && node.kind != lab::NodeKind::Target)
             node.machine = machines.empty() || oneIn(3) ? "" : machines[random() % machines.size()].name;
+        if (node.kind == lab::NodeKind::Store && oneIn(2))
+            node.kind = lab::NodeKind::Balancer; // a column that links have to pass
         node.hasVolume = !oneIn(10) || node.kind == lab::NodeKind::Target;
         node.mayShareMachine = oneIn(20) && node.kind != lab::NodeKind::Target;
     }

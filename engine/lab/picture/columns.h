@@ -17,9 +17,9 @@ constexpr std::size_t columnOf(NodeKind kind)
         return 0;
     case NodeKind::Prometheus:
         return 1;
-    case NodeKind::Store: // behind the Prometheus servers, which send to both
     case NodeKind::Balancer:
         return 2;
+    case NodeKind::Store: // the Prometheus servers send to both
     case NodeKind::Alertmanager:
         return 3;
     case NodeKind::Receiver:

@@ -43,7 +43,7 @@ double stack(const std::vector<Block*>& blocks, double moreGap)
     return height;
 }
 
-/// Blocks that share columns, also by way of others; in each group the wide ones first.
+/// Blocks that share columns, also by way of others; in each group the wide ones first, and stores last.
 std::vector<std::vector<Block*>> groupsOf(std::vector<Block>& blocks)
 {
     std::array<std::size_t, columnCount> begin{}; // of the group that a column is in
@@ -55,7 +55,9 @@ std::vector<std::vector<Block*>> groupsOf(std::vector<Block>& blocks)
     for (auto& block : blocks)
         groups[begin[block.first]].push_back(&block);
     for (auto& group : groups)
-        std::ranges::stable_sort(group, std::greater(), [](const Block* one) { return one->last - one->first; });
+        std::ranges::stable_sort(group, std::greater(), [](const Block* one) {
+            return std::pair(one->last - one->first, !one->card || one->card->kind != NodeKind::Store);
+        });
     return groups;
 }
 
