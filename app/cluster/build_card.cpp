@@ -150,7 +150,6 @@ QWidget* BuildCard::addPlaces()
 {
     auto* box = new QWidget(this);
     auto* row = new FlowLayout(box, 16, 6);
-    row->setContentsMargins(24, 8, 24, 0);
     const auto add = [&](const QString& name, const char* word, int& count) {
         auto* pair = new QWidget(box);
         auto* inside = new QHBoxLayout(pair);
@@ -178,10 +177,9 @@ QWidget* BuildCard::addPlaces()
     m_zones->setMaximum(ofAKindMax);
     auto* all = new QWidget(this);
     auto* column = new QVBoxLayout(all);
-    column->setContentsMargins(0, 0, 0, 0);
+    column->setContentsMargins(24, 10, 24, 0);
     m_placesMeaning = new WrapLabel(all);
     m_placesMeaning->setProperty("role", "muted");
-    m_placesMeaning->setContentsMargins(24, 0, 24, 0);
     column->addWidget(box);
     column->addWidget(m_placesMeaning);
     return all;

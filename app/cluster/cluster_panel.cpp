@@ -282,7 +282,10 @@ void ClusterPanel::showFindings()
         findings.insert(findings.end(), m_placed->begin(), m_placed->end());
     }
     std::ranges::stable_sort(findings, {}, &deploy::lint::Finding::severity);
-    const auto hints = int(std::ranges::count(findings, Severity::Hint, &deploy::lint::Finding::severity));
+    const auto mayFold = [this](const deploy::lint::Finding& finding) { // not what a change of the design has caused
+        return finding.severity == Severity::Hint && !(m_isRedesigned && isOfPlacement(finding));
+    };
+    const auto hints = int(std::ranges::count_if(findings, mayFold));
     const int count = int(findings.size());
     int number = 0;
     for (const auto& finding : findings) {
@@ -293,7 +296,7 @@ void ClusterPanel::showFindings()
         card->head()->installEventFilter(this);
         card->head()->setFocusPolicy(number == 1 ? Qt::StrongFocus : Qt::ClickFocus); // Tab enters the list once
         // Hints are folded into one line where there is anything worse.
-        card->setVisible(finding.severity != Severity::Hint || hints == count || hints == 1);
+        card->setVisible(!mayFold(finding) || hints == count || hints == 1);
         connect(card, &FindingCard::openChanged, this, [this, card](bool open) {
             if (open)
                 moveTo(card);

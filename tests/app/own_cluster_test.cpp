@@ -145,6 +145,7 @@ private Q_SLOTS:
         choose("move:alertmanager-2:machine-1", "design-move-menu");
         QVERIFY(isOn("machine-1"));
         QVERIFY(student.waitFor([&] { return finding(lab, "one-machine") != nullptr; }));
+        QVERIFY(!finding(lab, "one-machine")->isHidden());
         lab.pictures(QStringLiteral("design-moved"));
         undo();
         QVERIFY(isOn("machine-2"));

@@ -7,6 +7,7 @@
 #include "deploy/rules/linter.h"
 #include "lab/cluster/design.h"
 #include "lab/loading/loader.h"
+#include "lab/nodes/wiring.h"
 #include "support/opened_cluster.h"
 #include "support/registry.h"
 
@@ -294,6 +295,11 @@ private Q_SLOTS:
             const Texts texts = test::textsOf(*made);
             const auto again = opened(texts);
             QVERIFY2(again, one.target);
+            const auto links = lab::wiringOf(*again);
+            for (const auto& node : again->nodes) // also where its address has become a secret
+                QVERIFY2(std::ranges::find(links, node.name, &lab::LinkView::to) != links.end() ||
+                        node.kind != lab::NodeKind::Receiver,
+                    node.name.c_str());
             std::multiset<std::string> seats;
             for (const auto& machine : again->site.machines) {
                 std::string kinds;

@@ -4,7 +4,7 @@
 #include "lab/cluster/design.h"
 #include "lab/cluster/receiver_route.h"
 #include "lab/cluster/workshop.h"
-#include "lab/runner/posted_alerts.h"
+#include "lab/journal/repeat.h"
 #include "support/opened_cluster.h"
 #include "support/registry.h"
 
@@ -106,6 +106,42 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::find(now.nodes, "webhook-2", &NodeView::name)->notificationsFiring, 1);
         QVERIFY(session.removeNode("webhook-2", Actor::Student));
         QCOMPARE(session.asLabFiles(), before);
+    }
+
+    /// An alert that a route takes and hands on does not reach the receiver at the top, before or after.
+    void theOthersGetWhatTheyGot()
+    {
+        const std::string nested =
+            "route:\n  routes:\n  - receiver: extra\n    continue: true\n  - receiver: a\n    routes:\n"
+            "    - {receiver: b, matchers: [x=y], continue: true}\n  receiver: a\n";
+        auto receiver = workshopNode(NodeKind::Receiver, {});
+        receiver.name = "extra";
+        NodeSpec node;
+        const std::string& text = node.files["/a.yml"] =
+            "route:\n  routes:\n  - {receiver: b, matchers: [x=y], continue: true}\n"
+            "  receiver: a\nreceivers: [{name: a}, {name: b}]\n";
+        QVERIFY(addRoute(node, receiver));
+        QCOMPARE(text.substr(0, nested.size()), nested);
+        node.files["/a.yml"] =
+            "route:\n  receiver: a\n  routes: [{receiver: a, continue: true}]\nreceivers: [{name: a}]\n";
+        const auto refused = addRoute(node, receiver);
+        QVERIFY(!refused && refused.error().message.find("by hand") != std::string::npos);
+    }
+
+    void aDesignIsRepeatedFromTheJournal()
+    {
+        const QTemporaryDir folder;
+        const SessionOptions options{.labFolder = folder.path().toStdString(), .runtime = "simulated"};
+        QVERIFY(deploy::writeCluster(
+            makeMachineHost()->host().disk(), options.labFolder, deploy::buildCluster({.machines = 2})));
+        const auto first = halab::lab::journal::open(options);
+        QVERIFY(first && (*first)->redesign({.verb = "move", .name = "app", .to = "machine-2"}, Actor::Student));
+        (*first)->world().runUntil([] { return false; }, 1s);
+        const auto read = halab::lab::journal::journalFrom(halab::lab::journal::toJson((*first)->journal()));
+        QVERIFY(read);
+        const auto again = halab::lab::journal::repeat(*read, (*first)->place(), options);
+        QVERIFY(again);
+        QCOMPARE((*again)->exercise().node("app")->machine, std::string("machine-2"));
     }
 
     void routesAreWrittenIntoEachStyleOfFile()

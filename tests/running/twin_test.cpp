@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "host/vocabulary.h"
+#include "lab/exercise/exercise.h"
 #include "lab/session.h"
 #include "running/twin.h"
 #include "running_cluster.h"
@@ -132,6 +133,27 @@ class TwinTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    /// Servers at one host fail together. Whether two hosts are two machines, nobody has seen.
+    void theHostOfAnAddressIsAMachine()
+    {
+        RunningCluster cluster;
+        const auto peers = peer("one", "10.0.0.1:9094") + "," + peer("two", "10.0.0.2:9094");
+        cluster.serve("alertmanager-1", 9093, alertmanagerPages("one", peers));
+        cluster.serve("alertmanager-2", 9093, alertmanagerPages("two", peers));
+        cluster.serve("alertmanager-2", 9090, prometheusPages());
+        OpenedCluster twin(running::twinOf(
+            cluster.look({"http://alertmanager-1:9093", "http://alertmanager-2:9093", "http://alertmanager-2:9090"}),
+            "Twin"));
+        std::multiset<std::string> machines;
+        for (const auto& node : twin.session().exercise().nodes)
+            if (!node.machine.empty())
+                machines.insert(node.machine);
+        QCOMPARE(
+            joined(machines), std::string("machine-alertmanager-1, machine-alertmanager-2, machine-alertmanager-2"));
+        QVERIFY2(twin.notes("not known whether these are different machines"), twin.said());
+        QVERIFY2(twin.notes("outlast a restart"), twin.said());
+    }
+
     void aSoundPairPagesOnce()
     {
         OpenedCluster twin(twin_test::twinAfter({}));

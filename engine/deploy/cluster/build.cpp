@@ -48,10 +48,18 @@ lab::Site spread(std::vector<NodeSpec>& nodes, const ClusterCounts& counts)
         (void)lab::redesign(site, nodes, {.verb = lab::Redesign::addZone});
     for (int i = 0; i < machines; ++i)
         (void)lab::redesign(site, nodes, {.verb = lab::Redesign::addMachine});
-    for (const NodeKind kind : {NodeKind::Prometheus, NodeKind::Alertmanager})
+    for (const NodeKind kind : {NodeKind::Prometheus, NodeKind::Alertmanager}) {
+        std::vector<std::string> chosen;
         for (NodeSpec& node : nodes)
             if (node.kind == kind)
-                node.machine = lab::safestMachine(site, nodes, kind);
+                chosen.push_back(node.machine = lab::safestMachine(site, nodes, kind));
+        std::ranges::sort(
+            chosen, {}, [&](const std::string& name) { return site.machine(name); }); // the first on the first
+        auto next = chosen.begin();
+        for (NodeSpec& node : nodes)
+            if (node.kind == kind)
+                node.machine = *next++;
+    }
     return site;
 }
 

@@ -3,6 +3,7 @@
 #include "base/visible.h"
 #include "deploy/cluster/cluster_nodes.h"
 #include "deploy/sources/source.h"
+#include "deploy/targets/plan.h"
 #include "lab/picture/svg.h"
 
 #include <algorithm>
@@ -46,8 +47,8 @@ Result<Export> picturedExport(const Deployment& deployment, const Target& target
     const auto picture = pictured_detail::pictureOf(*out);
     const auto said = pictured_detail::plainLines(picture
             ? "\n![The servers, their machines and their links](" + std::string(exportPicture) +
-                ")\n\nHA Lab drew this from the exported files. They do not start its targets and receivers, unless "
-                "they name a container for them. In Kubernetes, the scheduler may choose other machines.\n"
+                ")\n\nHA Lab drew this from the exported files. Stand-ins show your targets and receivers." +
+                (mannerOf(target).isCluster ? " The scheduler may choose other machines.\n" : "\n")
             : "\nThere is no picture, because HA Lab cannot run these files yet: " +
                 visibleLine(picture.error().toString()) + "\n");
     Lines& readme = std::ranges::find(out->files, "README.md", &WrittenFile::path)->lines;

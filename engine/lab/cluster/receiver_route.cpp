@@ -1,9 +1,11 @@
 #include "lab/cluster/receiver_route.h"
 
 #include "base/edit/edited_yaml.h"
+#include "base/text.h"
 
 #include <algorithm>
 #include <functional>
+#include <optional>
 
 namespace halab::lab {
 
@@ -45,12 +47,43 @@ Status editConfiguration(NodeSpec& node, const std::function<Result<bool>(Edited
 bool hasLastRoute(const EditedYaml& file)
 {
     const auto* routes = file.at({"route", "routes"});
-    return routes != nullptr && !routes->items.empty() && routes->items.back().members.size() == 1 &&
-        textAt(routes->items.back(), "receiver") == file.at({"route", "receiver"})->scalar;
+    if (routes == nullptr || routes->items.empty())
+        return false;
+    const yaml::Node& last = routes->items.back();
+    return last.members.size() == (last.find("routes") != nullptr ? 2U : 1U) &&
+        textAt(last, "receiver") == file.at({"route", "receiver"})->scalar;
 }
 
 /// A route that takes everything and goes on.
 bool isCopying(const yaml::Node& route) { return route.members.size() == 2 && textAt(route, "continue") == "true"; }
+
+/// What a route takes and hands on would reach a last route, too. So all routes go one level down, below that one.
+Status nestRoutes(EditedYaml& file, const std::string& path)
+{
+    const auto& members = file.at({"route"})->members;
+    const auto key = std::ranges::find(members, "routes", [](const yaml::Member& one) { return one.key.scalar; });
+    auto lines = edit::splitLines(edit::textOf(file.lines()));
+    const auto first = static_cast<std::size_t>(key->key.line), indent = static_cast<std::size_t>(key->key.column - 1);
+    const std::string& head = lines[first - 1];
+    if (edit::indentOf(head) != indent || head.find_first_not_of(' ', head.find(':') + 1) < head.find('#'))
+        return fail(
+            ErrorKind::Unsupported, path + ": HA Lab cannot add a route to this list of routes. Add it by hand");
+    for (std::size_t i = first; i < lines.size(); ++i) {
+        const std::size_t own = edit::indentOf(lines[i]);
+        if (own == lines[i].size() || (own <= indent && edit::isComment(lines[i])))
+            continue;
+        if (own < indent || (own == indent && !edit::isListItem(std::string_view(lines[i]).substr(own))))
+            break;
+        lines[i].insert(0, 2, ' ');
+    }
+    const std::string blanks(indent, ' ');
+    lines[first - 1] += "\n" + blanks + "- receiver: " + yaml::quoteScalar(file.at({"route", "receiver"})->scalar) +
+        "\n" + blanks + "  routes:";
+    auto nested = EditedYaml::open(joined(lines, "\n") + "\n", path);
+    HALAB_TRY(nested);
+    file = std::move(*nested);
+    return {};
+}
 
 Result<bool> addTo(EditedYaml& file, const NodeSpec& receiver)
 {
@@ -67,6 +100,11 @@ Result<bool> addTo(EditedYaml& file, const NodeSpec& receiver)
         HALAB_TRY(file.addMembers({"route"}, "routes:\n" + first + last, {}));
         return true;
     }
+    const auto goesOn = [](const yaml::Node& one) {
+        return one.find("continue") != nullptr && textAt(one, "continue") != "false";
+    };
+    if (!hasLastRoute(file) && std::ranges::any_of(file.at({"route", "routes"})->items, goesOn))
+        HALAB_TRY(nestRoutes(file, "alertmanager.yml"));
     HALAB_TRY(file.addItem({"route", "routes"}, first, {}, EditedYaml::Where::First));
     if (!hasLastRoute(file))
         HALAB_TRY(file.addItem({"route", "routes"}, last, {}));

@@ -100,6 +100,10 @@ void alertmanagerLinks(const NodeSpec& node, const std::string& config, const No
     Names receivers;
     for (const auto& service : servicesOf(config))
         add(names.at(node, service.place), receivers);
+    for (const auto& [path, text] : node.files) // url_file and its like
+        if (text.starts_with("http") && config.find(path.substr(path.rfind('/') + 1)) != std::string::npos)
+            if (const auto url = parseUrl(text.substr(0, text.find('\n'))))
+                add(names.at(node, Endpoint{url->host, url->portOrDefault()}), receivers);
     addLinks(node.name, receivers, LinkLayer::Notification, out);
 }
 
