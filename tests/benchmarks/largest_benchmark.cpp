@@ -129,7 +129,7 @@ int main(int argc, char** argv)
     window.show();
     window.openLab(QStringLiteral("largest"), {});
     constexpr int oneScrape = 15'000;
-    waitFor(oneScrape + 5000);
+    waitFor(3 * oneScrape); // until the news of the start has left the sequence
     if (const auto snapshot = window.controller().snapshot(); !snapshot || !snapshot->guide.ready) {
         std::fprintf(stderr, "benchmark_largest: the cluster did not get ready\n");
         return 1;

@@ -110,7 +110,8 @@ Way withinColumn(const Layout& layout, const Place& from, const Place& to, doubl
     }
     constexpr double leastOut = 10, outPerPixel = 0.06, curveReaches = 0.75;
     const auto& column = layout.columns[from.column];
-    const double out = std::min(layout.inset + leastOut + high * outPerPixel, column.gapAfter - air);
+    const double pastTrunk = layout.buses.empty() ? 0 : 2 * laneStep;
+    const double out = std::min(layout.inset + leastOut + pastTrunk + high * outPerPixel, column.gapAfter - air);
     auto way = leaving(from, true, side);
     const auto end = leaving(to, true, side);
     const double turn = column.right + out / curveReaches;
