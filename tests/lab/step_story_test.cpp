@@ -479,6 +479,16 @@ private Q_SLOTS:
         }
     }
 
+    void aTrialIsShownRoundByRound()
+    {
+        const Played played(
+            QString::fromStdString(lt::sourceFolder() + "/labs/build-a-pair"), QStringLiteral("classroom"));
+        const auto isOutage = [](const StoryBlock& block) {
+            return block.node == "app" && block.kind == StoryBlock::Kind::Stopped;
+        };
+        QCOMPARE(std::ranges::count_if(played.of("trial"), isOutage), 1);
+    }
+
     void aStartDelayIsPartOfTheWait()
     {
         StoryReader reader;

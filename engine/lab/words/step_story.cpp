@@ -3,6 +3,7 @@
 #include "base/words.h"
 #include "host/vocabulary.h"
 #include "lab/cluster/vocabulary.h"
+#include "lab/exercise/vocabulary.h"
 #include "lab/words/event_words.h"
 
 #include <algorithm>
@@ -19,6 +20,7 @@ const std::map<std::string_view, StoryReader::Handler>& StoryReader::handlers()
     static const std::map<std::string_view, Handler> all{
         {kind::stepStarted, &S::beginStep},
         {kind::stepPassed, &S::passStep},
+        {kind::roundStarted, &S::beginRound},
         {kind::nodeStopped, &S::goAway},
         {kind::nodeKilled, &S::goAway},
         {kind::nodePaused, &S::goAway},
@@ -199,6 +201,14 @@ void StoryReader::passStep(const Event& event)
     if (!m_steps.empty())
         m_steps.back().passedAt = event.at;
     ++m_revision;
+}
+
+/// No row shows it. The time axis begins there.
+void StoryReader::beginRound(const Event& event)
+{
+    auto& block = append(event, StoryBlock::Kind::Changed);
+    block.about = event.kind;
+    block.isShown = false;
 }
 
 bool StoryReader::isOfThisStep(const StoryBlock& block) const

@@ -57,7 +57,7 @@ public:
     /// have blocks. Scrapes are among them where no alert is.
     std::vector<StoryRow> rows(const std::vector<std::string>& nodes, const StoryPeriod& period, Time until) const;
     /// The period that shows best what has come of a step: with its causes, and without the time in which somebody
-    /// only read. `passedAt` is zeroTime while the step goes on.
+    /// only read. Of a trial it is the last round. `passedAt` is zeroTime while the step goes on.
     StoryPeriod period(Time since, Time passedAt, Time until) const;
     /// Another number: there is more to tell than a scrape, or something else.
     std::uint64_t revision() const { return m_revision; }
@@ -80,6 +80,7 @@ private:
 
     void beginStep(const Event& event);
     void passStep(const Event& event);
+    void beginRound(const Event& event);
     void tell(const Event& event); ///< as it is
     void tellOnce(const Event& event); ///< it repeats itself
     void goAway(const Event& event);

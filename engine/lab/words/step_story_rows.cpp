@@ -2,6 +2,7 @@
 
 #include "base/words.h"
 #include "explain/group_history.h"
+#include "lab/exercise/vocabulary.h"
 #include "lab/words/event_words.h"
 #include "lab/words/step_story.h"
 
@@ -199,6 +200,9 @@ std::vector<StoryRow> StoryReader::rows(
 StoryPeriod StoryReader::period(Time since, Time passedAt, Time until) const
 {
     namespace detail = story_rows_detail;
+    for (const auto& block : m_blocks)
+        if (block.about == kind::roundStarted && block.from <= until)
+            since = std::max(since, block.from);
     const auto told = blocks(since, until);
     Time last = zeroTime;
     std::vector<Time> notifications;
