@@ -20,6 +20,8 @@ namespace halab::app {
 
 namespace {
 
+constexpr auto generous = std::chrono::minutes{10}; ///< a limit for the student, not how long something takes
+
 QString windowText(const lab::CheckView& check)
 {
     const double from = seconds(check.windowFrom), to = seconds(check.windowTo);
@@ -52,7 +54,6 @@ QString timeText(const lab::CheckView& check)
 /// "after 7.6 s = 1.2 scrape + 0.4 evaluation + 4.0 for + 2.0 group wait"; "Result in 4 s."
 QString timeSentence(const lab::CheckView& check)
 {
-    constexpr auto generous = std::chrono::minutes{10}; // a limit, not how long it takes
     if (check.verdict == lab::Verdict::Pass) {
         const bool isWorthIt = check.elapsed >= std::chrono::seconds{1} && check.windowTo < generous &&
             check.elapsed < check.windowTo; // else nothing came, and the time is that of the window
@@ -187,7 +188,7 @@ void CheckRow::show(const lab::CheckView& check)
     m_text->setVisible(!text.isEmpty());
     setLook(m_text, "role", failed ? QStringLiteral("error") : QStringLiteral("muted"));
     setLook(m_time, "role", runs ? QStringLiteral("pending") : QStringLiteral("muted"));
-    const bool hasWindow = check.windowTo > Duration::zero();
+    const bool hasWindow = check.windowTo > Duration::zero() && !(m_isCalm && check.windowTo >= generous);
     m_bar->setVisible(hasWindow && runs);
     const double to = std::max(seconds(check.windowTo), 0.001);
     if (m_isCalm)

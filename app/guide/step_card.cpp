@@ -39,13 +39,17 @@ bool isAwaited(const lab::CheckView& check)
 /// It is something to see, and not an answer.
 bool isSeen(const lab::CheckView& check) { return check.questions.empty(); }
 
-/// What the answer to a prediction says is not said again by a check below it.
-lab::StepView withoutReasons(lab::StepView step)
+/// What the answer to a prediction says is not said again by a check below it. In the calm view a time would be left
+/// there without its sentence, so it goes, too.
+lab::StepView withoutReasons(lab::StepView step, bool isCalm)
 {
     for (const auto& prediction : step.predictions) {
         for (auto& check : step.checks) {
-            if (prediction.because.find(check.text) != std::string::npos)
+            if (!check.text.empty() && prediction.because.find(check.text) != std::string::npos) {
                 check.text.clear();
+                if (isCalm && check.sum.empty())
+                    check.elapsed = {};
+            }
             if (!check.sum.empty() && !prediction.sum.empty() && check.sum.back().to == prediction.sum.back().to)
                 check.sum.clear();
         }
@@ -69,13 +73,14 @@ StepCard::StepCard(int number, const lab::StepView& step, QWidget* parent)
     makeAsked(step);
     makeWork(step);
     m_record = new StepRecord(this);
-    for (QWidget* widget :
-        std::initializer_list<QWidget*>{m_title, makeHead(), m_text, m_asked, makePredicted(), makeExpected(), m_work, m_record})
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_title, makeHead(), m_text, m_asked, makePredicted()})
         column->addWidget(widget);
-    if (step.slider) {
+    if (step.slider) { // above the checks, or a low window would hide it
         m_slider = new SliderBox(*step.slider, this);
         column->addWidget(m_slider);
     }
+    for (QWidget* widget : std::initializer_list<QWidget*>{makeExpected(), m_work, m_record})
+        column->addWidget(widget);
     indent();
     connect(&Theme::instance(), &Theme::changed, this, &StepCard::indent);
     connect(m_title, &StepTitle::openWanted, this, &StepCard::setOpen);
@@ -238,7 +243,7 @@ void StepCard::arrange()
                               .arg(m_number));
     m_title->setVisible(!m_isCalm);
     m_head->setVisible(m_isCalm);
-    m_text->setVisible(isCurrent || (m_isCalm && isOpen));
+    m_text->setVisible(isCurrent || (m_isCalm && isOpen && !m_slider)); // a slider needs the room of the orders
     m_expected->setVisible(m_isCalm && (isCurrent || isOpen) && std::ranges::any_of(m_step.checks, isSeen));
     m_answers->show(m_step.predictions);
     m_predicted->setVisible((isCurrent || isOpen) && !m_step.predictions.empty());
@@ -285,7 +290,7 @@ void StepCard::showDraft(const std::optional<std::vector<lab::LintFinding>>& fin
 
 void StepCard::show(const lab::StepView& told, const lab::GuideView& guide)
 {
-    const auto step = withoutReasons(told);
+    const auto step = withoutReasons(told, m_isCalm);
     const bool isCurrent = step.state == lab::StepState::Current;
     const bool isDone = step.state == lab::StepState::Passed || step.state == lab::StepState::Skipped;
     const auto* focus = QApplication::focusWidget();

@@ -1,5 +1,5 @@
 // For an author who wants to see a lab as students do: HALAB_PICTURES="rolling-upgrade ghost" has these solved in the
-// window, step by step, with pictures of each step and of the debrief in both sizes and themes. HALAB_PICTURES=all
+// window, step by step, with pictures of each step and of the debrief in three sizes and themes. HALAB_PICTURES=all
 // takes each exercise, but only its first view, its main moment and its end. HALAB_DETAILS=1 is for the view with all
 // details. Cut texts of the guide are named. All exercises take longer than QtTest allows: set
 // QTEST_FUNCTION_TIMEOUT=900000. Without HALAB_PICTURES it takes the first exercise in that way.
@@ -22,7 +22,7 @@ class LabPicturesTest : public QObject {
 
     static void pictures(LabWindow& lab, const QString& name)
     {
-        for (const QSize size : {QSize(1440, 900), QSize(1024, 640)}) {
+        for (const QSize size : {QSize(1440, 900), QSize(1366, 768), QSize(1024, 640)}) {
             lab.window().resize(size);
             lab.pictures(name + QStringLiteral("-%1").arg(size.width()));
             for (const auto& line : test::badlyPainted(*lab.page().guide()))

@@ -72,6 +72,34 @@ private Q_SLOTS:
         QCOMPARE(student.snapshot()->guide.score, score);
     }
 
+    static void theSliderIsInSight_data()
+    {
+        QTest::addColumn<QString>("step");
+        QTest::newRow("when-will-it-ring") << "second";
+        QTest::newRow("ill-pager") << "third";
+        QTest::newRow("split-brain") << "cut";
+        QTest::newRow("ghost") << "repair";
+    }
+
+    /// On a laptop, and below the answers to the student's own predictions.
+    static void theSliderIsInSight()
+    {
+        QFETCH(const QString, step);
+        test::LabWindow lab({1366, 768});
+        lab.open(QString::fromLatin1(QTest::currentDataTag()));
+        test::Student student(lab.window());
+        const auto guide = student.snapshot()->guide;
+        for (const auto& check : guide.steps.front().checks)
+            lab.window().controller().answer(QString::fromStdString(check.questions.front().id), QStringLiteral("1"));
+        QVERIFY(student.waitFor([&] { return student.hasPassed(QStringLiteral("predict")); }));
+        QVERIFY2(student.getsSolvedUpTo(step) && student.getsStepSolved(), student.story());
+        readUpTo(student, QStringLiteral("slider"));
+        student.rest();
+        const auto* slider = student.find(QStringLiteral("slider"));
+        lab.picture(QStringLiteral("variation-in-sight-") + step);
+        QVERIFY(slider && slider->visibleRegion() == QRegion(slider->rect()));
+    }
+
     static void whatIfReturnsToTheResult()
     {
         test::LabWindow lab;
