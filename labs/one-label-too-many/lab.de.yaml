@@ -92,13 +92,13 @@ texts:
   - en: |-
       Two Prometheus servers watch the same app with the same rule. Both send their alerts to both Alertmanagers. Here each alert gets a notification of its own.
 
-      Yesterday a colleague prepared both servers for a long-term store, and changed their files. You may read them first, under *Configuration*.
+      Yesterday a colleague changed the files of both servers, so that they send their samples to **store**. You may read them first, under *Configuration*.
 
       Soon the app fails. What will happen?
     de: |-
       Zwei Prometheus-Server überwachen dieselbe App mit derselben Regel. Beide schicken ihre Alarme an beide Alertmanager. Hier bekommt jeder Alarm eine eigene Benachrichtigung.
 
-      Gestern hat ein Kollege beide Server für einen Langzeitspeicher vorbereitet und ihre Dateien geändert. Du darfst sie zuerst lesen, unter *Konfiguration*.
+      Gestern hat ein Kollege die Dateien beider Server geändert, damit sie ihre Messwerte an **store** schicken. Du darfst sie zuerst lesen, unter *Konfiguration*.
 
       Gleich fällt die App aus. Was wird passieren?
   - en: Click **app**, then **Stop**. Watch the phone of the person on call.
@@ -150,7 +150,7 @@ texts:
   - en: |-
       Start **app** first, so that its alerts end.
 
-      Your goal: both servers send equal alerts. The long-term store still needs that label on samples, to tell the servers apart.
+      Your goal: both servers send equal alerts. **store** still needs that label on samples, to tell the servers apart.
 
       Prometheus can change alerts on their way out. Add a rule below `alerting`, with the right name in place of `LABEL`:
 
@@ -165,7 +165,7 @@ texts:
     de: |-
       Starte zuerst **app**, damit ihre Alarme enden.
 
-      Dein Ziel: Beide Server schicken gleiche Alarme. Der Langzeitspeicher braucht das Label weiter an den Messwerten, um die Server zu unterscheiden.
+      Dein Ziel: Beide Server schicken gleiche Alarme. **store** braucht das Label weiter an den Messwerten, um die Server zu unterscheiden.
 
       Prometheus kann Alarme beim Senden ändern. Füge unter `alerting` eine Regel ein, mit dem richtigen Namen anstelle von `LABEL`:
 
@@ -185,8 +185,8 @@ texts:
     de: Nur prometheus-2 nutzt eine neue Regel. Die Alarme von prometheus-1 haben das Label noch, also sind beide noch verschieden.
   - en: Both servers use a rule, but at least one of the rules does not drop the label “replica”.
     de: Beide Server nutzen eine Regel, aber mindestens eine davon entfernt das Label „replica“ nicht.
-  - en: The external labels are still there, so a store can tell the two servers apart.
-    de: Die externen Labels sind noch da, also kann ein Speicher die beiden Server unterscheiden.
+  - en: The external labels are still there, and the store has a series from each server. To see both, enter “up” on its page “Expression”.
+    de: Die externen Labels sind noch da, und der Speicher hat von jedem Server eine Zeitreihe. Um beide zu sehen, gib auf seiner Seite „Ausdruck“ „up“ ein.
   - en: Without “external_labels” a long-term store cannot tell the two servers apart. Put the label back, and drop it from alerts only.
     de: Ohne „external_labels“ kann ein Langzeitspeicher die beiden Server nicht unterscheiden. Setz das Label wieder ein und entferne es nur von Alarmen.
   - en: Test your repair

@@ -92,13 +92,13 @@ texts:
   - en: |-
       Two Prometheus servers watch the same app with the same rule. Both send their alerts to both Alertmanagers. Here each alert gets a notification of its own.
 
-      Yesterday a colleague prepared both servers for a long-term store, and changed their files. You may read them first, under *Configuration*.
+      Yesterday a colleague changed the files of both servers, so that they send their samples to **store**. You may read them first, under *Configuration*.
 
       Soon the app fails. What will happen?
     fr: |-
       Deux serveurs Prometheus surveillent la même application avec la même règle. Les deux envoient leurs alertes aux deux Alertmanagers. Ici, chaque alerte a sa propre notification.
 
-      Hier, un collègue a préparé les deux serveurs pour un stockage à long terme et a modifié leurs fichiers. Vous pouvez d'abord les lire, sous *Configuration*.
+      Hier, un collègue a modifié les fichiers des deux serveurs, pour qu'ils envoient leurs échantillons à **store**. Vous pouvez d'abord les lire, sous *Configuration*.
 
       L'application va bientôt tomber en panne. Que va-t-il se passer ?
   - en: Click **app**, then **Stop**. Watch the phone of the person on call.
@@ -150,7 +150,7 @@ texts:
   - en: |-
       Start **app** first, so that its alerts end.
 
-      Your goal: both servers send equal alerts. The long-term store still needs that label on samples, to tell the servers apart.
+      Your goal: both servers send equal alerts. **store** still needs that label on samples, to tell the servers apart.
 
       Prometheus can change alerts on their way out. Add a rule below `alerting`, with the right name in place of `LABEL`:
 
@@ -165,7 +165,7 @@ texts:
     fr: |-
       Démarrez d'abord **app**, pour que ses alertes se terminent.
 
-      Votre but : les deux serveurs envoient des alertes égales. Le stockage à long terme a toujours besoin de ce label sur les échantillons, pour distinguer les serveurs.
+      Votre but : les deux serveurs envoient des alertes égales. **store** a toujours besoin de ce label sur les échantillons, pour distinguer les serveurs.
 
       Prometheus peut modifier les alertes à l'envoi. Ajoutez une règle sous `alerting`, avec le bon nom à la place de `LABEL` :
 
@@ -185,8 +185,8 @@ texts:
     fr: Seul prometheus-2 utilise une nouvelle règle. Les alertes de prometheus-1 ont encore le label, les deux diffèrent donc encore.
   - en: Both servers use a rule, but at least one of the rules does not drop the label “replica”.
     fr: Les deux serveurs utilisent une règle, mais au moins l'une d'elles ne retire pas le label « replica ».
-  - en: The external labels are still there, so a store can tell the two servers apart.
-    fr: Les labels externes sont toujours là, un stockage peut donc distinguer les deux serveurs.
+  - en: The external labels are still there, and the store has a series from each server. To see both, enter “up” on its page “Expression”.
+    fr: Les labels externes sont toujours là, et le stockage a une série de chaque serveur. Pour voir les deux, saisissez « up » sur sa page « Expression ».
   - en: Without “external_labels” a long-term store cannot tell the two servers apart. Put the label back, and drop it from alerts only.
     fr: Sans « external_labels », un stockage à long terme ne peut pas distinguer les deux serveurs. Remettez le label et ne le retirez que des alertes.
   - en: Test your repair

@@ -55,6 +55,10 @@ topology:
       kind: prometheus
       files: {/etc/prometheus/prometheus.yml: prometheus-b.yml, /etc/prometheus/rules.yml: ../../conf/course/rules.yml}
       publish: {9090: 9091}
+    store:
+      kind: store
+      args: {replicas: keep}
+      publish: {9090: 9092}
     app: {kind: receiver}
     webhook:
       kind: receiver
@@ -89,7 +93,7 @@ steps:
     text: |-
       Two Prometheus servers watch the same app with the same rule. Both send their alerts to both Alertmanagers. Here each alert gets a notification of its own.
 
-      Yesterday a colleague prepared both servers for a long-term store, and changed their files. You may read them first, under *Configuration*.
+      Yesterday a colleague changed the files of both servers, so that they send their samples to **store**. You may read them first, under *Configuration*.
 
       Soon the app fails. What will happen?
     kind: predict
@@ -191,7 +195,7 @@ steps:
     text: |-
       Start **app** first, so that its alerts end.
 
-      Your goal: both servers send equal alerts. The long-term store still needs that label on samples, to tell the servers apart.
+      Your goal: both servers send equal alerts. **store** still needs that label on samples, to tell the servers apart.
 
       Prometheus can change alerts on their way out. Add a rule below `alerting`, with the right name in place of `LABEL`:
 
@@ -255,8 +259,9 @@ steps:
         all:
           - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, in_use: true}
           - config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, has: replica, in_use: true}
+          - prom.query: {at: store, expr: 'count(up{job="app", replica!=""})', op: ">=", value: 2}
         eventually: {within: 30m}
-        pass: The external labels are still there, so a store can tell the two servers apart.
+        pass: The external labels are still there, and the store has a series from each server. To see both, enter “up” on its page “Expression”.
         fail:
           - when:
               all:

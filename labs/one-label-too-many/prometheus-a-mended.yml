@@ -22,3 +22,6 @@ scrape_configs:
   static_configs:
   - targets:
     - app:8080
+
+remote_write:
+- url: http://store:9090/api/v1/write
