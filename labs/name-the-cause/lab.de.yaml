@@ -140,16 +140,20 @@ texts:
     de: Ja. Dieser Lauf zeigt es, und jeder kann es nachprüfen.
   - en: Repair it
     de: Repariere es
-  - en: Repair only what you have found. A changed file needs a **Reload**, a changed flag needs a **Restart**. When both Alertmanagers are ready, press *Play the outage*. This time it stops **shop**, not app.
-    de: Repariere nur, was du gefunden hast. Eine geänderte Datei braucht **Neu laden**, ein geändertes Flag **Neu starten**. Wenn beide Alertmanager bereit sind, drücke *Ausfall abspielen*. Diesmal wird **shop** gestoppt, nicht app.
+  - en: |-
+      1. Repair the cause on every node that has it. A file needs **Reload**, a flag needs **Restart**.
+      2. When both Alertmanagers are ready, press *Play the outage*. This time **shop** fails.
+    de: |-
+      1. Repariere die Ursache auf jedem Knoten, der sie hat. Eine Datei braucht **Neu laden**, ein Flag **Neu starten**.
+      2. Wenn beide Alertmanager bereit sind, klick auf *Ausfall abspielen*. Diesmal fällt **shop** aus.
   - en: Exactly one notification
     de: Genau eine Benachrichtigung
   - en: '{{from}} sent it {{elapsed}} after the stop of the shop.'
     de: '{{from}} hat sie {{elapsed}} nach dem Stopp des Shops gesendet.'
   - en: 'Notifications so far: {{count}}. Exactly 1 is right. Wait until shop is running again and “resolved” has arrived.'
     de: 'Benachrichtigungen bisher: {{count}}. Genau 1 ist richtig. Warte, bis shop wieder läuft und „resolved“ angekommen ist.'
-  - en: The webhook received “firing” {{count}}× instead of once. Repair every node that has the mistake, and play the outage again. Is a notification marked “out of date”? Then the Alertmanagers flush at different moments. Press “Try this step again”, and repair all nodes before you play.
-    de: Der Webhook bekam {{count}}× „firing“ statt einmal. Repariere jeden Knoten, der den Fehler hat, und spiel den Ausfall noch einmal ab. Ist eine Benachrichtigung als „veraltet“ markiert? Dann flushen die Alertmanager zu verschiedenen Zeiten. Klick auf „Schritt wiederholen“ und repariere alle Knoten, bevor du abspielst.
+  - en: The webhook received “firing” {{count}}× instead of once. Repair every node that has the mistake. Wait for “resolved”, then play the outage again.
+    de: Der Webhook bekam {{count}}× „firing“ statt einmal. Repariere jeden Knoten, der den Fehler hat. Warte auf „resolved“ und spiel dann den Ausfall noch einmal ab.
   - en: The shop is running again
     de: Der Shop läuft wieder
   - en: The outage is over.

@@ -140,16 +140,20 @@ texts:
     fr: Oui. Cette exécution le montre, et chacun peut le vérifier.
   - en: Repair it
     fr: Réparer
-  - en: Repair only what you have found. A changed file needs a **Reload**, a changed flag needs a **Restart**. When both Alertmanagers are ready, press *Play the outage*. This time it stops **shop**, not app.
-    fr: Ne réparez que ce que vous avez trouvé. Un fichier changé demande **Recharger**, une option changée **Redémarrer**. Quand les deux Alertmanagers sont prêts, appuyez sur *Rejouer la panne*. Cette fois, c'est **shop** qui s'arrête, et non app.
+  - en: |-
+      1. Repair the cause on every node that has it. A file needs **Reload**, a flag needs **Restart**.
+      2. When both Alertmanagers are ready, press *Play the outage*. This time **shop** fails.
+    fr: |-
+      1. Réparez la cause sur chaque nœud qui l'a. Un fichier demande **Recharger**, une option **Redémarrer**.
+      2. Quand les deux Alertmanagers sont prêts, cliquez sur *Rejouer la panne*. Cette fois, c'est **shop** qui tombe en panne.
   - en: Exactly one notification
     fr: Exactement une notification
   - en: '{{from}} sent it {{elapsed}} after the stop of the shop.'
     fr: '{{from}} l''a envoyée {{elapsed}} après l''arrêt de la boutique.'
   - en: 'Notifications so far: {{count}}. Exactly 1 is right. Wait until shop is running again and “resolved” has arrived.'
     fr: 'Notifications reçues : {{count}}. Il en faut exactement 1. Attendez que shop tourne de nouveau et que « resolved » soit arrivé.'
-  - en: The webhook received “firing” {{count}}× instead of once. Repair every node that has the mistake, and play the outage again. Is a notification marked “out of date”? Then the Alertmanagers flush at different moments. Press “Try this step again”, and repair all nodes before you play.
-    fr: Le webhook a reçu « firing » {{count}}× au lieu d'une fois. Réparez chaque nœud qui a l'erreur et rejouez la panne. Une notification est-elle marquée « périmée » ? Alors les Alertmanagers font leur flush à des moments différents. Cliquez sur « Recommencer cette étape » et réparez tous les nœuds avant de jouer.
+  - en: The webhook received “firing” {{count}}× instead of once. Repair every node that has the mistake. Wait for “resolved”, then play the outage again.
+    fr: Le webhook a reçu « firing » {{count}}× au lieu d'une fois. Réparez chaque nœud qui a l'erreur. Attendez « resolved », puis rejouez la panne.
   - en: The shop is running again
     fr: La boutique tourne de nouveau
   - en: The outage is over.

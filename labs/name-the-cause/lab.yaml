@@ -11,10 +11,12 @@ runtimes: [loopback, simulated]
 seed: 42
 picture: [phone]
 
+# Prometheus must not repeat that the last outage is resolved. That would keep its groups alive, each with its own rhythm
+# after a reload, and a right repair could end in a late “firing”. So resend-delay is as long as Prometheus would repeat it.
 timings:
   workshop:
     values: {outage: 150 s, slow: 12s, short: 6s, often: 50s, turn: 15s, pause: 15 s}
-    args: {prometheus: {rules.alert.resend-delay: 15s}}
+    args: {prometheus: {rules.alert.resend-delay: 15m}}
   classroom:
     values: {outage: 15 s, slow: 2s, short: 1s, often: 5s, turn: 3s, pause: 3 s}
     files:
@@ -23,13 +25,11 @@ timings:
       /etc/alertmanager/config.yml: {route.group_wait: 2s, route.group_interval: 6s}
     args:
       alertmanager: {cluster.gossip-interval: 50ms, cluster.peer-timeout: 3s, cluster.probe-interval: 500ms, cluster.probe-timeout: 250ms, cluster.reconnect-interval: 2s}
-      prometheus: {rules.alert.resend-delay: 5s}
+      prometheus: {rules.alert.resend-delay: 15m}
 
 like: {alertmanager: "0.33", prometheus: "3.5"}
 
-# The last test has an app of its own. For 15 minutes Prometheus repeats that an alert is resolved, so the old groups live on,
-# each with its own rhythm after a reload. The seed picks the cause. What proves it, and the rule that would have noticed it,
-# stand at the same places of their lists.
+# The seed picks the cause. What proves it, and the rule that would have noticed it, stand at the same places of their lists.
 variables:
   cause:
     pick: seed
@@ -283,9 +283,9 @@ steps:
 
   - id: mend
     title: Repair it
-    text: >-
-      Repair only what you have found. A changed file needs a **Reload**, a changed flag needs a **Restart**. When both Alertmanagers are ready, press *Play the outage*.
-      This time it stops **shop**, not app.
+    text: |-
+      1. Repair the cause on every node that has it. A file needs **Reload**, a flag needs **Restart**.
+      2. When both Alertmanagers are ready, press *Play the outage*. This time **shop** fails.
     kind: repair
     anchor: {kind: node.stopped, at: shop}
     play:
@@ -365,7 +365,7 @@ steps:
         fail:
           - when: {all: [{event: {kind: node.stopped, at: shop}}, {not: {event: {kind: node.started, at: shop}}}]}
             say: "Notifications so far: {{count}}. Exactly 1 is right. Wait until shop is running again and “resolved” has arrived."
-          - say: "The webhook received “firing” {{count}}× instead of once. Repair every node that has the mistake, and play the outage again. Is a notification marked “out of date”? Then the Alertmanagers flush at different moments. Press “Try this step again”, and repair all nodes before you play."
+          - say: "The webhook received “firing” {{count}}× instead of once. Repair every node that has the mistake. Wait for “resolved”, then play the outage again."
       - id: c6
         title: The shop is running again
         points: 5

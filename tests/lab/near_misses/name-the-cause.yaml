@@ -19,14 +19,14 @@
   for: 20s
   not: [c5, c6]
 - step: mend
-  name: a reload during the last outage's “resolved” leads to a second “firing”, after the shop is back
+  name: a right repair after a half one, 17500ms after the outage
   do:
     - config.set: {node: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.routes, value: "[]"}
     - reload: alertmanager-1
     - stop: shop
     - wait: 15s
     - start: shop
-    - wait: 17500ms # the two Alertmanagers then flush out of step
+    - wait: 17500ms
     - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.routes, value: "[]"}
     - reload: alertmanager-2
     - wait: 2s
@@ -34,5 +34,19 @@
     - wait: 15s
     - start: shop
   for: 15s
+  ticks: [c5, c6]
+- step: mend
+  name: a second “firing” comes after the shop is back
+  do:
+    - config.set: {node: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.routes, value: "[]"}
+    - config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.routes, value: "[]"}
+    - reload: alertmanager-1
+    - reload: alertmanager-2
+    - stop: shop
+    - wait: 15s
+    - start: shop
+    - wait: 6s
+    - alert.post: {at: alertmanager-1, labels: {alertname: Late, instance: "shop:8080"}, lasts: 1m}
+  for: 10s
   not: [c5]
   says: “firing” 2× instead of once
