@@ -105,22 +105,6 @@ texts:
     de: Auf alertmanager-2 ist die Silence noch aktiv. Klick auf „Schritt wiederholen“.
   - en: Click **alertmanager-1** and open *Silences*. The button *Expire* is on the card of the silence.
     de: Klick auf **alertmanager-1** und öffne *Silences*. Der Knopf *Beenden* steht auf der Karte der Silence.
-  - en: Compare both lists
-    de: Beide Listen vergleichen
-  - en: |-
-      Look at *Silences* on both Alertmanagers once more. Both lists show the same silence, and it has expired.
-
-      Change nothing for three seconds. Then the exercise is finished.
-    de: |-
-      Schau dir auf beiden Alertmanagern noch einmal *Silences* an. Beide Listen zeigen dieselbe Silence, und sie ist beendet.
-
-      Ändere drei Sekunden lang nichts. Dann ist die Übung geschafft.
-  - en: Both lists are the same
-    de: Beide Listen sind gleich
-  - en: Both lists stayed the same for three seconds.
-    de: Beide Listen blieben drei Sekunden lang gleich.
-  - en: The lists differ. Press “Try this step again”.
-    de: Die Listen unterscheiden sich. Klick auf „Schritt wiederholen“.
   - en: |-
       You created a silence on one Alertmanager and ended it on the other. Gossip carried both changes, so you can use any Alertmanager of a cluster.
 
@@ -143,3 +127,21 @@ texts:
     de: Testalarm senden
   - en: Remember the packet of the first step. Where did it start, and where did it go?
     de: Denk an das Paket aus dem ersten Schritt. Wo ging es los, und wohin ging es?
+  - en: Test the other Alertmanager
+    de: Den anderen Alertmanager testen
+  - en: |-
+      The silence came from **alertmanager-2**, and you ended it on the other one. Does it still hold back alerts on alertmanager-2?
+
+      Press *Send a test alert*: this time only alertmanager-2 receives `InstanceDown`. Watch the webhook.
+    de: |-
+      Die Silence kam von **alertmanager-2**, und du hast sie auf dem anderen beendet. Hält sie auf alertmanager-2 noch Alarme zurück?
+
+      Klick auf *Testalarm senden*: Diesmal bekommt nur alertmanager-2 `InstanceDown`. Beobachte den Webhook.
+  - en: What the webhook receives
+    de: Was der Webhook bekommt
+  - en: alertmanager-2 notified the webhook {{elapsed}} after the alert. The silence has ended there, too.
+    de: alertmanager-2 benachrichtigte den Webhook {{elapsed}} nach dem Alarm. Die Silence ist auch dort zu Ende.
+  - en: A silence for InstanceDown is active again. Press “Try this step again”, and only send the alert.
+    de: Eine Silence für InstanceDown ist wieder aktiv. Klick auf „Schritt wiederholen“ und sende nur den Alarm.
+  - en: alertmanager-2 sent no notification in time. Press “Try this step again”.
+    de: alertmanager-2 hat nicht rechtzeitig benachrichtigt. Klick auf „Schritt wiederholen“.

@@ -105,22 +105,6 @@ texts:
     fr: Le silence est encore actif sur alertmanager-2. Cliquez sur « Recommencer cette étape ».
   - en: Click **alertmanager-1** and open *Silences*. The button *Expire* is on the card of the silence.
     fr: Cliquez sur **alertmanager-1** et ouvrez *Silences*. Le bouton *Terminer* est sur la carte du silence.
-  - en: Compare both lists
-    fr: Comparer les deux listes
-  - en: |-
-      Look at *Silences* on both Alertmanagers once more. Both lists show the same silence, and it has expired.
-
-      Change nothing for three seconds. Then the exercise is finished.
-    fr: |-
-      Regardez encore une fois *Silences* sur les deux Alertmanagers. Les deux listes montrent le même silence, et il est terminé.
-
-      Ne changez rien pendant trois secondes. L'exercice est alors fini.
-  - en: Both lists are the same
-    fr: Les deux listes sont identiques
-  - en: Both lists stayed the same for three seconds.
-    fr: Les deux listes sont restées identiques pendant trois secondes.
-  - en: The lists differ. Press “Try this step again”.
-    fr: Les listes diffèrent. Cliquez sur « Recommencer cette étape ».
   - en: |-
       You created a silence on one Alertmanager and ended it on the other. Gossip carried both changes, so you can use any Alertmanager of a cluster.
 
@@ -143,3 +127,21 @@ texts:
     fr: Envoyer une alerte test
   - en: Remember the packet of the first step. Where did it start, and where did it go?
     fr: Pensez au paquet de la première étape. D'où est-il parti, et où est-il allé ?
+  - en: Test the other Alertmanager
+    fr: Tester l'autre Alertmanager
+  - en: |-
+      The silence came from **alertmanager-2**, and you ended it on the other one. Does it still hold back alerts on alertmanager-2?
+
+      Press *Send a test alert*: this time only alertmanager-2 receives `InstanceDown`. Watch the webhook.
+    fr: |-
+      Le silence venait d'**alertmanager-2**, et vous l'avez terminé sur l'autre. Retient-il encore des alertes sur alertmanager-2 ?
+
+      Cliquez sur *Envoyer une alerte test* : cette fois, seul alertmanager-2 reçoit `InstanceDown`. Observez le webhook.
+  - en: What the webhook receives
+    fr: Ce que reçoit le webhook
+  - en: alertmanager-2 notified the webhook {{elapsed}} after the alert. The silence has ended there, too.
+    fr: alertmanager-2 a notifié le webhook {{elapsed}} après l'alerte. Le silence y est terminé aussi.
+  - en: A silence for InstanceDown is active again. Press “Try this step again”, and only send the alert.
+    fr: Un silence pour InstanceDown est de nouveau actif. Cliquez sur « Recommencer cette étape » et envoyez seulement l'alerte.
+  - en: alertmanager-2 sent no notification in time. Press “Try this step again”.
+    fr: alertmanager-2 n'a pas notifié à temps. Cliquez sur « Recommencer cette étape ».

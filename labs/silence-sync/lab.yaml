@@ -198,26 +198,34 @@ steps:
       - {after: 45s, say: "Click **alertmanager-1** and open *Silences*. The button *Expire* is on the card of the silence."}
 
   - id: verify
-    title: Compare both lists
+    title: Test the other Alertmanager
     text: |-
-      Look at *Silences* on both Alertmanagers once more. Both lists show the same silence, and it has expired.
+      The silence came from **alertmanager-2**, and you ended it on the other one. Does it still hold back alerts on alertmanager-2?
 
-      Change nothing for three seconds. Then the exercise is finished.
-    kind: observe
+      Press *Send a test alert*: this time only alertmanager-2 receives `InstanceDown`. Watch the webhook.
+    kind: do
+    picture: [silences, phone]
     production: >-
       diff <(curl -fsS http://127.0.0.1:9093/api/v2/silences) <(curl -fsS http://127.0.0.1:9094/api/v2/silences)
+    anchor: {kind: alert.received, at: alertmanager-2, match: {alertname: InstanceDown}}
+    play:
+      title: Send a test alert
+      do: [{alert.post: {at: alertmanager-2, labels: {alertname: InstanceDown, job: web}, lasts: 1m}}]
     solve:
-      - wait: 3s
+      - {alert.post: {at: alertmanager-2, labels: {alertname: InstanceDown, job: web}, lasts: 1m}}
+      - run_until: {check: c7}
     checks:
       - id: c7
-        title: Both lists are the same
+        title: What the webhook receives
         points: 10
-        am.equal: {nodes: [alertmanager-1, alertmanager-2], store: silences}
-        always: {for: 3s}
-        guard: true
-        pass: Both lists stayed the same for three seconds.
+        notification: {receiver: webhook, status: firing, match: {alertname: InstanceDown}, from: alertmanager-2}
+        eventually: {within: {workshop: 25s, classroom: 5s}}
+        tolerance: 2s
+        pass: alertmanager-2 notified the webhook {{elapsed}} after the alert. The silence has ended there, too.
         fail:
-          - say: The lists differ. Press “Try this step again”.
+          - when: {am.silence: {at: alertmanager-2, covers: {alertname: InstanceDown, job: web}, state: active}}
+            say: A silence for InstanceDown is active again. Press “Try this step again”, and only send the alert.
+          - say: alertmanager-2 sent no notification in time. Press “Try this step again”.
 
 finish:
   text: |-

@@ -115,6 +115,9 @@ private Q_SLOTS:
         QVERIFY2(listener.hears(QStringLiteral("Step 3 of 4")), told());
 
         QVERIFY(listener.press(expireName(lab)));
+        QVERIFY2(listener.hears(QStringLiteral("Step 4 of 4")), told());
+
+        QVERIFY(listener.press(QStringLiteral("Send a test alert")));
         QVERIFY2(listener.hears(QStringLiteral("Finished: ")), told());
         QVERIFY2(listener.hears(QStringLiteral("of 100 points")), told());
     }

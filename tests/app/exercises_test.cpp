@@ -47,6 +47,8 @@ private Q_SLOTS:
         student.click(student.find(QStringLiteral("choice:gossip")));
         QVERIFY2(student.reaches(QStringLiteral("expire")), student.story());
         student.click(student.find<QPushButton>(QStringLiteral("expire")));
+        QVERIFY2(student.reaches(QStringLiteral("verify")), student.story());
+        student.click(student.find(QStringLiteral("play")));
         QVERIFY2(student.reaches(QStringLiteral("finished")), student.story());
         QVERIFY(student.waitFor([&] { return student.find<QPushButton>(QStringLiteral("expire")) == nullptr; }));
         picture(QStringLiteral("silence-3-finished"));
@@ -80,6 +82,9 @@ private Q_SLOTS:
         QVERIFY2(student.reaches(QStringLiteral("expire")), student.story());
         QVERIFY(student.waitFor([&] { return student.find<QPushButton>(QStringLiteral("expire")) != nullptr; }));
         QVERIFY(student.tabToName(QStringLiteral("expire")));
+        student.key(Qt::Key_Space);
+        QVERIFY2(student.reaches(QStringLiteral("verify")), student.story());
+        QVERIFY(student.tabToName(QStringLiteral("play")));
         student.key(Qt::Key_Space);
         QVERIFY2(student.reaches(QStringLiteral("finished")), student.story());
         verdict(student);

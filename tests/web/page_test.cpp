@@ -62,7 +62,7 @@ private Q_SLOTS:
         play({"alertmanager-2", "Silences", "New silence", "Create", "Continue", "Next step"});
         play({"alertmanager-1", "Silences", "How did alertmanager-1 get the silence? alertmanager-2 sent it",
             "Next step"});
-        play({"Expire silence", "Next step", "Show the result"});
+        play({"Expire silence", "Next step", "Send a test alert", "Show the result"});
         QVERIFY(sees("Passed: 100 of 100 points"));
         keepPicture("web_silence_sync");
     }

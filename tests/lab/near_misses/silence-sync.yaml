@@ -21,3 +21,11 @@
     - silence.expire: {at: alertmanager-1, match: {alertname: AppDown}}
   for: 8s
   not: [c5, c6]
+- step: verify
+  name: the alert is silenced again
+  do:
+    - silence.create: {at: alertmanager-1, match: {alertname: InstanceDown}}
+    - alert.post: {at: alertmanager-2, labels: {alertname: InstanceDown, job: web}, lasts: 1m}
+  for: 10s
+  not: [c7]
+  says: is active again
