@@ -125,12 +125,12 @@ texts:
     de: In dieser Runde kam kein „resolved“ an.
   - en: at least one notification
     de: mindestens eine Benachrichtigung
-  - en: Each machine sent its own notification. Two notifications are annoying, but none would be dangerous.
-    de: Jede Maschine hat selbst benachrichtigt. Zwei Benachrichtigungen sind lästig, keine wäre gefährlich.
+  - en: Each machine sent its own notification. A duplicate is annoying, but a lost notification would be dangerous.
+    de: Jede Maschine hat selbst benachrichtigt. Ein Duplikat ist lästig, aber eine verlorene Benachrichtigung wäre gefährlich.
   - en: While the machines could not reach each other, nobody was notified. Each machine must be able to notify alone.
     de: Solange die Maschinen einander nicht erreichten, wurde niemand benachrichtigt. Jede Maschine muss das allein können.
-  - en: Look at a failed round in the story below the picture. Which Alertmanager had the alert, and why did it not notify?
-    de: Sieh dir eine misslungene Runde im Verlauf unter dem Bild an. Welcher Alertmanager hatte den Alarm, und warum hat er nicht benachrichtigt?
+  - en: Scroll the story below the picture to the left, up to a failed round. Which Alertmanager had the alert, and why did it not notify?
+    de: Schieb den Verlauf unter dem Bild nach links bis zu einer misslungenen Runde. Welcher Alertmanager hatte den Alarm, und warum hat er nicht benachrichtigt?
   - en: What is left?
     de: Was bleibt übrig?
   - en: Now any one of the four programs may fail. But some things still exist only once.

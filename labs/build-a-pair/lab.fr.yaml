@@ -125,12 +125,12 @@ texts:
     fr: Aucun « resolved » n'est arrivé à ce tour.
   - en: at least one notification
     fr: au moins une notification
-  - en: Each machine sent its own notification. Two notifications are annoying, but none would be dangerous.
-    fr: Chaque machine a envoyé sa propre notification. Deux notifications sont gênantes, mais aucune serait dangereux.
+  - en: Each machine sent its own notification. A duplicate is annoying, but a lost notification would be dangerous.
+    fr: Chaque machine a envoyé sa propre notification. Un doublon est gênant, mais une notification perdue serait dangereuse.
   - en: While the machines could not reach each other, nobody was notified. Each machine must be able to notify alone.
     fr: Pendant que les machines ne pouvaient pas se joindre, personne n'a été notifié. Chaque machine doit pouvoir notifier seule.
-  - en: Look at a failed round in the story below the picture. Which Alertmanager had the alert, and why did it not notify?
-    fr: Regardez un tour manqué dans le déroulement sous l'image. Quel Alertmanager avait l'alerte, et pourquoi n'a-t-il pas notifié ?
+  - en: Scroll the story below the picture to the left, up to a failed round. Which Alertmanager had the alert, and why did it not notify?
+    fr: Faites défiler le déroulement sous l'image vers la gauche, jusqu'à un tour manqué. Quel Alertmanager avait l'alerte, et pourquoi n'a-t-il pas notifié ?
   - en: What is left?
     fr: Que reste-t-il ?
   - en: Now any one of the four programs may fail. But some things still exist only once.

@@ -260,11 +260,11 @@ steps:
         points: 9
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
         count: {min: 1, max: 9, window: {workshop: [0s, 230s], classroom: [0s, 25s]}}
-        pass: Each machine sent its own notification. Two notifications are annoying, but none would be dangerous.
+        pass: Each machine sent its own notification. A duplicate is annoying, but a lost notification would be dangerous.
         fail:
           - say: While the machines could not reach each other, nobody was notified. Each machine must be able to notify alone.
     hints:
-      - {after: 2 attempts, say: "Look at a failed round in the story below the picture. Which Alertmanager had the alert, and why did it not notify?"}
+      - {after: 2 attempts, say: "Scroll the story below the picture to the left, up to a failed round. Which Alertmanager had the alert, and why did it not notify?"}
 
   - id: single
     title: What is left?

@@ -31,8 +31,8 @@ texts:
     de: Stoppe **alertmanager-1**. Dann stoppe **app** und beobachte den Webhook.
   - en: What the webhook receives
     de: Was der Webhook bekommt
-  - en: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert.
-    de: Die App ist ausgefallen, und niemand wurde benachrichtigt. alertmanager-2 läuft, hat aber nie einen Alarm bekommen.
+  - en: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert. The notification on the phone is an older one.
+    de: Die App ist ausgefallen, und niemand wurde benachrichtigt. alertmanager-2 läuft, hat aber nie einen Alarm bekommen. Die Benachrichtigung auf dem Telefon ist eine ältere.
   - en: alertmanager-1 is running, so it notified. Try this step again, and stop alertmanager-1 before you stop app.
     de: alertmanager-1 läuft, also hat er benachrichtigt. Wiederhole den Schritt, und stoppe alertmanager-1, bevor du app stoppst.
   - en: An Alertmanager had the alert. Try this step again, and stop alertmanager-1 before you stop app.

@@ -31,8 +31,8 @@ texts:
     fr: Arrêtez **alertmanager-1**. Arrêtez ensuite **app** et regardez le webhook.
   - en: What the webhook receives
     fr: Ce que reçoit le webhook
-  - en: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert.
-    fr: L'app est en panne, et personne n'a été notifié. alertmanager-2 tourne, mais n'a jamais reçu d'alerte.
+  - en: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert. The notification on the phone is an older one.
+    fr: L'app est en panne, et personne n'a été notifié. alertmanager-2 tourne, mais n'a jamais reçu d'alerte. La notification sur le téléphone est plus ancienne.
   - en: alertmanager-1 is running, so it notified. Try this step again, and stop alertmanager-1 before you stop app.
     fr: alertmanager-1 tourne, il a donc notifié. Recommencez cette étape et arrêtez alertmanager-1 avant d'arrêter app.
   - en: An Alertmanager had the alert. Try this step again, and stop alertmanager-1 before you stop app.

@@ -85,7 +85,7 @@ steps:
       In a moment you stop **alertmanager-1**, and then **app**.
     kind: predict
     solve:
-      - answer: {id: messages, value: "1"}
+      - answer: {id: messages, value: "0"}
     checks:
       - {id: q1, title: Notifications about the app, points: 3, answer: {id: messages, ask: "How many notifications about the app will arrive?", range: [0, 5], truth: {count: c1}}, pass: Noted. Let's try it.}
 
@@ -107,7 +107,7 @@ steps:
         points: 5
         notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
         count: {min: 0, max: 0, window: {workshop: [0s, 100s], classroom: [0s, 14s]}}
-        pass: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert.
+        pass: The app is down, and nobody was notified. alertmanager-2 is running, but it never received an alert. The notification on the phone is an older one.
         fail:
           - when: {all: [{node: {name: alertmanager-1, state: running}}, {notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}}]}
             say: alertmanager-1 is running, so it notified. Try this step again, and stop alertmanager-1 before you stop app.

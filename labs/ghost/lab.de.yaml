@@ -161,14 +161,18 @@ texts:
       Each Alertmanager reports what it knew when it started to wait, and the last one waits longest.
 
       With the defaults (`--cluster.peer-timeout` 15 seconds, `group_interval` 5 minutes), up to 20 Alertmanagers are safe. Three Alertmanagers with a `group_interval` of 30 seconds are not.
+
+      The rule holds while all flush at the same moments. After a reload or a restart of one, they may not.
     de: |-
       Jeder Alertmanager meldet, was er zu Beginn seiner Wartezeit wusste, und der letzte wartet am längsten.
 
       Mit den Standardwerten (`--cluster.peer-timeout` 15 Sekunden, `group_interval` 5 Minuten) sind bis zu 20 Alertmanager sicher. Drei Alertmanager mit einem `group_interval` von 30 Sekunden sind es nicht.
+
+      Die Regel gilt, solange alle zur selben Zeit flushen. Wird einer neu geladen oder neu gestartet, kann das anders sein.
   - en: All three have safe settings
     de: Alle drei haben sichere Einstellungen
-  - en: No Alertmanager can send a ghost any more.
-    de: Kein Alertmanager kann mehr einen Geist senden.
+  - en: On all three, the wait for the others now ends before the next flush.
+    de: Bei allen dreien endet das Warten auf die anderen jetzt vor dem nächsten Flush.
   - en: When the alert was played, at least one Alertmanager had settings that can cause a ghost. Compare all three, then play the alert again.
     de: Als der Alarm abgespielt wurde, hatte mindestens ein Alertmanager Einstellungen, die einen Geist auslösen können. Vergleiche alle drei und spiele den Alarm dann noch einmal ab.
   - en: The phone names the sender of each notification. In the story, look where that sender's wait begins.

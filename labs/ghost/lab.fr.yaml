@@ -161,14 +161,18 @@ texts:
       Each Alertmanager reports what it knew when it started to wait, and the last one waits longest.
 
       With the defaults (`--cluster.peer-timeout` 15 seconds, `group_interval` 5 minutes), up to 20 Alertmanagers are safe. Three Alertmanagers with a `group_interval` of 30 seconds are not.
+
+      The rule holds while all flush at the same moments. After a reload or a restart of one, they may not.
     fr: |-
       Chaque Alertmanager notifie ce qu'il savait au début de son attente, et le dernier attend le plus longtemps.
 
       Avec les valeurs par défaut (`--cluster.peer-timeout` 15 secondes, `group_interval` 5 minutes), jusqu'à 20 Alertmanagers ne risquent rien. Trois Alertmanagers avec un `group_interval` de 30 secondes, si.
+
+      La règle vaut tant que tous font leur flush aux mêmes moments. Après le rechargement ou le redémarrage de l'un d'eux, ce n'est plus sûr.
   - en: All three have safe settings
     fr: Les trois ont des réglages sûrs
-  - en: No Alertmanager can send a ghost any more.
-    fr: Aucun Alertmanager ne peut plus envoyer de fantôme.
+  - en: On all three, the wait for the others now ends before the next flush.
+    fr: Sur les trois, l'attente des autres se termine maintenant avant le flush suivant.
   - en: When the alert was played, at least one Alertmanager had settings that can cause a ghost. Compare all three, then play the alert again.
     fr: Quand l'alerte a été jouée, les réglages d'au moins un Alertmanager pouvaient causer un fantôme. Comparez les trois, puis jouez l'alerte de nouveau.
   - en: The phone names the sender of each notification. In the story, look where that sender's wait begins.

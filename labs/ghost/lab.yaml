@@ -210,7 +210,7 @@ steps:
           - not: {event: {kind: node.started}}
         eventually: {within: {workshop: 16s, classroom: 7s}} # after a ghost would have come, and before c3 ends
         guard: true
-        pass: No Alertmanager can send a ghost any more.
+        pass: On all three, the wait for the others now ends before the next flush.
         fail:
           - say: When the alert was played, at least one Alertmanager had settings that can cause a ghost. Compare all three, then play the alert again.
       - id: c4
@@ -282,4 +282,6 @@ finish:
     Each Alertmanager reports what it knew when it started to wait, and the last one waits longest.
 
     With the defaults (`--cluster.peer-timeout` 15 seconds, `group_interval` 5 minutes), up to 20 Alertmanagers are safe. Three Alertmanagers with a `group_interval` of 30 seconds are not.
+
+    The rule holds while all flush at the same moments. After a reload or a restart of one, they may not.
 grading: {pass: 70}

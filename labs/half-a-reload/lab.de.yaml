@@ -41,8 +41,8 @@ texts:
       Drücke **Neu laden**. Dann stell dir vor, dass dich jemand unterbricht: Lass **alertmanager-1**, wie er ist.
   - en: The two configurations differ
     de: Die zwei Konfigurationen sind verschieden
-  - en: prometheus-1 sees two values of alertmanager_config_hash. Apart from this metric, nothing shows the difference.
-    de: prometheus-1 sieht zwei Werte von alertmanager_config_hash. Außer dieser Metrik zeigt nichts den Unterschied.
+  - en: prometheus-1 sees two values of alertmanager_config_hash. Neither Alertmanager notices the difference.
+    de: prometheus-1 sieht zwei Werte von alertmanager_config_hash. Keiner der beiden Alertmanager bemerkt den Unterschied.
   - en: alertmanager-2 refused the file and keeps its old configuration. Its log names the line with the mistake.
     de: alertmanager-2 hat die Datei abgelehnt und behält seine alte Konfiguration. Sein Log nennt die Zeile mit dem Fehler.
   - en: You changed alertmanager-1. Put its old line back and reload it. Then change alertmanager-2.

@@ -41,8 +41,8 @@ texts:
       Appuyez sur **Recharger**. Imaginez ensuite que quelqu'un vous interrompt : laissez **alertmanager-1** tel quel.
   - en: The two configurations differ
     fr: Les deux configurations diffèrent
-  - en: prometheus-1 sees two values of alertmanager_config_hash. Apart from this metric, nothing shows the difference.
-    fr: prometheus-1 voit deux valeurs d'alertmanager_config_hash. À part cette métrique, rien ne montre la différence.
+  - en: prometheus-1 sees two values of alertmanager_config_hash. Neither Alertmanager notices the difference.
+    fr: prometheus-1 voit deux valeurs d'alertmanager_config_hash. Aucun des deux Alertmanagers ne remarque la différence.
   - en: alertmanager-2 refused the file and keeps its old configuration. Its log names the line with the mistake.
     fr: alertmanager-2 a refusé le fichier et garde son ancienne configuration. Son journal indique la ligne de l'erreur.
   - en: You changed alertmanager-1. Put its old line back and reload it. Then change alertmanager-2.

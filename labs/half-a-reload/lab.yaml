@@ -109,7 +109,7 @@ steps:
           - config: {at: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}
           - not: {config: {at: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_by, equals: job}}
         eventually: {within: 15m}
-        pass: prometheus-1 sees two values of alertmanager_config_hash. Apart from this metric, nothing shows the difference.
+        pass: prometheus-1 sees two values of alertmanager_config_hash. Neither Alertmanager notices the difference.
         fail:
           - when: {metric: {at: alertmanager-2, name: alertmanager_config_last_reload_successful, op: "==", value: 0}}
             say: alertmanager-2 refused the file and keeps its old configuration. Its log names the line with the mistake.

@@ -173,8 +173,8 @@ texts:
     de: Position 0 wartet überhaupt nicht. Welche Position wartet, und wann merkst du es?
   - en: Gossip does not depend on the peer timeout. Which position waits for it, and when do you notice it?
     de: Gossip hängt nicht vom Peer-Timeout ab. Welche Position wartet ihn ab, und wann merkst du es?
-  - en: Yes. That is why the default is only 15 seconds.
-    de: Ja. Darum sind normalerweise nur 15 Sekunden eingestellt.
+  - en: Yes. So choose no more than your receiver needs. The default is 15 seconds.
+    de: Ja. Wähle also nicht mehr, als dein Empfänger braucht. Der Standardwert ist 15 Sekunden.
   - en: |-
       Alertmanager promises at least one notification, not exactly one.
 

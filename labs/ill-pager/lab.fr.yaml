@@ -173,8 +173,8 @@ texts:
     fr: La position 0 n'attend pas du tout. Quelle position attend, et quand le remarquez-vous ?
   - en: Gossip does not depend on the peer timeout. Which position waits for it, and when do you notice it?
     fr: Le gossip ne dépend pas du « peer timeout ». Quelle position l'attend, et quand le remarquez-vous ?
-  - en: Yes. That is why the default is only 15 seconds.
-    fr: Oui. C'est pourquoi la valeur par défaut n'est que de 15 secondes.
+  - en: Yes. So choose no more than your receiver needs. The default is 15 seconds.
+    fr: Oui. Ne choisissez donc pas plus que ce dont votre destinataire a besoin. La valeur par défaut est de 15 secondes.
   - en: |-
       Alertmanager promises at least one notification, not exactly one.
 

@@ -337,7 +337,7 @@ steps:
             always: Position 0 does not wait at all. Which position does, and when do you notice it?
             silence: Gossip does not depend on the peer timeout. Which position waits for it, and when do you notice it?
           was: {a crash of the first in line delays a message by a minute: crash, every message comes a minute later: always, a silence takes a minute to reach the other one: silence}
-        pass: Yes. That is why the default is only 15 seconds.
+        pass: Yes. So choose no more than your receiver needs. The default is 15 seconds.
     hints:
       - {after: 30s, say: "The peer timeout is how long position 1 waits for position 0. When does that wait matter?"}
 

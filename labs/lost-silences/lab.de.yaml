@@ -117,8 +117,8 @@ texts:
     de: Ein Alertmanager hat die Silence, und für diesen Test müssen beide abstürzen. Schieß beide ab, lösch beide Platten und starte beide wieder.
   - en: Start both Alertmanagers.
     de: Starte beide Alertmanager.
-  - en: Somebody was notified about a machine that has been off for weeks.
-    de: Jemand wurde wegen einer Maschine benachrichtigt, die seit Wochen aus ist.
+  - en: Somebody was notified about a machine that has been off for weeks. The crash had lost the notification log, too.
+    de: Jemand wurde wegen einer Maschine benachrichtigt, die seit Wochen aus ist. Beim Absturz ging auch das Benachrichtigungsprotokoll verloren.
   - en: prometheus-1 is stopped, so nobody sends the alert. Start it.
     de: prometheus-1 ist gestoppt, also sendet niemand den Alarm. Starte es.
   - en: The webhook has not received a notification yet.

@@ -117,8 +117,8 @@ texts:
     fr: Un Alertmanager a le silence, et ce test demande que les deux plantent. Tuez les deux, effacez les deux disques et redémarrez les deux.
   - en: Start both Alertmanagers.
     fr: Démarrez les deux Alertmanagers.
-  - en: Somebody was notified about a machine that has been off for weeks.
-    fr: Quelqu'un a été notifié pour une machine éteinte depuis des semaines.
+  - en: Somebody was notified about a machine that has been off for weeks. The crash had lost the notification log, too.
+    fr: Quelqu'un a été notifié pour une machine éteinte depuis des semaines. Le plantage avait aussi fait perdre le journal des notifications.
   - en: prometheus-1 is stopped, so nobody sends the alert. Start it.
     fr: prometheus-1 est arrêté, personne n'envoie donc l'alerte. Démarrez-le.
   - en: The webhook has not received a notification yet.

@@ -267,7 +267,7 @@ steps:
         points: 10
         notification: {receiver: webhook, status: firing, match: {instance: "app-old:8080"}}
         eventually: {within: 15m}
-        pass: Somebody was notified about a machine that has been off for weeks.
+        pass: Somebody was notified about a machine that has been off for weeks. The crash had lost the notification log, too.
         fail:
           - when: {node: {name: prometheus-1, state: stopped}}
             say: prometheus-1 is stopped, so nobody sends the alert. Start it.

@@ -137,7 +137,7 @@ texts:
     de: alertmanager-1 hat noch die Adresse von alertmanager-2.
   - en: alertmanager-1 is ready again
     de: alertmanager-1 ist wieder bereit
-  - en: It may notify again.
+  - en: It is allowed to notify again.
     de: Er darf wieder benachrichtigen.
   - en: alertmanager-1 and alertmanager-3 must both be running and ready.
     de: alertmanager-1 und alertmanager-3 müssen beide laufen und bereit sein.

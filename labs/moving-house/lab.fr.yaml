@@ -137,7 +137,7 @@ texts:
     fr: alertmanager-1 a encore l'adresse d'alertmanager-2.
   - en: alertmanager-1 is ready again
     fr: alertmanager-1 est de nouveau prêt
-  - en: It may notify again.
+  - en: It is allowed to notify again.
     fr: Il peut de nouveau notifier.
   - en: alertmanager-1 and alertmanager-3 must both be running and ready.
     fr: alertmanager-1 et alertmanager-3 doivent tourner et être prêts tous les deux.

@@ -281,7 +281,7 @@ steps:
           - am.cluster: {at: [alertmanager-1, alertmanager-3], status: ready}
           - config: {at: alertmanager-1, flag: cluster.peer, equals: "alertmanager-3:9094", in_use: true}
         eventually: {within: 15m}
-        pass: It may notify again.
+        pass: It is allowed to notify again.
         fail:
           - say: alertmanager-1 and alertmanager-3 must both be running and ready.
 

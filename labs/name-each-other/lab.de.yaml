@@ -153,8 +153,8 @@ texts:
     de: Der Webhook hat {{count}} Benachrichtigungen über app-2 erhalten. Richtig ist genau 1.
   - en: Both Alertmanagers are in the cluster
     de: Beide Alertmanager sind im Cluster
-  - en: Both had the alert, and one of them notified.
-    de: Beide hatten den Alarm, und einer hat benachrichtigt.
+  - en: Both stayed in the cluster, so either of them could have notified.
+    de: Beide blieben im Cluster, also hätte jeder von ihnen benachrichtigen können.
   - en: A single Alertmanager never notifies twice, so this proves nothing. Try this step again, and leave both running.
     de: Ein einzelner Alertmanager benachrichtigt nie doppelt, also zeigt das nichts. Wiederhole den Schritt, und lass beide laufen.
   - en: Back to the first test

@@ -153,8 +153,8 @@ texts:
     fr: Le webhook a reçu {{count}} notifications sur app-2. Il en faut exactement 1.
   - en: Both Alertmanagers are in the cluster
     fr: Les deux Alertmanagers sont dans le cluster
-  - en: Both had the alert, and one of them notified.
-    fr: Les deux avaient l'alerte, et l'un des deux a notifié.
+  - en: Both stayed in the cluster, so either of them could have notified.
+    fr: Les deux sont restés dans le cluster, chacun aurait donc pu notifier.
   - en: A single Alertmanager never notifies twice, so this proves nothing. Try this step again, and leave both running.
     fr: Un Alertmanager seul ne notifie jamais deux fois, cela ne prouve donc rien. Recommencez cette étape et laissez tourner les deux.
   - en: Back to the first test

@@ -335,7 +335,7 @@ steps:
         am.cluster: {at: [alertmanager-2, alertmanager-3], members: 2}
         always: {for: {workshop: 85s, classroom: 9s}}
         guard: true
-        pass: Both had the alert, and one of them notified.
+        pass: Both stayed in the cluster, so either of them could have notified.
         fail:
           - say: A single Alertmanager never notifies twice, so this proves nothing. Try this step again, and leave both running.
 

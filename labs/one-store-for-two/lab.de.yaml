@@ -67,8 +67,8 @@ texts:
       Drücke *Neu laden*. Tu danach dasselbe bei **prometheus-2**, aber mit einem anderen Wert für `replica`.
   - en: Two complete series
     de: Zwei vollständige Zeitreihen
-  - en: The store has one series for each server, and no samples are missing.
-    de: Der Speicher hat für jeden Server eine Zeitreihe, und es fehlen keine Messwerte.
+  - en: The store has one series for each server, and no longer refuses samples.
+    de: Der Speicher hat für jeden Server eine Zeitreihe und lehnt keine Messwerte mehr ab.
   - en: The server rejected its new file and still uses the old one. Its log names the line with the mistake.
     de: Der Server hat seine neue Datei abgelehnt und benutzt weiter die alte. Sein Log nennt die Zeile mit dem Fehler.
   - en: Both servers now have their own label. The store needs about 20 seconds of samples from each.

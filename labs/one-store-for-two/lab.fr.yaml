@@ -67,8 +67,8 @@ texts:
       Appuyez sur *Recharger*. Faites ensuite de même sur **prometheus-2**, mais avec une autre valeur pour `replica`.
   - en: Two complete series
     fr: Deux séries complètes
-  - en: The store has one series for each server, and no samples are missing.
-    fr: Le stockage a une série pour chaque serveur, et aucun échantillon ne manque.
+  - en: The store has one series for each server, and no longer refuses samples.
+    fr: Le stockage a une série pour chaque serveur et ne refuse plus d'échantillons.
   - en: The server rejected its new file and still uses the old one. Its log names the line with the mistake.
     fr: Le serveur a refusé son nouveau fichier et utilise toujours l'ancien. Son journal indique la ligne de l'erreur.
   - en: Both servers now have their own label. The store needs about 20 seconds of samples from each.

@@ -131,7 +131,7 @@ steps:
           op: "=="
           value: 2
         eventually: {within: 30m}
-        pass: The store has one series for each server, and no samples are missing.
+        pass: The store has one series for each server, and no longer refuses samples.
         fail:
           - when: {all: [{event: {kind: config.reloaded, match: {ok: "false"}}}, {not: {event: {kind: config.reloaded, match: {ok: "true"}}}}]}
             say: The server rejected its new file and still uses the old one. Its log names the line with the mistake.

@@ -99,24 +99,8 @@ texts:
     de: Der Webhook bekam nicht rechtzeitig eine Benachrichtigung. Klick auf „Schritt wiederholen“.
   - en: Both Alertmanagers have the alert, and neither has sent it yet. Stop alertmanager-1 now, then press “Continue”.
     de: Beide Alertmanager haben den Alarm, und keiner hat ihn schon gemeldet. Stopp jetzt alertmanager-1 und klick dann auf „Weiter“.
-  - en: alertmanager-1 is still running. Stop it before it notifies the webhook, then press “Continue”.
-    de: alertmanager-1 läuft noch. Stopp ihn, bevor er den Webhook benachrichtigt, und klick dann auf „Weiter“.
   - en: Click **alertmanager-1** in the picture. **Stop**, **Kill** and **Pause** are at the top of its panel.
     de: Klick im Bild auf **alertmanager-1**. **Stoppen**, **Abschießen** und **Anhalten** stehen oben in seiner Ansicht.
-  - en: Stop the second app
-    de: Die zweite App stoppen
-  - en: |-
-      The next test is a crash. Prepare it:
-
-      1. Click **alertmanager-1**, then **Start**.
-      2. Wait until its panel says “ready, 2 of 2 peers”.
-      3. Click **app-2**, then **Stop**.
-    de: |-
-      Als Nächstes kommt ein Absturz. Bereite ihn vor:
-
-      1. Klick auf **alertmanager-1** und dann auf **Starten**.
-      2. Warte, bis in seiner Ansicht „bereit, 2 von 2 Peers“ steht.
-      3. Klick auf **app-2** und dann auf **Stoppen**.
   - en: Both Alertmanagers have the second alert
     de: Beide Alertmanager haben den zweiten Alarm
   - en: alertmanager-1 is still stopped. Start it first.
@@ -147,22 +131,6 @@ texts:
     de: alertmanager-1 hatte den Webhook schon benachrichtigt. Klick auf „Schritt wiederholen“ und schieß ihn vorher ab.
   - en: Both Alertmanagers have the alert about app-2. Kill alertmanager-1 now, then press “Continue”.
     de: Beide Alertmanager haben den Alarm über app-2. Schieß jetzt alertmanager-1 ab und klick dann auf „Weiter“.
-  - en: alertmanager-1 is still running. Kill it before it notifies the webhook, then press “Continue”.
-    de: alertmanager-1 läuft noch. Schieß ihn ab, bevor er den Webhook benachrichtigt, und klick dann auf „Weiter“.
-  - en: Stop the third app
-    de: Die dritte App stoppen
-  - en: |-
-      The last test is a frozen Alertmanager. Prepare it:
-
-      1. Click **alertmanager-1**, then **Start**.
-      2. Wait until its panel says “ready, 2 of 2 peers”.
-      3. Click **app-3**, then **Stop**.
-    de: |-
-      Zuletzt kommt ein eingefrorener Alertmanager. Bereite ihn vor:
-
-      1. Klick auf **alertmanager-1** und dann auf **Starten**.
-      2. Warte, bis in seiner Ansicht „bereit, 2 von 2 Peers“ steht.
-      3. Klick auf **app-3** und dann auf **Stoppen**.
   - en: Both Alertmanagers have the third alert
     de: Beide Alertmanager haben den dritten Alarm
   - en: alertmanager-1 is still away. Start it first.
@@ -193,16 +161,10 @@ texts:
     de: Dieser Schritt braucht einen angehaltenen alertmanager-1, keinen gestoppten. Klick auf „Schritt wiederholen“ und dann auf „Anhalten“.
   - en: Both Alertmanagers have the alert about app-3. Pause alertmanager-1 now, then press “Continue”.
     de: Beide Alertmanager haben den Alarm über app-3. Halte jetzt alertmanager-1 an und klick dann auf „Weiter“.
-  - en: alertmanager-1 is still running. Pause it before it notifies the webhook, then press “Continue”.
-    de: alertmanager-1 läuft noch. Halte ihn an, bevor er den Webhook benachrichtigt, und klick dann auf „Weiter“.
   - en: Resume alertmanager-1
     de: alertmanager-1 fortsetzen
   - en: Click **alertmanager-1**, then **Resume**. Watch the webhook.
     de: Klick auf **alertmanager-1** und dann auf **Fortsetzen**. Beobachte den Webhook.
-  - en: alertmanager-1 sent a duplicate as soon as it continued. It had not yet read that its peer had notified.
-    de: alertmanager-1 schickte ein Duplikat, sobald er weiterlief. Er hatte noch nicht gelesen, dass sein Peer schon benachrichtigt hat.
-  - en: alertmanager-1 sent nothing when it continued. That can happen after a long pause. Press “Try this step again” and resume it sooner.
-    de: alertmanager-1 hat beim Fortsetzen nichts geschickt. Das kann nach einer langen Pause passieren. Klick auf „Schritt wiederholen“ und setz ihn früher fort.
   - en: alertmanager-2 has notified the webhook. Resume alertmanager-1 now, then press “Continue”.
     de: alertmanager-2 hat den Webhook benachrichtigt. Setz alertmanager-1 jetzt fort und klick dann auf „Weiter“.
   - en: Where the time went
@@ -228,15 +190,13 @@ texts:
 
       - **Stopped**, for example by an upgrade: one notification, on time.
       - **Crashed**, for example when memory runs out: one notification, {{turn}} late.
-      - **Frozen**, for example with its virtual machine: one late notification, and a duplicate when it continues.
+      - **Frozen**, for example with its virtual machine: one late notification, and mostly a duplicate when it continues.
     de: |-
       Alle drei Fälle kommen in der Praxis vor, und die Benachrichtigungen verraten dir, welcher es war:
 
       - **Gestoppt**, etwa bei einem Upgrade: eine Benachrichtigung, pünktlich.
       - **Abgestürzt**, etwa wenn der Speicher ausgeht: eine Benachrichtigung, {{turn}} zu spät.
-      - **Eingefroren**, etwa mit der virtuellen Maschine: eine späte Benachrichtigung und ein Duplikat, sobald er weiterläuft.
-  - en: alertmanager-1 is still paused. Resume it now, then press “Continue”.
-    de: alertmanager-1 ist noch angehalten. Setze ihn jetzt fort und klick dann auf „Weiter“.
+      - **Eingefroren**, etwa mit der virtuellen Maschine: eine späte Benachrichtigung und meist ein Duplikat, sobald er weiterläuft.
   - en: Compare the stop and the crash
     de: Stopp und Absturz vergleichen
   - en: |-
@@ -249,3 +209,23 @@ texts:
 
       - Nach dem Stopp benachrichtigte er dann sofort.
       - Nach dem Absturz wartete er weitere {{turn}}.
+  - en: Prepare the crash
+    de: Absturz vorbereiten
+  - en: "The next test is a crash. Press *Prepare the crash*: the lab starts **alertmanager-1**, gives it time to get ready, and stops **app-2**."
+    de: "Als Nächstes kommt ein Absturz. Klick auf *Absturz vorbereiten*: Das Lab startet **alertmanager-1**, lässt ihn bereit werden und stoppt **app-2**."
+  - en: Prepare the pause
+    de: Anhalten vorbereiten
+  - en: "The last test is a frozen Alertmanager. Press *Prepare the pause*: the lab starts **alertmanager-1**, gives it time to get ready, and stops **app-3**."
+    de: "Zuletzt kommt ein eingefrorener Alertmanager. Klick auf *Anhalten vorbereiten*: Das Lab startet **alertmanager-1**, lässt ihn bereit werden und stoppt **app-3**."
+  - en: "Duplicates from alertmanager-1: {{count}}. After a pause its flush is overdue, and its peer's log entry is still unread. Mostly the flush comes first. If it reads the entry first, it sends nothing."
+    de: "Duplikate von alertmanager-1: {{count}}. Nach dem Anhalten ist sein Flush überfällig, und der Protokolleintrag seines Peers ist noch ungelesen. Meist kommt der Flush zuerst. Liest er zuerst den Eintrag, schickt er nichts."
+  - en: "Duplicates from alertmanager-1: {{count}}. Press “Try this step again”."
+    de: "Duplikate von alertmanager-1: {{count}}. Klick auf „Schritt wiederholen“."
+  - en: alertmanager-1 decides about the alert
+    de: alertmanager-1 entscheidet über den Alarm
+  - en: It has caught up with what was due during the pause.
+    de: Er hat nachgeholt, was während des Anhaltens fällig war.
+  - en: alertmanager-1 neither notified nor found the entry in time. Press “Try this step again” and resume it sooner.
+    de: alertmanager-1 hat weder benachrichtigt noch rechtzeitig den Eintrag gefunden. Klick auf „Schritt wiederholen“ und setz ihn früher fort.
+  - en: alertmanager-1 sent a false “resolved”, because an alert had run out during the long pause. Press “Try this step again” and resume it sooner.
+    de: alertmanager-1 schickte ein falsches „resolved“, weil ein Alarm während der langen Pause abgelaufen war. Klick auf „Schritt wiederholen“ und setz ihn früher fort.

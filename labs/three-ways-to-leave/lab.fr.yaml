@@ -99,24 +99,8 @@ texts:
     fr: Le webhook n'a pas reçu de notification à temps. Cliquez sur « Recommencer cette étape ».
   - en: Both Alertmanagers have the alert, and neither has sent it yet. Stop alertmanager-1 now, then press “Continue”.
     fr: Les deux Alertmanagers ont l'alerte, et aucun ne l'a encore signalée. Arrêtez alertmanager-1 maintenant, puis cliquez sur « Continuer ».
-  - en: alertmanager-1 is still running. Stop it before it notifies the webhook, then press “Continue”.
-    fr: alertmanager-1 tourne encore. Arrêtez-le avant qu'il ne notifie le webhook, puis cliquez sur « Continuer ».
   - en: Click **alertmanager-1** in the picture. **Stop**, **Kill** and **Pause** are at the top of its panel.
     fr: Cliquez sur **alertmanager-1** dans l'image. **Arrêter**, **Tuer** et **Suspendre** sont en haut de son panneau.
-  - en: Stop the second app
-    fr: Arrêter la deuxième application
-  - en: |-
-      The next test is a crash. Prepare it:
-
-      1. Click **alertmanager-1**, then **Start**.
-      2. Wait until its panel says “ready, 2 of 2 peers”.
-      3. Click **app-2**, then **Stop**.
-    fr: |-
-      L'essai suivant est un plantage. Préparez-le :
-
-      1. Cliquez sur **alertmanager-1**, puis sur **Démarrer**.
-      2. Attendez que son panneau affiche « prêt, 2 pairs sur 2 ».
-      3. Cliquez sur **app-2**, puis sur **Arrêter**.
   - en: Both Alertmanagers have the second alert
     fr: Les deux Alertmanagers ont la deuxième alerte
   - en: alertmanager-1 is still stopped. Start it first.
@@ -147,22 +131,6 @@ texts:
     fr: alertmanager-1 avait déjà notifié le webhook. Cliquez sur « Recommencer cette étape » et tuez-le avant.
   - en: Both Alertmanagers have the alert about app-2. Kill alertmanager-1 now, then press “Continue”.
     fr: Les deux Alertmanagers ont l'alerte sur app-2. Tuez alertmanager-1 maintenant, puis cliquez sur « Continuer ».
-  - en: alertmanager-1 is still running. Kill it before it notifies the webhook, then press “Continue”.
-    fr: alertmanager-1 tourne encore. Tuez-le avant qu'il ne notifie le webhook, puis cliquez sur « Continuer ».
-  - en: Stop the third app
-    fr: Arrêter la troisième application
-  - en: |-
-      The last test is a frozen Alertmanager. Prepare it:
-
-      1. Click **alertmanager-1**, then **Start**.
-      2. Wait until its panel says “ready, 2 of 2 peers”.
-      3. Click **app-3**, then **Stop**.
-    fr: |-
-      Le dernier essai est un Alertmanager figé. Préparez-le :
-
-      1. Cliquez sur **alertmanager-1**, puis sur **Démarrer**.
-      2. Attendez que son panneau affiche « prêt, 2 pairs sur 2 ».
-      3. Cliquez sur **app-3**, puis sur **Arrêter**.
   - en: Both Alertmanagers have the third alert
     fr: Les deux Alertmanagers ont la troisième alerte
   - en: alertmanager-1 is still away. Start it first.
@@ -193,16 +161,10 @@ texts:
     fr: Cette étape demande un alertmanager-1 suspendu, pas arrêté. Cliquez sur « Recommencer cette étape », puis sur « Suspendre ».
   - en: Both Alertmanagers have the alert about app-3. Pause alertmanager-1 now, then press “Continue”.
     fr: Les deux Alertmanagers ont l'alerte sur app-3. Suspendez alertmanager-1 maintenant, puis cliquez sur « Continuer ».
-  - en: alertmanager-1 is still running. Pause it before it notifies the webhook, then press “Continue”.
-    fr: alertmanager-1 tourne encore. Suspendez-le avant qu'il ne notifie le webhook, puis cliquez sur « Continuer ».
   - en: Resume alertmanager-1
     fr: Reprendre alertmanager-1
   - en: Click **alertmanager-1**, then **Resume**. Watch the webhook.
     fr: Cliquez sur **alertmanager-1**, puis sur **Reprendre**. Observez le webhook.
-  - en: alertmanager-1 sent a duplicate as soon as it continued. It had not yet read that its peer had notified.
-    fr: alertmanager-1 a envoyé un doublon dès la reprise. Il n'avait pas encore lu que son pair avait notifié.
-  - en: alertmanager-1 sent nothing when it continued. That can happen after a long pause. Press “Try this step again” and resume it sooner.
-    fr: alertmanager-1 n'a rien envoyé à sa reprise. Cela peut arriver après une longue pause. Cliquez sur « Recommencer cette étape » et reprenez-le plus tôt.
   - en: alertmanager-2 has notified the webhook. Resume alertmanager-1 now, then press “Continue”.
     fr: alertmanager-2 a notifié le webhook. Reprenez alertmanager-1 maintenant, puis cliquez sur « Continuer ».
   - en: Where the time went
@@ -228,15 +190,13 @@ texts:
 
       - **Stopped**, for example by an upgrade: one notification, on time.
       - **Crashed**, for example when memory runs out: one notification, {{turn}} late.
-      - **Frozen**, for example with its virtual machine: one late notification, and a duplicate when it continues.
+      - **Frozen**, for example with its virtual machine: one late notification, and mostly a duplicate when it continues.
     fr: |-
       Les trois cas existent en pratique, et les notifications vous disent lequel s'est produit :
 
       - **Arrêté**, par exemple pour une mise à jour : une notification, à l'heure.
       - **Planté**, par exemple faute de mémoire : une notification, {{turn}} en retard.
-      - **Figé**, par exemple avec sa machine virtuelle : une notification en retard, et un doublon quand il reprend.
-  - en: alertmanager-1 is still paused. Resume it now, then press “Continue”.
-    fr: alertmanager-1 est encore suspendu. Reprenez-le maintenant, puis cliquez sur « Continuer ».
+      - **Figé**, par exemple avec sa machine virtuelle : une notification en retard, et le plus souvent un doublon quand il reprend.
   - en: Compare the stop and the crash
     fr: Comparer l'arrêt et le plantage
   - en: |-
@@ -249,3 +209,23 @@ texts:
 
       - Après l'arrêt, il a ensuite notifié aussitôt.
       - Après le plantage, il a encore attendu {{turn}}.
+  - en: Prepare the crash
+    fr: Préparer le plantage
+  - en: "The next test is a crash. Press *Prepare the crash*: the lab starts **alertmanager-1**, gives it time to get ready, and stops **app-2**."
+    fr: "L'essai suivant est un plantage. Cliquez sur *Préparer le plantage* : le lab démarre **alertmanager-1**, lui laisse le temps d'être prêt et arrête **app-2**."
+  - en: Prepare the pause
+    fr: Préparer la pause
+  - en: "The last test is a frozen Alertmanager. Press *Prepare the pause*: the lab starts **alertmanager-1**, gives it time to get ready, and stops **app-3**."
+    fr: "Le dernier essai est un Alertmanager figé. Cliquez sur *Préparer la pause* : le lab démarre **alertmanager-1**, lui laisse le temps d'être prêt et arrête **app-3**."
+  - en: "Duplicates from alertmanager-1: {{count}}. After a pause its flush is overdue, and its peer's log entry is still unread. Mostly the flush comes first. If it reads the entry first, it sends nothing."
+    fr: "Doublons d'alertmanager-1 : {{count}}. Après une pause, son flush est en retard, et l'entrée de journal de son pair n'est pas encore lue. Le plus souvent, le flush passe en premier. S'il lit d'abord l'entrée, il n'envoie rien."
+  - en: "Duplicates from alertmanager-1: {{count}}. Press “Try this step again”."
+    fr: "Doublons d'alertmanager-1 : {{count}}. Cliquez sur « Recommencer cette étape »."
+  - en: alertmanager-1 decides about the alert
+    fr: alertmanager-1 décide du sort de l'alerte
+  - en: It has caught up with what was due during the pause.
+    fr: Il a rattrapé ce qui était dû pendant la pause.
+  - en: alertmanager-1 neither notified nor found the entry in time. Press “Try this step again” and resume it sooner.
+    fr: alertmanager-1 n'a ni notifié ni trouvé l'entrée à temps. Cliquez sur « Recommencer cette étape » et reprenez-le plus tôt.
+  - en: alertmanager-1 sent a false “resolved”, because an alert had run out during the long pause. Press “Try this step again” and resume it sooner.
+    fr: alertmanager-1 a envoyé un faux « resolved », car une alerte avait expiré pendant la longue pause. Cliquez sur « Recommencer cette étape » et reprenez-le plus tôt.

@@ -114,7 +114,7 @@ steps:
     checks:
       - {id: q1, title: After a proper stop, points: 3, answer: {id: stopped, ask: Notifications after a proper stop, range: [0, 5], truth: {count: s1}}, pass: Noted.}
       - {id: q2, title: After a crash, points: 3, answer: {id: crashed, ask: Notifications after a crash, range: [0, 5], truth: {count: k2}}, pass: Noted.}
-      - {id: q3, title: After a pause, points: 3, answer: {id: asleep, ask: "Notifications when it freezes, and continues later", range: [0, 5], truth: {count: [z2, z3]}}, pass: Noted.}
+      - {id: q3, title: After a pause, points: 3, answer: {id: asleep, ask: "Notifications when it freezes, and continues later", range: [0, 5], truth: {count: [z2, z3b]}}, pass: Noted.}
 
   - id: break-1
     title: Stop the first app
@@ -170,27 +170,23 @@ steps:
             say: alertmanager-1 had already notified the webhook. Press “Try this step again” and stop it before it does.
           - say: The webhook received no notification in time. Press “Try this step again”.
     pauses:
-      - on: {kind: step.started, match: {step: stop}}
-        say: Both Alertmanagers have the alert, and neither has sent it yet. Stop alertmanager-1 now, then press “Continue”.
-      - on: {kind: scrape.ok} # comes once more when the step is tried again
+      - on: {kind: scrape.ok} # comes soon after the step is shown, also when it is tried again
         when:
           all:
-            - node: {name: alertmanager-1, state: running}
+            - node: {name: [alertmanager-1, alertmanager-2], state: running}
             - not: {notification: {receiver: webhook, status: firing, match: {instance: "app-1:8080"}}}
-        say: alertmanager-1 is still running. Stop it before it notifies the webhook, then press “Continue”.
+        say: Both Alertmanagers have the alert, and neither has sent it yet. Stop alertmanager-1 now, then press “Continue”.
     hints:
       - {after: 30s, say: "Click **alertmanager-1** in the picture. **Stop**, **Kill** and **Pause** are at the top of its panel."}
 
   - id: break-2
-    title: Stop the second app
-    text: |-
-      The next test is a crash. Prepare it:
-
-      1. Click **alertmanager-1**, then **Start**.
-      2. Wait until its panel says “ready, 2 of 2 peers”.
-      3. Click **app-2**, then **Stop**.
+    title: Prepare the crash
+    text: "The next test is a crash. Press *Prepare the crash*: the lab starts **alertmanager-1**, gives it time to get ready, and stops **app-2**."
     kind: do
     anchor: {kind: node.stopped, at: app-2}
+    play:
+      title: Prepare the crash
+      do: [{start: alertmanager-1}, {wait: {workshop: 30s, classroom: 5s}}, {stop: app-2}]
     solve:
       - start: {node: alertmanager-1}
       - wait: {workshop: 30s, classroom: 5s}
@@ -242,25 +238,21 @@ steps:
             say: alertmanager-1 had already notified the webhook. Press “Try this step again” and kill it before it does.
           - say: The webhook received no notification in time. Press “Try this step again”.
     pauses:
-      - on: {kind: step.started, match: {step: crash}}
-        say: Both Alertmanagers have the alert about app-2. Kill alertmanager-1 now, then press “Continue”.
-      - on: {kind: scrape.ok} # comes once more when the step is tried again
+      - on: {kind: scrape.ok} # comes soon after the step is shown, also when it is tried again
         when:
           all:
-            - node: {name: alertmanager-1, state: running}
+            - node: {name: [alertmanager-1, alertmanager-2], state: running}
             - not: {notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}}}
-        say: alertmanager-1 is still running. Kill it before it notifies the webhook, then press “Continue”.
+        say: Both Alertmanagers have the alert about app-2. Kill alertmanager-1 now, then press “Continue”.
 
   - id: break-3
-    title: Stop the third app
-    text: |-
-      The last test is a frozen Alertmanager. Prepare it:
-
-      1. Click **alertmanager-1**, then **Start**.
-      2. Wait until its panel says “ready, 2 of 2 peers”.
-      3. Click **app-3**, then **Stop**.
+    title: Prepare the pause
+    text: "The last test is a frozen Alertmanager. Press *Prepare the pause*: the lab starts **alertmanager-1**, gives it time to get ready, and stops **app-3**."
     kind: do
     anchor: {kind: node.stopped, at: app-3}
+    play:
+      title: Prepare the pause
+      do: [{start: alertmanager-1}, {wait: {workshop: 30s, classroom: 5s}}, {stop: app-3}]
     solve:
       - start: {node: alertmanager-1}
       - wait: {workshop: 30s, classroom: 5s}
@@ -310,14 +302,12 @@ steps:
             say: alertmanager-1 notified the webhook itself. Press “Try this step again”, and leave it paused until alertmanager-2 has notified.
           - say: The webhook received no notification in time. Press “Try this step again”.
     pauses:
-      - on: {kind: step.started, match: {step: sleep}}
-        say: Both Alertmanagers have the alert about app-3. Pause alertmanager-1 now, then press “Continue”.
-      - on: {kind: scrape.failed} # comes once more when the step is tried again
+      - on: {kind: scrape.failed} # comes soon after the step is shown, also when it is tried again
         when:
           all:
-            - node: {name: alertmanager-1, state: running}
+            - node: {name: [alertmanager-1, alertmanager-2], state: running}
             - not: {notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}}}
-        say: alertmanager-1 is still running. Pause it before it notifies the webhook, then press “Continue”.
+        say: Both Alertmanagers have the alert about app-3. Pause alertmanager-1 now, then press “Continue”.
 
   - id: wake
     title: Resume alertmanager-1
@@ -328,23 +318,38 @@ steps:
     anchor: {kind: node.resumed, at: alertmanager-1, node_kind: alertmanager}
     solve:
       - resume: {node: alertmanager-1}
-      - run_until: {check: z3}
+      - run_until: {check: z3b}
+    # In the real program two threads race: one flushes, and one reads the gossip that has waited in the socket. Its log
+    # does not tell of a notification that was not sent, so that is known only after a peer timeout.
     checks:
-      - id: z3
+      - id: z3b
         title: What the webhook receives
-        points: 20
-        notification: {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-1}
-        eventually: {within: 1s}
-        tolerance: 1s
-        pass: alertmanager-1 sent a duplicate as soon as it continued. It had not yet read that its peer had notified.
+        points: 0
+        notification: &duplicate {receiver: webhook, status: firing, match: {instance: "app-3:8080"}, from: alertmanager-1}
+        count: {min: 0, max: 1, window: {workshop: [0s, 20s], classroom: [0s, 7500ms]}}
+        pass: "Duplicates from alertmanager-1: {{count}}. After a pause its flush is overdue, and its peer's log entry is still unread. Mostly the flush comes first. If it reads the entry first, it sends nothing."
         fail:
-          - say: alertmanager-1 sent nothing when it continued. That can happen after a long pause. Press “Try this step again” and resume it sooner.
-    pauses: # a flush that was frozen for too long is given up
-      - on: {kind: step.started, match: {step: wake}}
-        say: alertmanager-2 has notified the webhook. Resume alertmanager-1 now, then press “Continue”.
-      - on: {kind: scrape.failed} # comes once more when the step is tried again
+          - say: "Duplicates from alertmanager-1: {{count}}. Press “Try this step again”."
+      - id: z3
+        title: alertmanager-1 decides about the alert
+        points: 20
+        any:
+          - notification: *duplicate
+          - decision: {at: alertmanager-1, group: "app-3:8080", reason: deduplicated}
+        eventually: {within: {workshop: 18s, classroom: 5500ms}}
+        guard: true
+        pass: It has caught up with what was due during the pause.
+        fail:
+          - when:
+              all:
+                - notification: {receiver: webhook, status: resolved, from: alertmanager-1}
+                - not: {event: {kind: node.started, node_kind: receiver}}
+            say: alertmanager-1 sent a false “resolved”, because an alert had run out during the long pause. Press “Try this step again” and resume it sooner.
+          - say: alertmanager-1 neither notified nor found the entry in time. Press “Try this step again” and resume it sooner.
+    pauses: # its alert runs out after four resend delays
+      - on: {kind: scrape.failed} # comes soon after the step is shown, also when it is tried again
         when: {node: {name: alertmanager-1, state: paused}}
-        say: alertmanager-1 is still paused. Resume it now, then press “Continue”.
+        say: alertmanager-2 has notified the webhook. Resume alertmanager-1 now, then press “Continue”.
 
   - id: why
     title: Compare the stop and the crash
@@ -382,5 +387,5 @@ finish:
 
     - **Stopped**, for example by an upgrade: one notification, on time.
     - **Crashed**, for example when memory runs out: one notification, {{turn}} late.
-    - **Frozen**, for example with its virtual machine: one late notification, and a duplicate when it continues.
+    - **Frozen**, for example with its virtual machine: one late notification, and mostly a duplicate when it continues.
 grading: {pass: 70}

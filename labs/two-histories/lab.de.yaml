@@ -133,8 +133,8 @@ texts:
     de: Starte **prometheus-1** und beobachte seinen Streifen. Holt er prometheus-2 ein?
   - en: What prometheus-1 has
     de: Was prometheus-1 hat
-  - en: It scraped again {{elapsed}} after the start, and the hole in its strip stays. Prometheus servers do not exchange samples.
-    de: Er scrapte {{elapsed}} nach dem Start wieder, und das Loch in seinem Streifen bleibt. Prometheus-Server tauschen keine Messwerte aus.
+  - en: prometheus-1 scraped again {{elapsed}} after the start, and the hole in its strip stays. Prometheus servers do not exchange samples.
+    de: prometheus-1 scrapte {{elapsed}} nach dem Start wieder, und das Loch in seinem Streifen bleibt. Prometheus-Server tauschen keine Messwerte aus.
   - en: Predict the chart
     de: Die Grafik vorhersagen
   - en: |-

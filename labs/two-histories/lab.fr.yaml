@@ -133,8 +133,8 @@ texts:
     fr: Démarrez **prometheus-1** et observez sa bande. Rattrape-t-il prometheus-2 ?
   - en: What prometheus-1 has
     fr: Ce qu'a prometheus-1
-  - en: It scraped again {{elapsed}} after the start, and the hole in its strip stays. Prometheus servers do not exchange samples.
-    fr: Il a collecté de nouveau {{elapsed}} après le démarrage, et le trou dans sa bande reste. Les serveurs Prometheus n'échangent pas d'échantillons.
+  - en: prometheus-1 scraped again {{elapsed}} after the start, and the hole in its strip stays. Prometheus servers do not exchange samples.
+    fr: prometheus-1 a collecté de nouveau {{elapsed}} après le démarrage, et le trou dans sa bande reste. Les serveurs Prometheus n'échangent pas d'échantillons.
   - en: Predict the chart
     fr: Prédire le graphique
   - en: |-

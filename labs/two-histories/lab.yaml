@@ -171,7 +171,7 @@ steps:
         prom.target: {at: prometheus-1, instance: "app:8080", health: up}
         eventually: {within: {workshop: 23s, classroom: 9s}}
         tolerance: 2s
-        pass: It scraped again {{elapsed}} after the start, and the hole in its strip stays. Prometheus servers do not exchange samples.
+        pass: prometheus-1 scraped again {{elapsed}} after the start, and the hole in its strip stays. Prometheus servers do not exchange samples.
         fail:
           - when: {node: {name: app, state: stopped}}
             say: The app is stopped. Start it.

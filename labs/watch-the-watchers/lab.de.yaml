@@ -189,8 +189,8 @@ texts:
       Die Datei von **alertmanager-2** kannst du lassen, wie sie ist.
   - en: TooFewAddresses is firing
     de: TooFewAddresses feuert
-  - en: The alert is firing on both servers, {{elapsed}} after the reload. No alert has been lost yet. That would happen when alertmanager-1 fails, too.
-    de: Der Alarm feuert auf beiden Servern, {{elapsed}} nach dem Neuladen. Noch ist kein Alarm verloren. Das würde passieren, wenn auch alertmanager-1 ausfällt.
+  - en: The alert is firing on both servers, {{elapsed}} after the reload. If alertmanager-1 failed now, the alerts of prometheus-1 would reach nobody.
+    de: Der Alarm feuert auf beiden Servern, {{elapsed}} nach dem Neuladen. Fiele jetzt alertmanager-1 aus, erreichten die Alarme von prometheus-1 niemanden.
   - en: prometheus-1 still has both addresses. Delete the one below alerting, not those below scrape_configs, and reload.
     de: prometheus-1 hat noch beide Adressen. Lösche die unter alerting, nicht die unter scrape_configs, und lade neu.
   - en: prometheus-1 read its file when it started. Press “Reload” once, so that the alert is checked.

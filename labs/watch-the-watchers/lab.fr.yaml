@@ -189,8 +189,8 @@ texts:
       Vous pouvez laisser le fichier d'**alertmanager-2** tel quel.
   - en: TooFewAddresses is firing
     fr: TooFewAddresses est « firing »
-  - en: The alert is firing on both servers, {{elapsed}} after the reload. No alert has been lost yet. That would happen when alertmanager-1 fails, too.
-    fr: L'alerte est « firing » sur les deux serveurs, {{elapsed}} après le rechargement. Aucune alerte n'est encore perdue. Cela arriverait si alertmanager-1 tombait aussi.
+  - en: The alert is firing on both servers, {{elapsed}} after the reload. If alertmanager-1 failed now, the alerts of prometheus-1 would reach nobody.
+    fr: L'alerte est « firing » sur les deux serveurs, {{elapsed}} après le rechargement. Si alertmanager-1 tombait maintenant, les alertes de prometheus-1 n'atteindraient personne.
   - en: prometheus-1 still has both addresses. Delete the one below alerting, not those below scrape_configs, and reload.
     fr: prometheus-1 a encore les deux adresses. Supprimez celle sous alerting, pas celles sous scrape_configs, et rechargez.
   - en: prometheus-1 read its file when it started. Press “Reload” once, so that the alert is checked.

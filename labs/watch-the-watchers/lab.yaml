@@ -67,7 +67,7 @@ ready:
 
 narration:
   - on: {kind: link.changed, match: {state: cut, from: alertmanager-1, to: alertmanager-2}}
-    when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
+    when: {node: {name: [alertmanager-1, alertmanager-2, prometheus-1, prometheus-2], state: running}}
     say: All four programs still answer. Only the two Alertmanagers cannot reach each other.
   - on: {kind: alert.firing, match: {alertname: ClusterTooSmall}}
     when: {node: {name: [alertmanager-1, alertmanager-2], state: running}}
@@ -344,7 +344,7 @@ steps:
         prom.alert: {at: [prometheus-1, prometheus-2], match: {alertname: TooFewAddresses, instance: "prometheus-1:9090"}, state: firing}
         eventually: {within: {workshop: 35s, classroom: 8s}}
         tolerance: 3s
-        pass: The alert is firing on both servers, {{elapsed}} after the reload. No alert has been lost yet. That would happen when alertmanager-1 fails, too.
+        pass: The alert is firing on both servers, {{elapsed}} after the reload. If alertmanager-1 failed now, the alerts of prometheus-1 would reach nobody.
         fail:
           - when: {all: [{event: {kind: config.reloaded, at: prometheus-1}}, {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: "alertmanager-2"}}]}
             say: prometheus-1 still has both addresses. Delete the one below alerting, not those below scrape_configs, and reload.

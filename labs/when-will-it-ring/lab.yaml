@@ -147,7 +147,7 @@ steps:
         title: A notification names both apps
         points: 25
         notification: {receiver: webhook, status: firing, match: {instance: "app-2:8080"}, reason: new_alerts_in_group}
-        eventually: {within: {workshop: 15m, classroom: 2m}}
+        eventually: {within: 15m}
         pass: It arrived {{elapsed}} after the first one. A group that has notified once reports a new alert only at its next flush.
         fail:
           - when: {node: {name: app-2, state: running}}

@@ -20,6 +20,13 @@ private Q_SLOTS:
         const auto session = lt::openSimulated(lab, timing);
         QVERIFY(session);
         lt::expectSolvedItPasses(*session, 60min);
+        const auto guide = session->snapshot().guide;
+        for (const auto& step : guide.steps) { // what “Solve it” predicts comes true
+            for (const auto& check : step.checks)
+                for (const auto& question : check.questions)
+                    if (!question.isTime && !question.truth.empty())
+                        QCOMPARE(question.answer, question.truth);
+        }
     }
 };
 

@@ -1,6 +1,8 @@
 // A step begins when it is shown, and what the guide has said goes when it no longer holds.
 
-#include "support.h"
+#include "host/vocabulary.h"
+#include "lab/solved.h"
+#include "lab/student.h"
 #include "support/registry.h"
 
 using namespace std::chrono_literals;
@@ -26,6 +28,11 @@ class StillTrueTest : public QObject {
             qFatal("%s", session.error().toString().c_str());
         (*session)->world().runUntil([&] { return (*session)->runner().isReady(); }, 1min);
         return std::move(*session);
+    }
+
+    static std::unique_ptr<halab::lab::Session> course(const std::string& lab)
+    {
+        return lt::openSimulated(QString::fromStdString(lt::sourceFolder() + "/labs/" + lab), "classroom");
     }
 
     static void act(halab::lab::Session& session, const char* fault, const char* node, halab::Duration then)
@@ -66,6 +73,68 @@ private Q_SLOTS:
         QCOMPARE(snapshot.guide.steps.at(1).checks.front().left, halab::Duration{3s});
         session->run(1, halab::lab::RunUntil::Nothing);
         QVERIFY(session->world().runUntil([&] { return session->runner().currentStep() == 2; }, 4s));
+    }
+
+    static void noOrderAndNoTimeIsToldWrongly_data() { lt::labsAndTimings(); }
+
+    /// A pause at the start of a step would give its order while the step before is still shown. And the guide says of
+    /// a window below ten minutes that it takes so long, so a limit for the student must not be one.
+    static void noOrderAndNoTimeIsToldWrongly()
+    {
+        QFETCH(const QString, lab);
+        const auto machine = halab::makeMachineHost();
+        const auto exercise = halab::lab::loadExercise(machine->host().disk(), lab.toStdString(), "classroom");
+        QVERIFY(exercise);
+        for (const auto& step : exercise->steps) {
+            for (const auto& pause : step.pauses)
+                QVERIFY2(pause.on.kind != halab::kind::stepStarted, step.id.c_str());
+            for (const auto& check : step.checks)
+                QVERIFY2(check.temporal.to <= 40s || check.temporal.to >= 10min, check.id.c_str());
+        }
+    }
+
+    static void aButtonGoesOnWhereTheStudentHasBegun()
+    {
+        const auto session = course("three-ways-to-leave");
+        QVERIFY(session && lt::goTo(*session, "break-2"));
+        QVERIFY(lt::act(*session, "start", "alertmanager-1"));
+        QVERIFY(session->play());
+        QVERIFY2(session->world().runUntil([&] { return session->runner().step()->id == "crash"; }, 20s),
+            lt::describe(*session).constData());
+    }
+
+    static void aLabThatHasSentAnAlertSaysSo()
+    {
+        const auto session = course("ghost");
+        QVERIFY(session && lt::goTo(*session, "who"));
+        QCOMPARE(session->snapshot().guide.steps.at(1).commands, std::vector<std::string>{"Sent a test alert."});
+    }
+
+    /// “A little more than two intervals. Three leave a margin.”
+    static void theGapOfTheHeartbeatIsAsTheExerciseSays()
+    {
+        constexpr auto interval = 4s;
+        halab::Duration longest{};
+        for (auto phase = 0ms; phase < interval; phase += 400ms) {
+            const auto session = course("watchdog");
+            QVERIFY(session && lt::goTo(*session, "count"));
+            auto& world = session->world();
+            world.runUntil([] { return false; }, interval + phase);
+            QVERIFY(lt::act(*session, "reload", "alertmanager-2")); // its flushes are now so much later
+            std::vector<halab::Time> beats;
+            const auto heard = world.trace().subscribe(
+                [&](const halab::Event& event) { beats.push_back(event.at); }, halab::kind::notificationReceived);
+            world.runUntil([] { return false; }, 2 * interval);
+            const auto killed = lt::act(*session, "kill", "alertmanager-1");
+            world.runUntil([] { return false; }, 5 * interval);
+            world.trace().unsubscribe(heard);
+            QVERIFY(killed && !beats.empty());
+            beats.push_back(world.now());
+            for (std::size_t i = 1; i < beats.size(); ++i)
+                longest = std::max(longest, beats[i] - beats[i - 1]);
+        }
+        QVERIFY2(
+            longest >= 2 * interval && longest < 3 * interval, qPrintable(QString::number(halab::seconds(longest))));
     }
 
     static void narrationGoesWithItsEvent()

@@ -62,6 +62,18 @@ std::string translationText(const Exercise& exercise)
         : std::string();
 }
 
+/// What the solution of a step does without a command in the trace.
+std::vector<std::string> untracedCommands(const Step& step)
+{
+    const auto does = [&](Action::Kind kind) { return std::ranges::count(step.solve, kind, &Action::kind) > 0; };
+    std::vector<std::string> out;
+    if (does(Action::Kind::AlertPost))
+        out.push_back(Words::tr("Sent a test alert."));
+    if (does(Action::Kind::SilencesSave))
+        out.push_back(Words::tr("Saved a copy of the silences."));
+    return out;
+}
+
 /// Those that keep a check from passing.
 std::vector<LintFinding> findingsFor(const LintWish& wish, const Judge& judge, Evidence& evidence)
 {
@@ -151,6 +163,8 @@ StepView Runner::stepView(std::size_t index) const
     out.earned = earned(progress);
     out.wrongWays = m_diary.wrongWays(index);
     out.commands = m_diary.commands(index);
+    if (progress.solved)
+        std::ranges::move(runner_view_detail::untracedCommands(*progress.step), std::back_inserter(out.commands));
     for (const auto& judge : progress.attempt.judges()) {
         out.checks.push_back(runner_view_detail::checkView(judge, m_truths, m_evidence));
         out.points += judge.check().points;

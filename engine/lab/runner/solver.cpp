@@ -37,6 +37,14 @@ std::string titleOf(const Runner& runner, const std::string& check)
     return check;
 }
 
+bool isUp(const Snapshot& snapshot, const std::string& node)
+{
+    const auto found = std::ranges::find(snapshot.nodes, node, &NodeView::name);
+    return found != snapshot.nodes.end() &&
+        (found->state == NodeState::Starting || found->state == NodeState::Settling ||
+            found->state == NodeState::Running);
+}
+
 http::Request jsonPost(std::string path, std::string body)
 {
     http::Request request;
@@ -147,7 +155,10 @@ Status Solver::perform(const Action& action)
     }
     if (!command.path.empty() && command.text.starts_with("{{"))
         command.text = m_resolve(command.text).value_or(command.text);
-    return m_session.perform(command, m_by);
+    auto status = m_session.perform(command, m_by);
+    if (!status && command.fault == "start" && solver_detail::isUp(m_session.snapshot(), command.node))
+        return {}; // the student has started it already, and what follows is still to be done
+    return status;
 }
 
 void Solver::run(const Action& action)

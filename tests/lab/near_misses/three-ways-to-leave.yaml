@@ -38,4 +38,23 @@
   name: alertmanager-1 starts again instead of continuing
   do: [{kill: alertmanager-1}, {start: alertmanager-1}]
   for: 10s
-  not: [z3]
+  not: [z3, z3b]
+- step: wake
+  name: its alert has run out when it continues
+  do: [{wait: 30s}, {resume: alertmanager-1}]
+  for: 10s
+  not: [z3, z3b]
+  says: sent a false “resolved”
+- step: break-3
+  name: it reads the entry of its peer before it flushes, as the real program may
+  do:
+    - config.set: {node: alertmanager-1, file: /etc/alertmanager/config.yml, path: route.group_wait, value: 13s}
+    - start: alertmanager-1
+    - wait: 5s
+    - stop: app-3
+    - run_until: {check: h3}
+    - pause: alertmanager-1
+    - run_until: {check: z2}
+    - resume: alertmanager-1
+  for: 10s
+  ticks: [z3, z3b]
