@@ -73,18 +73,20 @@ int explainMessages(const Arguments& arguments)
         return 2;
     }
     const auto machine = makeMachineHost();
-    auto record = explain::readFiles(machine->host().disk(), paths, {}, range);
-    if (!record) {
-        terminal::error("halab explain", record.error().toString());
+    const auto logs = explain::readPacked(machine->host().disk(), paths, {.lineKept = 0}, range);
+    if (!logs) {
+        terminal::error("halab explain", logs.error().toString());
         return 2;
     }
-    const auto account = explain::explain(std::move(*record));
-    if (format == "json") {
-        terminal::line(explain::writeJson(account));
-        return 0;
-    }
-    for (const auto& line : explain::writeText(account))
-        terminal::line(line);
+    explain::JsonOfParts asJson;
+    explain::explainInParts(*logs, [&](const explain::Account& account, const explain::Part& part) {
+        if (format == "json")
+            return terminal::line(asJson.add(account, part));
+        for (const auto& line : explain::writeHeading(part))
+            terminal::line(line);
+        for (const auto& line : explain::writeText(account))
+            terminal::line(line);
+    });
     return 0;
 }
 

@@ -1,5 +1,6 @@
 #include "pages/silence_dialog.h"
 
+#include "model/heartbeat.h"
 #include "base/json.h"
 #include "base/rfc3339.h"
 #include "theme/theme.h"
@@ -27,7 +28,7 @@ namespace silence_dialog {
 /// Nobody wants to silence the heartbeat.
 void addMatcher(QStringList& matchers, const std::string& alert)
 {
-    if (!alert.empty() && alert != "Watchdog" && alert.find_first_of("\"\\") == std::string::npos)
+    if (!alert.empty() && !model::isHeartbeatName(alert) && alert.find_first_of("\"\\") == std::string::npos)
         matchers << QStringLiteral("alertname=\"%1\"").arg(shownLine(alert));
 }
 

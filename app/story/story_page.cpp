@@ -39,6 +39,7 @@ using explain::Explanation;
 using explain::Story;
 
 constexpr std::size_t groupsMax = 500; ///< that can be chosen; questions come first
+constexpr std::size_t troublesShownMax = 20;
 
 QString wordsOf(const std::string& text) { return QString::fromStdString(text); }
 
@@ -195,8 +196,6 @@ void StoryPage::take(Account account)
     m_addFile->setVisible(!m_isLive);
     m_promise->setText(m_isLive ? tr("The lab is paused while this page is open")
                                 : tr("Your files are only read, and nothing is sent anywhere"));
-    if (!m_account.troubles.empty() && !m_account.stories.empty())
-        m_promise->setText(tr("Also in these logs: %1").arg(shownLine(m_account.troubles.front().answer)));
     fillGroups();
     if (m_account.stories.empty() && !m_account.troubles.empty()) {
         QStringList lines;
@@ -368,6 +367,14 @@ void StoryPage::showExplanation()
     side(0, tr("How to prevent this"), shownText(ruling.advice), {}, plays);
     side(1, tr("Ruled out"), {}, rows(told.excluded, CardRow::Mark::Done));
     side(2, tr("Not known"), {}, rows(told.missing, CardRow::Mark::Todo));
+    std::vector<std::string> problems;
+    for (const auto& trouble : m_account.troubles)
+        if (problems.size() < troublesShownMax)
+            problems.push_back(trouble.answer + " " + trouble.advice);
+    if (const auto more = m_account.troubles.size() - problems.size(); more > 0)
+        problems.push_back(filled(Words::tr("%1 more problems are not shown. `halab explain --format=json` lists all."),
+            {std::to_string(more)}));
+    side(3, tr("Also in these logs"), {}, rows(problems, CardRow::Mark::Stop));
     m_side.front()->parentWidget()->setHidden(std::ranges::all_of(m_side, &QWidget::isHidden));
     arrange();
 }

@@ -132,7 +132,7 @@ private:
     MomentTable* m_moments = nullptr;
     WrapLabel* m_line = nullptr; ///< of the log, as it stands there
     QBoxLayout* m_lower = nullptr;
-    QList<CardWidget*> m_side; ///< advice; what it was not; what is not known
+    QList<CardWidget*> m_side; ///< advice; what it was not; what is not known; other problems
     ElidedLabel* m_counts = nullptr;
     ElidedLabel* m_promise = nullptr;
 };

@@ -264,7 +264,7 @@ QWidget* StoryPage::makeSideCards(QWidget* parent)
     auto* column = new QVBoxLayout(side);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(12);
-    for (int i = 0; i < 3; ++i) {
+    for (int i = 0; i < 4; ++i) {
         m_side << new CardWidget(side);
         column->addWidget(m_side.back());
     }

@@ -49,7 +49,7 @@ void FileRuns::add(const SavedLine& saved, std::optional<Fact> fact, bool dropsR
     }
     row.fact = m_free.back();
     m_free.pop_back();
-    m_facts[*row.fact] = {.fact = std::move(*fact), .line = file_runs_detail::hashOf(saved.line)};
+    m_facts[*row.fact] = {.fact = PackedFact(std::move(*fact)), .line = file_runs_detail::hashOf(saved.line)};
 }
 
 bool FileRuns::isNewestFirst() const

@@ -41,7 +41,7 @@ private:
         std::optional<std::uint32_t> fact;
     };
     struct Held {
-        Fact fact;
+        PackedFact fact;
         std::uint64_t line = 0; ///< its hash
     };
 

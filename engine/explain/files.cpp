@@ -19,7 +19,6 @@ namespace files_detail {
 
 constexpr std::size_t mebibyte = std::size_t{1024} * 1024;
 constexpr int foldersMax = 6; ///< below the one that was named
-constexpr std::size_t lineShownMax = 1500; ///< of the line that a fact stands on, in bytes
 
 struct Given {
     std::string member; ///< empty = as it turns out
@@ -93,7 +92,7 @@ public:
         return {};
     }
 
-    Result<Record> take()
+    Result<PackedLogs> take()
     {
         if (m_record.files.empty())
             return fail(ErrorKind::NotFound, "no Alertmanager logs or snapshots (nflog, silences) found here");
@@ -101,10 +100,13 @@ public:
             return fail(ErrorKind::NotFound,
                 "no line lies in this time range: the logs go from " + formatRfc3339Milli(m_seen.since) + " to " +
                     formatRfc3339Milli(m_seen.until));
-        std::erase_if(m_record.facts, [this](const Fact& kept) { return !isInRange(kept.at); }); // of snapshots
-        addRuns(std::move(m_runs), m_record);
-        m_record.sort();
-        return std::move(m_record);
+        PackedLogs out{.frame = std::move(m_record), .facts = {}, .owners = {{}}};
+        for (Fact& kept : std::exchange(out.frame.facts, {})) // of snapshots
+            if (isInRange(kept.at))
+                out.facts.emplace_back(std::move(kept));
+        addRuns(std::move(m_runs), out);
+        std::ranges::stable_sort(out.facts, {}, &PackedFact::at);
+        return out;
     }
 
 private:
@@ -144,8 +146,7 @@ private:
             return isInRange(at);
         if (fact->what == What::Flushed && m_record.olderGroups.size() < m_limits.facts)
             m_record.olderGroups.insert(fact->target.group);
-        return isOfLife(fact->what) || fact->what == What::PeerSeen || fact->what == What::PeerGone ||
-            fact->what == What::MembersCounted;
+        return isOfMembers(fact->what);
     }
 
     static std::string memberOf(const Given& file)
@@ -158,6 +159,7 @@ private:
     {
         FileRuns runs({.name = memberOf(file),
             .folder = std::string(fileNameOf(folderOf(file.path))),
+            .file = file.path,
             .isNamed = !file.member.empty()});
         bool isLog = false;
         eachSavedLine(content.bytes, [&](const SavedLine& saved) {
@@ -167,11 +169,10 @@ private:
             if (!takes(saved.line.at, fact))
                 return;
             if (fact) {
-                fact->source.file = file.path;
                 fact->source.line = saved.number;
                 fact->source.offset = saved.offset;
                 if (!content.isAsSaved)
-                    fact->source.text = saved.text.substr(0, lineShownMax);
+                    fact->source.text = saved.text.substr(0, m_limits.lineKept);
             }
             runs.add(saved, std::move(fact), held >= m_limits.routineKept);
         });
@@ -213,7 +214,7 @@ private:
 
 } // namespace files_detail
 
-Result<Record> readFiles(
+Result<PackedLogs> readPacked(
     const Disk& disk, const std::vector<std::string>& paths, const FileLimits& limits, const TimeRange& range)
 {
     using namespace files_detail;
@@ -232,6 +233,12 @@ Result<Record> readFiles(
     for (const auto& file : files)
         HALAB_TRY(reader.read(file));
     return reader.take();
+}
+
+Result<Record> readFiles(
+    const Disk& disk, const std::vector<std::string>& paths, const FileLimits& limits, const TimeRange& range)
+{
+    return readPacked(disk, paths, limits, range).map(&PackedLogs::whole);
 }
 
 } // namespace halab::explain

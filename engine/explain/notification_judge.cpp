@@ -1,5 +1,6 @@
 #include "explain/notification_judge.h"
 
+#include "model/heartbeat.h"
 #include "base/words.h"
 #include "host/vocabulary.h"
 
@@ -26,14 +27,6 @@ std::size_t hashOf(const Event& event, std::initializer_list<const char*> fields
 bool isListed(const std::string& list, const std::string& item)
 {
     return (", " + list + ", ").find(", " + item + ", ") != std::string::npos;
-}
-
-bool isHeartbeat(std::string alertname)
-{
-    static constexpr std::array<std::string_view, 4> usual{"watchdog", "deadmansswitch", "deadmanswitch", "heartbeat"};
-    std::ranges::transform(
-        alertname, alertname.begin(), [](unsigned char letter) { return static_cast<char>(std::tolower(letter)); });
-    return std::ranges::find(usual, alertname) != usual.end();
 }
 
 } // namespace notification_judge_detail
@@ -117,7 +110,7 @@ std::optional<JudgedNotification> NotificationJudge::arrive(const Event& event)
     const auto name = event.fieldText("alertname");
     if (entry.judged.saysResolved)
         entry.judged.kind = isStillActive(event) ? NotificationKind::FalseResolved : NotificationKind::Resolved;
-    else if (isHeartbeat(name))
+    else if (model::isHeartbeatName(name))
         entry.judged.kind = NotificationKind::Heartbeat;
     if (!name.empty()) // else its service does not say what it is about
         compare(entry, entries);

@@ -88,6 +88,12 @@ inline bool isOfLife(What what)
         what == What::ConfigLoaded || what == What::Slept;
 }
 
+/// What still counts long after: who runs, and who is in the cluster.
+inline bool isOfMembers(What what)
+{
+    return isOfLife(what) || what == What::PeerSeen || what == What::PeerGone || what == What::MembersCounted;
+}
+
 /// Where it stands.
 struct Source {
     std::string file = {};

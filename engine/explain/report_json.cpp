@@ -2,6 +2,8 @@
 #include "base/rfc3339.h"
 #include "explain/report.h"
 
+#include <utility>
+
 namespace halab::explain {
 
 namespace report_json_detail {
@@ -59,12 +61,10 @@ void write(json::Writer& out, const Story& story)
     out.endArray().endObject();
 }
 
-} // namespace report_json_detail
-
-std::string writeJson(const Account& account)
+/// All but the stories.
+void writeHead(json::Writer& out, const Account& account, const std::vector<Trouble>& troubles)
 {
-    json::Writer out;
-    out.beginObject().key("members").beginArray();
+    out.key("members").beginArray();
     for (const auto& [name, member] : account.members)
         out.beginObject()
             .field("name", name)
@@ -72,9 +72,9 @@ std::string writeJson(const Account& account)
             .field("ahead_seconds", seconds(member.ahead))
             .endObject();
     out.endArray();
-    report_json_detail::write(out, "prometheus_servers", account.senders);
+    write(out, "prometheus_servers", account.senders);
     out.key("problems").beginArray();
-    for (const auto& trouble : account.troubles)
+    for (const auto& trouble : troubles)
         out.beginObject()
             .field("cause", trouble.cause)
             .field("member", trouble.member)
@@ -86,7 +86,39 @@ std::string writeJson(const Account& account)
             .field("until", formatRfc3339Milli(trouble.until))
             .field("source", trouble.source.file + ":" + std::to_string(trouble.source.line))
             .endObject();
-    out.endArray().key("stories").beginArray();
+    out.endArray();
+}
+
+} // namespace report_json_detail
+
+std::string JsonOfParts::add(const Account& account, const Part& part)
+{
+    if (part.count == 1)
+        return writeJson(account);
+    std::string text = part.number == 1 ? R"({"stories":[)" : "";
+    for (const auto& story : account.stories) {
+        json::Writer one;
+        report_json_detail::write(one, story);
+        text += (std::exchange(m_hasStory, true) ? "," : "") + one.take();
+    }
+    m_troubles.insert(m_troubles.end(), account.troubles.begin(), account.troubles.end());
+    m_parts.push_back(part);
+    if (part.number < part.count)
+        return text;
+    json::Writer out;
+    report_json_detail::writeHead(out.beginObject(), account, m_troubles);
+    out.key("parts").beginArray();
+    for (const Part& one : m_parts)
+        out.beginObject().field("from", formatRfc3339Milli(one.from)).field("until", formatRfc3339Milli(one.until)).endObject();
+    out.endArray().endObject();
+    return std::move(text) + "]," + out.take().substr(1);
+}
+
+std::string writeJson(const Account& account)
+{
+    json::Writer out;
+    report_json_detail::writeHead(out.beginObject(), account, account.troubles);
+    out.key("stories").beginArray();
     for (const auto& story : account.stories)
         report_json_detail::write(out, story);
     out.endArray().endObject();

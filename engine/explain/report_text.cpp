@@ -224,6 +224,21 @@ std::vector<std::string> writeText(const Account& account, const Story& story)
     return lines;
 }
 
+std::vector<std::string> writeHeading(const Part& part)
+{
+    if (part.count == 1)
+        return {};
+    const auto when = [](Time at) { return clockWords(at) + ", " + dateWords(at); };
+    std::vector<std::string> lines{"",
+        filled(Words::tr("Part %1 of %2: from %3 to %4 (UTC)"),
+            {std::to_string(part.number), std::to_string(part.count), when(part.from), when(part.until)})};
+    if (part.number == 1)
+        lines.insert(lines.begin(),
+            Words::tr("These logs have many events, so HA Lab explains them in parts that overlap a little. It compares "
+                      "notifications only within a part. To look across a border, use --since and --until."));
+    return lines;
+}
+
 std::vector<std::string> writeTroubles(const Account& account)
 {
     constexpr std::size_t shownMax = 20;

@@ -57,6 +57,9 @@ std::vector<std::size_t> Routine::repeat(
     std::uint64_t key, std::uint64_t content, std::uint64_t era, const Fact& fact, std::size_t number)
 {
     constexpr Duration oneMoment = std::chrono::milliseconds{900};
+    constexpr std::size_t roundsMax = 100'000; // what is forgotten only counts as news once more
+    if (m_rounds.size() > roundsMax)
+        m_rounds.clear();
     auto& last = m_rounds[key];
     const bool isSame = !last.numbers.empty() && last.content == content && last.era == era && !last.isTouched;
     if (isSame && std::chrono::abs(fact.at - last.at) <= oneMoment) {

@@ -6,9 +6,7 @@
 #include <chrono>
 #include <cstddef>
 #include <map>
-#include <numeric>
 #include <set>
-#include <unordered_set>
 #include <utility>
 
 namespace halab::explain {
@@ -22,7 +20,7 @@ constexpr Duration overlapMin = std::chrono::seconds{10};
 struct Lane {
     std::string folder; ///< of its first run
     std::vector<std::pair<Time, Time>> spans;
-    std::unordered_set<std::uint64_t> lines;
+    std::vector<std::uint64_t> lines; ///< sorted
     std::vector<Run*> runs;
 };
 
@@ -64,7 +62,7 @@ bool fits(const Run& run, const Lane& lane)
         return true;
     std::size_t known = 0, inside = 0;
     for (std::size_t i = 0; i < run.facts.size(); ++i) {
-        known += lane.lines.count(run.lines[i]);
+        known += std::ranges::binary_search(lane.lines, run.lines[i]) ? 1 : 0;
         const bool isInside = std::ranges::any_of(
             lane.spans, [at = run.facts[i].at](const auto& span) { return at >= span.first && at <= span.second; });
         inside += isInside ? 1 : 0;
@@ -74,12 +72,13 @@ bool fits(const Run& run, const Lane& lane)
 
 void put(Run& run, Lane& lane)
 {
-    std::deque<Fact> facts;
+    std::deque<PackedFact> facts;
     for (std::size_t i = 0; !run.facts.empty(); ++i, run.facts.pop_front())
-        if (!lane.lines.contains(run.lines[i]))
+        if (!std::ranges::binary_search(lane.lines, run.lines[i]))
             facts.push_back(std::move(run.facts.front()));
     run.facts = std::move(facts);
-    lane.lines.insert(run.lines.begin(), run.lines.end());
+    std::ranges::sort(run.lines);
+    std::ranges::inplace_merge(lane.lines, lane.lines.insert(lane.lines.end(), run.lines.begin(), run.lines.end()));
     lane.spans.emplace_back(run.from, run.until);
     lane.runs.push_back(&run);
     if (lane.runs.size() == 1)
@@ -97,25 +96,31 @@ std::string nameOf(const std::string& name, const std::vector<Lane>& lanes, std:
     return isAlone ? folder + "/" + name : name + " (" + std::to_string(index + 1) + ")";
 }
 
-void addMember(const std::string& name, Lane& lane, Record& record)
+void addFacts(const std::string& name, Run& run, PackedLogs& logs)
 {
-    auto& member = record.members[name];
+    for (; !run.facts.empty(); run.facts.pop_front()) {
+        if (isOfPrometheus(run.facts.front().what))
+            logs.frame.senders.try_emplace(name);
+        logs.facts.emplace_back(std::move(run.facts.front())).owner = static_cast<std::uint32_t>(logs.owners.size());
+    }
+    logs.owners.push_back({.member = name, .file = run.file});
+}
+
+void addMember(const std::string& name, Lane& lane, PackedLogs& logs)
+{
+    auto& member = logs.frame.members[name];
     for (auto* run : lane.runs) {
         member.from = member.hasLog ? std::min(member.from, run->from) : run->from;
         member.until = member.hasLog ? std::max(member.until, run->until) : run->until;
         member.hasLog = true;
         member.tellsAll = member.tellsAll || run->isDebug;
         member.isNamed = member.isNamed || run->isNamed || !run->origin.empty();
-        for (; !run->facts.empty(); run->facts.pop_front()) {
-            auto& fact = run->facts.front();
-            fact.member = name;
-            (isOfPrometheus(fact.what) ? record.senders[name] : record.facts).push_back(std::move(fact));
-        }
+        addFacts(name, *run, logs);
     }
 }
 
 /// Takes the runs of Prometheus servers out.
-void addSenders(std::vector<Run>& runs, Record& record)
+void addSenders(std::vector<Run>& runs, PackedLogs& logs)
 {
     const auto isSender = [](const Run& run) { return run.isOfPrometheus && !run.isAlertmanagers; };
     const OriginNames names(runs);
@@ -125,23 +130,20 @@ void addSenders(std::vector<Run>& runs, Record& record)
             continue;
         const auto name = run.isNamed || run.origin.empty() ? run.name : names.of(run.origin);
         put(run, lanes[name]);
-        auto& facts = record.senders[name];
-        for (auto& fact : run.facts)
-            if (isOfPrometheus(fact.what)) {
-                fact.member = name;
-                facts.push_back(std::move(fact));
-            }
+        logs.frame.senders.try_emplace(name);
+        std::erase_if(run.facts, [](const PackedFact& fact) { return !isOfPrometheus(fact.what); });
+        addFacts(name, run, logs);
     }
     std::erase_if(runs, isSender);
 }
 
 } // namespace runs_detail
 
-void addRuns(std::vector<Run> runs, Record& record)
+void addRuns(std::vector<Run> runs, PackedLogs& logs)
 {
     using namespace runs_detail;
-    addSenders(runs, record);
-    if (std::ranges::any_of(runs, &Run::isAlertmanagers) || !record.senders.empty())
+    addSenders(runs, logs);
+    if (std::ranges::any_of(runs, &Run::isAlertmanagers) || !logs.frame.senders.empty())
         std::erase_if(runs, [](const Run& run) { return !run.isAlertmanagers && !run.isNamed; });
     const OriginNames names(runs);
     std::map<std::string, std::vector<Lane>> members;
@@ -153,11 +155,9 @@ void addRuns(std::vector<Run> runs, Record& record)
             lane = lanes.insert(lanes.end(), Lane{});
         put(run, *lane);
     }
-    record.facts.reserve(std::accumulate(runs.begin(), runs.end(), record.facts.size(),
-        [](std::size_t sum, const Run& run) { return sum + run.facts.size(); }));
     for (auto& [name, lanes] : members)
         for (std::size_t i = 0; i < lanes.size(); ++i)
-            addMember(nameOf(name, lanes, i), lanes[i], record);
+            addMember(nameOf(name, lanes, i), lanes[i], logs);
 }
 
 } // namespace halab::explain

@@ -1,5 +1,6 @@
 // "Why did two notifications come?": from the logs of others, and from nodes that run here.
 
+#include "widgets/card_widget.h"
 #include "app/lab_window.h"
 #include "base/rfc3339.h"
 #include "cluster/fire_panel.h"
@@ -121,6 +122,24 @@ private Q_SLOTS:
         const auto text = QGuiApplication::clipboard()->text();
         QVERIFY2(text.contains(QStringLiteral("concluded")) && text.contains(QStringLiteral("alertmanager-2.log:")),
             qPrintable(text));
+    }
+
+    void allProblemsStandBesideAStory()
+    {
+        const TwoLogs logs;
+        write(logs.path("prometheus.log"),
+            AlertmanagerLog()
+                .line(30, "level=error component=notifier alertmanager=http://horn:9093/ count=2 msg=\"Error sending alert\" err=EOF")
+                .line(31, "level=warn component=notifier msg=\"Alert notification queue full, dropping alerts\" num_dropped=3")
+                .text());
+        LabWindow lab;
+        Student student(lab.window());
+        const auto cards = open(lab, student, logs.pair() << logs.path("prometheus.log"))->findChildren<CardWidget*>();
+        QVERIFY(cards.back()->isVisible());
+        QString said;
+        for (const auto* label : cards.back()->findChildren<QLabel*>())
+            said += label->text();
+        QVERIFY2(said.contains(QStringLiteral("horn:9093")) && said.contains(QStringLiteral("dropped")), qPrintable(said));
     }
 
     /// Somebody asks about the last of four notifications, and the second one was one too many as well.

@@ -1,5 +1,6 @@
 // The questions that people bring besides "why two?", and logs that are long.
 
+#include "model/heartbeat.h"
 #include "base/json.h"
 #include "base/text.h"
 #include "explain/alertmanager_log.h"
@@ -199,6 +200,68 @@ private Q_SLOTS:
         QVERIFY(page(read(files, {.files = 1})).contains("more than 1 files"));
         QVERIFY(page(read(files, {.bytes = std::size_t{2} * 1024 * 1024})).contains("more than 2 MiB"));
         QVERIFY(page(read(files, {.facts = 3})).contains("more than 3 events"));
+    }
+
+    static void namesOfHeartbeats()
+    {
+        for (const char* name : {"Watchdog", "DeadMansSwitch", "dead_man_switch", "heartbeat"})
+            QVERIFY2(halab::model::isHeartbeatName(name) && halab::model::mentionsHeartbeat(name), name);
+        QVERIFY(!halab::model::isHeartbeatName("HeartbeatMissing") && halab::model::mentionsHeartbeat("HeartbeatMissing"));
+        QVERIFY(!halab::model::mentionsHeartbeat("DiskFull"));
+    }
+
+    static void aPackedFactIsTheSame()
+    {
+        using namespace halab::explain;
+        const Entry entry{.target = {"g", "r", "i"}, .at = secondOf(1), .firing = {1.5e19, 0}, .writer = "b"};
+        const Fact fact{.at = secondOf(2), .what = What::Sent, .perhaps = {"", "x"},
+            .alerts = {{"A", "1234abc", false}, {"B"}}, .isOver = false, .text = std::string(20'000, '\xff'), .number = -1,
+            .position = 0, .took = -std::chrono::seconds{3}, .began = secondOf(3), .entry = entry,
+            .source = {.line = 128, .offset = std::size_t{1} << 31, .event = ~std::uint64_t{0}}};
+        const auto all = [](const Fact& one) {
+            return std::tie(one.at, one.what, one.perhaps, one.alerts, one.isOver, one.text, one.number, one.position,
+                one.took, one.arrived, one.began, one.entry, one.source.line, one.source.offset, one.source.event);
+        };
+        const Fact back = PackedFact(fact).unpacked();
+        QVERIFY(all(back) == all(fact));
+    }
+
+    /// Each group is news, and some are notified twice. Wherever the borders fall, the same ones are asked about.
+    static void partsLoseNoQuestion()
+    {
+        using namespace halab::explain;
+        std::mt19937 random(1);
+        std::array<Log, 2> logs{Log().start(1, "A"), Log().start(1, "B")};
+        std::set<std::string> twice;
+        constexpr std::size_t groups = 150;
+        for (std::size_t i = 0; i < groups; ++i) {
+            const auto name = std::to_string(1'000'000 + i), group = "{}:{job=\"" + name + "\"}";
+            const auto alert = "A" + name + "[" + name + "][active]";
+            const double at = 10 + 4.0 * double(i);
+            logs[0].alert(at, alert).flush(at + 2, group, alert).sent(at + 2.1);
+            if (random() % 5 == 0 && twice.insert(group).second)
+                logs[1].alert(at, alert).flush(at + 2, group, alert).sent(at + 2.2);
+        }
+        const auto world = halab::makeSimulatedWorld();
+        auto& host = world->addHost({.name = "desk", .publishedPorts = {}, .mountedFiles = {{"a.log", logs[0].text()}, {"b.log", logs[1].text()}}});
+        const auto packed = readPacked(host.disk(), {"a.log", "b.log"}).value();
+        for (const std::size_t weight : {std::size_t{150'000}, std::size_t{190'000}, std::size_t{400'000}, partWeightMax}) {
+            std::string text;
+            std::size_t count = 0;
+            JsonOfParts asJson;
+            explainInParts(packed, [&](const Account& account, const Part& part) {
+                QCOMPARE(part.number, ++count);
+                QCOMPARE(writeHeading(part).empty(), weight == partWeightMax);
+                QVERIFY(account.stories.size() < groups / 2 || weight == partWeightMax);
+                text += asJson.add(account, part) + "\n";
+            }, weight);
+            const auto whole = halab::json::parse(text).value();
+            QCOMPARE(whole["parts"].size(), weight == partWeightMax ? 0 : count);
+            std::set<std::string> asked, told;
+            for (const auto& story : *whole["stories"].array())
+                (story["question"].boolOr(false) ? asked : told).insert(story["group"].text());
+            QVERIFY2(asked == twice && asked.size() + told.size() == groups, qPrintable(QString::number(weight)));
+        }
     }
 
     /// Two Alertmanagers over hours, in which alerts pause or end, and notifications come twice.

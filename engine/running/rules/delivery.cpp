@@ -1,5 +1,6 @@
 // The way of an alert: from every Prometheus to every Alertmanager, and from there to a person.
 
+#include "model/heartbeat.h"
 #include "base/words.h"
 #include "deploy/rules/families.h"
 #include "running/rules/live_rule.h"
@@ -180,7 +181,7 @@ void lookForLostHeartbeat(const Cluster& cluster, Report& report)
     for (const Member& member : cluster.prometheus)
         for (const AlertFact& alert : member.facts.prometheus->alerts) {
             const bool isNew = nowOf(member) - alert.startsAt < patience;
-            if (alert.state != "firing" || isNew || !isHeartbeat(alert.labels.get("alertname")))
+            if (alert.state != "firing" || isNew || !model::isHeartbeatName(alert.labels.get("alertname")))
                 continue;
             const auto has = [&](const Member& one) {
                 const auto& alerts = one.facts.alertmanager->alerts;

@@ -52,8 +52,6 @@ Time nowOf(const Member& member);
 /// Whether it was started so recently that alerts may still be missing.
 bool isFresh(const Member& member, Duration patience);
 
-/// By its name: Watchdog.
-bool isHeartbeat(std::string_view alertName);
 
 /// "17"
 std::string countText(double count);

@@ -72,8 +72,6 @@ bool isFresh(const Member& member, Duration patience)
     return member.facts.startedAt && nowOf(member) - *member.facts.startedAt < patience;
 }
 
-bool isHeartbeat(std::string_view alertName) { return alertName == "Watchdog" || alertName == "DeadMansSwitch"; }
-
 std::string countText(double count) { return Words::number(count, 0); }
 
 std::string shareText(const Count& count)

@@ -1,5 +1,6 @@
 // Silences and inhibitions that mute all alerts that the rules can make, or all that are urgent.
 
+#include "model/heartbeat.h"
 #include "alertmanager/config/matcher_utf8.h"
 #include "base/ascii.h"
 #include "base/rfc3339.h"
@@ -54,7 +55,7 @@ Expected expectedOf(const Cluster& cluster)
         out.isWhole = out.isWhole && setup && setup->areRulesKnown;
         for (std::size_t i = 0; setup && i < setup->alerts.size(); ++i)
             if (auto labels = labelsOf(*member.server, setup->alerts[i]);
-                labels && !isHeartbeat(labels->get("alertname")))
+                labels && !model::isHeartbeatName(labels->get("alertname")))
                 out.alerts.push_back(std::move(*labels));
     }
     if (out.alerts.empty() || !out.isWhole) {
@@ -183,7 +184,7 @@ void lookAtInhibitions(const Member& member, const Expected& expected, std::set<
             report
                 .add(member.page("/#/alerts"),
                     filled(Words::tr("The alert %1 fires, and inhibits %2 on %3."), {name, muted, member.name()}))
-                .severity = isHeartbeat(name) ? Severity::Error : Severity::Warning;
+                .severity = model::isHeartbeatName(name) ? Severity::Error : Severity::Warning;
         }
 }
 

@@ -1,0 +1,43 @@
+#pragma once
+
+// What people call an alert that always fires, so that its absence means something.
+
+#include "base/ascii.h"
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <string_view>
+
+namespace halab::model {
+
+namespace heartbeat_detail {
+
+inline constexpr auto names =
+    std::to_array<std::string_view>({"watchdog", "deadmansswitch", "deadmanswitch", "deadman", "heartbeat"});
+
+inline std::string lettersOf(std::string_view text)
+{
+    std::string out = lowerAscii(std::string(text));
+    std::erase_if(out, [](char c) { return c == '_' || c == '-'; });
+    return out;
+}
+
+} // namespace heartbeat_detail
+
+/// "Watchdog", "dead_mans_switch". Not "HeartbeatMissing", which tells of a fault.
+inline bool isHeartbeatName(std::string_view alertName)
+{
+    using namespace heartbeat_detail;
+    return std::ranges::find(names, lettersOf(alertName)) != names.end();
+}
+
+/// Also within a longer name or a matcher, for who has more to go by.
+inline bool mentionsHeartbeat(std::string_view text)
+{
+    using namespace heartbeat_detail;
+    return std::ranges::any_of(
+        names, [letters = lettersOf(text)](std::string_view name) { return letters.find(name) != std::string::npos; });
+}
+
+} // namespace halab::model
