@@ -88,10 +88,12 @@ public:
     void show(running::Watch& watch)
     {
         const auto unread = running::unreadText(watch.watcher().look());
-        if (std::exchange(m_isFirst, false))
+        if (std::exchange(m_isFirst, false)) {
+            showDoubles(watch.seen());
             showState(watch.watcher());
-        else
+        } else {
             showUnread(unread);
+        }
         m_unread = unread;
         const auto columns = running::nameColumns(watch.watcher());
         for (const auto& event : watch.takeEvents()) {
@@ -108,6 +110,13 @@ public:
     }
 
 private:
+    static void showDoubles(const running::Observation& seen)
+    {
+        for (const auto& server : seen.servers)
+            for (const auto& other : server.alsoAt)
+                terminal::error("halab watch", other.text() + " leads to " + server.name + ", too. It is shown once");
+    }
+
     void showState(const running::Watcher& watcher) const
     {
         if (m_wish.isJson)

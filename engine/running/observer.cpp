@@ -1,6 +1,7 @@
 #include "running/observer.h"
 
 #include "base/words.h"
+#include "running/discovery.h"
 #include "running/signs.h"
 
 #include <algorithm>
@@ -68,6 +69,8 @@ bool Observer::add(const Address& address, const std::string& namedBy, bool isGu
     nameServers(m_seen.servers);
     return true;
 }
+
+void Observer::dropDoubles() { m_seen = withoutDoubles(std::move(m_seen)); }
 
 void Observer::look(Callback done, Paths paths)
 {

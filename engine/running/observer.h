@@ -37,6 +37,9 @@ public:
     /// already is not added again, and none beyond `serversMax`: then the result is false.
     bool add(const Address& address, const std::string& namedBy = {}, bool isGuessed = false);
 
+    /// Of addresses that led to one server at the last look, only the first is asked from now on. Not during a look.
+    void dropDoubles();
+
     /// Asks all of them at once. `done` comes later, once; not while an earlier look is still on its way, and not at
     /// all when this goes first. What a server is is found out once, and again when it has not answered.
     void look(Callback done, Paths paths = allPathsOf);

@@ -30,7 +30,24 @@ Watch::Watch(Host& host, WatchOptions options)
 void Watch::start(std::function<void()> looked)
 {
     m_looked = std::move(looked);
-    look();
+    meet();
+}
+
+void Watch::meet()
+{
+    const auto met = [this](Observation seen) {
+        m_seen = std::move(seen);
+        if (follow()) // names may change with the last server that is added
+            return meet();
+        if (withoutDoubles(m_seen).servers.size() == m_seen.servers.size())
+            return take(m_seen);
+        // Two servers may have started at one moment: their flags and files tell them apart.
+        m_observer.look([this](const Observation& /*all*/) {
+            m_observer.dropDoubles();
+            look();
+        });
+    };
+    m_observer.look(met, watchedPaths);
 }
 
 void Watch::look()
@@ -51,8 +68,6 @@ bool Watch::follow()
 void Watch::take(Observation seen)
 {
     m_seen = std::move(seen);
-    if (!m_hasLooked && follow()) // names may change with the last server that is added
-        return look();
     if (m_hasLooked)
         readLogs();
     m_watcher.take(m_seen, m_host.clock().now());

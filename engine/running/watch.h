@@ -55,6 +55,8 @@ private:
         std::string name, server, text;
     };
 
+    /// The first looks, until it is known who is there.
+    void meet();
     void look();
     void take(Observation seen);
     bool follow();

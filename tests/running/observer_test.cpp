@@ -1,5 +1,6 @@
 // What is asked of running servers, and what becomes of their answers.
 
+#include "running/watch.h"
 #include "deploy/rules/linter.h"
 #include "running/as_deployment.h"
 #include "running/discovery.h"
@@ -64,6 +65,31 @@ private Q_SLOTS:
     {
         QFETCH(const QString, text);
         QTEST(QString::fromStdString(withoutPasswords(text.toStdString())), "expected");
+    }
+
+    /// Also when it goes away later. Two that only started at one moment stay two.
+    void aServerThatIsNamedTwiceIsWatchedOnce()
+    {
+        for (const bool isOne : {true, false}) {
+            RunningCluster cluster;
+            auto pages = prometheusPages();
+            pages[runtimePath] = "{\"data\":{\"startTime\":\"2025-12-31T00:00:00.123Z\"}}";
+            cluster.serve("eye", 9090, pages);
+            if (!isOne)
+                pages["/api/v1/status/flags"] = "{\"data\":{\"config.file\":\"other.yml\"}}";
+            cluster.serve("proxy", 9090, pages);
+            WatchOptions options;
+            options.servers = readAddresses({"http://eye:9090", "http://proxy:9090"}).value();
+            Watch watch(cluster.desk, options);
+            std::vector<std::size_t> counts;
+            watch.start([&] {
+                counts.push_back(watch.watcher().look().servers.size());
+                cluster.statuses = {{"eye", 502}, {"proxy", 502}};
+            });
+            QVERIFY(cluster.world->runUntil([&] { return counts.size() == 2; }, std::chrono::minutes{1}));
+            QCOMPARE(counts, std::vector<std::size_t>(2, isOne ? 1 : 2));
+            QCOMPARE(watch.seen().servers.front().alsoAt.size(), std::size_t{isOne ? 1U : 0U});
+        }
     }
 
     /// All is read, nothing is changed, and each server has its pauses.
