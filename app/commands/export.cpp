@@ -4,6 +4,7 @@
 #include "commands/commands.h"
 #include "commands/lab_play.h"
 #include "deploy/cluster/pictured_export.h"
+#include "deploy/cluster/server_node.h"
 #include "deploy/sources/lab.h"
 #include "deploy/sources/variants.h"
 #include "deploy/trial/tried_export.h"
@@ -97,7 +98,7 @@ void report(const deploy::Export& what, const Saved& saved, const std::string& f
     std::vector<std::string> findings;
     findings.reserve(what.findings.size());
     for (const deploy::lint::Finding& finding : what.findings)
-        findings.push_back(finding.place.file + ":" + std::to_string(finding.place.line) + ": " + finding.message);
+        findings.push_back(deploy::placeText(finding.place) + ": " + finding.message);
     list("Still to do, according to halab check:", findings);
     list("Secrets to add:", what.secrets);
     constexpr std::size_t leftoversMax = 20;

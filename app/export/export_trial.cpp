@@ -56,27 +56,29 @@ void ExportTrial::begin()
     setValue(0);
     show();
     // On the window's thread, a trial that is still wanted means that this object lives.
-    workAside([this, isWanted = m_isWanted, what = m_export]() mutable {
-        std::size_t said = 0;
-        const auto tell = [&](deploy::Promise now, std::size_t done, std::size_t all) {
-            if (*isWanted && std::exchange(said, done + 1) != done + 1)
-                callLater(QCoreApplication::instance(), [this, isWanted, now, done, all] {
-                    if (!*isWanted)
-                        return;
-                    setValue(int(done));
-                    Q_EMIT progressed(
-                        tr("Trying %1 of %2: %3").arg(done + 1).arg(all).arg(shownText(deploy::sentenceOf(now))));
-                });
-            return isWanted->load();
-        };
-        auto result = deploy::tried(std::move(what), tell);
-        if (*isWanted)
-            callLater(QCoreApplication::instance(), [this, isWanted, result = std::move(result)] {
+    auto tell = [this, isWanted = m_isWanted, said = std::size_t{0}](
+                    deploy::Promise now, std::size_t done, std::size_t all) mutable {
+        if (*isWanted && std::exchange(said, done + 1) != done + 1)
+            callLater(QCoreApplication::instance(), [this, isWanted, now, done, all] {
                 if (!*isWanted)
                     return;
-                end();
-                Q_EMIT finished(result);
+                setValue(int(done));
+                Q_EMIT progressed(
+                    tr("Trying %1 of %2: %3").arg(done + 1).arg(all).arg(shownText(deploy::sentenceOf(now))));
             });
+        return isWanted->load();
+    };
+    workAsideInSteps([this, isWanted = m_isWanted, step = deploy::triedInSteps(m_export, std::move(tell))] {
+        auto result = *isWanted ? step() : std::nullopt;
+        if (!result)
+            return isWanted->load();
+        callLater(QCoreApplication::instance(), [this, isWanted, result = std::move(*result)] {
+            if (!*isWanted)
+                return;
+            end();
+            Q_EMIT finished(result);
+        });
+        return false;
     });
 }
 

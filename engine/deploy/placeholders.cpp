@@ -102,18 +102,27 @@ std::optional<Aspect> aspectAt(FileRole role, const Path& path, std::string_view
     return path.front().starts_with("scrape_config") || isBelow("global") ? Aspect::Jobs : Aspect::Other;
 }
 
+/// Gap::key. Where alerts go says nothing about their labels.
+std::string_view keyAt(const Path& path)
+{
+    const bool isOfEntry = path.size() > 2 && path[0] == "alerting" && path[1] == "alertmanagers";
+    return isOfEntry && path[2] != "alert_relabel_configs" ? "alertmanagers" : "";
+}
+
 struct Found {
     Place place;
     std::string key;
     int count = 0;
 };
 
-void search(const yaml::Node& node, FileRole role, const std::string& file, Path& path, std::map<Aspect, Found>& all)
+using AllFound = std::map<std::pair<Aspect, std::string_view>, Found>;
+
+void search(const yaml::Node& node, FileRole role, const std::string& file, Path& path, AllFound& all)
 {
     const bool isBare = isBarePlaceholder(node);
     if (node.kind == yaml::Node::Kind::Scalar || isBare)
         if (const auto aspect = aspectAt(role, path, isBare ? std::string_view("{{ name }}") : node.scalar))
-            if (Found& found = all[*aspect]; found.count++ == 0)
+            if (Found& found = all[{*aspect, *aspect == Aspect::Configuration ? keyAt(path) : ""}]; found.count++ == 0)
                 found = {.place = placeOf(node, file), .key = std::string(path.empty() ? "" : path.back()), .count = 1};
     for (const auto& item : node.items)
         search(item, role, file, path, all);
@@ -164,17 +173,21 @@ bool isTemplateFile(const Document& document)
 
 std::vector<Gap> placeholdersIn(const Document& document, FileRole role)
 {
-    std::map<Aspect, placeholders::Found> all;
+    placeholders::AllFound all;
     placeholders::Path path;
     if (document.root)
         placeholders::search(*document.root, role, document.place.file, path, all);
     std::vector<Gap> out;
-    for (const auto& [aspect, found] : all) {
+    for (const auto& [about, found] : all) {
         std::string text = found.key.empty() ? Words::tr("This file has a placeholder.")
                                              : filled(Words::tr("The value of %1 has a placeholder."), {found.key});
         if (found.count > 1)
             text += " " + filled(Words::tr("Further values with one: %1."), {std::to_string(found.count - 1)});
-        out.push_back({.why = Gap::Why::Unknown, .aspect = aspect, .place = found.place, .text = std::move(text)});
+        out.push_back({.why = Gap::Why::Unknown,
+            .aspect = about.first,
+            .place = found.place,
+            .text = std::move(text),
+            .key = std::string(about.second)});
     }
     return out;
 }

@@ -5,6 +5,7 @@
 #include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/placeholders.h"
+#include "deploy/sources/programs.h"
 #include "deploy/sources/source.h"
 #include "deploy/yaml_values.h"
 
@@ -114,6 +115,32 @@ const Document& notAtHand()
     return none;
 }
 
+/// The official image brings a prometheus.yml, which counts where nothing is mounted over it.
+bool takeImagesFile(Server& server, const Text& named)
+{
+    const std::string path = "/etc/prometheus/prometheus.yml";
+    const auto mayHideIt = [&](const File& file) {
+        return (path + "/").starts_with(tidyPath(file.path) + "/") ||
+            (!file.isMountedAlone && file.path.starts_with("/etc/"));
+    };
+    if (server.kind != Kind::Prometheus || named.value != path || !server.areFilesKnown || !isOfficial(server.image) ||
+        std::ranges::any_of(server.files, mayHideIt))
+        return false;
+    const bool isOfToday = !server.version || *server.version >= Version{.major = 3, .minor = 14};
+    const std::string text = "global:\n  scrape_interval: 15s\n  evaluation_interval: 15s\nscrape_configs:\n"
+                             "- job_name: prometheus\n  static_configs:\n  - targets: [localhost:9090]\n";
+    server.made = {{.path = path,
+        .document = makeDocument(text + (isOfToday ? "  scrape_native_histograms: true\n" : ""), {.file = path}),
+        .mount = server.place}};
+    server.gaps.push_back({.why = Gap::Why::Unknown,
+        .aspect = Aspect::Configuration,
+        .place = named.place,
+        .text =
+            filled(Words::tr("Nothing is mounted at %1. The image's example file has no rules and no Alertmanagers."),
+                {path})});
+    return true;
+}
+
 void readOtherFiles(Server& server, const File& configuration, PrometheusSetup& setup)
 {
     const std::string folder = folderOf(configuration.path);
@@ -143,6 +170,8 @@ void readOtherFiles(Server& server, const File& configuration, PrometheusSetup& 
     }
     for (ScrapeJob& job : setup.jobs)
         readLists(server, folder, job.targets);
+    for (AlertmanagerTargets& entry : setup.alertmanagers)
+        readLists(server, folder, entry.targets);
 }
 
 } // namespace setups
@@ -197,6 +226,8 @@ void readSetups(Deployment& deployment)
         if (file == nullptr && (given == nullptr || !given->known))
             continue;
         const Text named = given != nullptr ? *given : Text{.value = file->path, .place = file->mount};
+        if (file == nullptr && setups::takeImagesFile(server, named))
+            continue;
         const auto role = isPrometheus ? FileRole::PrometheusConfiguration : FileRole::AlertmanagerConfiguration;
         if (!setups::isReadable(server, file == nullptr ? setups::notAtHand() : file->document, role, named) ||
             file == nullptr)

@@ -1,8 +1,8 @@
 #include "explain/notification_judge.h"
 
-#include "model/heartbeat.h"
 #include "base/words.h"
 #include "host/vocabulary.h"
+#include "model/heartbeat.h"
 
 #include <algorithm>
 #include <array>

@@ -19,7 +19,8 @@ public:
         // A new member of Fact does not compile here.
         auto& [at, member, what, target, perhaps, alerts, isOver, peer, text, number, position, took, arrived, began,
             entry, source] = fact;
-        each(member, target, perhaps, alerts, isOver, peer, text, number, position, took, arrived, began, entry, source);
+        each(
+            member, target, perhaps, alerts, isOver, peer, text, number, position, took, arrived, began, entry, source);
     }
 
 private:

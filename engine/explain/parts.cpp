@@ -63,8 +63,9 @@ public:
                 entry.second.until = std::min(entry.second.until, facts[until].at);
         Account out = explain(std::move(record));
         const auto isOwn = [&](const std::string& group) { return groups.contains(group); };
-        std::erase_if(out.stories,
-            [&](const Story& story) { return !isOwn(story.target.group) && std::ranges::none_of(story.others, isOwn); });
+        std::erase_if(out.stories, [&](const Story& story) {
+            return !isOwn(story.target.group) && std::ranges::none_of(story.others, isOwn);
+        });
         return out;
     }
 
@@ -95,7 +96,8 @@ private:
 void PackedLogs::unpack(const PackedFact& packed, Record& record) const
 {
     const Owner& owner = owners[packed.owner];
-    Fact& fact = (isOfPrometheus(packed.what) ? record.senders[owner.member] : record.facts).emplace_back(packed.unpacked());
+    Fact& fact =
+        (isOfPrometheus(packed.what) ? record.senders[owner.member] : record.facts).emplace_back(packed.unpacked());
     if (fact.member.empty())
         fact.member = owner.member;
     if (fact.source.file.empty())
@@ -111,7 +113,8 @@ Record PackedLogs::whole() const
     return out;
 }
 
-void explainInParts(const PackedLogs& logs, const std::function<void(const Account&, const Part&)>& take, std::size_t weightMax)
+void explainInParts(
+    const PackedLogs& logs, const std::function<void(const Account&, const Part&)>& take, std::size_t weightMax)
 {
     const auto borders = parts_detail::bordersOf(logs, weightMax);
     if (borders.size() == 2)

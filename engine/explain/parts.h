@@ -38,7 +38,7 @@ inline constexpr std::size_t partWeightMax = std::size_t{48} * 1024 * 1024; ///<
 
 /// Calls `take` once, or for each part in order of time. A part also sees an eighth of its weight on either side, and
 /// what happened to the members before. So a group that is busy at a border has a story in both parts.
-void explainInParts(
-    const PackedLogs& logs, const std::function<void(const Account&, const Part&)>& take, std::size_t weightMax = partWeightMax);
+void explainInParts(const PackedLogs& logs, const std::function<void(const Account&, const Part&)>& take,
+    std::size_t weightMax = partWeightMax);
 
 } // namespace halab::explain

@@ -109,7 +109,10 @@ std::string JsonOfParts::add(const Account& account, const Part& part)
     report_json_detail::writeHead(out.beginObject(), account, m_troubles);
     out.key("parts").beginArray();
     for (const Part& one : m_parts)
-        out.beginObject().field("from", formatRfc3339Milli(one.from)).field("until", formatRfc3339Milli(one.until)).endObject();
+        out.beginObject()
+            .field("from", formatRfc3339Milli(one.from))
+            .field("until", formatRfc3339Milli(one.until))
+            .endObject();
     out.endArray().endObject();
     return std::move(text) + "]," + out.take().substr(1);
 }

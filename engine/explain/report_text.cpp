@@ -234,8 +234,9 @@ std::vector<std::string> writeHeading(const Part& part)
             {std::to_string(part.number), std::to_string(part.count), when(part.from), when(part.until)})};
     if (part.number == 1)
         lines.insert(lines.begin(),
-            Words::tr("These logs have many events, so HA Lab explains them in parts that overlap a little. It compares "
-                      "notifications only within a part. To look across a border, use --since and --until."));
+            Words::tr(
+                "These logs have many events, so HA Lab explains them in parts that overlap a little. It compares "
+                "notifications only within a part. To look across a border, use --since and --until."));
     return lines;
 }
 

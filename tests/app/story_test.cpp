@@ -1,6 +1,5 @@
 // "Why did two notifications come?": from the logs of others, and from nodes that run here.
 
-#include "widgets/card_widget.h"
 #include "app/lab_window.h"
 #include "base/rfc3339.h"
 #include "cluster/fire_panel.h"
@@ -15,6 +14,7 @@
 #include "story/story_lanes.h"
 #include "story/story_page.h"
 #include "support/registry.h"
+#include "widgets/card_widget.h"
 
 #include <QClipboard>
 #include <QComboBox>
@@ -129,8 +129,12 @@ private Q_SLOTS:
         const TwoLogs logs;
         write(logs.path("prometheus.log"),
             AlertmanagerLog()
-                .line(30, "level=error component=notifier alertmanager=http://horn:9093/ count=2 msg=\"Error sending alert\" err=EOF")
-                .line(31, "level=warn component=notifier msg=\"Alert notification queue full, dropping alerts\" num_dropped=3")
+                .line(30,
+                    "level=error component=notifier alertmanager=http://horn:9093/ count=2 msg=\"Error sending alert\" "
+                    "err=EOF")
+                .line(31,
+                    "level=warn component=notifier msg=\"Alert notification queue full, dropping alerts\" "
+                    "num_dropped=3")
                 .text());
         LabWindow lab;
         Student student(lab.window());
@@ -139,7 +143,8 @@ private Q_SLOTS:
         QString said;
         for (const auto* label : cards.back()->findChildren<QLabel*>())
             said += label->text();
-        QVERIFY2(said.contains(QStringLiteral("horn:9093")) && said.contains(QStringLiteral("dropped")), qPrintable(said));
+        QVERIFY2(
+            said.contains(QStringLiteral("horn:9093")) && said.contains(QStringLiteral("dropped")), qPrintable(said));
     }
 
     /// Somebody asks about the last of four notifications, and the second one was one too many as well.

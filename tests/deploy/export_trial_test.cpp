@@ -147,6 +147,39 @@ private Q_SLOTS:
         QVERIFY(ended.outcomes.at(1).verdict == Verdict::Held && ended.outcomes.back().verdict == Verdict::NotTried);
     }
 
+    void machinesAtLoopbackAddresses()
+    {
+        for (const char* target : {"debian", "compose-two-machines"}) {
+            deploy::Answers answers;
+            answers.machines = {"127.0.0.2", "127.0.0.3"};
+            auto made = deploy::exportDeployment(
+                deploy::readDeployment(export_trial::pairOfOurs()).deployment, *deploy::targetNamed(target), answers)
+                            .value();
+            made.trial.promises = {Promise::Cluster, Promise::Scrapes, Promise::TestAlert};
+            // In a container, such an address is the container's own.
+            const bool holds = target == std::string_view("debian");
+            const auto outcomes = deploy::tried(made).outcomes;
+            QVERIFY2(
+                std::ranges::all_of(outcomes, [&](const auto& one) { return (one.verdict == Verdict::Held) == holds; }),
+                joined(outcomes, "\n", [](const auto& one) { return deploy::sentenceOf(one); }).c_str());
+        }
+    }
+
+    void aStepTriesOnePromise()
+    {
+        auto what = export_trial::exportOf("compose");
+        what.trial.promises = {Promise::Start, Promise::Cluster, Promise::Scrapes};
+        Promise next = Promise::Start;
+        const auto step = deploy::triedInSteps(what, [&](Promise now, std::size_t /*done*/, std::size_t /*all*/) {
+            next = now;
+            return true;
+        });
+        QVERIFY(!step() && next == Promise::Cluster);
+        QVERIFY(!step() && next == Promise::Scrapes);
+        QVERIFY(!step());
+        QCOMPARE(step().value().outcomes.size(), std::size_t{3});
+    }
+
     void aForeignJobGetsNoWatchers()
     {
         const auto made = export_trial::triedFor(
@@ -185,6 +218,10 @@ private Q_SLOTS:
         const char* const beat = "  group_interval: 1m\n  routes:\n  - {matchers: [alertname=Watchdog], receiver: "
                                  "crew, group_interval: 20s}\n";
         row("a quick heartbeat", "helm", "  group_interval: 1m\n", beat, "group_interval: 20s", "replicas: 3");
+        row("a heartbeat by another name", "helm", "  group_interval: 1m\n",
+            "  group_interval: 1m\n  routes:\n  - {matchers: [alertname=heartbeat], receiver: crew, group_interval: "
+            "20s}\n",
+            "group_interval: 20s", "replicas: 3");
         row("the release of the chart", "helm", side, side, "image: {tag: v3.13.2}", "`ledger`");
     }
     void meaningsStay()

@@ -102,6 +102,8 @@ std::vector<Case> refusals()
             "^conf/alertmanager.yml:7: error: .*undefined receiver(?s:.*)hint: .*field tide", never},
         {"a function of tomorrow", with(latest(), rules, "vector(1)", "tide(up)"),
             "rules.yml:15: hint: .*unknown function"},
+        {"a function that 3.14 has switched on", with(pair("v3.14.0"), rules, "vector(1)", "first_over_time(up[5m])"),
+            "", "first_over_time"},
         {"no expression in any release", with(latest(), rules, "up == 0", "up = 0"),
             "^conf/rules.yml:8: error: ", never},
         {"a key that the release before knows", with(pair("v2.55.1"), eye, "honor_labels", "scrape_classic_histograms"),
@@ -181,6 +183,9 @@ std::vector<Case> verdicts()
     const std::string policy =
         "---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: web, namespace: quay}\n"
         "spec: {podSelector: {}, ingress: [{ports: [{port: 9093}]}]}\n";
+    const auto flagged = [](const std::string& flag) {
+        return with(pair(), "compose.yaml", "--storage.path=/data", "--storage.path=/data, " + flag);
+    };
     const auto noPeers = with(pair(), "compose.yaml", ", --cluster.peer=horn-1:9094, --cluster.peer=horn-2:9094", "");
     return {
         {"all was judged", pair(), "hint", "gap: |warning|error"},
@@ -188,6 +193,34 @@ std::vector<Case> verdicts()
         {"a label that may be dropped",
             with(apart("site: harbour", "replica: a", "replica: b"), eye, "regex: replica", "regex: ${LABEL}"),
             "warning: .*not certain: conf/prometheus.yml:10: .*replica-label-in-alerts"},
+        {"a placeholder that changes no label",
+            with(apart("site: harbour", "site: a", "site: b"), eye, "scheme: http", "path_prefix: /${PATH}"),
+            "error: .*replica-label-in-alerts(?s:.*)gap: .*path_prefix.*alertmanager-not-told",
+            "certain.*replica-label"},
+        {"the port of gossip that is off",
+            with(with(pair(), eye, "[horn-1:9093, horn-2", "[horn-1:9094, horn-2"), "compose.yaml",
+                "--cluster.peer=horn-1:9094", "--cluster.listen-address="),
+            "error: horn-1:9094 .*gossip is off", never},
+        {"the image's own file", {{"compose.yaml", "services: {eye: {image: 'prom/prometheus:v3.14.0'}}\n"}},
+            "gap: .*example file has no rules"},
+        {"a release that is only assumed", pods("spec: {additionalArgs: [{name: tide}]}\n"), "gap: .*assumes v0.33.1"},
+        {"a slip in a port", with(pair(), eye, "[horn-1:9093, horn-2", "[horn-1:9039, horn-2"),
+            "error: horn-1 does not listen at horn-1:9039", never},
+        {"it listens in its container alone", flagged("--web.listen-address=127.0.0.1:9093"),
+            "error: horn-1 does not listen", never},
+        {"HTTPS without TLS", with(pair(), eye, "scheme: http", "scheme: https"), "error: .*has no TLS", never},
+        {"HTTPS with TLS", with(flagged("--web.config.file=/conf/web.yml"), eye, "scheme: http", "scheme: https"),
+            "gap: .*passwords and certificates"},
+        {"an agent with rules", with(pair(), "compose.yaml", "--storage.tsdb.path=/data", "--agent"),
+            "error: .*not allowed in agent mode", never},
+        {"days for Go", flagged("--data.retention=5d"), "error: .*--data.retention.*unknown unit", never},
+        {"no wait, until 0.33", flagged("--cluster.peer-timeout=0s"), "", "flag-refused"},
+        {"no wait, since 0.34", with(flagged("--cluster.peer-timeout=0s"), "compose.yaml", "v0.28.1", "v0.34.0"),
+            "error: .*must be positive", never},
+        {"alerts for nobody", with(pair(), eye, "[horn-1:9093, horn-2:9093]\nscr", "[]\nscr"),
+            "warning: eye-1 .*to no Alertmanager"},
+        {"networks apart", with(pair(), "compose.yaml", "  horn-2:\n", "  horn-2:\n    networks: [back]\n"),
+            "gap: .*share no network"},
         {"a port that may be another one",
             with(with(pair(), eye, "[horn-1:9093, horn-2", "[horn-1:9094, horn-2"), "compose.yaml", "prom/alertmanager",
                 "crew/alertmanager"),

@@ -266,6 +266,61 @@ private Q_SLOTS:
         QVERIFY2(cluster.notes("configuration of eye was not read"), cluster.said());
     }
 
+    void aPrometheusWithoutAMountRunsTheImagesFile()
+    {
+        auto texts = Harbour{}.sound().texts();
+        replaceAll(texts.at("compose.yaml"), "v3.5.0\n    volumes: ['./eye:/etc/prometheus']", "v3.14.0");
+        std::erase_if(texts, [](const auto& one) { return one.first.starts_with("eye/"); });
+        OpenedCluster cluster(kept_faults::clusterFrom(texts));
+        cluster.pass(40s);
+        QVERIFY2(cluster.count(kind::targetUp) == 1 && cluster.count(kind::alertFiring) == 0, cluster.said());
+        QVERIFY2(cluster.notes("example file") && cluster.notes("scrape_native_histograms"), cluster.said());
+    }
+
+    void discoveredAlertmanagersAreListed()
+    {
+        auto texts = Harbour{.isKubernetes = true}.sound().texts();
+        replaceAll(texts.at("all.yaml"), "{static_configs: [{targets: [horn-0.horn:9093, horn-1.horn:9093]}]}",
+            "{kubernetes_sd_configs: [{role: pod}], timeout: 5s, bearer_token_file: /run/token,"
+            " relabel_configs: [{source_labels: [__meta_kubernetes_pod_label_app], regex: horn, action: keep}]}");
+        OpenedCluster cluster(kept_faults::clusterFrom(texts));
+        cluster.pass(1min);
+        QVERIFY2(cluster.count(kind::alertReceived) == 2 && cluster.notified("Tide") == 1, cluster.said());
+        QVERIFY2(cluster.notes("cannot tell exactly") && !cluster.notes("finds nobody"), cluster.said());
+    }
+
+    void alertmanagersOfAListAreFound()
+    {
+        auto texts = Harbour{}.sound().texts();
+        replaceAll(texts.at("eye/prometheus.yml"), "static_configs: [{targets: [horn-0:9093, horn-1:9093]}]",
+            "file_sd_configs: [{files: [horns.yml]}]");
+        texts["eye/horns.yml"] = "- targets: [horn-0:9093]\n";
+        OpenedCluster cluster(kept_faults::clusterFrom(texts));
+        cluster.pass(40s);
+        QVERIFY2(cluster.count(kind::alertReceived) == 1 && !cluster.notes("finds nobody"), cluster.said());
+    }
+
+    void theChartsReleaseKeepsItsRules()
+    {
+        const auto cluster = kept_faults::clusterFrom(
+            kept_faults::stack(
+                "    additionalPrometheusRulesMap:\n"
+                "      sea: {groups: [{name: sea, rules: [{record: 'a:b', expr: 'first_over_time(up[5m])'}]}]}\n"))
+                                 .value();
+        QVERIFY(std::ranges::any_of(
+            cluster.files, [](const auto& one) { return one.second.find("a:b") != std::string::npos; }));
+    }
+
+    void aRefusalHasTheUsersLine()
+    {
+        const auto cluster =
+            kept_faults::clusterFrom(kept_faults::stack("    alertmanager:\n      config:\n        route:\n"
+                                                        "          # Comments and defaults move the lines.\n          "
+                                                        "routes:\n          - {receiver: 'null', group_wait: 10}\n"));
+        QVERIFY(!cluster);
+        QVERIFY2(cluster.error().line == 12, cluster.error().toString().c_str());
+    }
+
     void aWrongBlockIsRefused()
     {
         auto cluster = kept_faults::clusterFrom(Harbour{.isKubernetes = true, .policy = " "}.sound().texts()).value();

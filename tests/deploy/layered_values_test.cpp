@@ -35,8 +35,9 @@ std::string application(const std::string& source)
 
 bool isAssumed(const Deployment& deployment)
 {
-    return std::ranges::any_of(gapsOf(deployment),
-        [](const ListedGap& one) { return one.gap.why == Gap::Why::Assumed && one.gap.aspect != Aspect::Other; });
+    return std::ranges::any_of(gapsOf(deployment), [](const ListedGap& one) {
+        return one.gap.why == Gap::Why::Assumed && one.gap.aspect != Aspect::Other && one.gap.aspect != Aspect::Release;
+    });
 }
 
 } // namespace layered_values_test

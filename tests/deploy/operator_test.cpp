@@ -71,6 +71,51 @@ private Q_SLOTS:
         QVERIFY(!both.ofKind(Kind::Alertmanager).front()->flag("cluster.listen-address")->known);
     }
 
+    void defaults_data()
+    {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("has");
+        QTest::addColumn<QString>("hasNot");
+        const auto row = [](const char* kind, const char* spec, const char* has, const char* hasNot) {
+            QTest::addRow("%s {%s}", kind, spec)
+                << QString("apiVersion: monitoring.coreos.com/v1\nkind: %1\nmetadata: {name: a}\nspec: {%2}\n")
+                       .arg(kind, spec)
+                << has << hasNot;
+        };
+        row("Alertmanager", "", "assumes v0.33.1", "start-delay");
+        row("Alertmanager", "replicas: 2", "cluster.peer-name=alertmanager-a-1", "is not ready");
+        row("Alertmanager", "minReadySeconds: 90", "dispatch.start-delay=90s", "is not known");
+        row("Alertmanager", "minReadySeconds: '${WAIT}'", "--dispatch.start-delay is not known", "is not ready");
+        row("Alertmanager", "minReadySeconds: 90, version: v0.28.1", "alertmanager:v0.28.1", "start-delay");
+        row("Prometheus", "", "assumes v3.13.1", "peer-name");
+        row("Prometheus", "version: v3.5.0", "not ready 15m after", "assumes");
+        row("Prometheus", "image: crew/prometheus, maximumStartupDurationSeconds: 130", "not ready 2m12s after",
+            "assumes");
+        const QString chart = "apiVersion: helm.cattle.io/v1\nkind: HelmChart\nmetadata: {name: a}\n"
+                              "spec: {chart: kube-prometheus-stack, version: %1}\n";
+        QTest::newRow("the chart") << chart.arg("88.5.3") << "prometheus:v3.14.0"
+                                   << "assumes";
+        QTest::newRow("another chart") << chart.arg("90.0.0") << "assumes v0.34.0"
+                                       << "v0.33";
+    }
+    void defaults()
+    {
+        QFETCH(const QString, text);
+        QFETCH(const QString, has);
+        QFETCH(const QString, hasNot);
+        const auto deployment = readOne(text.toStdString());
+        std::string said;
+        for (const Server& server : deployment.servers) {
+            said += server.image + "\n";
+            for (const Flag& flag : server.flags)
+                said += flag.name + "=" + flag.value.value + "\n";
+            for (const Gap& gap : gapsOf(deployment, server))
+                said += gap.text + "\n";
+        }
+        const auto all = QString::fromStdString(said);
+        QVERIFY2(all.contains(has) && !all.contains(hasNot), said.c_str());
+    }
+
     void whomAPrometheusTells_data()
     {
         QTest::addColumn<QString>("entry");

@@ -1,11 +1,11 @@
 // The questions that people bring besides "why two?", and logs that are long.
 
-#include "model/heartbeat.h"
 #include "base/json.h"
 #include "base/text.h"
 #include "explain/alertmanager_log.h"
 #include "explain/files.h"
 #include "explain/report.h"
+#include "model/heartbeat.h"
 #include "support/registry.h"
 
 #include <random>
@@ -206,7 +206,8 @@ private Q_SLOTS:
     {
         for (const char* name : {"Watchdog", "DeadMansSwitch", "dead_man_switch", "heartbeat"})
             QVERIFY2(halab::model::isHeartbeatName(name) && halab::model::mentionsHeartbeat(name), name);
-        QVERIFY(!halab::model::isHeartbeatName("HeartbeatMissing") && halab::model::mentionsHeartbeat("HeartbeatMissing"));
+        QVERIFY(
+            !halab::model::isHeartbeatName("HeartbeatMissing") && halab::model::mentionsHeartbeat("HeartbeatMissing"));
         QVERIFY(!halab::model::mentionsHeartbeat("DiskFull"));
     }
 
@@ -214,9 +215,17 @@ private Q_SLOTS:
     {
         using namespace halab::explain;
         const Entry entry{.target = {"g", "r", "i"}, .at = secondOf(1), .firing = {1.5e19, 0}, .writer = "b"};
-        const Fact fact{.at = secondOf(2), .what = What::Sent, .perhaps = {"", "x"},
-            .alerts = {{"A", "1234abc", false}, {"B"}}, .isOver = false, .text = std::string(20'000, '\xff'), .number = -1,
-            .position = 0, .took = -std::chrono::seconds{3}, .began = secondOf(3), .entry = entry,
+        const Fact fact{.at = secondOf(2),
+            .what = What::Sent,
+            .perhaps = {"", "x"},
+            .alerts = {{"A", "1234abc", false}, {"B"}},
+            .isOver = false,
+            .text = std::string(20'000, '\xff'),
+            .number = -1,
+            .position = 0,
+            .took = -std::chrono::seconds{3},
+            .began = secondOf(3),
+            .entry = entry,
             .source = {.line = 128, .offset = std::size_t{1} << 31, .event = ~std::uint64_t{0}}};
         const auto all = [](const Fact& one) {
             return std::tie(one.at, one.what, one.perhaps, one.alerts, one.isOver, one.text, one.number, one.position,
@@ -243,18 +252,24 @@ private Q_SLOTS:
                 logs[1].alert(at, alert).flush(at + 2, group, alert).sent(at + 2.2);
         }
         const auto world = halab::makeSimulatedWorld();
-        auto& host = world->addHost({.name = "desk", .publishedPorts = {}, .mountedFiles = {{"a.log", logs[0].text()}, {"b.log", logs[1].text()}}});
+        auto& host = world->addHost({.name = "desk",
+            .publishedPorts = {},
+            .mountedFiles = {{"a.log", logs[0].text()}, {"b.log", logs[1].text()}}});
         const auto packed = readPacked(host.disk(), {"a.log", "b.log"}).value();
-        for (const std::size_t weight : {std::size_t{150'000}, std::size_t{190'000}, std::size_t{400'000}, partWeightMax}) {
+        for (const std::size_t weight :
+            {std::size_t{150'000}, std::size_t{190'000}, std::size_t{400'000}, partWeightMax}) {
             std::string text;
             std::size_t count = 0;
             JsonOfParts asJson;
-            explainInParts(packed, [&](const Account& account, const Part& part) {
-                QCOMPARE(part.number, ++count);
-                QCOMPARE(writeHeading(part).empty(), weight == partWeightMax);
-                QVERIFY(account.stories.size() < groups / 2 || weight == partWeightMax);
-                text += asJson.add(account, part) + "\n";
-            }, weight);
+            explainInParts(
+                packed,
+                [&](const Account& account, const Part& part) {
+                    QCOMPARE(part.number, ++count);
+                    QCOMPARE(writeHeading(part).empty(), weight == partWeightMax);
+                    QVERIFY(account.stories.size() < groups / 2 || weight == partWeightMax);
+                    text += asJson.add(account, part) + "\n";
+                },
+                weight);
             const auto whole = halab::json::parse(text).value();
             QCOMPARE(whole["parts"].size(), weight == partWeightMax ? 0 : count);
             std::set<std::string> asked, told;

@@ -79,6 +79,18 @@ private Q_SLOTS:
             "scrape_configs: [{job_name: a, aws_sd_configs: [{role: ec2}], kubernetes_sd_configs: [{role: pod, "
             "attach_metadata: {namespace: true, job: true}}]}]",
             "namespace: true");
+        row("3.13",
+            "{storage: {tsdb: {stale_series_compaction_threshold: 0.5, chunk_encoding: {floats: xor}}}, otlp: "
+            "{label_name_underscore_sanitization: false}, scrape_configs: [{job_name: a, outscale_sd_configs: [{}], "
+            "consul_sd_configs: [{health_filter: a}], kubernetes_sd_configs: [{role: pod, attach_metadata: {cronjob: "
+            "true}}]}], "
+            "remote_write: [{url: 'http://s/', azuread: {workload_identity: {}}}, {url: 'http://t/', sigv4: "
+            "{external_id: a}}]}",
+            "- job_name: a");
+        row("3.14",
+            "{scrape_configs: [{job_name: a, oci_sd_configs: [{}]}], remote_write: [{url: 'http://s/', "
+            "failed_request_logging: true}]}",
+            "- job_name: a");
         row("3.13", "runtime: {log_level: warn}", "it is known since 3.15, start with --like=3.15");
         row("3.17", "runtime: {log_level: warn}", "log_level: warn");
         row("3.17", "runtime: {log_level: loud}", "unrecognized log level");

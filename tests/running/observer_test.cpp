@@ -1,10 +1,10 @@
 // What is asked of running servers, and what becomes of their answers.
 
-#include "running/watch.h"
 #include "deploy/rules/linter.h"
 #include "running/as_deployment.h"
 #include "running/discovery.h"
 #include "running/facts_reading.h"
+#include "running/watch.h"
 #include "running_cluster.h"
 #include "support/registry.h"
 

@@ -9,4 +9,13 @@ namespace halab::app {
 
 void workAside(std::function<void()> work) { QTimer::singleShot(0, qApp, std::move(work)); }
 
+void workAsideInSteps(std::function<bool()> step)
+{
+    constexpr int twoFrames = 35; // milliseconds
+    QTimer::singleShot(twoFrames, qApp, [step = std::move(step)]() mutable {
+        if (step())
+            workAsideInSteps(std::move(step));
+    });
+}
+
 } // namespace halab::app

@@ -8,4 +8,11 @@ namespace halab::app {
 
 void workAside(std::function<void()> work) { QThreadPool::globalInstance()->start(std::move(work)); }
 
+void workAsideInSteps(std::function<bool()> step)
+{
+    workAside([step = std::move(step)]() {
+        while (step()) { }
+    });
+}
+
 } // namespace halab::app

@@ -16,6 +16,7 @@
 #include "deploy/rules/linter.h"
 #include "deploy/rules/server_facts.h"
 #include "deploy/targets/plan.h"
+#include "host/kernel/aliases.h"
 #include "lab/cluster/lab_text.h"
 #include "lab/cluster/workshop.h"
 #include "lab/nodes/kinds.h"
@@ -250,7 +251,7 @@ void Translation::addServices(const Server& from, std::vector<lab::ServicePlace>
 
 void Translation::name(NodeSpec& node, const Server& from, const Endpoint& place, std::uint16_t inside)
 {
-    const bool isHome = lint::isLoopback(place.host);
+    const bool isHome = kernel::Aliases::isLocalhost(place.host);
     const auto asking = nodesOf(from);
     const bool isItself = std::ranges::find(asking, &node) != asking.end();
     const bool isSame = place.port == inside || place.port == 0;
@@ -356,6 +357,8 @@ void Translation::connectAlerts(const Server& server)
 {
     for (const auto& managers : server.prometheus->alertmanagers) {
         auto addresses = managers.targets.fixed;
+        for (const std::string& listed : managers.targets.listed)
+            addresses.push_back({.value = listed, .place = managers.place});
         for (const Text& address : managers.targets.lookedUp)
             if (!addBalancer(server, address))
                 addresses.push_back(address);

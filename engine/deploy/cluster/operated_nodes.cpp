@@ -4,12 +4,14 @@
 #include "base/text.h"
 #include "base/words.h"
 #include "deploy/cluster/server_node.h"
+#include "deploy/edited_yaml.h"
+#include "deploy/rules/loaders.h"
 #include "deploy/rules/server_facts.h"
 #include "deploy/sources/source.h"
 #include "deploy/targets/plan.h"
 #include "deploy/written_yaml.h"
 #include "deploy/yaml_values.h"
-#include "prometheus/config/rule_file.h"
+#include "prometheus/traits.h"
 
 #include <algorithm>
 
@@ -58,6 +60,51 @@ std::string relabelItem(const prometheus::RelabelConfig& rule)
     return out;
 }
 
+std::string guessedTargets(const AlertmanagerTargets& entry, const std::vector<std::string>& targets)
+{
+    return targets.empty()
+        ? filled(Words::tr("%1: HA Lab cannot tell which Alertmanagers this entry finds. Here it sends no alerts."),
+              {placeText(entry.place)})
+        : filled(Words::tr("%1: HA Lab cannot tell exactly where this entry sends which alerts. Here they go to: %2."),
+              {placeText(entry.place), joined(targets)});
+}
+
+/// No platform answers in a lab. A Prometheus that only asks one for its Alertmanagers gets those of its site.
+void listAlertmanagers(const Deployment& deployment, Server& server, std::vector<std::string>& notes)
+{
+    const auto& entries = server.prometheus->alertmanagers;
+    const auto isAsked = [](const Text& one) {
+        return one.value != "file_sd_configs" && one.value != "dns_sd_configs";
+    };
+    const auto asksOnly = [&](const AlertmanagerTargets& entry) {
+        return entry.targets.fixed.empty() && !entry.targets.discovered.empty() &&
+            std::ranges::all_of(entry.targets.discovered, isAsked);
+    };
+    std::vector<std::string> targets;
+    for (const Server* one : deployment.ofKind(Kind::Alertmanager))
+        if (one->site == server.site)
+            targets.push_back(addressOf(*one));
+    if (targets.empty() || entries.size() != 1 || !asksOnly(entries.front()))
+        return;
+    Document& document = server.files[static_cast<std::size_t>(mainFile(server) - server.files.data())].document;
+    auto file = EditedYaml::open(document.text, document.place.file);
+    if (!file)
+        return;
+    const YamlPath path{"alerting", "alertmanagers", "0"};
+    yaml::Node entry = *file->at(path);
+    std::erase_if(entry.members, [](const yaml::Member& one) { // the others say whom to ask, and how to log in
+        return one.key.text() != "path_prefix" && one.key.text() != "timeout" &&
+            one.key.text() != "alert_relabel_configs";
+    });
+    const std::string kept = entry.members.empty() ? "" : writtenYaml(entry);
+    if (!file->set(path, "{static_configs: [{targets: [" + joined(targets, ", ", scalar) + "]}]}", {}) ||
+        (!kept.empty() && !file->addMembers(path, kept, {})))
+        return;
+    notes.push_back(guessedTargets(entries.front(), targets));
+    document = makeDocument(edit::textOf(file->lines()), document.place);
+    server.prometheus.reset();
+}
+
 std::string alertingPart(const Deployment& deployment, const Server& server, std::vector<std::string>& notes)
 {
     const PrometheusSetup& setup = *server.prometheus;
@@ -73,9 +120,7 @@ std::string alertingPart(const Deployment& deployment, const Server& server, std
             for (const Server* one : deployment.ofKind(Kind::Alertmanager))
                 targets.push_back(addressOf(*one));
         if (!entry.targets.discovered.empty() || entry.relabels || !entry.isAlertRelabellingKnown)
-            notes.push_back(filled(
-                Words::tr("%1: HA Lab cannot tell exactly where this entry sends which alerts. Here they go to: %2."),
-                {placeText(entry.place), targets.empty() ? "–" : joined(targets)}));
+            notes.push_back(guessedTargets(entry, targets));
         if (!targets.empty())
             items += "  - path_prefix: " + scalar(entry.pathPrefix.empty() ? "/" : entry.pathPrefix) +
                 "\n    static_configs:\n    - targets:\n      - " + joined(targets, "\n      - ", scalar) + "\n";
@@ -168,11 +213,16 @@ void giveFiles(const Deployment& deployment, Server& server, std::vector<std::st
         server.files.push_back(
             {.path = folder + name, .document = makeDocument(text, {.file = name, .line = 1}), .mount = server.place});
     };
+    Server asNode = server; // which has only the features that it is given, and one release
+    asNode.isOperated = false;
+    asNode.image.clear();
+    asNode.version = server.version.value_or(Version{.major = 3, .minor = prometheus::newestRelease().number % 100});
+    const std::string none;
+    const lint::Loader loader(asNode, none);
     PrometheusSetup written;
     for (const File& file : server.made) {
         const bool isRules = memberOf(file.document.root.get(), "groups") != nullptr;
-        const auto& release = prometheus::newestRelease();
-        if (isRules && !prometheus::readRuleFile(file.document.text, file.path, release, *release.semantics)) {
+        if (isRules && !loader.complaintsAbout(file.document.text, lint::Loads::Rules).empty()) {
             notes.push_back(Words::tr("The rules cannot be loaded as they are written. Here the alerts have no "
                                       "annotations, and recording rules and rules with placeholders are left out."));
         } else if (!file.path.ends_with("/prometheus.yml")) {
@@ -209,6 +259,8 @@ Deployment withOperatorsFiles(const Deployment& deployment, std::vector<std::str
             operated_nodes::giveFiles(deployment, server, notes);
         else if (!server.made.empty())
             server.files = server.made;
+        else if (server.prometheus && !deployment.isRunning)
+            operated_nodes::listAlertmanagers(deployment, server, notes);
     }
     readSetups(out);
     return out;

@@ -2,13 +2,16 @@
 
 #include "alertmanager/config/config.h"
 #include "base/letters.h"
+#include "base/regex.h"
 #include "base/release_flag.h"
 #include "base/words.h"
 #include "deploy/cluster/job_targets.h"
 #include "deploy/paths.h"
 #include "deploy/placeholders.h"
+#include "deploy/rules/releases.h"
 #include "deploy/rules/server_facts.h"
 #include "deploy/sources/programs.h"
+#include "deploy/sources/source.h"
 #include "deploy/targets/plan.h"
 #include "host/address.h"
 #include "lab/cluster/workshop.h"
@@ -20,6 +23,8 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <charconv>
+#include <utility>
 
 namespace halab::deploy {
 
@@ -29,12 +34,39 @@ using lab::NodeKind, lab::NodeSpec;
 
 NodeKind kindFor(Kind kind) { return kind == Kind::Prometheus ? NodeKind::Prometheus : NodeKind::Alertmanager; }
 
+/// The user's key or item that stands in a line of the text that a program has read; null for none.
+const yaml::Node* usersNodeAt(const yaml::Node& read, const yaml::Node& users, int line)
+{
+    if (read.items.size() != users.items.size() || read.members.size() != users.members.size())
+        return nullptr;
+    const yaml::Node* out = nullptr;
+    for (std::size_t i = 0; i < read.members.size() && out == nullptr; ++i)
+        out = read.members[i].key.line == line ? &users.members[i].key
+                                               : usersNodeAt(read.members[i].value, users.members[i].value, line);
+    for (std::size_t i = 0; i < read.items.size() && out == nullptr; ++i)
+        out = usersNodeAt(read.items[i], users.items[i], line);
+    return out == nullptr && read.line == line ? &users : out;
+}
+
+/// Of a line of a document's text, which may stand within a file or be made of a chart's values. 0 = none.
+int lineInFile(const Document& document, int line)
+{
+    if (line <= 0 || document.place.line <= 0)
+        return 0;
+    const auto read = document.root ? makeDocument(document.text, {.file = {}, .line = 1}).root : nullptr;
+    const yaml::Node* node = read ? usersNodeAt(*read, *document.root, line) : nullptr;
+    return node != nullptr ? node->line : line + document.place.line - 1;
+}
+
 /// An error of a program, at its place in the user's file.
 Error atPlace(Error error, const Document& document)
 {
+    static const Regex ownLines = *Regex::compile(R"(line \d+: |\b\d+:\d+: )");
     error.file = document.place.file;
-    if (error.line > 0 && document.place.line > 1)
-        error.line += document.place.line - 1;
+    if (const int line = lineInFile(document, error.line); std::exchange(error.line, line) != line) {
+        error.column = 0;
+        error.message = ownLines.replaceAll(error.message, "");
+    }
     return error;
 }
 
@@ -55,10 +87,15 @@ bool isRules(const File& file) { return file.document.root && file.document.root
 
 bool isJobs(const File& file) { return file.document.root && file.document.root->find("scrape_configs"); }
 
-void tellPassedOver(const std::string& place, std::vector<std::string>& notes)
+/// `key`: "FILE:3: name", with a line of the document's text.
+void tellPassedOver(std::string_view key, const Document& document, std::vector<std::string>& notes)
 {
-    notes.push_back(
-        filled(Words::tr("%1 has no effect here, because the lab's program does not support it."), {place}));
+    Place place{.file = document.place.file};
+    key.remove_prefix(std::min(place.file.size() + 1, key.size()));
+    std::from_chars(key.data(), key.data() + key.size(), place.line);
+    place.line = lineInFile(document, place.line);
+    notes.push_back(filled(Words::tr("%1 has no effect here, because the lab's program does not support it."),
+        {placeText(place) + ": " + std::string(key.substr(key.find(' ') + 1))}));
 }
 
 Status checkPrometheus(const Server& server, const File& main, const NodeSpec& node, std::vector<std::string>& notes)
@@ -74,19 +111,19 @@ Status checkPrometheus(const Server& server, const File& main, const NodeSpec& n
     auto semantics = *traits.semantics;
     semantics.hasExperimentalFunctions = has("promql-experimental-functions");
     semantics.calculatesDurations = semantics.calculatesDurations || has("promql-duration-expr");
-    std::vector<UnknownKey> unknown;
+    for (const std::string& key : passedOver)
+        tellPassedOver(key, main.document, notes);
     for (const File* file : filesNamedBy(server, main)) {
+        std::vector<UnknownKey> unknown;
         const Document& rules = file->document;
         const auto groups = isRules(*file)
             ? prometheus::readRuleFile(rules.text, rules.place.file, traits, semantics, false, &unknown)
             : Result<std::vector<prometheus::RuleGroupConfig>>();
         if (!groups)
             return tl::unexpected(atPlace(groups.error(), rules));
+        for (const UnknownKey& key : unknown)
+            tellPassedOver(key.toString(), rules, notes);
     }
-    for (const std::string& place : passedOver)
-        tellPassedOver(place, notes);
-    for (const UnknownKey& key : unknown)
-        tellPassedOver(key.toString(), notes);
     return {};
 }
 
@@ -97,7 +134,7 @@ Status checkAlertmanager(
     if (!config)
         return tl::unexpected(atPlace(config.error(), main.document));
     for (const UnknownKey& key : config->unknownKeys)
-        tellPassedOver(key.toString(), notes);
+        tellPassedOver(key.toString(), main.document, notes);
     return {};
 }
 
@@ -160,7 +197,7 @@ void tellRelease(const Server& server, const NodeSpec& node, std::vector<std::st
     const std::string program = lint::kindName(server.kind, 1), here = releaseName(node);
     const auto version = server.version.value_or(Version{});
     const std::string own = std::to_string(version.major) + "." + std::to_string(version.minor);
-    if (!server.version)
+    if (!server.version || lint::isReleaseAssumed(server))
         notes.push_back(filled(Words::tr("The release of %1 is not known. Here it runs as %2."), {program, here}));
     else if (own != here)
         notes.push_back(filled(Words::tr("You run %1 %2. Here it runs as %3."), {program, own, here}));

@@ -10,23 +10,14 @@ namespace halab::deploy {
 
 namespace ways_detail {
 
-/// A server that listens at one address does not answer at the others of its machine.
-bool listensElsewhere(const Server& server, const std::string& host)
-{
-    const Text* given = server.flag("web.listen-address");
-    const std::string own = given != nullptr && given->known ? lint::hostAndPort(given->value).host : "";
-    if (own.empty() || own == "0.0.0.0" || own == "::" || server.flagsNamed("web.listen-address").size() > 1)
-        return false;
-    return lint::isLoopback(host) && lint::isAddress(own) && !lint::isLoopback(own);
-}
-
 /// The address that it tells its peers is of no use to them.
 bool advertisesInVain(const std::vector<lint::Finding>& findings, const Server& server)
 {
     const Text* told = server.flag("cluster.advertise-address");
     return std::ranges::any_of(findings, [&](const lint::Finding& one) {
         return (one.rule == "advertise-address-missing" && one.place == server.place) ||
-            (one.rule == "advertised-address-unreachable" && told != nullptr && one.place == told->place);
+            (one.rule == "advertised-address-unreachable" && told != nullptr && one.place == told->place &&
+                one.severity != lint::Severity::Hint);
     });
 }
 
@@ -43,15 +34,11 @@ Port portAt(const lint::View& view, const Server& server, const lint::Reach& rea
         return Port::Web;
     const bool isRunning = view.deployment().isRunning; // then the servers have said what works
     if (reach.port == lint::webPortOf(server))
-        return !isRunning && reach.front == nullptr && ways_detail::listensElsewhere(server, host) ? Port::Closed
-                                                                                                   : Port::Web;
+        return !isRunning && reach.front == nullptr && view.isClosed(server, host, reach.port) ? Port::Closed
+                                                                                               : Port::Web;
     if (reach.front != nullptr || (isRunning && (reach.port == 80 || reach.port == 443)))
         return Port::Web;
-    const Resource* resource = view.resourceOf(server);
-    const Text* listens = server.flag("web.listen-address");
-    const bool isAlone = lint::isContainer(server) && !lint::isOnHostNetwork(server) && host == server.name &&
-        (resource == nullptr || !resource->isKubernetes);
-    return isAlone && server.areFlagsKnown && (listens == nullptr || listens->known) ? Port::Closed : Port::Other;
+    return view.isClosed(server, host, reach.port) ? Port::Closed : Port::Other;
 }
 
 std::optional<lab::Blocked> blockedGossip(

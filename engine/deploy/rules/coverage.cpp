@@ -43,7 +43,9 @@ private:
     void add(Aspect aspect, const std::string& key, const Place& place, std::string text)
     {
         const bool isSaid = std::ranges::any_of(m_gaps, [&](const Gap& gap) {
-            return gap.aspect == aspect && (gap.key == key || (gap.key.empty() && gap.place == place && key != "pair"));
+            return gap.aspect == aspect &&
+                ((gap.key == key && aspect != Aspect::Other) ||
+                    (gap.key.empty() && gap.place == place && key != "pair"));
         });
         if (!isSaid)
             m_gaps.push_back(
@@ -75,6 +77,10 @@ private:
     {
         if (m_server.data.outlivesServer == Answer::Unknown && !m_view.deployment().isRunning) // which says so once
             add(Aspect::Storage, {}, m_server.place, Words::tr("It is not known where the data is kept."));
+        const Text* web = m_server.flag("web.config.file");
+        if (web != nullptr && web->from == Origin::Read && !web->value.empty() && !m_view.deployment().isRunning)
+            add(Aspect::Other, {}, web->place,
+                Words::tr("HA Lab does not check whether others have the passwords and certificates for this server."));
         const Resource* resource = m_view.resourceOf(m_server);
         if (resource != nullptr && resource->isKubernetes && resource->replicas.value_or(1) > 1 &&
             (resource->areKeptApart == Resource::Apart::Unknown || resource->mayBeDrainedTogether == Answer::Unknown))

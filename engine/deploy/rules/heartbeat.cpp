@@ -1,6 +1,7 @@
 // The dead man's switch: an alert that always fires, so that its silence means something.
 
-#include "base/ascii.h"
+#include "model/heartbeat.h"
+
 #include "base/durations.h"
 #include "base/words.h"
 #include "deploy/rules/expressions.h"
@@ -8,7 +9,6 @@
 #include "deploy/rules/server_facts.h"
 
 #include <algorithm>
-#include <array>
 
 namespace halab::deploy::lint {
 
@@ -17,10 +17,7 @@ namespace heartbeat {
 /// Some write `up{job="prometheus"} == 1`, and say by the name what they mean.
 bool isMeant(const AlertRule& alert, const promql::Expr& expr)
 {
-    const std::string name = lowerAscii(alert.name.value);
-    const bool isNamed =
-        std::ranges::any_of(std::array<std::string_view, 5>{"watchdog", "deadman", "dead_man", "deadmans", "heartbeat"},
-            [&](std::string_view word) { return name.find(word) != std::string::npos; });
+    const bool isNamed = model::mentionsHeartbeat(alert.name.value);
     const auto& inner = promql::unwrapParens(expr);
     if (!isNamed || inner.as<promql::VectorSelector>() != nullptr)
         return isNamed;

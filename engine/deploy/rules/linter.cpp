@@ -9,36 +9,13 @@ namespace halab::deploy::lint {
 
 namespace linter {
 
-/// The lines `from` to `to` of a text, counted from 1.
-std::string_view linesOf(std::string_view text, int from, int to)
+bool isAllowed(const View& view, const Finding& finding)
 {
-    std::size_t begin = 0;
-    for (int line = 1; line < from; ++line) {
-        begin = text.find('\n', begin);
-        if (begin == std::string_view::npos)
-            return {};
-        ++begin;
-    }
-    std::size_t end = begin;
-    for (int line = from; line <= to && end != std::string_view::npos; ++line)
-        end = text.find('\n', end + (line > from ? 1 : 0));
-    return text.substr(begin, end == std::string_view::npos ? end : end - begin);
-}
-
-bool isAllowed(const Reading& reading, const Finding& finding)
-{
-    const auto file = reading.files.find(finding.place.file);
-    if (file == reading.files.end())
-        return false;
     const int line = std::max(finding.place.line, 1);
-    std::string_view lines = linesOf(file->second, std::max(line - 1, 1), line);
-    while (!lines.empty()) {
-        const auto one = lines.substr(0, lines.find('\n'));
-        if (allows(one, finding.rule))
-            return true;
-        lines.remove_prefix(std::min(one.size() + 1, lines.size()));
-    }
-    return false;
+    const auto allowsAt = [&](int at) {
+        return allows(view.lineAt({.file = finding.place.file, .line = at}), finding.rule);
+    };
+    return allowsAt(line) || allowsAt(line - 1);
 }
 
 } // namespace linter
@@ -72,7 +49,7 @@ std::vector<Finding> check(const Reading& reading)
         if (rule.look != nullptr) // others look for it elsewhere
             rule.look(view, report);
     }
-    std::erase_if(findings, [&](const Finding& finding) { return linter::isAllowed(reading, finding); });
+    std::erase_if(findings, [&](const Finding& finding) { return linter::isAllowed(view, finding); });
     weigh(reading.deployment, findings);
     std::ranges::stable_sort(findings, {}, &Finding::place);
     std::ranges::stable_partition(findings, [](const Finding& finding) {

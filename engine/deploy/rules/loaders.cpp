@@ -5,6 +5,8 @@
 #include "base/regex.h"
 #include "base/release_flag.h"
 #include "deploy/rules/releases.h"
+#include "deploy/rules/server_facts.h"
+#include "prometheus/agent.h"
 #include "prometheus/config/config.h"
 #include "prometheus/config/passing_over.h"
 #include "prometheus/config/rule_file.h"
@@ -114,7 +116,7 @@ std::string Loader::identity() const
         out += std::to_string(release) + " ";
     for (const Text* features : m_server.flagsNamed("enable-feature"))
         out += features->value + ",";
-    return out + (m_server.areFlagsKnown ? "" : "?");
+    return out + (m_server.areFlagsKnown ? "" : "?") + (isAgent(m_server) ? "agent" : "");
 }
 
 bool Loader::hasFeature(std::string_view name) const
@@ -139,9 +141,13 @@ Status Loader::load(const std::string& text, Loads loads, int release) const
     const auto& traits = prometheus::closestRelease(release);
     const bool passesOver = hasFeature(prometheus::passOverFeature);
     std::vector<std::string> passedOver;
-    if (loads == Loads::Configuration)
-        return statusOf(passesOver ? prometheus::readConfigPassingOver(text, fileName, passedOver, traits)
-                                   : prometheus::readConfig(text, fileName, traits));
+    if (loads == Loads::Configuration) {
+        const auto config = passesOver ? prometheus::readConfigPassingOver(text, fileName, passedOver, traits)
+                                       : prometheus::readConfig(text, fileName, traits);
+        // Prometheus 3 only warns of the feature.
+        const bool runsAsAgent = traits.knows(300) ? m_server.flag("agent") != nullptr : isAgent(m_server);
+        return config && runsAsAgent ? prometheus::checkAgentConfig(*config) : statusOf(config);
+    }
     if (loads == Loads::Jobs) {
         const auto main = prometheus::readConfigPassingOver(m_configuration, fileName, passedOver, traits);
         return main ? statusOf(prometheus::readScrapeConfigs(text, fileName, main->global, traits, nullptr, passesOver))
@@ -151,6 +157,8 @@ Status Loader::load(const std::string& text, Loads loads, int release) const
     const bool mayHaveAny = !m_server.areFlagsKnown || m_server.isOperated ||
         !std::ranges::all_of(m_server.flagsNamed("enable-feature"), &Text::known);
     auto semantics = hasFeature("promql-3") && !traits.knows(300) ? promql::Semantics::v3 : *traits.semantics;
+    if (m_mayBeNewer && release == m_releases.front()) // what was announced needs no flag there
+        semantics = *prometheus::closestRelease(release + 1).semantics;
     semantics.hasExperimentalFunctions = mayHaveAny || hasFeature("promql-experimental-functions");
     semantics.calculatesDurations = semantics.calculatesDurations || mayHaveAny || hasFeature("promql-duration-expr");
     return statusOf(prometheus::readRuleFile(text, fileName, traits, semantics, loads == Loads::RuleResource));

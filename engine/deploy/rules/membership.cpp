@@ -154,6 +154,19 @@ void lookForUnreachable(const View& view, Report& report)
                 : fault == Unreachable::WebPort
                 ? filled(Words::tr("This is its web port. It gossips on port %1."), {port})
                 : filled(Words::tr("It gossips on port %1."), {port});
+            const std::string own = ownLoopbackOf(*member);
+            const auto isBeside = [&](const Server* one) {
+                return one == member || (!ownLoopbackOf(*one).empty() && ownLoopbackOf(*one) != own);
+            };
+            if (fault == Unreachable::Loopback && own == hostAndPort(told->value).host && group.servers.size() > 1 &&
+                std::ranges::all_of(group.servers, isBeside)) {
+                report
+                    .add({member}, told->place,
+                        filled(Words::tr("%1 advertises %2, which only peers on the same computer can reach."),
+                            {member->name, told->value}))
+                    .severity = Severity::Hint;
+                continue;
+            }
             Finding& finding = report.add({member}, told->place,
                 filled(Words::tr("%1 advertises %2 to its peers, but they cannot reach it there. %3"),
                     {member->name, told->value, reason}));

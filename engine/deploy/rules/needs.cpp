@@ -45,7 +45,7 @@ const std::map<std::string_view, std::vector<Need>>& table()
         {"replica-variable-unset", {prometheusYml, whole(variables)}},
         {"replica-variable-not-expanded",
             {prometheusYml, whole(ofPrometheus(Flags, "enable-feature")), ofPrometheus(Release)}},
-        {"prometheus-servers-differ", {pair, whole(prometheusYml), whole(rules), whole(jobs)}},
+        {"prometheus-servers-differ", {pair, whole(alerting), whole(rules), whole(jobs)}},
         {"nobody-watches", {prometheusYml, targets}},
         {"down-without-alert", {prometheusYml, jobs, expressions}},
         {"gone-target-not-down", {prometheusYml, jobs, expressions}},
@@ -61,7 +61,8 @@ const std::map<std::string_view, std::vector<Need>>& table()
         {"gossip-port-as-target",
             {alerting, whole(ofAlertmanager(Flags, "web.listen-address cluster.listen-address"))}},
         {"path-prefix-missing", {whole(alerting), whole(ofAlertmanager(Flags, path))}},
-        {"alertmanager-unknown", {alerting, whole(ofPrometheus(Network))}},
+        {"alertmanager-unknown",
+            {alerting, whole(ofPrometheus(Network)), whole(ofAlertmanager(Flags, "web.listen-address"))}},
 
         {"cluster-not-connected", {cluster, whole(peers), whole(network), ofAlertmanager(State, "peers")}},
         {"gossip-half-open",

@@ -2,9 +2,12 @@
 
 #include "alertmanager/config/schema.h"
 #include "alertmanager/options.h"
+#include "base/flags.h"
 #include "base/words.h"
+#include "deploy/rules/server_facts.h"
 #include "deploy/sources/programs.h"
 #include "deploy/yaml_values.h"
+#include "prometheus/flags/options.h"
 #include "prometheus/flags/release_flags.h"
 #include "prometheus/traits.h"
 
@@ -47,6 +50,30 @@ Version lastKnown(Kind kind)
     return out;
 }
 
+/// What the program's own flags say against a duration. Other values may be right in the original and not here.
+std::string wrongDuration(const Server& server, const Version& version, const Flag& flag)
+{
+    if (!flag.value.known || flag.value.value.empty())
+        return {};
+    Flags flags("", "");
+    alertmanager::Options ofAlertmanager(alertmanager::newestRelease());
+    prometheus::Options ofPrometheus(prometheus::newestRelease());
+    std::vector<std::string> arguments{"--" + flag.name + "=" + flag.value.value};
+    if (server.kind == Kind::Prometheus) {
+        prometheus::bindFlags(flags, ofPrometheus);
+    } else {
+        alertmanager::bindFlags(flags, ofAlertmanager);
+        arguments.push_back("--like=" + alertmanager::likeOf(version.major > 0 ? 99 : std::min(version.minor, 99)));
+        if (isGossipOff(server) && flag.name != "cluster.listen-address")
+            arguments.emplace_back("--cluster.listen-address=");
+    }
+    Status status = flags.parse(arguments);
+    if (status && server.kind == Kind::Alertmanager)
+        status = alertmanager::checkRelease(ofAlertmanager);
+    const auto says = [&](std::string_view words) { return status.error().message.find(words) != std::string::npos; };
+    return !status && (says(" duration ") || says("must be positive")) ? status.error().message + "." : std::string();
+}
+
 /// Keys that are never right at the top of the file, whatever a release will bring.
 constexpr std::array<std::string_view, 9> misplacedInPrometheus{"cluster", "external_labels", "groups", "inhibit_rules",
     "job_name", "receivers", "route", "scrape_interval", "static_configs"};
@@ -55,10 +82,16 @@ constexpr std::array<std::string_view, 8> misplacedInAlertmanager{
 
 } // namespace releases
 
+bool isReleaseAssumed(const Server& server)
+{
+    return std::ranges::any_of(
+        server.gaps, [](const Gap& gap) { return gap.aspect == Aspect::Release && gap.why == Gap::Why::Assumed; });
+}
+
 std::optional<Version> releaseOf(const Server& server)
 {
     if (server.isOperated)
-        return server.version;
+        return isReleaseAssumed(server) ? std::nullopt : server.version;
     if (server.image.empty() || !startsPlainly(server.image))
         return std::nullopt;
     const std::string_view name = std::string_view(server.image).substr(server.image.rfind('/') + 1);
@@ -70,7 +103,7 @@ std::optional<Version> releaseOf(const Server& server)
 std::string releaseName(const Server& server)
 {
     return std::string(server.kind == Kind::Prometheus ? "Prometheus" : "Alertmanager") +
-        (server.version ? " " + releases::textOf(*server.version) : "");
+        (server.version && !isReleaseAssumed(server) ? " " + releases::textOf(*server.version) : "");
 }
 
 std::string refusalOf(const Server& server, const Flag& flag)
@@ -93,7 +126,7 @@ std::string refusalOf(const Server& server, const Flag& flag)
     if (*version < since && known->note != ReleaseFlag::Note::About)
         return filled(Words::tr("It was added in %1."), {releases::textOf(since)});
     if (*version < until || known->until == ReleaseFlag::never)
-        return {};
+        return releases::wrongDuration(server, *version, flag);
     const std::string gone = filled(Words::tr("It was removed in %1."), {releases::textOf(until)});
     return known->instead.empty() ? gone
                                   : gone + " " + filled(Words::tr("Use %1."), {"--" + std::string(known->instead)});

@@ -11,6 +11,8 @@
 
 namespace halab::deploy::lint {
 
+/// Nobody has named it, and a reader took a likely one.
+bool isReleaseAssumed(const Server& server);
 /// Which release runs there. "latest" is newer than all that are known here; nothing for images of one's own.
 std::optional<Version> releaseOf(const Server& server);
 /// "Prometheus 3.5.0", "Alertmanager"

@@ -22,8 +22,9 @@ Finding& Report::add(const Place& place, std::string message)
         .message = std::move(message),
         .fix = m_rule.fix.empty() ? std::string() : Words::tr(m_rule.fix.data()),
         .repair = {}};
-    const bool isKnown = std::ranges::any_of(
-        m_findings, [&](const Finding& one) { return one.rule == finding.rule && one.place == place; });
+    const bool isKnown = std::ranges::any_of(m_findings, [&](const Finding& one) {
+        return one.place.line == place.line && one.place == place && one.rule == finding.rule;
+    });
     if (isKnown) {
         m_repeated = std::move(finding);
         return m_repeated;

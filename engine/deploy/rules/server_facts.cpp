@@ -67,6 +67,15 @@ HostAndPort hostAndPort(std::string_view address)
 
 bool isLoopback(std::string_view host) { return host == "localhost" || host == "::1" || host.starts_with("127."); }
 
+std::string ownLoopbackOf(const Server& server)
+{
+    const Text* listens = server.flag("web.listen-address");
+    const std::string host = listens != nullptr && listens->known ? hostAndPort(listens->value).host : "";
+    const bool isOwn =
+        host.starts_with("127.") && host != "127.0.0.1" && (!isContainer(server) || isOnHostNetwork(server));
+    return isOwn ? host : "";
+}
+
 bool isAddress(std::string_view host) { return IpAddress::parse(host).has_value(); }
 
 std::uint16_t webPortOf(const Server& server)
@@ -120,6 +129,13 @@ std::optional<Duration> spanOfFlag(const Server& server, std::string_view flag, 
         return *span;
     const auto span = parseDuration(given->value);
     return span ? std::optional(*span) : std::nullopt;
+}
+
+bool isAgent(const Server& server)
+{
+    return server.flag("agent") != nullptr ||
+        std::ranges::any_of(server.flagsNamed("enable-feature"),
+            [](const Text* one) { return ("," + one->value + ",").find(",agent,") != std::string::npos; });
 }
 
 bool isContainer(const Server& server) { return !server.image.empty(); }

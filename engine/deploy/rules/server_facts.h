@@ -22,6 +22,8 @@ struct HostAndPort {
 HostAndPort hostAndPort(std::string_view address);
 
 bool isLoopback(std::string_view host);
+/// "127.0.0.2", where it listens there alone: so several servers share one computer. Else empty.
+std::string ownLoopbackOf(const Server& server);
 bool isAddress(std::string_view host); ///< no name
 
 std::uint16_t webPortOf(const Server& server);
@@ -56,5 +58,8 @@ std::string spokenList(const std::vector<std::string>& names);
 std::string spokenNames(const std::vector<const Server*>& servers);
 /// "Prometheus", "Prometheus servers", "Alertmanager", "Alertmanagers"
 std::string kindName(Kind kind, std::size_t count);
+
+/// A Prometheus that hands all samples on, keeps nothing and has no rules.
+bool isAgent(const Server& server);
 
 } // namespace halab::deploy::lint

@@ -29,14 +29,6 @@ void lookForShared(const View& view, Report& report)
     }
 }
 
-/// An agent hands all on, and keeps nothing.
-bool isAgent(const Server& server)
-{
-    return server.flag("agent") != nullptr ||
-        std::ranges::any_of(server.flagsNamed("enable-feature"),
-            [](const Text* one) { return one->value.find("agent") != std::string::npos; });
-}
-
 void lookForForgetful(const View& view, Report& report)
 {
     std::set<std::string> resources; // of several pods one tells it

@@ -88,9 +88,24 @@ std::string nameLike(const std::string& target, const Server& server)
     return any == server.names.end() ? std::string() : *any;
 }
 
+/// It may be meant, as where a ruler sends the alerts.
+void lookForMute(const View& view, const Server& server, Report& report)
+{
+    const auto members = view.deployment().ofKind(Kind::Alertmanager);
+    const bool isBeside = std::ranges::find(members, server.site, &Server::site) != members.end();
+    if (isBeside && !view.deployment().isLab && !view.deployment().isRunning && !server.prometheus->alerts.empty() &&
+        std::ranges::none_of(server.prometheus->alertmanagers, tellsAnybody))
+        report
+            .add({&server}, server.prometheus->place,
+                filled(Words::tr("%1 has alerting rules, but sends its alerts to no Alertmanager."), {server.name}))
+            .severity = Severity::Warning;
+}
+
 void lookForNotTold(const View& view, Report& report)
 {
     for (const Server& server : view.deployment().servers) {
+        if (server.prometheus)
+            lookForMute(view, server, report);
         if (!server.prometheus || server.prometheus->alertmanagers.empty() ||
             (server.prometheus->alerts.empty() && areRulesAtHand(*server.prometheus)))
             continue;
@@ -118,11 +133,13 @@ void lookForGossipPort(const View& view, Report& report)
         for (const Server* member : told.reach.servers) {
             const auto gossip = gossipPortOf(*member);
             const auto web = webPortOf(*member);
-            if (member->kind != Kind::Alertmanager || told.reach.port != gossip || gossip == web ||
-                isGossipOff(*member))
+            if (member->kind != Kind::Alertmanager || told.reach.port != gossip || gossip == web)
                 continue;
             Finding& finding = report.add({&told.prometheus, member}, told.target.place,
-                filled(Words::tr("%1 is a gossip port, so alerts sent there are lost. The web port is %2."),
+                filled(isGossipOff(*member)
+                        ? Words::tr("%1 is the usual gossip port, and gossip is off. Alerts sent there are lost. The "
+                                    "web port is %2.")
+                        : Words::tr("%1 is a gossip port, so alerts sent there are lost. The web port is %2."),
                     {told.target.value, std::to_string(web)}));
             const auto host = told.target.value.substr(0, told.target.value.rfind(':'));
             const auto right = host + ":" + std::to_string(web);
@@ -170,9 +187,30 @@ void lookForPathPrefix(const View& view, Report& report)
     });
 }
 
+/// Why the one Alertmanager that a target names takes nothing there; empty if it may.
+std::string whyUnheard(const View& view, const Told& told)
+{
+    if (told.reach.front != nullptr || told.reach.servers.size() != 1 || view.deployment().isRunning)
+        return {};
+    const Server& member = *told.reach.servers.front();
+    const bool isWeb = told.reach.port == webPortOf(member);
+    if (member.kind != Kind::Alertmanager || !member.areFlagsKnown || told.reach.port == gossipPortOf(member))
+        return {};
+    if (view.isClosed(member, hostAndPort(told.target.value).host, told.reach.port))
+        return filled(
+            Words::tr("%1 does not listen at %2, so alerts sent there are lost."), {member.name, told.target.value});
+    if (isWeb && told.entry.scheme == "https" && member.flag("web.config.file") == nullptr)
+        return filled(Words::tr("%1 sends alerts by HTTPS, but %2 has no TLS. They are lost."),
+            {told.prometheus.name, member.name});
+    return {};
+}
+
 void lookForUnknown(const View& view, Report& report)
 {
     eachTarget(view, [&](const Told& told) {
+        if (const auto why = whyUnheard(view, told); !why.empty())
+            report.add({&told.prometheus, told.reach.servers.front()}, told.target.place, why).fix = Words::tr(
+                "Compare scheme and target with --web.listen-address and --web.config.file of the Alertmanager.");
         if (!told.reach.isNobody())
             return;
         if (isLoopback(hostAndPort(told.target.value).host))

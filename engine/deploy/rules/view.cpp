@@ -90,6 +90,10 @@ Reach View::reach(const Server& from, const Text& address, Kind wanted) const
     const auto [host, port] = hostAndPort(address.value);
     if (!address.known || host.empty())
         return {.servers = {}, .port = port, .isKnown = false};
+    if (isLoopback(host) && (!isContainer(from) || isOnHostNetwork(from)))
+        for (const Server& server : deployment().servers)
+            if (server.kind == wanted && ownLoopbackOf(server) == host && view_detail::serves(server, port))
+                return {.servers = {&server}, .port = port};
     if (isLoopback(host))
         return reachFromHome(from, host, port, wanted);
     if (Reach out = throughFront(from, host, port, wanted); out.front != nullptr)
@@ -216,6 +220,24 @@ Reach View::throughFront(const Server& from, std::string_view host, std::uint16_
     return out;
 }
 
+bool View::isClosed(const Server& server, const std::string& host, std::uint16_t port) const
+{
+    const Text* listens = server.flag("web.listen-address");
+    if (port == 0 || (listens != nullptr && !listens->known) || server.flagsNamed("web.listen-address").size() > 1)
+        return false;
+    const std::string own = listens != nullptr ? hostAndPort(listens->value).host : "";
+    const Resource* resource = resourceOf(server);
+    const bool isAlone = isContainer(server) && !isOnHostNetwork(server) && host == server.name &&
+        (resource == nullptr || !resource->isKubernetes);
+    if (port != webPortOf(server))
+        return isAlone && server.areFlagsKnown;
+    if (own.empty() || own == "0.0.0.0" || own == "::")
+        return false;
+    // A server that listens at one address does not answer at the others of its machine.
+    return isLoopback(host) ? isAddress(own) && (!isLoopback(own) || (ownLoopbackOf(server) == own && host != own))
+                            : isAlone && isLoopback(own);
+}
+
 bool View::mayMean(const Reach& reach, const Server& server)
 {
     const Text* listens = server.flag("web.listen-address");
@@ -230,14 +252,13 @@ std::string_view View::lineAt(const Place& place) const
     const auto file = m_reading.files.find(place.file);
     if (file == m_reading.files.end() || place.line <= 0)
         return {};
-    std::string_view text = file->second;
-    for (int line = 1; line < place.line; ++line) {
-        const auto end = text.find('\n');
-        if (end == std::string_view::npos)
-            return {};
-        text.remove_prefix(end + 1);
+    const auto [lines, isNew] = m_lines.try_emplace(file->first);
+    for (std::string_view rest = file->second; isNew && !rest.empty();) {
+        lines->second.push_back(rest.substr(0, rest.find('\n')));
+        rest.remove_prefix(std::min(lines->second.back().size() + 1, rest.size()));
     }
-    return text.substr(0, text.find('\n'));
+    const auto index = static_cast<std::size_t>(place.line - 1);
+    return index < lines->second.size() ? lines->second[index] : std::string_view();
 }
 
 } // namespace halab::deploy::lint

@@ -54,8 +54,13 @@ public:
     /// Who is meant by "alertmanager-1:9093" in the configuration or the flags of a server. Where several have the
     /// name, those of the wanted kind.
     Reach reach(const Server& from, const Text& address, Kind wanted) const;
+    /// Whether it is certain that nothing answers at a host and port that lead to this server.
+    bool isClosed(const Server& server, const std::string& host, std::uint16_t port) const;
     /// Whether an address that is not known may be that server's: by its port.
     static bool mayMean(const Reach& reach, const Server& server);
+
+    /// Empty where there is none.
+    std::string_view lineAt(const Place& place) const;
 
     // Repairs, in the form that the file has already.
 
@@ -72,7 +77,6 @@ private:
     void findGroups();
     Reach reachFromHome(const Server& from, std::string_view host, std::uint16_t port, Kind wanted) const;
     Reach throughFront(const Server& from, std::string_view host, std::uint16_t port, Kind wanted) const;
-    std::string_view lineAt(const Place& place) const;
     /// Whether a name that no server of a site has may still be somebody's who is not in the files.
     bool mayBeSomebody(const std::string& site, const std::string& host) const;
     /// "alertmanager-0" alone: pods have names below a Service, and the files show one that leads to it.
@@ -90,6 +94,7 @@ private:
     std::map<const Server*, std::size_t> m_groupOf;
     mutable std::map<std::string, promql::ExprPtr, std::less<>> m_expressions; ///< each text is parsed once
     mutable std::optional<std::vector<Refusal>> m_refusals; ///< each file is loaded once
+    mutable std::map<std::string_view, std::vector<std::string_view>> m_lines; ///< by file
 };
 
 } // namespace halab::deploy::lint

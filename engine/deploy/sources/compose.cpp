@@ -6,6 +6,7 @@
 #include "deploy/sources/docker_run.h"
 #include "deploy/sources/dockerfile.h"
 #include "deploy/sources/other_tools.h"
+#include "deploy/sources/programs.h"
 #include "deploy/sources/proxies.h"
 #include "deploy/sources/readers.h"
 #include "deploy/yaml_values.h"
@@ -87,6 +88,18 @@ private:
             assume(Aspect::Network, {.file = service.place.file},
                 filled(Words::tr("HA Lab assumes that this file is started together with %1, on the same machine."),
                     {main}));
+        const auto isOn = [](const Service& one, const std::string& network) {
+            return one.networks.empty() ? network == "default" : one.networks.contains(network);
+        };
+        const auto isApart = [&](const Service& one) {
+            return kindOf(one.image.value, {}) != Kind::Other && !(isOn(one, "default") && isOn(service, "default")) &&
+                std::ranges::none_of(service.networks, [&](const auto& its) { return isOn(one, its.first); });
+        };
+        if (std::ranges::any_of(m_services, isApart))
+            out.push_back({.why = Gap::Why::PassedOver,
+                .place = {.file = main},
+                .text =
+                    Words::tr("Some servers share no network. HA Lab does not judge whether they reach each other.")});
         if (service.isOnEachNode && !m_isInSwarm && m_project.isInSwarm == Answer::Unknown)
             assume(Aspect::Replicas, service.place,
                 Words::tr("Only a Swarm follows `mode: global`, and nothing shows one. HA Lab assumes one container."));

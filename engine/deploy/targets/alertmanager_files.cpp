@@ -6,6 +6,8 @@
 #include "deploy/rules/server_facts.h"
 #include "deploy/targets/plan.h"
 #include "deploy/targets/reasons.h"
+#include "deploy/yaml_values.h"
+#include "model/heartbeat.h"
 
 #include <algorithm>
 #include <array>
@@ -75,7 +77,7 @@ Status intervalsFrom(EditedYaml& file, const Plan& plan, const YamlPath& route, 
     const YamlPath interval = route / "group_interval", list = route / "routes";
     const auto isHeartbeat = [&](std::string_view key) {
         const yaml::Node* matchers = file.at(route / key);
-        return matchers != nullptr && (mentions(*matchers, "Watchdog") || mentions(*matchers, "DeadMansSwitch"));
+        return matchers != nullptr && model::mentionsHeartbeat(settingsOf(*matchers));
     };
     const bool stays = !plan.isLab && (isHeartbeat("matchers") || isHeartbeat("match") || isHeartbeat("match_re"));
     if (!stays && file.at(interval) != nullptr && spanAt(file, interval, minutes{5}) <= turn)

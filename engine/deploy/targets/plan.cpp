@@ -2,6 +2,7 @@
 
 #include "base/url.h"
 #include "deploy/edited_yaml.h"
+#include "deploy/rules/releases.h"
 #include "deploy/rules/server_facts.h"
 #include "deploy/setups.h"
 #include "deploy/targets/versions.h"
@@ -73,7 +74,8 @@ void tellVersions(const Fleet& fleet, const Manner& manner, std::vector<std::str
     const std::string there(isPrometheus ? versions::prometheus : versions::alertmanager);
     std::set<std::string> told;
     for (const Member& member : fleet.members) {
-        if (member.server == nullptr || !member.server->version || member.server->image.empty())
+        if (member.server == nullptr || !member.server->version || member.server->image.empty() ||
+            (member.server->isOperated && lint::isReleaseAssumed(*member.server)))
             continue;
         const auto& version = *member.server->version;
         const std::string own = "v" + std::to_string(version.major) + "." + std::to_string(version.minor) + "." +

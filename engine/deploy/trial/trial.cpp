@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <memory>
 #include <utility>
 
 namespace halab::deploy {
@@ -52,8 +53,8 @@ Duration longestWait(const Route& route)
 
 class Trial {
 public:
-    Trial(const Deployment& deployment, ClusterNodes cluster, const TrialPlan& plan, const TrialProgress& progress);
-    std::vector<Outcome> run();
+    Trial(const Deployment& deployment, ClusterNodes cluster, TrialPlan plan, TrialProgress progress);
+    std::optional<std::vector<Outcome>> tryNext();
 
 private:
     Outcome tryOne(Promise promise);
@@ -76,14 +77,15 @@ private:
         waitFor([] { return false; }, span);
     }
 
-    const TrialPlan& m_plan;
-    const TrialProgress& m_progress;
+    TrialPlan m_plan;
+    TrialProgress m_progress;
     ClusterNodes m_cluster;
     std::vector<std::string> m_prometheus, m_alertmanagers; ///< nodes; of the latter those that run
     AlertmanagerSetup m_setup; ///< of the first
     Duration m_turn{}; ///< until the last Alertmanager may send
     Promise m_now = Promise::Start;
     std::vector<Outcome> m_outcomes;
+    Status m_started;
     bool m_isEnded = false;
 
     std::map<News, Time> m_received; ///< last
@@ -95,9 +97,9 @@ private:
     Time m_begin;
 };
 
-Trial::Trial(const Deployment& deployment, ClusterNodes cluster, const TrialPlan& plan, const TrialProgress& progress)
-    : m_plan(plan)
-    , m_progress(progress)
+Trial::Trial(const Deployment& deployment, ClusterNodes cluster, TrialPlan plan, TrialProgress progress)
+    : m_plan(std::move(plan))
+    , m_progress(std::move(progress))
     , m_cluster(std::move(cluster))
     , m_stage(m_cluster.nodes)
     , m_begin(m_stage.now())
@@ -132,6 +134,7 @@ Trial::Trial(const Deployment& deployment, ClusterNodes cluster, const TrialPlan
             m_isUp[{event.fieldText("to"), event.fieldText("instance")}] = event.kind == kind::targetUp;
             m_scraped = event.at;
         });
+    m_started = m_stage.start();
 }
 
 bool Trial::waitFor(const std::function<bool()>& isDone, Duration limit)
@@ -348,23 +351,25 @@ Outcome Trial::tryOne(Promise promise)
     return {.verdict = Verdict::Held};
 }
 
-std::vector<Outcome> Trial::run()
+std::optional<std::vector<Outcome>> Trial::tryNext()
 {
-    const Status started = m_stage.start();
-    for (const Promise promise : m_plan.promises) {
-        m_now = promise;
-        if (started && promise > Promise::Scrapes) // as somebody who waits until all is up
-            pass(m_begin + m_cluster.settling - m_stage.now());
-        Outcome outcome = started       ? tryOne(promise)
-            : promise == Promise::Start ? failed(started.error().message)
-                                        : notTried(Words::tr("A server does not start."));
-        if (m_isEnded)
-            outcome = notTried(Words::tr("The trial was ended."));
-        outcome.promise = promise;
-        outcome.waited = rounded(outcome.waited);
-        m_outcomes.push_back(std::move(outcome));
-    }
-    return m_outcomes;
+    const auto next = [this] { return *std::next(m_plan.promises.begin(), std::ssize(m_outcomes)); };
+    if (m_outcomes.size() == m_plan.promises.size())
+        return m_outcomes;
+    m_now = next();
+    if (m_started && m_now > Promise::Scrapes) // as somebody who waits until all is up
+        pass(m_begin + m_cluster.settling - m_stage.now());
+    Outcome outcome = m_started   ? tryOne(m_now)
+        : m_now == Promise::Start ? failed(m_started.error().message)
+                                  : notTried(Words::tr("A server does not start."));
+    if (m_isEnded)
+        outcome = notTried(Words::tr("The trial was ended."));
+    outcome.promise = m_now;
+    outcome.waited = rounded(outcome.waited);
+    m_outcomes.push_back(std::move(outcome));
+    if (m_progress && m_outcomes.size() < m_plan.promises.size()) // before the pause between two steps
+        m_isEnded = m_isEnded || !m_progress(next(), m_outcomes.size(), m_plan.promises.size());
+    return std::nullopt;
 }
 
 } // namespace trial_detail
@@ -378,13 +383,15 @@ std::vector<Outcome> notTriedAtAll(const TrialPlan& plan, const std::string& why
     return out;
 }
 
-std::vector<Outcome> runTrial(const Deployment& deployment, const TrialPlan& plan, const TrialProgress& progress)
+TrialSteps beginTrial(const Deployment& deployment, const TrialPlan& plan, const TrialProgress& progress)
 {
     auto cluster = nodesOf(deployment);
-    if (!cluster)
-        return notTriedAtAll(
-            plan, filled(Words::tr("The servers of HA Lab refuse a file: %1"), {cluster.error().toString()}));
-    return trial_detail::Trial(deployment, std::move(*cluster), plan, progress).run();
+    if (!cluster) {
+        const auto why = filled(Words::tr("The servers of HA Lab refuse a file: %1"), {cluster.error().toString()});
+        return [plan, why] { return notTriedAtAll(plan, why); };
+    }
+    const auto trial = std::make_shared<trial_detail::Trial>(deployment, std::move(*cluster), plan, progress);
+    return [trial] { return trial->tryNext(); };
 }
 
 } // namespace halab::deploy

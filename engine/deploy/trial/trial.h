@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,8 +17,10 @@ namespace halab::deploy {
 /// Hears again and again what is being tried, and how many promises are done. False ends the trial.
 using TrialProgress = std::function<bool(Promise now, std::size_t done, std::size_t all)>;
 
-/// One outcome for each promise of the plan, in their order. It computes for a second or more, on any thread.
-std::vector<Outcome> runTrial(const Deployment& deployment, const TrialPlan& plan, const TrialProgress& progress = {});
+/// Each call tries one promise, which may compute for a second, on any thread. The last one gives the outcomes, in the
+/// order of the plan.
+using TrialSteps = std::function<std::optional<std::vector<Outcome>>()>;
+TrialSteps beginTrial(const Deployment& deployment, const TrialPlan& plan, const TrialProgress& progress);
 
 /// The outcomes of a trial that cannot begin.
 std::vector<Outcome> notTriedAtAll(const TrialPlan& plan, const std::string& why);

@@ -9,5 +9,7 @@ namespace halab::deploy {
 
 /// The export with its outcomes, which its README and its proofs then tell.
 Export tried(Export what, const TrialProgress& progress = {});
+/// The same in steps, for who has to draw between them. The last call gives it.
+std::function<std::optional<Export>()> triedInSteps(Export what, TrialProgress progress);
 
 } // namespace halab::deploy

@@ -90,6 +90,8 @@ std::string expandOrError(const std::string& name, std::string_view text, const 
 
 Status checkTemplate(const std::string& name, std::string_view text, const Traits& release)
 {
+    if (text.find("{{") == std::string_view::npos)
+        return {};
     TemplateData none;
     none.release = &release;
     const auto parsed = gotemplate::Template::parse(name, withPrelude(text), templateFunctions(none));

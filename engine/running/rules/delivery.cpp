@@ -1,8 +1,8 @@
 // The way of an alert: from every Prometheus to every Alertmanager, and from there to a person.
 
-#include "model/heartbeat.h"
 #include "base/words.h"
 #include "deploy/rules/families.h"
+#include "model/heartbeat.h"
 #include "running/rules/live_rule.h"
 #include "running/signs.h"
 

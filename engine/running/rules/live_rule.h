@@ -52,7 +52,6 @@ Time nowOf(const Member& member);
 /// Whether it was started so recently that alerts may still be missing.
 bool isFresh(const Member& member, Duration patience);
 
-
 /// "17"
 std::string countText(double count);
 /// "3 of 17"

@@ -1,12 +1,12 @@
 // Silences and inhibitions that mute all alerts that the rules can make, or all that are urgent.
 
-#include "model/heartbeat.h"
 #include "alertmanager/config/matcher_utf8.h"
 #include "base/ascii.h"
 #include "base/rfc3339.h"
 #include "base/words.h"
 #include "deploy/rules/server_facts.h"
 #include "deploy/yaml_values.h"
+#include "model/heartbeat.h"
 #include "running/rules/live_rule.h"
 
 #include <algorithm>

@@ -116,6 +116,14 @@ void tidySpec(Node& spec)
         setText(memberFor(spec, "version"), tag);
 }
 
+/// With the label by which the chart names itself.
+void addChartResource(const Release& release, std::string_view kind, const std::string& name, const Node& where,
+    Node spec, Cluster& cluster)
+{
+    cluster.objects.push_back(madeObject(release, operatorGroup, kind, name, where, std::move(spec)));
+    cluster.objects.back().labels["chart"] = release.chart + (release.areDefaultsKnown ? "-" + release.version : "");
+}
+
 void addBudget(const Release& release, const Node& server, const std::map<std::string, std::string>& labels,
     const std::string& name, Cluster& cluster)
 {
@@ -221,7 +229,7 @@ void addChartAlertmanager(const Release& release, const std::string& name, Clust
         if (memberOf(&spec, selector) == nullptr)
             memberFor(spec, selector).kind = Node::Kind::Map;
     addBudget(release, server, labels, name, cluster);
-    cluster.objects.push_back(madeObject(release, operatorGroup, "Alertmanager", name, where, std::move(spec)));
+    addChartResource(release, "Alertmanager", name, where, std::move(spec), cluster);
 }
 
 void addChartRules(const Release& release, Cluster& cluster)
@@ -310,7 +318,7 @@ void addChartPrometheus(
             .text = Words::tr(
                 "HA Lab does not judge whether this policy lets Prometheus reach its targets and Alertmanagers.")});
     addBudget(release, server, labels, name, cluster);
-    cluster.objects.push_back(madeObject(release, operatorGroup, "Prometheus", name, where, std::move(spec)));
+    addChartResource(release, "Prometheus", name, where, std::move(spec), cluster);
 
     const Node& service = mapIn(server, "service");
     const Node& place = keyIn(server, "service");

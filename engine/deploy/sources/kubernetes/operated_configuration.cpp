@@ -142,7 +142,7 @@ public:
         const Place place = m_server.alertmanager ? m_server.alertmanager->place : m_merged.front()->place;
         m_server.made.back().document = makeDocument("# As prometheus-operator merges it with the AlertmanagerConfig " +
                 joined(m_merged, ", ", &Manifest::name) + ".\n" + writtenYaml(m_whole),
-            {.file = place.file, .line = 1});
+            {.file = place.file}); // its lines are those of no file
     }
 
 private:

@@ -1,5 +1,6 @@
 // The pods that prometheus-operator makes of its two resources.
 
+#include "base/durations.h"
 #include "base/words.h"
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/sources/kubernetes/volumes.h"
@@ -99,6 +100,8 @@ void setFlags(const Manifest& manifest, const std::string& service, Server& serv
         flags.take("storage.tsdb.retention.time", "retention", memberOf(spec, "retentionSize") == nullptr ? "24h" : "");
         flags.take("storage.tsdb.retention.size", "retentionSize");
         flags.add("web.enable-lifecycle", "");
+        for (const auto& feature : itemsOf(memberOf(spec, "enableFeatures")))
+            server.flags.push_back({.name = "enable-feature", .value = textOf(&feature, manifest.place.file)});
         if (isTrue(memberOf(spec, "enableAdminAPI")))
             flags.add("web.enable-admin-api", "");
         flags.takeOthers();
@@ -122,7 +125,17 @@ void setFlags(const Manifest& manifest, const std::string& service, Server& serv
         server.flags.push_back({.name = "cluster.peer", .value = textOf(&peer, manifest.place.file)});
     flags.take("cluster.label", "clusterLabel", nameAndSpace(manifest));
     flags.take("cluster.peer-timeout", "clusterPeerTimeout");
+    flags.take("cluster.gossip-interval", "clusterGossipInterval");
+    flags.take("cluster.pushpull-interval", "clusterPushpullInterval");
     flags.add("cluster.reconnect-timeout", "5m");
+    if (server.version >= Version{.minor = 30}) {
+        flags.add("cluster.peer-name", server.environment["POD_NAME"].value);
+        if (const auto* ready = memberOf(spec, "minReadySeconds")) {
+            flags.take("dispatch.start-delay", "minReadySeconds");
+            server.flags.back().value.value += "s";
+            server.flags.back().value.known = numberOf(ready).has_value();
+        }
+    }
     flags.takeOthers();
     server.knowsItsAddress = Answer::Yes;
 }
@@ -176,6 +189,9 @@ void notePassedOver(const Manifest& manifest, const std::string& program, Server
             for (const auto* key : {"args", "command", "image"})
                 note(memberOf(&container, key), Aspect::Flags,
                     Words::tr("HA Lab does not apply this change to the operator's container."));
+    for (const std::string key : {"listenLocal", "paused"})
+        if (isTrue(memberOf(spec, key)))
+            note(memberOf(spec, key), Aspect::Other, filled(Words::tr("HA Lab does not apply %1."), {key}));
     note(memberOf(spec, "additionalAlertManagerConfigs"), Aspect::Other,
         Words::tr("HA Lab does not read the Alertmanagers in additionalAlertManagerConfigs."));
     note(memberAt(spec, "alertmanagerConfiguration.templates"), Aspect::Other,
@@ -183,6 +199,45 @@ void notePassedOver(const Manifest& manifest, const std::string& program, Server
     for (const auto& entry : itemsOf(memberAt(spec, "alerting.alertmanagers")))
         for (const std::string key : {"relabelings", "alertRelabelings"})
             note(memberOf(&entry, key), Aspect::Other, filled(Words::tr("HA Lab does not apply %1."), {key}));
+}
+
+/// Where nobody names it: that of kube-prometheus-stack 88.5.3, or of prometheus-operator 0.93.
+void setOperatedRelease(const Manifest& manifest, const std::string& program, Server& server)
+{
+    const auto* spec = memberOf(manifest.root.get(), "spec");
+    const auto chart = manifest.labels.find("chart");
+    const bool isOfChart = chart != manifest.labels.end() && chart->second.starts_with("kube-prometheus-stack");
+    const bool isPrometheus = program == "prometheus";
+    std::string version = memberText(spec, "version");
+    server.image = memberText(spec, "image");
+    if (version.empty() && (server.image.empty() || (isOfChart && server.image.find(':') == std::string::npos))) {
+        version = isOfChart ? (isPrometheus ? "v3.14.0" : "v0.34.0") : (isPrometheus ? "v3.13.1" : "v0.33.1");
+        if (!isOfChart || !chart->second.ends_with("-88.5.3"))
+            server.gaps.push_back({.why = Gap::Why::Assumed,
+                .aspect = Aspect::Release,
+                .place = server.place,
+                .text = filled(Words::tr("The files do not name the release. HA Lab assumes %1, the default of %2."),
+                    {version, isOfChart ? "kube-prometheus-stack 88.5.3" : "prometheus-operator 0.93"})});
+    }
+    if (server.image.empty())
+        server.image = "quay.io/prometheus/" + program + ":" + version;
+    server.version = versionOfImage(version.empty() ? server.image : ":" + version);
+}
+
+/// No rule asks for it; an opened cluster lists it.
+Gap startupProbeOf(const Manifest& manifest)
+{
+    constexpr int usual = 900, periodMax = 60, longest = 86'400 * 365;
+    const auto* given = memberAt(manifest.root.get(), "spec.maximumStartupDurationSeconds");
+    const int wanted = std::clamp(numberOf(given).value_or(usual), periodMax, longest);
+    const int failures = (wanted + periodMax - 1) / periodMax, period = (wanted + failures - 1) / failures;
+    return {.why = Gap::Why::PassedOver,
+        .place = given != nullptr ? placeOf(*given, manifest.place.file) : placeOfName(manifest),
+        .text = filled(
+            Words::tr("Kubernetes restarts a Prometheus that is not ready %1 after its start. HA Lab runs no probes."),
+            {given != nullptr && !numberOf(given) ? given->scalar
+                                                  : formatDuration(std::chrono::seconds{failures * period})}),
+        .key = "startupProbe"};
 }
 
 void addOperated(Site& site, const Manifest& manifest, Kind kind)
@@ -221,7 +276,10 @@ void addOperated(Site& site, const Manifest& manifest, Kind kind)
     std::ranges::move(
         gapsOfCount(memberOf(spec, "shards"), shards, manifest.place.file), std::back_inserter(common.gaps));
     notePassedOver(manifest, program, common);
-    if (!isPrometheus)
+    setOperatedRelease(manifest, program, common);
+    if (isPrometheus)
+        common.gaps.push_back(startupProbeOf(manifest));
+    else
         addOperatedConfiguration(site, manifest, common);
     for (int i = 0; i < shards * count; ++i) {
         const int shard = i % shards;
@@ -234,11 +292,6 @@ void addOperated(Site& site, const Manifest& manifest, Kind kind)
         server.site = site.cluster.site;
         server.resource = site.deployment.resources.back().name;
         server.share = shards > 1 ? std::to_string(shard) : "";
-        const std::string version = memberText(spec, "version");
-        server.image = memberText(spec, "image");
-        if (server.image.empty())
-            server.image = "quay.io/prometheus/" + program + (version.empty() ? "" : ":" + version);
-        server.version = versionOfImage(version.empty() ? server.image : ":" + version);
         for (const auto& one : namesOfService(service, manifest.nameSpace))
             server.names.push_back(name + "." + one);
         server.environment["POD_NAME"] = server.environment["HOSTNAME"] = {.value = name, .place = server.place};
