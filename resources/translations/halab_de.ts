@@ -730,6 +730,109 @@
     </message>
 </context>
 <context>
+    <name>DesignText</name>
+    <message>
+        <source>Move to %1</source>
+        <translation>Nach %1 verschieben</translation>
+    </message>
+    <message>
+        <source>Take out of its zone</source>
+        <translation>Aus der Zone nehmen</translation>
+    </message>
+    <message>
+        <source>Remove the machine</source>
+        <translation>Maschine entfernen</translation>
+    </message>
+    <message>
+        <source>To remove it, move its nodes first</source>
+        <translation>Zum Entfernen erst die Knoten verschieben</translation>
+    </message>
+    <message>
+        <source>Move to</source>
+        <translation>Verschieben nach</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <translation>%1 in %2</translation>
+    </message>
+    <message>
+        <source>A machine of its own in %1</source>
+        <translation>Eigene Maschine in %1</translation>
+    </message>
+    <message>
+        <source>No machine</source>
+        <translation>Keine Maschine</translation>
+    </message>
+    <message>
+        <source>Add a &amp;machine</source>
+        <translation>&amp;Maschine hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add a &amp;zone</source>
+        <translation>&amp;Zone hinzufügen</translation>
+    </message>
+    <message>
+        <source>Remove the zone, and keep its machines</source>
+        <translation>Zone entfernen, ihre Maschinen behalten</translation>
+    </message>
+    <message>
+        <source>%1 stands by itself now.</source>
+        <translation>%1 steht jetzt für sich.</translation>
+    </message>
+    <message>
+        <source>%1 was moved to %2.</source>
+        <translation>%1 wurde nach %2 verschoben.</translation>
+    </message>
+    <message>
+        <source>%1 was removed.</source>
+        <translation>%1 wurde entfernt.</translation>
+    </message>
+    <message>
+        <source>%1 was added. Drag a node onto it, or use the node&apos;s menu.</source>
+        <translation>%1 wurde hinzugefügt. Zieh einen Knoten darauf, oder nutze das Menü des Knotens.</translation>
+    </message>
+    <message>
+        <source>1 zone</source>
+        <translation>1 Zone</translation>
+    </message>
+    <message>
+        <source>%1 zones</source>
+        <translation>%1 Zonen</translation>
+    </message>
+    <message>
+        <source>1 machine</source>
+        <translation>1 Maschine</translation>
+    </message>
+    <message>
+        <source>%1 machines</source>
+        <translation>%1 Maschinen</translation>
+    </message>
+    <message>
+        <source>1 Prometheus</source>
+        <translation>1 Prometheus</translation>
+    </message>
+    <message>
+        <source>%1 Prometheus</source>
+        <translation>%1 Prometheus</translation>
+    </message>
+    <message>
+        <source>1 Alertmanager</source>
+        <translation>1 Alertmanager</translation>
+    </message>
+    <message>
+        <source>%1 Alertmanagers</source>
+        <translation>%1 Alertmanager</translation>
+    </message>
+    <message>
+        <source>1 target</source>
+        <translation>1 Target</translation>
+    </message>
+    <message>
+        <source>%1 targets</source>
+        <translation>%1 Targets</translation>
+    </message>
+</context>
+<context>
     <name>FaultMenu</name>
     <message>
         <source>Delay by 500 ms</source>
@@ -766,6 +869,18 @@
     <message>
         <source>Actions for the link between %1 and %2</source>
         <translation>Aktionen für die Verbindung zwischen %1 und %2</translation>
+    </message>
+    <message>
+        <source>More faults</source>
+        <translation>Weitere Störungen</translation>
+    </message>
+    <message>
+        <source>Its machine: %1</source>
+        <translation>Seine Maschine: %1</translation>
+    </message>
+    <message>
+        <source>Its zone: %1</source>
+        <translation>Seine Zone: %1</translation>
     </message>
 </context>
 <context>
@@ -2411,6 +2526,25 @@
     <message>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
+    </message>
+</context>
+<context>
+    <name>PictureFile</name>
+    <message>
+        <source>The picture is too large for PNG. Save it as SVG.</source>
+        <translation>Das Bild ist zu groß für PNG. Speichern Sie es als SVG.</translation>
+    </message>
+    <message>
+        <source>There is no picture yet.</source>
+        <translation>Es gibt noch kein Bild.</translation>
+    </message>
+    <message>
+        <source>The name must end with .svg or .png.</source>
+        <translation>Der Name muss auf .svg oder .png enden.</translation>
+    </message>
+    <message>
+        <source>Save the picture</source>
+        <translation>Bild speichern</translation>
     </message>
 </context>
 <context>
@@ -4682,10 +4816,6 @@
     <message>
         <source>is resumed[ by {by}]</source>
         <translation>wird fortgesetzt[ von {by}]</translation>
-    </message>
-    <message>
-        <source>has its disk wiped[ by {by}]</source>
-        <translation>hat eine leere Platte[, gelöscht von {by}]</translation>
     </message>
     <message>
         <source>has a clock that is {by_seconds} s off[, set by {by}]</source>
@@ -8600,6 +8730,414 @@
         <source>silence lost</source>
         <translation>Silence verloren</translation>
     </message>
+    <message>
+        <source>Without a volume: %1. Here each restart replaces the container, and loses its data.</source>
+        <translation>Ohne Volume: %1. Hier ersetzt jeder Neustart den Container, und seine Daten gehen verloren.</translation>
+    </message>
+    <message>
+        <source>These may share a machine, because nothing requires separate ones: %1.</source>
+        <translation>Diese können auf derselben Maschine laufen, weil nichts getrennte Maschinen verlangt: %1.</translation>
+    </message>
+    <message>
+        <source>A scheduler chooses the machines. HA Lab assumes %1, and lets servers share them where your files allow it.</source>
+        <translation>Ein Scheduler wählt die Maschinen. HA Lab nimmt %1 an und legt Server zusammen, wo deine Dateien es erlauben.</translation>
+    </message>
+    <message>
+        <source>Your files spread servers over zones, but name none. HA Lab assumes %1.</source>
+        <translation>Deine Dateien verteilen Server auf Zonen, nennen aber keine. HA Lab nimmt %1 an.</translation>
+    </message>
+    <message>
+        <source>It is not known whether these are different machines: %1. Here they are.</source>
+        <translation>Es ist nicht bekannt, ob dies verschiedene Maschinen sind: %1. Hier sind sie es.</translation>
+    </message>
+    <message>
+        <source>The machine is not known of %1. Here no other node fails with it.</source>
+        <translation>Die Maschine von %1 ist nicht bekannt. Hier fällt kein anderer Knoten mit ihr aus.</translation>
+    </message>
+    <message>
+        <source>It is not known whether the data of %1 outlast a restart. Here they do.</source>
+        <translation>Es ist nicht bekannt, ob die Daten von %1 einen Neustart überstehen. Hier bleiben sie erhalten.</translation>
+    </message>
+    <message>
+        <source>%1: HA Lab cannot tell which Alertmanagers this entry finds. Here it sends no alerts.</source>
+        <translation>%1: HA Lab kann nicht sagen, welche Alertmanager dieser Eintrag findet. Hier sendet er keine Alarme.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not check whether others have the passwords and certificates for this server.</source>
+        <translation>HA Lab prüft nicht, ob andere die Passwörter und Zertifikate für diesen Server haben.</translation>
+    </message>
+    <message>
+        <source>%1 advertises %2, which only peers on the same computer can reach.</source>
+        <translation>%1 gibt %2 bekannt. Das erreichen nur Peers auf demselben Computer.</translation>
+    </message>
+    <message>
+        <source>%1 run on the machine “%2”. If it fails, you lose all of them at once.</source>
+        <translation>%1 laufen auf der Maschine „%2“. Fällt sie aus, verlierst du alle auf einmal.</translation>
+    </message>
+    <message>
+        <source>%1 run in the zone “%2”. If it fails, you lose all of them at once.</source>
+        <translation>%1 laufen in der Zone „%2“. Fällt sie aus, verlierst du alle auf einmal.</translation>
+    </message>
+    <message>
+        <source>Run at least one of each in another zone.</source>
+        <translation>Betreibe mindestens je einen in einer anderen Zone.</translation>
+    </message>
+    <message>
+        <source>%1 has alerting rules, but sends its alerts to no Alertmanager.</source>
+        <translation>%1 hat Alarmregeln, sendet seine Alarme aber an keinen Alertmanager.</translation>
+    </message>
+    <message>
+        <source>%1 is the usual gossip port, and gossip is off. Alerts sent there are lost. The web port is %2.</source>
+        <translation>%1 ist der übliche Gossip-Port, und Gossip ist ausgeschaltet. Alarme gehen dort verloren. Der Web-Port ist %2.</translation>
+    </message>
+    <message>
+        <source>%1 does not listen at %2, so alerts sent there are lost.</source>
+        <translation>%1 lauscht nicht auf %2, also gehen Alarme dort verloren.</translation>
+    </message>
+    <message>
+        <source>%1 sends alerts by HTTPS, but %2 has no TLS. They are lost.</source>
+        <translation>%1 sendet Alarme per HTTPS, aber %2 hat kein TLS. Sie gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Compare scheme and target with --web.listen-address and --web.config.file of the Alertmanager.</source>
+        <translation>Vergleiche scheme und Ziel mit --web.listen-address und --web.config.file des Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>Nothing is mounted at %1. The image&apos;s example file has no rules and no Alertmanagers.</source>
+        <translation>Unter %1 ist nichts eingehängt. Die Beispieldatei des Images hat keine Regeln und keine Alertmanager.</translation>
+    </message>
+    <message>
+        <source>Some servers share no network. HA Lab does not judge whether they reach each other.</source>
+        <translation>Einige Server haben kein gemeinsames Netzwerk. HA Lab beurteilt nicht, ob sie einander erreichen.</translation>
+    </message>
+    <message>
+        <source>The files do not name the release. HA Lab assumes %1, the default of %2.</source>
+        <translation>Die Dateien nennen die Version nicht. HA Lab nimmt %1 an, den Standard von %2.</translation>
+    </message>
+    <message>
+        <source>Kubernetes restarts a Prometheus that is not ready %1 after its start. HA Lab runs no probes.</source>
+        <translation>Kubernetes startet einen Prometheus neu, der %1 nach seinem Start nicht bereit ist. HA Lab führt keine Probes aus.</translation>
+    </message>
+    <message>
+        <source>Without it, all could run in one zone and fail together.</source>
+        <translation>Sonst könnten alle in einer Zone laufen und zusammen ausfallen.</translation>
+    </message>
+    <message>
+        <source>Part %1 of %2: from %3 to %4 (UTC)</source>
+        <translation>Teil %1 von %2: von %3 bis %4 (UTC)</translation>
+    </message>
+    <message>
+        <source>These logs have many events, so HA Lab explains them in parts that overlap a little. It compares notifications only within a part. To look across a border, use --since and --until.</source>
+        <translation>Diese Logs haben viele Ereignisse. HA Lab erklärt sie deshalb in Teilen, die sich etwas überlappen. Benachrichtigungen werden nur innerhalb eines Teils verglichen. Mit --since und --until lässt sich über eine Grenze hinweg schauen.</translation>
+    </message>
+    <message>
+        <source>answers after %1</source>
+        <translation>antwortet nach %1</translation>
+    </message>
+    <message>
+        <source>answers %1</source>
+        <translation>antwortet mit %1</translation>
+    </message>
+    <message>
+        <source>answers %1 after %2</source>
+        <translation>antwortet mit %1 nach %2</translation>
+    </message>
+    <message>
+        <source>%1 is cut off</source>
+        <translation>%1 ist vom Netz getrennt</translation>
+    </message>
+    <message>
+        <source>%1 blocked</source>
+        <comment>UDP, port 9094</comment>
+        <translation>%1 gesperrt</translation>
+    </message>
+    <message>
+        <source>its machine is off</source>
+        <translation>seine Maschine ist aus</translation>
+    </message>
+    <message>
+        <source>Restart with a new address</source>
+        <translation>Mit neuer Adresse neu starten</translation>
+    </message>
+    <message>
+        <source>Restarts the node at another address. Its names follow, but addresses in files and flags do not.</source>
+        <translation>Startet den Knoten unter einer anderen Adresse neu. Seine Namen folgen, Adressen in Dateien und Flags nicht.</translation>
+    </message>
+    <message>
+        <source>restarted {target} with a new address</source>
+        <translation>{target} mit einer neuen Adresse neu gestartet</translation>
+    </message>
+    <message>
+        <source>Restart slowly</source>
+        <translation>Langsam neu starten</translation>
+    </message>
+    <message>
+        <source>Restarts the node. It refuses all connections until its start is over.</source>
+        <translation>Startet den Knoten neu. Er lehnt alle Verbindungen ab, bis sein Start beendet ist.</translation>
+    </message>
+    <message>
+        <source>restarted {target} with a start that takes {value}</source>
+        <translation>{target} mit einer Startdauer von {value} neu gestartet</translation>
+    </message>
+    <message>
+        <source>The start takes</source>
+        <translation>Der Start dauert</translation>
+    </message>
+    <message>
+        <source>Answer slowly</source>
+        <translation>Langsam antworten</translation>
+    </message>
+    <message>
+        <source>The receiver takes each notification at once, but answers late.</source>
+        <translation>Der Empfänger nimmt jede Benachrichtigung sofort an, antwortet aber spät.</translation>
+    </message>
+    <message>
+        <source>made {target} answer after {value}</source>
+        <translation>{target} erst nach {value} antworten lassen</translation>
+    </message>
+    <message>
+        <source>It answers after</source>
+        <translation>Er antwortet nach</translation>
+    </message>
+    <message>
+        <source>Refuse notifications</source>
+        <translation>Benachrichtigungen ablehnen</translation>
+    </message>
+    <message>
+        <source>The receiver answers each notification with an error.</source>
+        <translation>Der Empfänger beantwortet jede Benachrichtigung mit einem Fehler.</translation>
+    </message>
+    <message>
+        <source>made {target} answer with the status {value}</source>
+        <translation>{target} mit dem Status {value} antworten lassen</translation>
+    </message>
+    <message>
+        <source>HTTP status</source>
+        <translation>HTTP-Status</translation>
+    </message>
+    <message>
+        <source>Answer normally</source>
+        <translation>Normal antworten</translation>
+    </message>
+    <message>
+        <source>The receiver accepts notifications and answers at once.</source>
+        <translation>Der Empfänger nimmt Benachrichtigungen an und antwortet sofort.</translation>
+    </message>
+    <message>
+        <source>made {target} answer normally</source>
+        <translation>{target} normal antworten lassen</translation>
+    </message>
+    <message>
+        <source>The clock is ahead by</source>
+        <translation>Die Uhr geht vor um</translation>
+    </message>
+    <message>
+        <source>Block UDP</source>
+        <translation>UDP sperren</translation>
+    </message>
+    <message>
+        <source>Drops all UDP packets between two nodes. TCP still passes.</source>
+        <translation>Verwirft alle UDP-Pakete zwischen zwei Knoten. TCP kommt weiter durch.</translation>
+    </message>
+    <message>
+        <source>Block a port</source>
+        <translation>Einen Port sperren</translation>
+    </message>
+    <message>
+        <source>Drops TCP and UDP to one port of both nodes. Other ports stay open.</source>
+        <translation>Verwirft TCP und UDP zu einem Port beider Knoten. Andere Ports bleiben offen.</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Switch off</source>
+        <translation>Ausschalten</translation>
+    </message>
+    <message>
+        <source>Kills all its nodes at once, like a power failure. Their addresses answer nothing.</source>
+        <translation>Beendet alle ihre Knoten sofort, wie ein Stromausfall. Ihre Adressen antworten nicht.</translation>
+    </message>
+    <message>
+        <source>switched off the machine {place}</source>
+        <translation>die Maschine {place} ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>Switch on</source>
+        <translation>Einschalten</translation>
+    </message>
+    <message>
+        <source>Starts the nodes that were running when it was switched off.</source>
+        <translation>Startet die Knoten, die beim Ausschalten liefen.</translation>
+    </message>
+    <message>
+        <source>switched on the machine {place}</source>
+        <translation>die Maschine {place} eingeschaltet</translation>
+    </message>
+    <message>
+        <source>Cut off</source>
+        <translation>Vom Netz trennen</translation>
+    </message>
+    <message>
+        <source>Its nodes keep running, but reach only each other.</source>
+        <translation>Ihre Knoten laufen weiter, erreichen aber nur einander.</translation>
+    </message>
+    <message>
+        <source>cut off the machine {place}</source>
+        <translation>die Maschine {place} vom Netz getrennt</translation>
+    </message>
+    <message>
+        <source>Reconnect</source>
+        <translation>Wieder verbinden</translation>
+    </message>
+    <message>
+        <source>Connects it to the rest of the network again.</source>
+        <translation>Verbindet sie wieder mit dem übrigen Netz.</translation>
+    </message>
+    <message>
+        <source>reconnected the machine {place}</source>
+        <translation>die Maschine {place} wieder verbunden</translation>
+    </message>
+    <message>
+        <source>switched off the zone {place}</source>
+        <translation>die Zone {place} ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>switched on the zone {place}</source>
+        <translation>die Zone {place} eingeschaltet</translation>
+    </message>
+    <message>
+        <source>cut off the zone {place}</source>
+        <translation>die Zone {place} vom Netz getrennt</translation>
+    </message>
+    <message>
+        <source>reconnected the zone {place}</source>
+        <translation>die Zone {place} wieder verbunden</translation>
+    </message>
+    <message>
+        <source>The value must be a duration such as %1, of at most %2</source>
+        <translation>Der Wert muss eine Dauer wie %1 sein, höchstens %2</translation>
+    </message>
+    <message>
+        <source>The value must be a number such as %1, from %2 to %3</source>
+        <translation>Der Wert muss eine Zahl wie %1 sein, von %2 bis %3</translation>
+    </message>
+    <message>
+        <source>zone %1</source>
+        <translation>Zone %1</translation>
+    </message>
+    <message>
+        <source>machine %1</source>
+        <translation>Maschine %1</translation>
+    </message>
+    <message>
+        <source>%1 · off</source>
+        <comment>a machine or a zone</comment>
+        <translation>%1 · aus</translation>
+    </message>
+    <message>
+        <source>%1 · cut off</source>
+        <comment>a machine or a zone</comment>
+        <translation>%1 · getrennt</translation>
+    </message>
+    <message>
+        <source>stand-in</source>
+        <translation>Stellvertreter</translation>
+    </message>
+    <message>
+        <source>no volume</source>
+        <translation>kein Volume</translation>
+    </message>
+    <message>
+        <source>may share a machine</source>
+        <translation>teilt evtl. eine Maschine</translation>
+    </message>
+    <message>
+        <source>%1 of %2 running</source>
+        <translation>%1 von %2 laufen</translation>
+    </message>
+    <message>
+        <source>job %1</source>
+        <translation>Job %1</translation>
+    </message>
+    <message>
+        <source>targets</source>
+        <translation>Targets</translation>
+    </message>
+    <message>
+        <source>no link</source>
+        <translation>keine Verbindung</translation>
+    </message>
+    <message>
+        <source>scrapes</source>
+        <translation>Scrapes</translation>
+    </message>
+    <message>
+        <source>remote write</source>
+        <translation>Remote Write</translation>
+    </message>
+    <message>
+        <source>alerts</source>
+        <translation>Alarme</translation>
+    </message>
+    <message>
+        <source>gossip</source>
+        <translation>Gossip</translation>
+    </message>
+    <message>
+        <source>notifications</source>
+        <translation>Benachrichtigungen</translation>
+    </message>
+    <message>
+        <source>Links that all members share are drawn as one line.</source>
+        <translation>Verbindungen, die alle gemeinsam haben, sind als eine Linie gezeichnet.</translation>
+    </message>
+    <message>
+        <source>The link between %1 and %2 is closed for %3</source>
+        <translation>Die Verbindung zwischen %1 und %2 ist für %3 gesperrt</translation>
+    </message>
+    <message>
+        <source>Sent a test alert.</source>
+        <translation>Testalarm gesendet.</translation>
+    </message>
+    <message>
+        <source>Saved a copy of the silences.</source>
+        <translation>Kopie der Silences gespeichert.</translation>
+    </message>
+    <message>
+        <source>it has no volume</source>
+        <translation>er kein Volume hat</translation>
+    </message>
+    <message>
+        <source>closed for %1</source>
+        <comment>a link, for UDP</comment>
+        <translation>für %1 gesperrt</translation>
+    </message>
+    <message>
+        <source>blocked {blocked} on the link from {from} to {to}</source>
+        <translation>{blocked} auf der Verbindung von {from} zu {to} gesperrt</translation>
+    </message>
+    <message>
+        <source>has its disk wiped[ by {by}][, because {no_volume}]</source>
+        <translation>hat eine leere Platte[, gelöscht von {by}][, weil {no_volume}]</translation>
+    </message>
+    <message>
+        <source>is moved to another machine[ by {by}]</source>
+        <translation>wird[ von {by}] auf eine andere Maschine verschoben</translation>
+    </message>
+    <message>
+        <source>moved {node}</source>
+        <translation>{node} verschoben</translation>
+    </message>
+    <message>
+        <source>moved[ by {by}]</source>
+        <translation>verschoben[ von {by}]</translation>
+    </message>
+    <message>
+        <source>refuses a[ {status}] notification from {from} with the status {answer}[: {alertname}]</source>
+        <translation>lehnt eine Benachrichtigung[ ({status})] von {from} mit dem Status {answer} ab[: {alertname}]</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>
@@ -8818,6 +9356,30 @@
     <message>
         <source>Start cluster</source>
         <translation>Cluster starten</translation>
+    </message>
+    <message>
+        <source>If the machine fails, all servers fail.</source>
+        <translation>Fällt die Maschine aus, fallen alle Server aus.</translation>
+    </message>
+    <message>
+        <source>A single server fails with its machine.</source>
+        <translation>Ein einzelner Server fällt mit seiner Maschine aus.</translation>
+    </message>
+    <message>
+        <source>If one machine fails, one server of each kind is left.</source>
+        <translation>Fällt eine Maschine aus, bleibt von jeder Art ein Server übrig.</translation>
+    </message>
+    <message>
+        <source>If one zone fails, one server of each kind is left.</source>
+        <translation>Fällt eine Zone aus, bleibt von jeder Art ein Server übrig.</translation>
+    </message>
+    <message>
+        <source>Machines</source>
+        <translation>Maschinen</translation>
+    </message>
+    <message>
+        <source>Zones</source>
+        <translation>Zonen</translation>
     </message>
 </context>
 <context>
@@ -9285,6 +9847,14 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <source>halab check lists the other %1.</source>
         <translation>halab check nennt die übrigen %1.</translation>
     </message>
+    <message>
+        <source>Machines and zones…</source>
+        <translation>Maschinen und Zonen…</translation>
+    </message>
+    <message>
+        <source>Add or remove a machine or a zone. To move a node, drag it or use its menu.</source>
+        <translation>Maschine oder Zone hinzufügen oder entfernen. Einen Knoten verschiebst du durch Ziehen oder mit seinem Menü.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ClusterTools</name>
@@ -9317,8 +9887,16 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <translation>%1 wurde aus dem Cluster und aus der Konfiguration der anderen entfernt.</translation>
     </message>
     <message>
-        <source>%1 was added. It receives nothing until you add http://%1:8080/ to a receiver of the Alertmanagers.</source>
-        <translation>%1 wurde hinzugefügt. Dort kommt erst etwas an, wenn du http://%1:8080/ in einen Empfänger der Alertmanager einträgst.</translation>
+        <source>%1 was added. A new route of the Alertmanagers sends all alerts to it, too.</source>
+        <translation>%1 wurde hinzugefügt. Eine neue Route der Alertmanager sendet alle Alerts auch dorthin.</translation>
+    </message>
+    <message>
+        <source>You cannot change machines and zones in the past. Go back to live first.</source>
+        <translation>In der Vergangenheit kannst du Maschinen und Zonen nicht ändern. Geh zuerst zurück zu live.</translation>
+    </message>
+    <message>
+        <source>%1 was removed. Of the routes to it, only one that HA Lab has added is removed.</source>
+        <translation>%1 wurde entfernt. Von den Routen dorthin wird nur die von HA Lab hinzugefügte entfernt.</translation>
     </message>
 </context>
 <context>
@@ -11720,6 +12298,14 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Save my &amp;certificate…</source>
         <translation>Mein Ze&amp;rtifikat speichern…</translation>
     </message>
+    <message>
+        <source>Save the &amp;picture…</source>
+        <translation>Bil&amp;d speichern…</translation>
+    </message>
+    <message>
+        <source>Open an exercise, a cluster or a recording first.</source>
+        <translation>Öffnen Sie zuerst eine Übung, einen Cluster oder eine Aufzeichnung.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::MainWindow</name>
@@ -12153,6 +12739,11 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Restart %1</source>
         <translation>%1 neu starten</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a machine, and what is done to it</comment>
+        <translation>%1: %2</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::NumberField</name>
@@ -12427,6 +13018,25 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>failed scrape</source>
         <translation>gescheiterter Scrape</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::PicturePort</name>
+    <message>
+        <source>Zoom out (−)</source>
+        <translation>Verkleinern (−)</translation>
+    </message>
+    <message>
+        <source>Zoom in (+)</source>
+        <translation>Vergrößern (+)</translation>
+    </message>
+    <message>
+        <source>Fit</source>
+        <translation>Einpassen</translation>
+    </message>
+    <message>
+        <source>Fit the whole picture into view (0)</source>
+        <translation>Das ganze Bild einpassen (0)</translation>
     </message>
 </context>
 <context>
@@ -14174,8 +14784,8 @@ Zum Ansehen klicken</translation>
         <translation>Doppelklicke auf eine Zeile, um diesen Moment im Lab zu sehen.</translation>
     </message>
     <message>
-        <source>Also in these logs: %1</source>
-        <translation>Außerdem in diesen Logs: %1</translation>
+        <source>Also in these logs</source>
+        <translation>Außerdem in diesen Logs</translation>
     </message>
 </context>
 <context>
@@ -14391,10 +15001,6 @@ Zum Ansehen klicken</translation>
 <context>
     <name>halab::app::TopologyView</name>
     <message>
-        <source>stand-in</source>
-        <translation>Stellvertreter</translation>
-    </message>
-    <message>
         <source>Picture of the cluster</source>
         <translation>Bild des Clusters</translation>
     </message>
@@ -14415,26 +15021,6 @@ Zum Ansehen klicken</translation>
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>targets</source>
-        <translation>Targets</translation>
-    </message>
-    <message>
-        <source>%1 down</source>
-        <translation>%1 down</translation>
-    </message>
-    <message>
-        <source>%1, one of %2 targets</source>
-        <translation>%1, eins von %2 Targets</translation>
-    </message>
-    <message>
-        <source>%1 targets</source>
-        <translation>%1 Targets</translation>
-    </message>
-    <message>
-        <source>%1, %2 down</source>
-        <translation>%1, %2 down</translation>
-    </message>
-    <message>
         <source>%1
 Click to choose one of them</source>
         <translation>%1
@@ -14449,10 +15035,6 @@ Klick, um eins davon zu wählen</translation>
         <translation>Mit der rechten Maustaste stoppen, abschießen, anhalten oder starten</translation>
     </message>
     <message>
-        <source>machine %1</source>
-        <translation>Maschine %1</translation>
-    </message>
-    <message>
         <source>On its way by gossip from %2 to %3: %1</source>
         <translation>Per Gossip unterwegs von %2 zu %3: %1</translation>
     </message>
@@ -14461,10 +15043,40 @@ Klick, um eins davon zu wählen</translation>
         <translation>Unterwegs von %2 zu %3: %1</translation>
     </message>
     <message>
-        <source>%1 to %2: %3
+        <source>%1 to %2: %3</source>
+        <translation>%1 zu %2: %3</translation>
+    </message>
+    <message>
+        <source>It has no volume, so it loses its data when it is stopped or restarted.</source>
+        <translation>Er hat kein Volume und verliert deshalb seine Daten, wenn er gestoppt oder neu gestartet wird.</translation>
+    </message>
+    <message>
+        <source>Nothing says where it runs. It may share a machine with another such node.</source>
+        <translation>Nichts legt fest, wo er läuft. Er kann eine Maschine mit einem anderen solchen Knoten teilen.</translation>
+    </message>
+    <message>
+        <source>Drag it to another machine or zone</source>
+        <translation>Ziehen Sie ihn auf eine andere Maschine oder Zone</translation>
+    </message>
+    <message>
+        <source>Click to switch it off or on, or to cut it off</source>
+        <translation>Klicken Sie zum Ausschalten, Einschalten oder Trennen</translation>
+    </message>
+    <message>
+        <source>Several links, drawn as one
+Click to choose one of them</source>
+        <translation>Mehrere Verbindungen, als eine gezeichnet
+Klicken Sie, um eine davon zu wählen</translation>
+    </message>
+    <message>
+        <source>%1
 Click to cut, restore or slow the link</source>
-        <translation>%1 zu %2: %3
-Mit einem Klick trennen, verbinden oder bremsen</translation>
+        <translation>%1
+Klicken Sie, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</translation>
+    </message>
+    <message>
+        <source>Click a node to open its panel here.</source>
+        <translation>Klicken Sie auf einen Knoten, um ihn hier zu öffnen.</translation>
     </message>
 </context>
 <context>

@@ -730,6 +730,109 @@
     </message>
 </context>
 <context>
+    <name>DesignText</name>
+    <message>
+        <source>Move to %1</source>
+        <translation>Déplacer vers %1</translation>
+    </message>
+    <message>
+        <source>Take out of its zone</source>
+        <translation>Retirer de sa zone</translation>
+    </message>
+    <message>
+        <source>Remove the machine</source>
+        <translation>Retirer la machine</translation>
+    </message>
+    <message>
+        <source>To remove it, move its nodes first</source>
+        <translation>Pour la retirer, déplacez d&apos;abord ses nœuds</translation>
+    </message>
+    <message>
+        <source>Move to</source>
+        <translation>Déplacer vers</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <translation>%1 dans %2</translation>
+    </message>
+    <message>
+        <source>A machine of its own in %1</source>
+        <translation>Une machine à part dans %1</translation>
+    </message>
+    <message>
+        <source>No machine</source>
+        <translation>Aucune machine</translation>
+    </message>
+    <message>
+        <source>Add a &amp;machine</source>
+        <translation>Ajouter une &amp;machine</translation>
+    </message>
+    <message>
+        <source>Add a &amp;zone</source>
+        <translation>Ajouter une &amp;zone</translation>
+    </message>
+    <message>
+        <source>Remove the zone, and keep its machines</source>
+        <translation>Retirer la zone et garder ses machines</translation>
+    </message>
+    <message>
+        <source>%1 stands by itself now.</source>
+        <translation>%1 est maintenant à part.</translation>
+    </message>
+    <message>
+        <source>%1 was moved to %2.</source>
+        <translation>%1 a été déplacé vers %2.</translation>
+    </message>
+    <message>
+        <source>%1 was removed.</source>
+        <translation>%1 a été retiré.</translation>
+    </message>
+    <message>
+        <source>%1 was added. Drag a node onto it, or use the node&apos;s menu.</source>
+        <translation>%1 a été ajouté. Faites-y glisser un nœud, ou utilisez le menu du nœud.</translation>
+    </message>
+    <message>
+        <source>1 zone</source>
+        <translation>1 zone</translation>
+    </message>
+    <message>
+        <source>%1 zones</source>
+        <translation>%1 zones</translation>
+    </message>
+    <message>
+        <source>1 machine</source>
+        <translation>1 machine</translation>
+    </message>
+    <message>
+        <source>%1 machines</source>
+        <translation>%1 machines</translation>
+    </message>
+    <message>
+        <source>1 Prometheus</source>
+        <translation>1 Prometheus</translation>
+    </message>
+    <message>
+        <source>%1 Prometheus</source>
+        <translation>%1 Prometheus</translation>
+    </message>
+    <message>
+        <source>1 Alertmanager</source>
+        <translation>1 Alertmanager</translation>
+    </message>
+    <message>
+        <source>%1 Alertmanagers</source>
+        <translation>%1 Alertmanagers</translation>
+    </message>
+    <message>
+        <source>1 target</source>
+        <translation>1 cible</translation>
+    </message>
+    <message>
+        <source>%1 targets</source>
+        <translation>%1 cibles</translation>
+    </message>
+</context>
+<context>
     <name>FaultMenu</name>
     <message>
         <source>Delay by 500 ms</source>
@@ -766,6 +869,18 @@
     <message>
         <source>Actions for the link between %1 and %2</source>
         <translation>Actions pour la liaison entre %1 et %2</translation>
+    </message>
+    <message>
+        <source>More faults</source>
+        <translation>Autres pannes</translation>
+    </message>
+    <message>
+        <source>Its machine: %1</source>
+        <translation>Sa machine : %1</translation>
+    </message>
+    <message>
+        <source>Its zone: %1</source>
+        <translation>Sa zone : %1</translation>
     </message>
 </context>
 <context>
@@ -2411,6 +2526,25 @@
     <message>
         <source>%1 of %2</source>
         <translation>%1 sur %2</translation>
+    </message>
+</context>
+<context>
+    <name>PictureFile</name>
+    <message>
+        <source>The picture is too large for PNG. Save it as SVG.</source>
+        <translation>L&apos;image est trop grande pour un PNG. Enregistrez-la en SVG.</translation>
+    </message>
+    <message>
+        <source>There is no picture yet.</source>
+        <translation>Il n&apos;y a pas encore d&apos;image.</translation>
+    </message>
+    <message>
+        <source>The name must end with .svg or .png.</source>
+        <translation>Le nom doit se terminer par .svg ou .png.</translation>
+    </message>
+    <message>
+        <source>Save the picture</source>
+        <translation>Enregistrer l&apos;image</translation>
     </message>
 </context>
 <context>
@@ -4682,10 +4816,6 @@
     <message>
         <source>is resumed[ by {by}]</source>
         <translation>reprend[, relancé par {by}]</translation>
-    </message>
-    <message>
-        <source>has its disk wiped[ by {by}]</source>
-        <translation>a un disque vide[, effacé par {by}]</translation>
     </message>
     <message>
         <source>has a clock that is {by_seconds} s off[, set by {by}]</source>
@@ -8600,6 +8730,414 @@
         <source>silence lost</source>
         <translation>silence perdu</translation>
     </message>
+    <message>
+        <source>Without a volume: %1. Here each restart replaces the container, and loses its data.</source>
+        <translation>Sans volume : %1. Ici, chaque redémarrage remplace le conteneur et perd ses données.</translation>
+    </message>
+    <message>
+        <source>These may share a machine, because nothing requires separate ones: %1.</source>
+        <translation>Ceux-ci peuvent partager une machine, car rien n&apos;exige des machines distinctes : %1.</translation>
+    </message>
+    <message>
+        <source>A scheduler chooses the machines. HA Lab assumes %1, and lets servers share them where your files allow it.</source>
+        <translation>Un ordonnanceur choisit les machines. HA Lab suppose %1, et y regroupe les serveurs quand vos fichiers le permettent.</translation>
+    </message>
+    <message>
+        <source>Your files spread servers over zones, but name none. HA Lab assumes %1.</source>
+        <translation>Vos fichiers répartissent les serveurs sur des zones, sans en nommer aucune. HA Lab suppose %1.</translation>
+    </message>
+    <message>
+        <source>It is not known whether these are different machines: %1. Here they are.</source>
+        <translation>On ne sait pas si ces machines sont distinctes : %1. Ici, elles le sont.</translation>
+    </message>
+    <message>
+        <source>The machine is not known of %1. Here no other node fails with it.</source>
+        <translation>La machine de %1 n&apos;est pas connue. Ici, aucun autre nœud ne tombe en panne avec elle.</translation>
+    </message>
+    <message>
+        <source>It is not known whether the data of %1 outlast a restart. Here they do.</source>
+        <translation>On ne sait pas si les données de %1 survivent à un redémarrage. Ici, elles sont conservées.</translation>
+    </message>
+    <message>
+        <source>%1: HA Lab cannot tell which Alertmanagers this entry finds. Here it sends no alerts.</source>
+        <translation>%1 : HA Lab ne peut pas dire quels Alertmanagers cette entrée trouve. Ici, elle n&apos;envoie aucune alerte.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not check whether others have the passwords and certificates for this server.</source>
+        <translation>HA Lab ne vérifie pas si les autres ont les mots de passe et les certificats de ce serveur.</translation>
+    </message>
+    <message>
+        <source>%1 advertises %2, which only peers on the same computer can reach.</source>
+        <translation>%1 annonce %2, que seuls les pairs du même ordinateur peuvent joindre.</translation>
+    </message>
+    <message>
+        <source>%1 run on the machine “%2”. If it fails, you lose all of them at once.</source>
+        <translation>%1 tournent sur la machine « %2 ». Si elle tombe en panne, vous les perdez tous à la fois.</translation>
+    </message>
+    <message>
+        <source>%1 run in the zone “%2”. If it fails, you lose all of them at once.</source>
+        <translation>%1 tournent dans la zone « %2 ». Si elle tombe en panne, vous les perdez tous à la fois.</translation>
+    </message>
+    <message>
+        <source>Run at least one of each in another zone.</source>
+        <translation>Faites tourner au moins un serveur de chaque type dans une autre zone.</translation>
+    </message>
+    <message>
+        <source>%1 has alerting rules, but sends its alerts to no Alertmanager.</source>
+        <translation>%1 a des règles d&apos;alerte, mais n&apos;envoie ses alertes à aucun Alertmanager.</translation>
+    </message>
+    <message>
+        <source>%1 is the usual gossip port, and gossip is off. Alerts sent there are lost. The web port is %2.</source>
+        <translation>%1 est le port de gossip habituel, et le gossip est désactivé. Les alertes envoyées là sont perdues. Le port web est %2.</translation>
+    </message>
+    <message>
+        <source>%1 does not listen at %2, so alerts sent there are lost.</source>
+        <translation>%1 n&apos;écoute pas sur %2, donc les alertes envoyées là sont perdues.</translation>
+    </message>
+    <message>
+        <source>%1 sends alerts by HTTPS, but %2 has no TLS. They are lost.</source>
+        <translation>%1 envoie les alertes en HTTPS, mais %2 n&apos;a pas de TLS. Elles sont perdues.</translation>
+    </message>
+    <message>
+        <source>Compare scheme and target with --web.listen-address and --web.config.file of the Alertmanager.</source>
+        <translation>Comparez scheme et la cible avec --web.listen-address et --web.config.file de l&apos;Alertmanager.</translation>
+    </message>
+    <message>
+        <source>Nothing is mounted at %1. The image&apos;s example file has no rules and no Alertmanagers.</source>
+        <translation>Rien n&apos;est monté sur %1. Le fichier d&apos;exemple de l&apos;image n&apos;a ni règles ni Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>Some servers share no network. HA Lab does not judge whether they reach each other.</source>
+        <translation>Certains serveurs ne partagent aucun réseau. HA Lab ne juge pas s&apos;ils peuvent se joindre.</translation>
+    </message>
+    <message>
+        <source>The files do not name the release. HA Lab assumes %1, the default of %2.</source>
+        <translation>Les fichiers n&apos;indiquent pas la version. HA Lab suppose %1, la valeur par défaut de %2.</translation>
+    </message>
+    <message>
+        <source>Kubernetes restarts a Prometheus that is not ready %1 after its start. HA Lab runs no probes.</source>
+        <translation>Kubernetes redémarre un Prometheus qui n&apos;est pas prêt %1 après son démarrage. HA Lab n&apos;exécute aucune sonde.</translation>
+    </message>
+    <message>
+        <source>Without it, all could run in one zone and fail together.</source>
+        <translation>Sans cela, tous pourraient tourner dans une même zone et tomber en panne ensemble.</translation>
+    </message>
+    <message>
+        <source>Part %1 of %2: from %3 to %4 (UTC)</source>
+        <translation>Partie %1 sur %2 : de %3 à %4 (UTC)</translation>
+    </message>
+    <message>
+        <source>These logs have many events, so HA Lab explains them in parts that overlap a little. It compares notifications only within a part. To look across a border, use --since and --until.</source>
+        <translation>Ces journaux contiennent beaucoup d&apos;événements. HA Lab les explique donc en parties qui se chevauchent un peu. Il ne compare les notifications qu&apos;au sein d&apos;une partie. Pour regarder au-delà d&apos;une limite, utilisez --since et --until.</translation>
+    </message>
+    <message>
+        <source>answers after %1</source>
+        <translation>répond après %1</translation>
+    </message>
+    <message>
+        <source>answers %1</source>
+        <translation>répond %1</translation>
+    </message>
+    <message>
+        <source>answers %1 after %2</source>
+        <translation>répond %1 après %2</translation>
+    </message>
+    <message>
+        <source>%1 is cut off</source>
+        <translation>%1 est isolée</translation>
+    </message>
+    <message>
+        <source>%1 blocked</source>
+        <comment>UDP, port 9094</comment>
+        <translation>%1 bloqué</translation>
+    </message>
+    <message>
+        <source>its machine is off</source>
+        <translation>sa machine est éteinte</translation>
+    </message>
+    <message>
+        <source>Restart with a new address</source>
+        <translation>Redémarrer avec une nouvelle adresse</translation>
+    </message>
+    <message>
+        <source>Restarts the node at another address. Its names follow, but addresses in files and flags do not.</source>
+        <translation>Redémarre le nœud à une autre adresse. Ses noms suivent, mais pas les adresses écrites dans les fichiers et les options.</translation>
+    </message>
+    <message>
+        <source>restarted {target} with a new address</source>
+        <translation>redémarré {target} avec une nouvelle adresse</translation>
+    </message>
+    <message>
+        <source>Restart slowly</source>
+        <translation>Redémarrer lentement</translation>
+    </message>
+    <message>
+        <source>Restarts the node. It refuses all connections until its start is over.</source>
+        <translation>Redémarre le nœud. Il refuse toutes les connexions jusqu&apos;à la fin de son démarrage.</translation>
+    </message>
+    <message>
+        <source>restarted {target} with a start that takes {value}</source>
+        <translation>redémarré {target} avec un démarrage qui dure {value}</translation>
+    </message>
+    <message>
+        <source>The start takes</source>
+        <translation>Le démarrage dure</translation>
+    </message>
+    <message>
+        <source>Answer slowly</source>
+        <translation>Répondre lentement</translation>
+    </message>
+    <message>
+        <source>The receiver takes each notification at once, but answers late.</source>
+        <translation>Le destinataire prend chaque notification aussitôt, mais répond tard.</translation>
+    </message>
+    <message>
+        <source>made {target} answer after {value}</source>
+        <translation>fait répondre {target} après {value}</translation>
+    </message>
+    <message>
+        <source>It answers after</source>
+        <translation>Il répond après</translation>
+    </message>
+    <message>
+        <source>Refuse notifications</source>
+        <translation>Refuser les notifications</translation>
+    </message>
+    <message>
+        <source>The receiver answers each notification with an error.</source>
+        <translation>Le destinataire répond à chaque notification par une erreur.</translation>
+    </message>
+    <message>
+        <source>made {target} answer with the status {value}</source>
+        <translation>fait répondre {target} avec le statut {value}</translation>
+    </message>
+    <message>
+        <source>HTTP status</source>
+        <translation>Statut HTTP</translation>
+    </message>
+    <message>
+        <source>Answer normally</source>
+        <translation>Répondre normalement</translation>
+    </message>
+    <message>
+        <source>The receiver accepts notifications and answers at once.</source>
+        <translation>Le destinataire accepte les notifications et répond aussitôt.</translation>
+    </message>
+    <message>
+        <source>made {target} answer normally</source>
+        <translation>fait répondre {target} normalement</translation>
+    </message>
+    <message>
+        <source>The clock is ahead by</source>
+        <translation>L&apos;horloge avance de</translation>
+    </message>
+    <message>
+        <source>Block UDP</source>
+        <translation>Bloquer UDP</translation>
+    </message>
+    <message>
+        <source>Drops all UDP packets between two nodes. TCP still passes.</source>
+        <translation>Supprime tous les paquets UDP entre deux nœuds. TCP passe toujours.</translation>
+    </message>
+    <message>
+        <source>Block a port</source>
+        <translation>Bloquer un port</translation>
+    </message>
+    <message>
+        <source>Drops TCP and UDP to one port of both nodes. Other ports stay open.</source>
+        <translation>Supprime TCP et UDP vers un port des deux nœuds. Les autres ports restent ouverts.</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Switch off</source>
+        <translation>Éteindre</translation>
+    </message>
+    <message>
+        <source>Kills all its nodes at once, like a power failure. Their addresses answer nothing.</source>
+        <translation>Tue tous ses nœuds d&apos;un coup, comme une panne de courant. Leurs adresses ne répondent plus.</translation>
+    </message>
+    <message>
+        <source>switched off the machine {place}</source>
+        <translation>éteint la machine {place}</translation>
+    </message>
+    <message>
+        <source>Switch on</source>
+        <translation>Allumer</translation>
+    </message>
+    <message>
+        <source>Starts the nodes that were running when it was switched off.</source>
+        <translation>Démarre les nœuds qui tournaient quand elle a été éteinte.</translation>
+    </message>
+    <message>
+        <source>switched on the machine {place}</source>
+        <translation>allumé la machine {place}</translation>
+    </message>
+    <message>
+        <source>Cut off</source>
+        <translation>Isoler</translation>
+    </message>
+    <message>
+        <source>Its nodes keep running, but reach only each other.</source>
+        <translation>Ses nœuds continuent de tourner, mais ne se joignent qu&apos;entre eux.</translation>
+    </message>
+    <message>
+        <source>cut off the machine {place}</source>
+        <translation>isolé la machine {place}</translation>
+    </message>
+    <message>
+        <source>Reconnect</source>
+        <translation>Reconnecter</translation>
+    </message>
+    <message>
+        <source>Connects it to the rest of the network again.</source>
+        <translation>La reconnecte au reste du réseau.</translation>
+    </message>
+    <message>
+        <source>reconnected the machine {place}</source>
+        <translation>reconnecté la machine {place}</translation>
+    </message>
+    <message>
+        <source>switched off the zone {place}</source>
+        <translation>éteint la zone {place}</translation>
+    </message>
+    <message>
+        <source>switched on the zone {place}</source>
+        <translation>allumé la zone {place}</translation>
+    </message>
+    <message>
+        <source>cut off the zone {place}</source>
+        <translation>isolé la zone {place}</translation>
+    </message>
+    <message>
+        <source>reconnected the zone {place}</source>
+        <translation>reconnecté la zone {place}</translation>
+    </message>
+    <message>
+        <source>The value must be a duration such as %1, of at most %2</source>
+        <translation>La valeur doit être une durée comme %1, d&apos;au plus %2</translation>
+    </message>
+    <message>
+        <source>The value must be a number such as %1, from %2 to %3</source>
+        <translation>La valeur doit être un nombre comme %1, de %2 à %3</translation>
+    </message>
+    <message>
+        <source>zone %1</source>
+        <translation>zone %1</translation>
+    </message>
+    <message>
+        <source>machine %1</source>
+        <translation>machine %1</translation>
+    </message>
+    <message>
+        <source>%1 · off</source>
+        <comment>a machine or a zone</comment>
+        <translation>%1 · éteinte</translation>
+    </message>
+    <message>
+        <source>%1 · cut off</source>
+        <comment>a machine or a zone</comment>
+        <translation>%1 · isolée</translation>
+    </message>
+    <message>
+        <source>stand-in</source>
+        <translation>doublure</translation>
+    </message>
+    <message>
+        <source>no volume</source>
+        <translation>sans volume</translation>
+    </message>
+    <message>
+        <source>may share a machine</source>
+        <translation>machine peut-être partagée</translation>
+    </message>
+    <message>
+        <source>%1 of %2 running</source>
+        <translation>%1 sur %2 en marche</translation>
+    </message>
+    <message>
+        <source>job %1</source>
+        <translation>job %1</translation>
+    </message>
+    <message>
+        <source>targets</source>
+        <translation>cibles</translation>
+    </message>
+    <message>
+        <source>no link</source>
+        <translation>pas de lien</translation>
+    </message>
+    <message>
+        <source>scrapes</source>
+        <translation>collectes</translation>
+    </message>
+    <message>
+        <source>remote write</source>
+        <translation>remote write</translation>
+    </message>
+    <message>
+        <source>alerts</source>
+        <translation>alertes</translation>
+    </message>
+    <message>
+        <source>gossip</source>
+        <translation>gossip</translation>
+    </message>
+    <message>
+        <source>notifications</source>
+        <translation>notifications</translation>
+    </message>
+    <message>
+        <source>Links that all members share are drawn as one line.</source>
+        <translation>Les liens communs à tous les membres sont dessinés d&apos;un seul trait.</translation>
+    </message>
+    <message>
+        <source>The link between %1 and %2 is closed for %3</source>
+        <translation>La liaison entre %1 et %2 est fermée pour %3</translation>
+    </message>
+    <message>
+        <source>Sent a test alert.</source>
+        <translation>Alerte test envoyée.</translation>
+    </message>
+    <message>
+        <source>Saved a copy of the silences.</source>
+        <translation>Copie des silences enregistrée.</translation>
+    </message>
+    <message>
+        <source>it has no volume</source>
+        <translation>il n&apos;a pas de volume</translation>
+    </message>
+    <message>
+        <source>closed for %1</source>
+        <comment>a link, for UDP</comment>
+        <translation>fermée pour %1</translation>
+    </message>
+    <message>
+        <source>blocked {blocked} on the link from {from} to {to}</source>
+        <translation>bloqué {blocked} sur la liaison de {from} vers {to}</translation>
+    </message>
+    <message>
+        <source>has its disk wiped[ by {by}][, because {no_volume}]</source>
+        <translation>a un disque vide[, effacé par {by}][, car {no_volume}]</translation>
+    </message>
+    <message>
+        <source>is moved to another machine[ by {by}]</source>
+        <translation>est déplacé sur une autre machine[ par {by}]</translation>
+    </message>
+    <message>
+        <source>moved {node}</source>
+        <translation>{node} déplacé</translation>
+    </message>
+    <message>
+        <source>moved[ by {by}]</source>
+        <translation>déplacé[ par {by}]</translation>
+    </message>
+    <message>
+        <source>refuses a[ {status}] notification from {from} with the status {answer}[: {alertname}]</source>
+        <translation>refuse une notification[ ({status})] de {from} avec le statut {answer}[ : {alertname}]</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>
@@ -8818,6 +9356,30 @@
     <message>
         <source>Start cluster</source>
         <translation>Démarrer le cluster</translation>
+    </message>
+    <message>
+        <source>If the machine fails, all servers fail.</source>
+        <translation>Si la machine tombe en panne, tous les serveurs s&apos;arrêtent.</translation>
+    </message>
+    <message>
+        <source>A single server fails with its machine.</source>
+        <translation>Un serveur unique s&apos;arrête avec sa machine.</translation>
+    </message>
+    <message>
+        <source>If one machine fails, one server of each kind is left.</source>
+        <translation>Si une machine tombe en panne, il reste un serveur de chaque type.</translation>
+    </message>
+    <message>
+        <source>If one zone fails, one server of each kind is left.</source>
+        <translation>Si une zone tombe en panne, il reste un serveur de chaque type.</translation>
+    </message>
+    <message>
+        <source>Machines</source>
+        <translation>Machines</translation>
+    </message>
+    <message>
+        <source>Zones</source>
+        <translation>Zones</translation>
     </message>
 </context>
 <context>
@@ -9285,6 +9847,14 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <source>halab check lists the other %1.</source>
         <translation>halab check liste les %1 autres.</translation>
     </message>
+    <message>
+        <source>Machines and zones…</source>
+        <translation>Machines et zones…</translation>
+    </message>
+    <message>
+        <source>Add or remove a machine or a zone. To move a node, drag it or use its menu.</source>
+        <translation>Ajouter ou retirer une machine ou une zone. Pour déplacer un nœud, faites-le glisser ou utilisez son menu.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ClusterTools</name>
@@ -9317,8 +9887,16 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <translation>%1 a été retiré du cluster et de la configuration des autres.</translation>
     </message>
     <message>
-        <source>%1 was added. It receives nothing until you add http://%1:8080/ to a receiver of the Alertmanagers.</source>
-        <translation>%1 a été ajouté. Il ne reçoit rien tant que vous n’ajoutez pas http://%1:8080/ à un destinataire des Alertmanagers.</translation>
+        <source>%1 was added. A new route of the Alertmanagers sends all alerts to it, too.</source>
+        <translation>%1 a été ajouté. Une nouvelle route des Alertmanagers lui envoie aussi toutes les alertes.</translation>
+    </message>
+    <message>
+        <source>You cannot change machines and zones in the past. Go back to live first.</source>
+        <translation>Vous ne pouvez pas modifier les machines et les zones dans le passé. Revenez d&apos;abord au direct.</translation>
+    </message>
+    <message>
+        <source>%1 was removed. Of the routes to it, only one that HA Lab has added is removed.</source>
+        <translation>%1 a été retiré. Parmi les routes qui y mènent, seule celle ajoutée par HA Lab est retirée.</translation>
     </message>
 </context>
 <context>
@@ -11720,6 +12298,14 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Save my &amp;certificate…</source>
         <translation>Enregistrer mon &amp;certificat…</translation>
     </message>
+    <message>
+        <source>Save the &amp;picture…</source>
+        <translation>Enregistrer l&apos;i&amp;mage…</translation>
+    </message>
+    <message>
+        <source>Open an exercise, a cluster or a recording first.</source>
+        <translation>Ouvrez d&apos;abord un exercice, un cluster ou un enregistrement.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::MainWindow</name>
@@ -12153,6 +12739,11 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Restart %1</source>
         <translation>Redémarrer %1</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a machine, and what is done to it</comment>
+        <translation>%1 : %2</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::NumberField</name>
@@ -12427,6 +13018,25 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>failed scrape</source>
         <translation>collecte échouée</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::PicturePort</name>
+    <message>
+        <source>Zoom out (−)</source>
+        <translation>Dézoomer (−)</translation>
+    </message>
+    <message>
+        <source>Zoom in (+)</source>
+        <translation>Zoomer (+)</translation>
+    </message>
+    <message>
+        <source>Fit</source>
+        <translation>Ajuster</translation>
+    </message>
+    <message>
+        <source>Fit the whole picture into view (0)</source>
+        <translation>Afficher toute l&apos;image (0)</translation>
     </message>
 </context>
 <context>
@@ -14174,8 +14784,8 @@ Cliquez pour revoir</translation>
         <translation>Double-cliquez sur une ligne pour voir ce moment dans le lab.</translation>
     </message>
     <message>
-        <source>Also in these logs: %1</source>
-        <translation>Également dans ces journaux : %1</translation>
+        <source>Also in these logs</source>
+        <translation>Également dans ces journaux</translation>
     </message>
 </context>
 <context>
@@ -14391,10 +15001,6 @@ Cliquez pour revoir</translation>
 <context>
     <name>halab::app::TopologyView</name>
     <message>
-        <source>stand-in</source>
-        <translation>doublure</translation>
-    </message>
-    <message>
         <source>Picture of the cluster</source>
         <translation>Image du cluster</translation>
     </message>
@@ -14415,26 +15021,6 @@ Cliquez pour revoir</translation>
         <translation>%1 : %2</translation>
     </message>
     <message>
-        <source>targets</source>
-        <translation>cibles</translation>
-    </message>
-    <message>
-        <source>%1 down</source>
-        <translation>%1 injoignables</translation>
-    </message>
-    <message>
-        <source>%1, one of %2 targets</source>
-        <translation>%1, une de %2 cibles</translation>
-    </message>
-    <message>
-        <source>%1 targets</source>
-        <translation>%1 cibles</translation>
-    </message>
-    <message>
-        <source>%1, %2 down</source>
-        <translation>%1, %2 injoignables</translation>
-    </message>
-    <message>
         <source>%1
 Click to choose one of them</source>
         <translation>%1
@@ -14449,10 +15035,6 @@ Cliquez pour en choisir une</translation>
         <translation>Clic droit pour arrêter, tuer, suspendre ou démarrer ce nœud</translation>
     </message>
     <message>
-        <source>machine %1</source>
-        <translation>machine %1</translation>
-    </message>
-    <message>
         <source>On its way by gossip from %2 to %3: %1</source>
         <translation>En route par gossip de %2 vers %3 : %1</translation>
     </message>
@@ -14461,10 +15043,40 @@ Cliquez pour en choisir une</translation>
         <translation>En route de %2 vers %3 : %1</translation>
     </message>
     <message>
-        <source>%1 to %2: %3
+        <source>%1 to %2: %3</source>
+        <translation>%1 vers %2 : %3</translation>
+    </message>
+    <message>
+        <source>It has no volume, so it loses its data when it is stopped or restarted.</source>
+        <translation>Il n&apos;a pas de volume : il perd ses données quand il est arrêté ou redémarré.</translation>
+    </message>
+    <message>
+        <source>Nothing says where it runs. It may share a machine with another such node.</source>
+        <translation>Rien n&apos;indique où il tourne. Il peut partager une machine avec un autre nœud de ce type.</translation>
+    </message>
+    <message>
+        <source>Drag it to another machine or zone</source>
+        <translation>Faites-le glisser vers une autre machine ou zone</translation>
+    </message>
+    <message>
+        <source>Click to switch it off or on, or to cut it off</source>
+        <translation>Cliquez pour l&apos;éteindre, l&apos;allumer ou l&apos;isoler</translation>
+    </message>
+    <message>
+        <source>Several links, drawn as one
+Click to choose one of them</source>
+        <translation>Plusieurs liens, dessinés d&apos;un seul trait
+Cliquez pour en choisir un</translation>
+    </message>
+    <message>
+        <source>%1
 Click to cut, restore or slow the link</source>
-        <translation>%1 vers %2 : %3
-Cliquez pour couper, rétablir ou ralentir la liaison</translation>
+        <translation>%1
+Cliquez pour couper, rétablir ou ralentir le lien</translation>
+    </message>
+    <message>
+        <source>Click a node to open its panel here.</source>
+        <translation>Cliquez sur un nœud pour ouvrir son panneau ici.</translation>
     </message>
 </context>
 <context>
