@@ -79,6 +79,26 @@ private Q_SLOTS:
         QCOMPARE(session.exercise().node(*added)->machine, std::string("machine-3"));
     }
 
+    /// Before there were zones, only nodes that met at localhost had a machine, under the name that its reader gave it.
+    void anOlderSavedClusterBehavesAsBefore()
+    {
+        const std::string machine = "      machine: \"Docker of compose project .\"\n";
+        test::OpenedCluster cluster(deploy::ClusterFiles{
+            .files = {{"lab.yaml",
+                          "halab: 2\nid: old\ntitle: Old\ntopology:\n  nodes:\n    horn:\n      kind: alertmanager\n"
+                          "      names: [localhost:9093]\n" + machine +
+                              "      files: {/a.yml: conf/a.yml}\n      args: {config.file: /a.yml}\n"
+                              "    eye:\n      kind: prometheus\n" + machine +
+                              "      files: {/p.yml: conf/p.yml}\n      args: {config.file: /p.yml}\n"},
+                {"conf/a.yml", "route: {receiver: a}\nreceivers: [{name: a}]\n"},
+                {"conf/p.yml", "scrape_configs: [{job_name: a, static_configs: [{targets: ['localhost:9093']}]}]\n"}},
+            .notes = {}});
+        cluster.pass(70s);
+        QCOMPARE(cluster.count(kind::targetUp, {{"node", "eye"}, {"to", "horn"}}), 1);
+        QVERIFY(cluster.session().exercise().node("horn")->hasVolume);
+        QVERIFY(cluster.session().asLabFiles().at("lab.yaml").find("machines:") == std::string::npos);
+    }
+
     void whoIsReachedAtLocalhostStays()
     {
         std::vector nodes{workshopNode(NodeKind::Alertmanager, {}), workshopNode(NodeKind::Receiver, {})};
