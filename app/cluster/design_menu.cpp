@@ -16,39 +16,40 @@ using lab::Redesign;
 
 struct DesignText {
     Q_DECLARE_TR_FUNCTIONS(DesignText)
+
+public:
+    static QAction* addMachineEntry(QMenu& menu) { return menu.addAction(tr("Add a &machine")); }
+    static QAction* addZoneEntry(QMenu& menu) { return menu.addAction(tr("Add a &zone")); }
 };
 
-QString entryFor(const std::string& name) { return shownName(QString::fromStdString(name)); }
-
-QAction* addChange(QMenu& menu, const QString& text, const Redesign& change, const Redesigner& redesign)
+/// Choosing the entry asks for the change.
+void offer(QAction* entry, const Redesign& change, const Redesigner& redesign)
 {
-    auto* action = menu.addAction(text);
-    action->setObjectName(QString::fromStdString(change.verb + ":" + change.name + ":" + change.to));
-    QObject::connect(action, &QAction::triggered, &menu, [change, redesign] { redesign(change); });
-    return action;
+    entry->setObjectName(QString::fromStdString(change.verb + ":" + change.name + ":" + change.to));
+    QObject::connect(entry, &QAction::triggered, entry, [change, redesign] { redesign(change); });
 }
 
-void addMove(
-    QMenu& menu, const QString& text, const std::string& name, const std::string& to, const Redesigner& redesign)
+Redesign moving(const std::string& name, const std::string& to)
 {
-    addChange(menu, text, {.verb = Redesign::move, .name = name, .to = to}, redesign);
+    return {.verb = Redesign::move, .name = name, .to = to};
 }
 
 void addMachineMenu(
     QMenu& menu, const lab::Snapshot& snapshot, const lab::MachineView& machine, const Redesigner& redesign)
 {
-    auto* own = menu.addMenu(entryFor(machine.name));
+    auto* own = menu.addMenu(shownName(shownLine(machine.name)));
     for (const auto& zone : snapshot.site.zones)
         if (zone.name != machine.zone)
-            addMove(*own, DesignText::tr("Move to %1").arg(entryFor(zone.name)), machine.name, zone.name, redesign);
+            offer(own->addAction(shownName(DesignText::tr("Move to %1").arg(shownLine(zone.name)))),
+                moving(machine.name, zone.name), redesign);
     if (!machine.zone.empty())
-        addMove(*own, DesignText::tr("Take out of its zone"), machine.name, {}, redesign);
+        offer(own->addAction(shownName(DesignText::tr("Take out of its zone"))), moving(machine.name, {}), redesign);
     const bool isEmpty =
         std::ranges::find(snapshot.nodes, machine.name, &lab::NodeView::machine) == snapshot.nodes.end();
-    addChange(*own,
-        isEmpty ? DesignText::tr("Remove the machine") : DesignText::tr("To remove it, move its nodes first"),
-        {.verb = Redesign::remove, .name = machine.name}, redesign)
-        ->setEnabled(isEmpty);
+    auto* removal = own->addAction(shownName(
+        isEmpty ? DesignText::tr("Remove the machine") : DesignText::tr("To remove it, move its nodes first")));
+    removal->setEnabled(isEmpty);
+    offer(removal, {.verb = Redesign::remove, .name = machine.name}, redesign);
 }
 
 /// A stand-in counts for all that it plays.
@@ -76,36 +77,38 @@ void addMoveMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string& 
     if (view == snapshot.nodes.end() || view->isGuest ||
         (snapshot.site.machines.empty() && snapshot.site.zones.empty()))
         return;
-    auto* places = menu.addMenu(DesignText::tr("Move to"));
+    auto* places = menu.addMenu(shownName(DesignText::tr("Move to")));
     places->setObjectName(QStringLiteral("moveMenu"));
+    const auto add = [&](const QString& text, const std::string& to) {
+        offer(places->addAction(shownName(text)), moving(node, to), redesign);
+    };
     std::string ownZone;
     for (const auto& machine : snapshot.site.machines) {
-        const QString name = entryFor(machine.name);
+        const QString name = shownLine(machine.name);
         if (machine.name == view->machine)
             ownZone = machine.zone;
         else
-            addMove(*places, machine.zone.empty() ? name : DesignText::tr("%1 in %2").arg(name, entryFor(machine.zone)),
-                node, machine.name, redesign);
+            add(machine.zone.empty() ? name : DesignText::tr("%1 in %2").arg(name, shownLine(machine.zone)),
+                machine.name);
     }
     places->addSeparator();
     for (const auto& zone : snapshot.site.zones)
         if (zone.name != ownZone)
-            addMove(*places, DesignText::tr("A machine of its own in %1").arg(entryFor(zone.name)), node, zone.name,
-                redesign);
+            add(DesignText::tr("A machine of its own in %1").arg(shownLine(zone.name)), zone.name);
     if (!view->machine.empty())
-        addMove(*places, DesignText::tr("No machine"), node, {}, redesign);
+        add(DesignText::tr("No machine"), {});
 }
 
 void fillDesignMenu(QMenu& menu, const lab::Snapshot& snapshot, const Redesigner& redesign)
 {
     using namespace design_menu;
-    addChange(menu, DesignText::tr("Add a &machine"), {.verb = Redesign::addMachine}, redesign);
-    addChange(menu, DesignText::tr("Add a &zone"), {.verb = Redesign::addZone}, redesign);
+    offer(DesignText::addMachineEntry(menu), {.verb = Redesign::addMachine}, redesign);
+    offer(DesignText::addZoneEntry(menu), {.verb = Redesign::addZone}, redesign);
     menu.addSeparator();
     for (const auto& zone : snapshot.site.zones) {
-        auto* own = menu.addMenu(entryFor(zone.name));
-        addChange(*own, DesignText::tr("Add a &machine"), {.verb = Redesign::addMachine, .to = zone.name}, redesign);
-        addChange(*own, DesignText::tr("Remove the zone, and keep its machines"),
+        auto* own = menu.addMenu(shownName(shownLine(zone.name)));
+        offer(DesignText::addMachineEntry(*own), {.verb = Redesign::addMachine, .to = zone.name}, redesign);
+        offer(own->addAction(shownName(DesignText::tr("Remove the zone, and keep its machines"))),
             {.verb = Redesign::remove, .name = zone.name}, redesign);
     }
     menu.addSeparator();

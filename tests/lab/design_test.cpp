@@ -86,10 +86,11 @@ private Q_SLOTS:
         test::OpenedCluster cluster(deploy::ClusterFiles{
             .files = {{"lab.yaml",
                           "halab: 2\nid: old\ntitle: Old\ntopology:\n  nodes:\n    horn:\n      kind: alertmanager\n"
-                          "      names: [localhost:9093]\n" + machine +
+                          "      names: [localhost:9093]\n" +
+                              machine +
                               "      files: {/a.yml: conf/a.yml}\n      args: {config.file: /a.yml}\n"
-                              "    eye:\n      kind: prometheus\n" + machine +
-                              "      files: {/p.yml: conf/p.yml}\n      args: {config.file: /p.yml}\n"},
+                              "    eye:\n      kind: prometheus\n" +
+                              machine + "      files: {/p.yml: conf/p.yml}\n      args: {config.file: /p.yml}\n"},
                 {"conf/a.yml", "route: {receiver: a}\nreceivers: [{name: a}]\n"},
                 {"conf/p.yml", "scrape_configs: [{job_name: a, static_configs: [{targets: ['localhost:9093']}]}]\n"}},
             .notes = {}});
