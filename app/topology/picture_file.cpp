@@ -73,12 +73,12 @@ Status writePicture(TopologyView& view, const QString& path)
     return writeReportFile(path.toStdString(), *bytes);
 }
 
-void savePicture(TopologyView& view)
+void savePicture(TopologyView& view, const QString& format)
 {
     using picture_file_detail::PictureFile;
     const FileQuestion question{.title = PictureFile::tr("Save the picture"),
-        .kinds = QStringLiteral("SVG (*.svg);;PNG (*.png)"),
-        .place = QStringLiteral("cluster.svg")};
+        .kinds = QStringLiteral("%1 (*.%2)").arg(format, format.toLower()),
+        .place = QStringLiteral("cluster.") + format.toLower()};
     chooseNewFile(&view, question, [&view](const QString& path) {
         if (const auto status = writePicture(view, path))
             handOver(path);

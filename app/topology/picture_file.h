@@ -14,8 +14,8 @@ class TopologyView;
 
 /// By the ending of `path`: PNG of all that the view shows, or SVG of its cards, frames and lines.
 Status writePicture(TopologyView& view, const QString& path);
-/// Asks for the file; in a browser it is a download. Tells of a failure itself.
-void savePicture(TopologyView& view);
+/// As "SVG" or "PNG". Asks for the file; in a browser it is a download. Tells of a failure itself.
+void savePicture(TopologyView& view, const QString& format);
 
 Result<std::string> pngOf(const lab::picture::Sheet& sheet);
 /// `halab draw` in the program that has fonts.

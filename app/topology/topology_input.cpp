@@ -192,7 +192,7 @@ void TopologyView::mousePressEvent(QMouseEvent* event)
     if (event->button() != Qt::LeftButton || !m_snapshot)
         return;
     const auto name = nodeAt(event->position());
-    m_press = Press{.from = event->position(), .at = event->position(), .node = m_isMovable ? name : QString()};
+    m_press = Press{.from = event->position(), .at = event->position(), .node = name};
     if (name.isEmpty())
         return;
     Q_EMIT nodeSelected(name);
@@ -205,6 +205,8 @@ void TopologyView::dragTo(const QPointF& position)
     if (!m_press->isDrag && (position - m_press->from).manhattanLength() < QApplication::startDragDistance())
         return;
     m_press->isDrag = true;
+    if (!m_isMovable)
+        m_press->node.clear();
     const auto before = std::exchange(m_press->at, position);
     if (m_press->node.isEmpty())
         return m_port->scrollBy(before - position);
@@ -224,7 +226,7 @@ void TopologyView::mouseReleaseEvent(QMouseEvent* event)
     const auto at = event->position();
     const bool isInside = QRectF(rect()).contains(at);
     if (!press->isDrag)
-        return isInside && nodeAt(press->from).isEmpty() ? click(press->from, false) : void();
+        return isInside && press->node.isEmpty() ? click(press->from, false) : void();
     if (press->node.isEmpty())
         return;
     selectPart({}, {});

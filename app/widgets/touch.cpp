@@ -66,7 +66,8 @@ void Touch::pinch(const QTouchEvent& touch)
     constexpr qreal zoomOfNotch = 1.2, notch = 120;
     const auto& points = touch.points();
     const auto between = points.size() == 2 ? QLineF(points[0].globalPosition(), points[1].globalPosition()) : QLineF();
-    const qreal before = std::exchange(m_span, between.length());
+    const qreal before = touch.type() == QEvent::TouchBegin ? 0 : m_span;
+    m_span = between.length();
     auto* below = m_span > 0 ? QApplication::widgetAt(between.center().toPoint()) : nullptr;
     if (!below || !below->property(touch_detail::takesPinches).toBool())
         return;

@@ -15,6 +15,7 @@
 #include "watching/watch_page.h"
 #include "widgets/button_menu.h"
 #include "widgets/message.h"
+#include "widgets/shown_text.h"
 #include "window/cluster_tools.h"
 #include "window/course_day.h"
 #include "window/explainer.h"
@@ -91,14 +92,15 @@ void MainMenu::fillFileMenu(QMenu& menu)
     menu.addAction(tr("Open a &recording…"), keysHere(Qt::CTRL | Qt::ALT | Qt::Key_O), &runs, &RunFiles::choose);
     menu.addAction(tr("Save a re&cording…"), keysHere(Qt::CTRL | Qt::ALT | Qt::Key_S), &runs, &RunFiles::save);
     menu.addAction(tr("Save a repor&t…"), keysHere(Qt::CTRL | Qt::ALT | Qt::Key_R), &runs, &RunFiles::report);
-    menu.addAction(tr("Save the &picture…"), this, [this] {
-        const auto* panes =
-            m_pages.currentWidget()->findChild<RunPanes*>(); // of a lab, a recording or a watched cluster
-        if (panes)
-            savePicture(*panes->topology());
-        else
-            tell(&m_window, tr("Open an exercise, a cluster or a recording first."));
-    });
+    auto* picture = menu.addMenu(tr("Save the &picture…")); // a browser has no dialog that could ask for the format
+    for (const auto& format : {QStringLiteral("SVG"), QStringLiteral("PNG")})
+        picture->addAction(shownName(format), this, [this, format] {
+            // Of a lab, a recording or a watched cluster.
+            if (const auto* panes = m_pages.currentWidget()->findChild<RunPanes*>())
+                savePicture(*panes->topology(), format);
+            else
+                tell(&m_window, tr("Open an exercise, a cluster or a recording first."));
+        });
     m_ofClusters << save;
     if (!can(Ability::Quitting))
         return;

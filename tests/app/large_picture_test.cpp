@@ -451,6 +451,18 @@ private Q_SLOTS:
         QCOMPARE(picture.cardOf("alertmanager-2"), before);
     }
 
+    /// Where the picture has to make room for the panel, the node is elsewhere when the button comes up.
+    void aNodeThatMovesUnderThePointerStaysSelected()
+    {
+        TopologyView view;
+        show(view, test::madeCluster({}));
+        connect(&view, &TopologyView::nodePressed, &view, [&] { view.resize(500, 640); });
+        const QSignalSpy cluster(&view, &TopologyView::clusterSelected);
+        const auto at = view.cardOf("prometheus-1").topRight().toPoint() + QPoint(-4, 4);
+        QTest::mouseClick(&view, Qt::LeftButton, {}, at);
+        QVERIFY(!view.cardOf("prometheus-1").contains(at) && cluster.isEmpty());
+    }
+
     void thePictureIsSaved()
     {
         const QTemporaryDir folder;
