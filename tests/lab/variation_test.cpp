@@ -100,7 +100,7 @@ private Q_SLOTS:
     static void whatCannotBePlayedIsAnError()
     {
         const lt::LabFolder folder(
-            withSlider("{title: A, at: hook, flag: answer.delay, values: [1s, 2s], do: [{start: hook}]}"));
+            withSlider("{title: A, at: hook, flag: answer.delay, values: [1s, 2s], do: [{resume: hook}]}"));
         const auto refused = play({.labFolder = folder.path(), .value = 0});
         QVERIFY(!refused);
         QVERIFY2(refused.error().message.find("hook") != std::string::npos, refused.error().message.c_str());

@@ -156,7 +156,8 @@ Status Solver::perform(const Action& action)
     if (!command.path.empty() && command.text.starts_with("{{"))
         command.text = m_resolve(command.text).value_or(command.text);
     auto status = m_session.perform(command, m_by);
-    if (!status && command.fault == "start" && solver_detail::isUp(m_session.snapshot(), command.node))
+    if (!status && command.fault == "start" && m_runner.isReady() &&
+        solver_detail::isUp(m_session.snapshot(), command.node))
         return {}; // the student has started it already, and what follows is still to be done
     return status;
 }
