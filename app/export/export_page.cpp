@@ -60,8 +60,8 @@ bool ExportPage::begin(const QString& title, Result<deploy::Deployment> deployme
     }
     m_deployment = std::move(*deployment);
     m_questions->setMachineCount(int(deploy::machinesNeeded(m_deployment)));
-    m_about->setText(
-        tr("%1, with its current files and flags. Stopped nodes and silences are not exported.").arg(shownLine(title)));
+    m_about->setText(tr("%1, with its current files and flags. Stopped nodes are exported too, silences are not.")
+                         .arg(shownLine(title)));
     m_open->hide();
     make();
     return true;

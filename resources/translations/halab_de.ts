@@ -10493,8 +10493,8 @@ ausgefallen für %2</translation>
         <translation>Prüfen, ob es funktioniert</translation>
     </message>
     <message>
-        <source>%1, with its current files and flags. Stopped nodes and silences are not exported.</source>
-        <translation>%1, mit den Dateien und Flags von jetzt. Gestoppte Knoten und Silences werden nicht exportiert.</translation>
+        <source>%1, with its current files and flags. Stopped nodes are exported too, silences are not.</source>
+        <translation>%1, mit den Dateien und Flags von jetzt. Gestoppte Knoten werden auch exportiert, Silences nicht.</translation>
     </message>
     <message>
         <source>No errors found</source>

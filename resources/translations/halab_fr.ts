@@ -10493,8 +10493,8 @@ arrêté pendant %2</translation>
         <translation>Vérifier que tout fonctionne</translation>
     </message>
     <message>
-        <source>%1, with its current files and flags. Stopped nodes and silences are not exported.</source>
-        <translation>%1, avec ses fichiers et options actuels. Les nœuds arrêtés et les silences ne sont pas exportés.</translation>
+        <source>%1, with its current files and flags. Stopped nodes are exported too, silences are not.</source>
+        <translation>%1, avec ses fichiers et options actuels. Les nœuds arrêtés sont exportés aussi, mais pas les silences.</translation>
     </message>
     <message>
         <source>No errors found</source>
