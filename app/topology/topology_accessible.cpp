@@ -21,21 +21,24 @@ public:
     {
         auto state = AccessibleItem::state();
         const auto focus = view()->focus();
-        state.selected = card() ? focus.selected == card()->name : isValid() && focus.frame == frame();
+        const auto* node = card();
+        state.selected = node ? focus.selected == node->name : isValid() && focus.frame == frame();
         return state;
     }
 
     QString text(QAccessible::Text kind) const override
     {
-        const auto* job = card() ? view()->plan().jobOf(card()->name) : nullptr;
-        if (kind == QAccessible::Name && card())
-            return shownLine(job ? job->title : card()->name);
-        if (kind == QAccessible::Description && card())
-            return view()->descriptionOf(*card());
-        if (kind == QAccessible::Name && frame())
-            return shownLine(titleOf(*frame()));
-        if (kind == QAccessible::Description && frame() && !frame()->zone.empty())
-            return shownLine(lab::picture::titleOf({.name = frame()->zone, .isZone = true}));
+        const auto* node = card();
+        const auto* around = frame();
+        const auto* job = node ? view()->plan().jobOf(node->name) : nullptr;
+        if (kind == QAccessible::Name && node)
+            return shownLine(job ? job->title : node->name);
+        if (kind == QAccessible::Description && node)
+            return view()->descriptionOf(*node);
+        if (kind == QAccessible::Name && around)
+            return shownLine(titleOf(*around));
+        if (kind == QAccessible::Description && around && !around->zone.empty())
+            return shownLine(lab::picture::titleOf({.name = around->zone, .isZone = true}));
         return {};
     }
 
@@ -43,7 +46,8 @@ public:
     {
         if (!isValid())
             return {};
-        const auto box = card() ? view()->cardOf(QString::fromStdString(card()->name)) : view()->titleOf(framePlace());
+        const auto* node = card();
+        const auto box = node ? view()->cardOf(QString::fromStdString(node->name)) : view()->titleOf(framePlace());
         return {view()->mapToGlobal(box.toRect().topLeft()), box.toRect().size()};
     }
 

@@ -28,9 +28,8 @@ namespace large_picture {
 using lab::picture::Box;
 using lab::picture::Shown;
 
-constexpr ClusterSize largest{
-    .prometheus = 8, .alertmanagers = 9, .targets = 500, .machines = 9, .zones = 3, .jobs = 5};
-constexpr ClusterSize middling{
+const ClusterSize largest{.prometheus = 8, .alertmanagers = 9, .targets = 500, .machines = 9, .zones = 3, .jobs = 5};
+const ClusterSize middling{
     .prometheus = 6, .alertmanagers = 3, .targets = 42, .machines = 9, .zones = 3, .hasPlacedTargets = true};
 
 lab::Snapshot randomCluster(std::mt19937& random)

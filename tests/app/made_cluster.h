@@ -52,7 +52,7 @@ inline lab::Snapshot madeCluster(const ClusterSize& size)
     add("store", NodeKind::Store, size.stores);
     add("alertmanager", NodeKind::Alertmanager, size.alertmanagers, size.prometheus);
     add("webhook", NodeKind::Receiver, size.receivers);
-    for (std::size_t source = std::size_t(size.targets); source < out.nodes.size(); ++source) {
+    for (auto source = std::size_t(size.targets); source < out.nodes.size(); ++source) {
         const auto& from = out.nodes[source];
         int place = 0;
         for (const auto& to : out.nodes) {

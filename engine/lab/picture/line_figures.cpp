@@ -93,7 +93,8 @@ void addBus(const Scene& scene, std::size_t place, const Focus& focus, Figures& 
 
 Figure lineFigure(LinkLayer layer, Way way, bool isBusy)
 {
-    Figure line{.kind = Figure::Kind::Line, .box = boundsOf(way), .ink = Tone::Scrape, .way = std::move(way)};
+    const auto box = boundsOf(way);
+    Figure line{.kind = Figure::Kind::Line, .box = box, .ink = Tone::Scrape, .way = std::move(way)};
     switch (layer) {
     case LinkLayer::Alert:
         line.ink = Tone::Alert;

@@ -8,6 +8,7 @@
 #include "lab/picture/columns.h"
 
 #include <algorithm>
+#include <ranges>
 #include <tuple>
 
 namespace halab::lab {
@@ -287,12 +288,12 @@ const Frame* Plan::islandOf(const std::string& card) const
     const auto* job = jobOf(card);
     const auto& machine = cardOf(card)->machine;
     auto zone = job ? job->zone : std::string();
-    for (auto frame = frames.rbegin(); frame != frames.rend(); ++frame) { // machines first
-        if (frame->name != (frame->isZone ? zone : machine))
+    for (const Frame& frame : std::views::reverse(frames)) { // machines first
+        if (frame.name != (frame.isZone ? zone : machine))
             continue;
-        if (frame->isCutOff)
-            return &*frame;
-        zone = frame->zone;
+        if (frame.isCutOff)
+            return &frame;
+        zone = frame.zone;
     }
     return nullptr;
 }
