@@ -341,13 +341,14 @@ void TopologyView::moveSelection(const QPointF& direction)
         return select(plan().nodes.front().name);
     const qreal detour =
         direction.x() != 0 ? 0.25 : 2; // sideways the next column comes first, however high its cards are
-    const qreal least = direction.x() != 0 ? 1 : selected->second.card.height / 2; // not a card of the same row
     const std::string* best = nullptr;
     qreal bestCost = 0;
     for (const auto& [name, place] : places) {
         const QPointF delta = pointOf(place.card.middle()) - pointOf(selected->second.card.middle());
         const qreal along = QPointF::dotProduct(delta, direction);
         const qreal cost = std::round(along + detour * std::abs(delta.x() * direction.y() - delta.y() * direction.x()));
+        const qreal row = std::min(selected->second.card.height, place.card.height); // a phone is higher than a row
+        const qreal least = direction.x() != 0 ? 1 : row / 2; // not a card of the same row
         if (along > least && (!best || cost < bestCost)) {
             best = &name;
             bestCost = cost;
