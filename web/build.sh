@@ -133,18 +133,10 @@ make_program() {
     ninja -C build/web --quiet halab
 }
 
-# Compressed files that start.js unpacks: so any server will do, and none has to be set up for it.
 make_page() {
-    local file bytes=0
     mkdir -p "$page"
-    for file in halab.wasm halab.data; do
-        gzip -9 -n -c "build/web/bin/$file" >"$page/$file.gz"
-        bytes=$((bytes + $(stat -c %s "$page/$file.gz")))
-    done
-    cp web/page/start.js build/web/bin/{halab,qtloader}.js "$page"
-    cp resources/desktop/icons/256.png "$page/icon.png"
     notices >"$page/copyright.txt"
-    sed "s/@BYTES@/$bytes/" web/page/index.html >"$page/index.html"
+    web/make_page.sh build/web/bin "$page"
 }
 
 # Ours, and those of all that is compiled into the page or lies in its data.

@@ -33,8 +33,18 @@ public:
             return;
         connectTo();
     }
+    /// Opens `url` in another tab of `first`, which has to outlive it.
+    Browser(Browser& first, const QString& url)
+        : m_port(first.m_port)
+    {
+        const auto tab = first.call("Target.createTarget", {{"url", url}, {"newWindow", true}})["targetId"].toString();
+        m_path = "/devtools/page/" + tab.toUtf8();
+        connectTo();
+    }
     ~Browser()
     {
+        if (m_process.state() == QProcess::NotRunning)
+            return; // a tab
         m_process.terminate();
         if (!m_process.waitForFinished(5000)) {
             m_process.kill();
@@ -44,6 +54,31 @@ public:
 
     bool isReady() const { return m_isReady; }
     QByteArray log() { return m_process.readAll(); }
+
+    /// Any method of the protocol; its result.
+    QJsonObject call(const QString& method, const QJsonObject& parameters)
+    {
+        const int id = ++m_lastId;
+        sendText(QJsonDocument(QJsonObject{{"id", id}, {"method", method}, {"params", parameters}})
+                     .toJson(QJsonDocument::Compact));
+        QJsonObject answer;
+        const bool came = eventually(
+            [&] {
+                m_bytes += m_socket.readAll();
+                while (const auto message = takeMessage()) {
+                    const auto object = QJsonDocument::fromJson(*message).object();
+                    if (object["id"].toInt() == id) {
+                        answer = object;
+                        return true;
+                    }
+                    remember(object);
+                }
+                return false;
+            });
+        if (!came || answer.contains("error"))
+            qWarning("%s: %s", qPrintable(method), QJsonDocument(answer).toJson(QJsonDocument::Compact).constData());
+        return answer["result"].toObject();
+    }
 
     /// The value of an expression in the page; promises are waited for.
     QJsonValue evaluate(const QString& expression)
@@ -157,30 +192,6 @@ private:
         m_bytes.remove(0, m_bytes.indexOf("\r\n\r\n") + 4);
         for (const char* domain : {"Runtime.enable", "Log.enable", "Page.enable"})
             call(domain, {});
-    }
-
-    QJsonObject call(const QString& method, const QJsonObject& parameters)
-    {
-        const int id = ++m_lastId;
-        sendText(QJsonDocument(QJsonObject{{"id", id}, {"method", method}, {"params", parameters}})
-                     .toJson(QJsonDocument::Compact));
-        QJsonObject answer;
-        const bool came = eventually(
-            [&] {
-                m_bytes += m_socket.readAll();
-                while (const auto message = takeMessage()) {
-                    const auto object = QJsonDocument::fromJson(*message).object();
-                    if (object["id"].toInt() == id) {
-                        answer = object;
-                        return true;
-                    }
-                    remember(object);
-                }
-                return false;
-            });
-        if (!came || answer.contains("error"))
-            qWarning("%s: %s", qPrintable(method), QJsonDocument(answer).toJson(QJsonDocument::Compact).constData());
-        return answer["result"].toObject();
     }
 
     void remember(const QJsonObject& event)
