@@ -46,7 +46,8 @@ LabOpener::LabOpener(LabController& controller, WindowPages& pages, QList<LabInf
     connect(pages.lab(), &LabPage::backWanted, this, &LabOpener::goHome);
     connect(pages.lab()->guide(), &GuidePanel::nextWanted, this, &LabOpener::openNext);
     connect(pages.cluster(), &ClusterPage::backWanted, this, &LabOpener::goHome);
-    connect(pages.cluster(), &ClusterPage::startWanted, this, &LabOpener::openCluster);
+    connect(
+        pages.cluster(), &ClusterPage::startWanted, this, [this](const ClusterStart& start) { openCluster(start); });
     connect(pages.cluster(), &ClusterPage::labWanted, this, [this](const QString& folder) { openFolder(folder, {}); });
     connect(pages.cluster(), &ClusterPage::complained, this, [this](const QString& why) {
         if (m_pages.currentWidget() != m_pages.cluster()) // what is there goes on
@@ -89,60 +90,67 @@ void LabOpener::openLab(const LabInfo& lab, int number, const How& how)
 {
     auto options = optionsFor(lab, how.timing);
     options.hidesByChance = true;
-    options.speed = how.speed;
+    if (how.speed > 0)
+        options.speed = how.speed;
     options.resume = how.resume;
     if (!how.runtime.empty())
         options.runtime = how.runtime;
     const auto machine = makeMachineHost();
     const auto exercise = lab::loadExercise(machine->host().disk(), options.labFolder, options.timing);
     const auto opening = exercise ? lab::openingOf(*exercise) : lab::Opening();
-    const bool isCluster = exercise && exercise->isCluster();
+    Location location{.link = how.link};
+    if (exercise && exercise->isCluster())
+        location.page = Location::cluster;
+    else if (number == 0)
+        location.page = Location::ownLab;
+    else
+        location.lab = lab.id;
     if (!exercise && isLabOpen())
         return tell(m_pages.window(),
             tr("%1 cannot be opened. The current lab keeps running.").arg(shownLine(lab.title)) +
                 QStringLiteral("\n\n") + shownText(exercise.error().toString()));
     const bool isOwn = number > 0 ? opening.outside.empty() : isWrittenCluster(options.labFolder);
     if (!exercise || isOwn)
-        return begin(lab, number, options, isCluster); // a lab that cannot be read says so on its page
+        return begin(lab, number, options, location); // a lab that cannot be read says so on its page
     const Agreement agreement(*exercise);
     auto shown = lab;
     if (number == 0)
         shown.id += u'@' + agreement.shortName(); // its progress is not that of an own lab with the same name
     if (const auto reach = agreement.remembered()) {
         options.reach = std::max(options.reach, *reach);
-        return begin(shown, number, options, isCluster);
+        return begin(shown, number, options, location);
     }
     auto* question = new OpeningDialog(shown, opening, m_pages.window());
     question->setAttribute(Qt::WA_DeleteOnClose);
     connect(question, &QDialog::accepted, this, [=, this]() mutable {
         agreement.remember(question->reach());
         options.reach = std::max(options.reach, question->reach());
-        begin(shown, number, options, isCluster);
+        begin(shown, number, options, location);
     });
     question->open();
 }
 
-void LabOpener::begin(const LabInfo& lab, int number, const lab::SessionOptions& options, bool isCluster)
+void LabOpener::begin(const LabInfo& lab, int number, const lab::SessionOptions& options, const Location& location)
 {
     leaveLab([=, this] {
         m_controller.open(options);
         m_open = number - 1;
-        if (isCluster) {
+        if (location.page == Location::cluster) {
             RecentClusters::rememberFolder(lab.folder);
             m_pages.lab()->begin(savedCluster(lab.folder, lab.title));
         } else {
             m_pages.lab()->begin(lab, int(std::ranges::count(m_labs, lab.isChallenge, &LabInfo::isChallenge)));
         }
-        show(m_pages.lab(), tr("%1 — HA Lab").arg(lab.title));
+        show(m_pages.lab(), tr("%1 — HA Lab").arg(lab.title), location);
         const auto following = next();
         m_pages.lab()->guide()->setNext(following && following->id != lab.id ? following->title : QString());
     });
 }
 
-void LabOpener::show(QWidget* page, const QString& title)
+void LabOpener::show(QWidget* page, const QString& title, const Location& location)
 {
-    m_pages.setCurrentWidget(page);
     m_pages.window()->setWindowTitle(title);
+    m_pages.showPage(page, location);
 }
 
 std::optional<LabInfo> LabOpener::next() const
@@ -192,17 +200,18 @@ void LabOpener::showClusterPage()
 {
     leaveLab([this] {
         m_controller.close();
-        show(m_pages.cluster(), tr("Your own cluster — HA Lab"));
+        show(m_pages.cluster(), tr("Your own cluster — HA Lab"), {.page = Location::clusters});
         m_pages.cluster()->begin();
     });
 }
 
-void LabOpener::openCluster(const ClusterStart& start)
+void LabOpener::openCluster(const ClusterStart& start, const QString& link)
 {
-    leaveLab([this, start] { beginCluster(start); });
+    const Location location{.page = Location::cluster, .link = link};
+    leaveLab([=, this] { beginCluster(start, location); });
 }
 
-void LabOpener::beginCluster(const ClusterStart& start)
+void LabOpener::beginCluster(const ClusterStart& start, const Location& location)
 {
     const auto folder = m_clusters->layOut(start.lab.files);
     if (!folder)
@@ -212,7 +221,7 @@ void LabOpener::beginCluster(const ClusterStart& start)
     m_open = -1;
     m_controller.open(options);
     m_pages.lab()->begin(start);
-    show(m_pages.lab(), tr("%1 — HA Lab").arg(shownLine(start.title)));
+    show(m_pages.lab(), tr("%1 — HA Lab").arg(shownLine(start.title)), location);
 }
 
 void LabOpener::saveAndThen(const std::function<void()>& then)
@@ -252,7 +261,7 @@ void LabOpener::goHome()
         return;
     leaveLab([this] {
         m_controller.close();
-        show(m_pages.home(), tr("HA Lab"));
+        show(m_pages.home(), tr("HA Lab"), {});
         m_pages.home()->refresh();
         m_pages.home()->focusFirst();
     });

@@ -5,6 +5,7 @@
 
 #include "course/lab_info.h"
 #include "lab/session.h"
+#include "window/location.h"
 
 #include <QObject>
 
@@ -34,16 +35,17 @@ public:
     /// What one of them has besides.
     struct How {
         QString timing = {}; ///< empty: as the start page says
-        double speed = 1;
+        double speed = 0; ///< 0: as the others
         lab::SavedRun resume = {};
         std::string runtime = {}; ///< empty: as the others
+        QString link = {}; ///< the fragment of the link that it shows: the tab keeps nothing of such a lab
     };
     void open(const QString& labId, const How& how);
     /// A lab that need not be one of the program's own: the student is asked first.
     void openFolder(const QString& folder, const How& how);
     /// Goes on at the step that was left (saved_runs.h); without one it begins at the first.
     void resume(const QString& labId);
-    void openCluster(const ClusterStart& start);
+    void openCluster(const ClusterStart& start, const QString& link = {});
 
     const QList<LabInfo>& labs() const { return m_labs; } ///< in teaching order
     /// The exercise that comes after the open one, or the first, that is not done yet; none if all are.
@@ -66,10 +68,10 @@ public:
 private:
     /// `number` of the list; 0 for a lab that is not in it.
     void openLab(const LabInfo& lab, int number, const How& how);
-    void begin(const LabInfo& lab, int number, const lab::SessionOptions& options, bool isCluster);
-    void beginCluster(const ClusterStart& start);
+    void begin(const LabInfo& lab, int number, const lab::SessionOptions& options, const Location& location);
+    void beginCluster(const ClusterStart& start, const Location& location);
     lab::SessionOptions optionsFor(const LabInfo& lab, const QString& timing) const;
-    void show(QWidget* page, const QString& title);
+    void show(QWidget* page, const QString& title, const Location& location);
     /// Without `then` it says where the cluster is.
     void saveAndThen(const std::function<void()>& then);
     void writeCluster(const std::function<void()>& then);

@@ -23,8 +23,29 @@ WindowPages::WindowPages(LabController& controller, QWidget* window)
 
 bool WindowPages::isInLab() const { return currentWidget() == m_lab; }
 
-void WindowPages::showFront(QWidget* page)
+void WindowPages::showPage(QWidget* page, const Location& location)
 {
+    m_location = location;
+    setCurrentWidget(page);
+    Q_EMIT moved();
+}
+
+QList<Location> WindowPages::trail() const
+{
+    QList<Location> trail{Location()};
+    if (m_location.page == Location::cluster)
+        trail << Location{.page = Location::clusters};
+    if (m_location != Location())
+        trail << m_location;
+    if (isFront())
+        for (const auto* page : m_behind.mid(1) << currentWidget())
+            trail << Location{.page = Location::front, .link = m_links.value(page)};
+    return trail;
+}
+
+void WindowPages::showFront(QWidget* page, const QString& link)
+{
+    m_links.insert(page, link);
     if (isInLab()) {
         m_wasPaused = m_controller.isPaused();
         m_controller.setPaused(true);
@@ -34,11 +55,13 @@ void WindowPages::showFront(QWidget* page)
     if (currentWidget() != page && (!isFront() || m_waiting.contains(currentWidget())))
         m_behind << currentWidget();
     setCurrentWidget(page);
+    Q_EMIT moved();
 }
 
 void WindowPages::goBack()
 {
     setCurrentWidget(m_behind.isEmpty() ? m_home : m_behind.takeLast());
+    Q_EMIT moved();
     if (currentWidget() == m_home)
         m_home->focusFirst();
     if (!isInLab())

@@ -1,7 +1,9 @@
 #pragma once
 
+#include "window/location.h"
 #include "window/looks.h"
 
+#include <QHash>
 #include <QStackedWidget>
 
 #include <utility>
@@ -26,6 +28,13 @@ public:
     ClusterPage* cluster() const { return m_cluster; }
     bool isInLab() const;
 
+    /// One of the three, without any in front of it.
+    void showPage(QWidget* page, const Location& location);
+    /// Of the one of the three that is shown, or that waits behind others.
+    const Location& location() const { return m_location; }
+    /// The way from the start page to what is shown. The back button goes it backwards.
+    QList<Location> trail() const;
+
     /// A page that stands in front of others when it is shown.
     template <class Page, class... Arguments> Page* addFront(Arguments&... arguments)
     {
@@ -36,13 +45,17 @@ public:
         connect(page, &Page::themeWanted, this, toggleTheme);
         return page;
     }
-    void showFront(QWidget* page);
+    /// `link`: the fragment of the link that it shows.
+    void showFront(QWidget* page, const QString& link = {});
     /// A page in front that waits as well while another one stands in front of it.
     void setWaiting(QWidget* page) { m_waiting << page; }
     bool isWaiting(QWidget* page) const { return isFront() && m_behind.contains(page); }
     bool isFront() const { return m_front.contains(currentWidget()); }
     /// To the page behind the one in front.
     void goBack();
+
+Q_SIGNALS:
+    void moved(); ///< trail() may be another one
 
 private:
     LabController& m_controller;
@@ -52,6 +65,8 @@ private:
     QList<QWidget*> m_front;
     QList<QWidget*> m_behind; ///< the pages that wait, the nearest one last
     QList<QWidget*> m_waiting;
+    Location m_location;
+    QHash<const QWidget*, QString> m_links; ///< of pages in front
     bool m_wasPaused = false; ///< before the lab had to wait
 };
 
