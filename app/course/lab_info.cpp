@@ -24,6 +24,8 @@ LabInfo infoOf(const lab::ExerciseSummary& summary)
     info.title = shownLine(summary.title.empty() ? summary.folder : summary.title);
     info.level = QString::fromStdString(summary.level);
     info.minutes = summary.minutes;
+    info.isCluster = summary.isCluster;
+    info.passPoints = summary.passPoints;
     for (const auto& objective : summary.objectives)
         info.outcomes << shownLine(objective);
     info.summary = info.outcomes.value(0);
@@ -41,7 +43,7 @@ LabInfo infoOf(const lab::ExerciseSummary& summary)
     info.error = shownText(summary.error);
     if (!info.error.isEmpty()) { // its file does not tell
         info.id = QFileInfo(info.folder).fileName();
-        info.title = info.id;
+        info.title = shownLine(info.id);
     }
     return info;
 }
@@ -151,6 +153,7 @@ CourseInfo findCourse(const QString& folder)
         shown.needs = shownLine(chapter.needs);
         for (const auto& exercise : chapter.exercises) {
             auto& lab = shown.labs.emplace_back(infoOf(exercise));
+            lab.origin = LabInfo::Origin::Course;
             lab.isChallenge = chapter.endsWithChallenge && &exercise == &chapter.exercises.back();
             lab.number = lab.isChallenge ? ++challenges : ++exercises;
         }

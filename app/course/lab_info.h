@@ -9,7 +9,15 @@ namespace halab::app {
 
 /// A lab as the start page shows it.
 struct LabInfo {
-    QString id, folder, title, summary;
+    enum class Origin {
+        Elsewhere, ///< it is in no list
+        Course,
+        Own, ///< in the folder of one's own labs
+        Class, ///< a teacher has sent it
+    };
+
+    QString id; ///< by which progress, plans and addresses know it; that of its file only in the course
+    QString folder, title, summary;
     QString level; ///< beginner, intermediate or advanced
     int minutes = 0;
     QStringList timings;
@@ -18,8 +26,15 @@ struct LabInfo {
     QString says; ///< its steps' texts, for a search
     QString configuration; ///< its nodes' flags and files, for a search
     QString error; ///< what is wrong with its file; empty if nothing
-    int number = 0; ///< in the course, from 1; exercises and challenges are counted apart. 0: it is not in the course
+    int number = 0; ///< among those of its origin, from 1; exercises and challenges are counted apart. 0: in no list
     bool isChallenge = false;
+    bool isCluster = false; ///< it has no steps, and gives no points
+    Origin origin = Origin::Elsewhere;
+    int passPoints = pointsToPass;
+
+    bool isOfCourse() const { return origin == Origin::Course; }
+    /// It can be opened and finished.
+    bool isExercise() const { return error.isEmpty() && !isCluster; }
 
     /// Its number as lists show it: "7", or "C2" of a challenge.
     QString mark() const;
@@ -55,6 +70,7 @@ struct CourseInfo {
     QList<ChapterInfo> chapters; ///< none is empty
     QList<WayInfo> ways;
     QString mistake; ///< in the file that gives the labs their places; empty if none
+    QString trouble; ///< with the folder of one's own labs, as a sentence; empty if none
 
     /// All labs in teaching order.
     QList<LabInfo> labs() const;
@@ -68,7 +84,7 @@ struct LabProgress {
     bool isKept = false; ///< the lab can go on there (saved_runs.h)
     QDateTime finishedAt = {}; ///< the last time; invalid if an older version did not note it
 
-    bool isPassed() const { return finished && score >= LabInfo::pointsToPass; }
+    bool isPassed(int passPoints = LabInfo::pointsToPass) const { return finished && score >= passPoints; }
 
     static LabProgress load(const QString& labId);
     void save(const QString& labId) const;

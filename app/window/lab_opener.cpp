@@ -4,6 +4,7 @@
 #include "cluster/cluster_start.h"
 #include "cluster/recent_clusters.h"
 #include "configuration/configuration_page.h"
+#include "course/lab_list.h"
 #include "course/saved_runs.h"
 #include "course/what_next.h"
 #include "guide/guide_panel.h"
@@ -25,18 +26,16 @@
 #include "window/own_clusters.h"
 #include "window/window_pages.h"
 
-#include <QFileInfo>
-
 #include <algorithm>
 #include <utility>
 
 namespace halab::app {
 
-LabOpener::LabOpener(LabController& controller, WindowPages& pages, QList<LabInfo> labs)
+LabOpener::LabOpener(LabController& controller, WindowPages& pages, LabList& list)
     : QObject(&pages)
     , m_controller(controller)
     , m_pages(pages)
-    , m_labs(std::move(labs))
+    , m_list(list)
     , m_clusters(std::make_unique<OwnClusters>())
 {
     connect(pages.home(), &HomePage::openWanted, this,
@@ -57,16 +56,22 @@ LabOpener::LabOpener(LabController& controller, WindowPages& pages, QList<LabInf
 
 LabOpener::~LabOpener() = default;
 
+const QList<LabInfo>& LabOpener::labs() const { return m_list.labs(); }
+
 void LabOpener::open(const QString& labId, const How& how)
 {
-    for (qsizetype i = 0; i < m_labs.size(); ++i) {
-        if (m_labs[i].id == labId || QFileInfo(m_labs[i].folder).fileName() == labId)
-            return openLab(m_labs[i], int(i) + 1, how);
-    }
+    m_list.refresh();
+    if (const auto lab = m_list.find(labId))
+        return openLab(*lab, how);
     tell(m_pages.window(), tr("There is no lab named %1.").arg(shownLine(labId)));
 }
 
-void LabOpener::openFolder(const QString& folder, const How& how) { openLab(readLab(folder), 0, how); }
+void LabOpener::openFolder(const QString& folder, const How& how)
+{
+    m_list.refresh();
+    const auto listed = m_list.inFolder(folder);
+    openLab(listed ? *listed : readLab(folder), how);
+}
 
 void LabOpener::resume(const QString& labId)
 {
@@ -86,7 +91,7 @@ lab::SessionOptions LabOpener::optionsFor(const LabInfo& lab, const QString& tim
     return options;
 }
 
-void LabOpener::openLab(const LabInfo& lab, int number, const How& how)
+void LabOpener::openLab(const LabInfo& lab, const How& how)
 {
     auto options = optionsFor(lab, how.timing);
     options.hidesByChance = true;
@@ -101,7 +106,7 @@ void LabOpener::openLab(const LabInfo& lab, int number, const How& how)
     Location location{.link = how.link};
     if (exercise && exercise->isCluster())
         location.page = Location::cluster;
-    else if (number == 0)
+    else if (lab.origin == LabInfo::Origin::Elsewhere)
         location.page = Location::ownLab;
     else
         location.lab = lab.id;
@@ -109,37 +114,42 @@ void LabOpener::openLab(const LabInfo& lab, int number, const How& how)
         return tell(m_pages.window(),
             tr("%1 cannot be opened. The current lab keeps running.").arg(shownLine(lab.title)) +
                 QStringLiteral("\n\n") + shownText(exercise.error().toString()));
-    const bool isOwn = number > 0 ? opening.outside.empty() : isWrittenCluster(options.labFolder);
+    const bool isListed = lab.origin != LabInfo::Origin::Elsewhere;
+    const bool isHarmless = !can(Ability::Sockets) || (opening.outside.empty() && lab.origin != LabInfo::Origin::Class);
+    const bool isOwn = isListed ? isHarmless : isWrittenCluster(options.labFolder);
     if (!exercise || isOwn)
-        return begin(lab, number, options, location); // a lab that cannot be read says so on its page
+        return begin(lab, options, location); // a lab that cannot be read says so on its page
     const Agreement agreement(*exercise);
     auto shown = lab;
-    if (number == 0)
+    if (!isListed)
         shown.id += u'@' + agreement.shortName(); // its progress is not that of an own lab with the same name
     if (const auto reach = agreement.remembered()) {
         options.reach = std::max(options.reach, *reach);
-        return begin(shown, number, options, location);
+        return begin(shown, options, location);
     }
     auto* question = new OpeningDialog(shown, opening, m_pages.window());
     question->setAttribute(Qt::WA_DeleteOnClose);
     connect(question, &QDialog::accepted, this, [=, this]() mutable {
         agreement.remember(question->reach());
         options.reach = std::max(options.reach, question->reach());
-        begin(shown, number, options, location);
+        if (question->isKept())
+            Q_EMIT keepWanted(lab.folder, how);
+        else
+            begin(shown, options, location);
     });
     question->open();
 }
 
-void LabOpener::begin(const LabInfo& lab, int number, const lab::SessionOptions& options, const Location& location)
+void LabOpener::begin(const LabInfo& lab, const lab::SessionOptions& options, const Location& location)
 {
     leaveLab([=, this] {
         m_controller.open(options);
-        m_open = number - 1;
+        m_open = location.page == Location::cluster ? QString() : lab.id;
         if (location.page == Location::cluster) {
             RecentClusters::rememberFolder(lab.folder);
             m_pages.lab()->begin(savedCluster(lab.folder, lab.title));
         } else {
-            m_pages.lab()->begin(lab, int(std::ranges::count(m_labs, lab.isChallenge, &LabInfo::isChallenge)));
+            m_pages.lab()->begin(lab, m_list.countBeside(lab));
         }
         show(m_pages.lab(), tr("%1 — HA Lab").arg(lab.title), location);
         const auto following = next();
@@ -156,11 +166,13 @@ void LabOpener::show(QWidget* page, const QString& title, const Location& locati
 std::optional<LabInfo> LabOpener::next() const
 {
     QList<LabProgress> progress;
-    for (const auto& lab : m_labs)
+    int open = -1;
+    for (const auto& lab : labs()) {
+        open = m_pages.isInLab() && lab.id == m_open ? int(progress.size()) : open;
         progress << LabProgress::load(lab.id);
-    const int next =
-        nextAfter(m_pages.isInLab() ? m_open : -1, m_labs, progress, m_pages.home()->level(), m_pages.home()->way());
-    return next < 0 ? std::nullopt : std::optional(m_labs[next]);
+    }
+    const int next = nextAfter(open, labs(), progress, m_pages.home()->level(), m_pages.home()->way());
+    return next < 0 ? std::nullopt : std::optional(labs()[next]);
 }
 
 void LabOpener::openNext()
@@ -218,7 +230,7 @@ void LabOpener::beginCluster(const ClusterStart& start, const Location& location
         return tell(m_pages.window(), shownText(folder.error().toString()));
     auto options = optionsFor(readLab(QString::fromStdString(*folder)), {});
     options.reach = Reach::Lab; // whatever addresses the files have
-    m_open = -1;
+    m_open.clear();
     m_controller.open(options);
     m_pages.lab()->begin(start);
     show(m_pages.lab(), tr("%1 — HA Lab").arg(shownLine(start.title)), location);

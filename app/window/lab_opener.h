@@ -18,6 +18,7 @@ class QWidget;
 namespace halab::app {
 
 class LabController;
+class LabList;
 class OwnClusters;
 class WindowPages;
 struct ClusterStart;
@@ -26,7 +27,7 @@ class LabOpener : public QObject {
     Q_OBJECT
 
 public:
-    LabOpener(LabController& controller, WindowPages& pages, QList<LabInfo> labs);
+    LabOpener(LabController& controller, WindowPages& pages, LabList& list);
     ~LabOpener() override;
 
     /// What all labs are opened with: how far their nodes may reach, whose pages they answer.
@@ -47,7 +48,10 @@ public:
     void resume(const QString& labId);
     void openCluster(const ClusterStart& start, const QString& link = {});
 
-    const QList<LabInfo>& labs() const { return m_labs; } ///< in teaching order
+    LabList& list() const { return m_list; }
+    const QList<LabInfo>& labs() const; ///< of the list, as it is now
+    /// The id by which the progress of the open lab is kept; one from elsewhere has an "@" in it.
+    const QString& openId() const { return m_open; }
     /// The exercise that comes after the open one, or the first, that is not done yet; none if all are.
     std::optional<LabInfo> next() const;
     void openNext();
@@ -65,10 +69,13 @@ public:
     /// Asks first where it would.
     void leaveLab(const std::function<void()>& then);
 
+Q_SIGNALS:
+    /// The lab in this folder is to become one of the student's own, and to be opened as that.
+    void keepWanted(const QString& folder, const halab::app::LabOpener::How& how);
+
 private:
-    /// `number` of the list; 0 for a lab that is not in it.
-    void openLab(const LabInfo& lab, int number, const How& how);
-    void begin(const LabInfo& lab, int number, const lab::SessionOptions& options, const Location& location);
+    void openLab(const LabInfo& lab, const How& how);
+    void begin(const LabInfo& lab, const lab::SessionOptions& options, const Location& location);
     void beginCluster(const ClusterStart& start, const Location& location);
     lab::SessionOptions optionsFor(const LabInfo& lab, const QString& timing) const;
     void show(QWidget* page, const QString& title, const Location& location);
@@ -78,8 +85,8 @@ private:
 
     LabController& m_controller;
     WindowPages& m_pages;
-    QList<LabInfo> m_labs;
-    int m_open = -1; ///< the place of the open lab there; -1 for one from elsewhere
+    LabList& m_list;
+    QString m_open; ///< the id of the open lab; empty for a cluster
     lab::SessionOptions m_options;
     std::unique_ptr<OwnClusters> m_clusters;
 };

@@ -1,6 +1,7 @@
 #include "window/main_window.h"
 
 #include "classroom/class_strip.h"
+#include "course/lab_list.h"
 #include "deploy/rules/lab_linter.h"
 #include "link/lab_controller.h"
 #include "theme/theme.h"
@@ -45,8 +46,8 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     connect(screen(), &QScreen::availableGeometryChanged, this, &MainWindow::fitMinimum); // a phone that is turned
     m_controller = new LabController(this);
     m_pages = new WindowPages(*m_controller, this);
-    const auto course = findCourse(labsFolder);
-    m_labs = new LabOpener(*m_controller, *m_pages, course.labs());
+    auto* list = new LabList(labsFolder, this);
+    m_labs = new LabOpener(*m_controller, *m_pages, *list);
     m_runs = new RunFiles(*m_controller, *m_pages, *m_labs);
     m_explainer = new Explainer(*m_pages, *m_labs);
     m_drill = new LabDrill(*m_controller, *m_pages, *m_runs);
@@ -65,7 +66,8 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     column->addWidget(m_pages, 1);
     setCentralWidget(center);
     new MainMenu(*this);
-    homePage()->setCourse(course);
+    homePage()->setCourse(list->course());
+    connect(list, &LabList::changed, homePage(), [this, list] { homePage()->setCourse(list->course()); });
     homePage()->focusFirst();
     if (labsFolder.isEmpty() || m_labs->labs().isEmpty())
         QMetaObject::invokeMethod(

@@ -78,6 +78,12 @@ OpeningDialog::OpeningDialog(const LabInfo& lab, const lab::Opening& opening, QW
         m_leaves->setObjectName(QStringLiteral("leaves"));
         column->addWidget(m_leaves);
     }
+    if (lab.origin == LabInfo::Origin::Elsewhere && !lab.isCluster) {
+        m_keeps = new CheckBox(tr("Add a copy to &my own labs"), this);
+        m_keeps->setObjectName(QStringLiteral("keeps"));
+        column->addSpacing(10);
+        column->addWidget(m_keeps);
+    }
     column->addSpacing(14);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     auto* open = buttons->addButton(tr("&Open the lab"), QDialogButtonBox::AcceptRole);
@@ -88,6 +94,8 @@ OpeningDialog::OpeningDialog(const LabInfo& lab, const lab::Opening& opening, QW
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 }
+
+bool OpeningDialog::isKept() const { return m_keeps && m_keeps->isChecked(); }
 
 Reach OpeningDialog::reach() const { return m_leaves && m_leaves->isChecked() ? m_wanted : Reach::Lab; }
 

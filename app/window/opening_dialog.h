@@ -19,10 +19,13 @@ public:
 
     /// What the student agrees to.
     Reach reach() const;
+    /// The lab is to become one of their own.
+    bool isKept() const;
 
 private:
     Reach m_wanted;
     QCheckBox* m_leaves = nullptr; ///< null where the lab names nothing outside of it
+    QCheckBox* m_keeps = nullptr; ///< null where it is in the list already
 };
 
 } // namespace halab::app

@@ -7,6 +7,7 @@
 #endif
 
 #include <QRegularExpression>
+#include <QTemporaryDir>
 #include <QTemporaryFile>
 
 #include <cstdio>
@@ -51,6 +52,10 @@ QStringList withReport(QStringList arguments, const QString& file)
 
 int main(int argc, char** argv)
 {
+    // No test sees or changes the labs that the user has written or was sent.
+    const QTemporaryDir data;
+    qputenv("XDG_DATA_HOME", data.path().toLocal8Bit());
+    qputenv("HALAB_OWN_LABS", data.filePath("own-labs").toLocal8Bit());
 #ifdef HALAB_GUI_TESTS
     QApplication app(argc, argv);
 #else

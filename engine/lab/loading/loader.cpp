@@ -346,6 +346,8 @@ ExerciseSummary summarizeExercise(const Disk& disk, const std::string& folder)
     summary.level = exercise->level;
     summary.minutes = exercise->minutes;
     summary.isChallenge = exercise->isChallenge();
+    summary.isCluster = exercise->isCluster();
+    summary.passPoints = exercise->passPoints;
     for (const auto& objective : exercise->objectives)
         summary.objectives.push_back(exercise->shown(objective));
     summary.timings = exercise->timings;

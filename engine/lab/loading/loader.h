@@ -36,6 +36,8 @@ struct ExerciseSummary {
     std::string configuration;     ///< its nodes' flags and files, for a search
     bool isByModel = false;        ///< title and objectives are a model's translation
     bool isChallenge = false;
+    bool isCluster = false;
+    int passPoints = 70;
     std::string error; ///< what is wrong with the file; empty if nothing
 };
 ExerciseSummary summarizeExercise(const Disk& disk, const std::string& folder);

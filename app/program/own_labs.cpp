@@ -1,0 +1,72 @@
+#include "program/own_labs.h"
+
+#include "base/hash.h"
+#include "lab/cluster/lab_text.h"
+#include "program/data_folder.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QFileInfo>
+#include <QSettings>
+#include <QStandardPaths>
+
+namespace halab::app {
+
+namespace own_labs_detail {
+
+constexpr char settingsKey[] = "ownLabsFolder";
+
+/// The command line has not said whose settings it reads.
+QSettings settings()
+{
+    const auto name = QStringLiteral("halab");
+    return QCoreApplication::organizationName().isEmpty() ? QSettings(name, name) : QSettings();
+}
+
+} // namespace own_labs_detail
+
+QString ownLabsFolder()
+{
+    auto folder = qEnvironmentVariable(ownLabsVariable);
+    if (folder.isEmpty())
+        folder = own_labs_detail::settings().value(QLatin1String(own_labs_detail::settingsKey)).toString();
+    if (folder.isEmpty()) // not "labs": an installation into the home folder has ours there
+        folder =
+            QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/halab/own-labs");
+    return QDir(folder).absolutePath();
+}
+
+void keepOwnLabsFolder(const QString& folder)
+{
+    own_labs_detail::settings().setValue(QLatin1String(own_labs_detail::settingsKey), folder);
+}
+
+QStringList labFoldersIn(const QString& folder)
+{
+    const QStringList nearlyRight{QStringLiteral("lab.yaml"), QStringLiteral("lab.yml")}; // in any case
+    QStringList labs;
+    for (const auto& entry : QDir(folder).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name)) {
+        if (!entry.isReadable() || !QDir(entry.filePath()).entryList(nearlyRight, QDir::Files | QDir::System).isEmpty())
+            labs << entry.filePath();
+        if (labs.size() > labsInFolderMax)
+            break;
+    }
+    return labs;
+}
+
+QStringList ownLabFolders()
+{
+    const auto folder = ownLabsFolder();
+    const bool isOurs = QFileInfo(folder).canonicalFilePath().toStdString() == labsFolder();
+    return isOurs ? QStringList() : labFoldersIn(folder);
+}
+
+QString ownLabId(const QString& labFolder)
+{
+    constexpr std::size_t digits = 8;
+    const auto name = QFileInfo(labFolder).fileName().toStdString();
+    const auto plain = lab::idFor(name);
+    return QString::fromStdString("own." + (plain == name ? name : plain + "--" + sha256Hex(name).substr(0, digits)));
+}
+
+} // namespace halab::app

@@ -1,0 +1,200 @@
+#include "lab/loading/lab_bundle.h"
+
+#include "base/compression.h"
+#include "base/file_path.h"
+#include "base/hash.h"
+#include "base/text.h"
+#include "host/world.h"
+#include "lab/exercise/lab_files.h"
+#include "lab/loading/loader.h"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+#include <vector>
+
+namespace halab::lab {
+
+namespace lab_bundle_detail {
+
+/// Then for each file "SIZE PATH\n" and its bytes.
+constexpr std::string_view firstLine = "halab-lab 1\n";
+constexpr char exerciseFile[] = "lab.yaml", notesFile[] = "notes.md";
+
+bool isPlainPath(const std::string& path)
+{
+    const auto isOdd = [](unsigned char c) { return c < ' ' || c == 0x7f || c == '\\'; };
+    const auto isHidden = [](const std::string& part) { return part.empty() || part.front() == '.'; };
+    return path.size() <= LabBundle::pathBytesMax && std::ranges::none_of(path, isOdd) &&
+        std::ranges::none_of(splitAt(path, '/'), isHidden);
+}
+
+Status checkFiles(const LabBundle::Files& files)
+{
+    if (files.size() > LabBundle::filesMax)
+        return fail(ErrorKind::Limit, "the lab has more than " + std::to_string(LabBundle::filesMax) + " files");
+    std::size_t bytes = 0;
+    for (const auto& [path, text] : files) {
+        if (!isPlainPath(path))
+            return fail(ErrorKind::InvalidInput,
+                "the file “" + path.substr(0, LabBundle::pathBytesMax) +
+                    "” cannot be passed on: it is hidden, outside the lab, or has an unusual name");
+        if (const auto below = files.lower_bound(path + "/");
+            below != files.end() && below->first.starts_with(path + "/"))
+            return fail(ErrorKind::InvalidInput, "“" + path + "” is both a file and a folder");
+        bytes += text.size();
+    }
+    if (bytes > LabBundle::bytesMax)
+        return fail(ErrorKind::Limit,
+            "the files of the lab are larger than " + std::to_string(LabBundle::bytesMax / 1024 / 1024) + " MiB");
+    return {};
+}
+
+/// The lab in its first timing, with the material of all.
+Result<Exercise> inAllTimings(const Disk& disk, const std::string& folder)
+{
+    auto first = loadExercise(disk, folder);
+    HALAB_TRY(first);
+    if (first->timings.size() > LabBundle::timingsMax)
+        return fail(ErrorKind::Limit, "the lab has more than " + std::to_string(LabBundle::timingsMax) + " timings");
+    for (std::size_t i = 1; i < first->timings.size(); ++i) {
+        auto other = loadExercise(disk, folder, first->timings[i]);
+        HALAB_TRY(other);
+        first->material.merge(other->material);
+    }
+    return first;
+}
+
+bool isTranslation(const std::string& name)
+{
+    const auto parts = splitAt(name, '.');
+    return parts.size() == 3 && isLanguage(parts[1]) && name == translationFile(exerciseFile, parts[1]);
+}
+
+/// Gives the files that lab.yaml reaches through ".." a place in the folder.
+void takeMaterial(const LabBundle::Files& material, LabBundle::Files& files)
+{
+    std::vector<std::string> outside;
+    for (const auto& [source, text] : material) {
+        if (std::ranges::count(splitAt(source, '/'), "..") > 0)
+            outside.push_back(source);
+        else
+            files[cleanFilePath(source)] = text;
+    }
+    std::ranges::stable_sort(outside, std::greater(), &std::string::size); // one may be a piece of another
+    for (const auto& source : outside) {
+        auto path = cleanFilePath("/" + source).substr(1);
+        while (files.contains(path) && files[path] != material.at(source))
+            path.insert(0, "shared/");
+        files[path] = material.at(source);
+        replaceAll(files[exerciseFile], source, path);
+    }
+}
+
+} // namespace lab_bundle_detail
+
+Result<LabBundle> LabBundle::read(const Disk& disk, const std::string& folder)
+{
+    namespace detail = lab_bundle_detail;
+    const auto exercise = detail::inAllTimings(disk, folder);
+    HALAB_TRY(exercise);
+    Files files;
+    LabFiles inFolder(disk, folder); // which follows no link out of it
+    for (const auto& name : disk.list(folder)) {
+        if (name != detail::exerciseFile && name != detail::notesFile && !detail::isTranslation(name))
+            continue;
+        auto text = inFolder.read(name);
+        if (!text)
+            return fail(text.error().kind, folder + "/" + name + " " + text.error().message);
+        files[name] = std::move(*text);
+    }
+    detail::takeMaterial(exercise->material, files);
+    return of(std::move(files));
+}
+
+Result<LabBundle> LabBundle::of(Files files)
+{
+    HALAB_TRY(lab_bundle_detail::checkFiles(files));
+    const std::string folder = "lab";
+    Files mounted;
+    for (const auto& [path, text] : files)
+        mounted[folder + "/" + path] = text;
+    const auto world = makeSimulatedWorld();
+    auto& host = world->addHost({.name = "bundle", .publishedPorts = {}, .mountedFiles = std::move(mounted)});
+    const auto exercise = lab_bundle_detail::inAllTimings(host.disk(), folder);
+    HALAB_TRY(exercise);
+    for (const auto& [source, text] : exercise->material) // elsewhere its folder has another name, and neighbours
+        if (std::ranges::count(splitAt(source, '/'), "..") > 0)
+            return fail(ErrorKind::InvalidInput, "the file “" + source + "” is outside the lab");
+    LabBundle out;
+    out.m_files = std::move(files);
+    out.m_id = exercise->id;
+    return out;
+}
+
+Result<LabBundle> LabBundle::fromBytes(std::string_view bytes)
+{
+    const auto damaged = [] { return fail(ErrorKind::InvalidInput, "the files of the lab are damaged"); };
+    const auto plain = gunzip(bytes, packedBytesMax);
+    if (!plain)
+        return plain.error().kind == ErrorKind::Limit ? fail(ErrorKind::Limit, "the lab is too large") : damaged();
+    std::string_view rest = *plain;
+    if (!rest.starts_with(lab_bundle_detail::firstLine))
+        return fail(ErrorKind::Unsupported, "this is not a lab, or it needs a later version of HA Lab");
+    rest.remove_prefix(lab_bundle_detail::firstLine.size());
+    Files files;
+    while (!rest.empty() && files.size() <= filesMax) {
+        const auto blank = rest.find(' '), end = rest.find('\n');
+        std::size_t size = 0;
+        if (end == std::string_view::npos || blank > end)
+            return damaged();
+        const auto number = std::from_chars(rest.data(), rest.data() + blank, size);
+        if (number.ec != std::errc{} || number.ptr != rest.data() + blank || size > rest.size() - end - 1 ||
+            !files.emplace(rest.substr(blank + 1, end - blank - 1), rest.substr(end + 1, size)).second)
+            return damaged();
+        rest.remove_prefix(end + 1 + size);
+    }
+    return of(std::move(files));
+}
+
+std::string LabBundle::plainBytes() const
+{
+    std::string out(lab_bundle_detail::firstLine);
+    for (const auto& [path, text] : m_files)
+        out += std::to_string(text.size()) + " " + path + "\n" + text;
+    return out;
+}
+
+std::string LabBundle::bytes() const
+{
+    constexpr int smallest = 9;
+    return gzip(plainBytes(), smallest);
+}
+
+std::string LabBundle::digest() const { return sha256Hex(plainBytes()); }
+
+LabBundle LabBundle::withoutNotes() const
+{
+    auto out = *this;
+    out.m_files.erase(lab_bundle_detail::notesFile);
+    return out;
+}
+
+Status LabBundle::layOut(Disk& disk, const std::string& folder) const
+{
+    if (!disk.list(folder).empty())
+        return fail(ErrorKind::InvalidInput, folder + " already contains files");
+    return writeOver(disk, folder);
+}
+
+/// lab.yaml comes last: a folder that has it is a whole lab.
+Status LabBundle::writeOver(Disk& disk, const std::string& folder) const
+{
+    const std::string last = lab_bundle_detail::exerciseFile;
+    for (const auto& [path, text] : m_files)
+        if (path != last)
+            HALAB_TRY(disk.replace(folder + "/" + path, text));
+    return disk.replace(folder + "/" + last, m_files.at(last));
+}
+
+} // namespace halab::lab
