@@ -3,15 +3,44 @@
 #
 #   web/make_page.sh PROGRAM_FOLDER PAGE_FOLDER
 #
-# The large files are compressed, and start.js unpacks them: so any server will do, and none has to be set up for it.
+# index.html holds the page's own scripts, and names the large files by a hash of their content: so files of two
+# releases never meet. They are compressed, and start.js unpacks them: so no server has to be set up for it.
 set -euo pipefail
 project=$(dirname "${BASH_SOURCE[0]}")/..
-program=$1 page=$2 bytes=0
+sources=$project/web/page program=$1 page=$2 bytes=0 names=
 
-for file in halab.wasm halab.data; do
-    gzip -9 -n -c "$program/$file" >"$page/$file.gz"
-    bytes=$((bytes + $(stat -c %s "$page/$file.gz")))
-done
-cp "$project"/web/page/*.js "$program"/{halab,qtloader}.js "$page"
+# add_packed ENDING FILE...: scripts call it halab.ENDING.gz, and get its real name here.
+add_packed() {
+    local name
+    name=halab.$(cat "${@:2}" | sha256sum | cut -c1-16).$1.gz
+    cat "${@:2}" | gzip -9 -n >"$page/$name"
+    bytes=$((bytes + $(stat -c %s "$page/$name")))
+    names+="s/'halab\\.$1\\.gz'/'$name'/;"
+}
+
+# The first two are there for all others.
+scripts() {
+    local file
+    for file in start.js storage.js $(cd "$sources" && LC_ALL=C ls -- *.js | grep -vxE '(start|storage|service-worker)\.js'); do
+        if grep -qiE '</script|<!--' "$sources/$file"; then
+            echo "web/page/$file has </script or <!-- in it, which would end it early in index.html." >&2
+            exit 1
+        fi
+        echo '<script>' && sed "$names" "$sources/$file" && echo '</script>'
+    done
+}
+
+rm -f "$page"/{halab.*,qtloader.js}
+add_packed wasm "$program/halab.wasm"
+add_packed data "$program/halab.data"
+add_packed js "$program"/{qtloader,halab}.js
+cp "$sources/service-worker.js" "$page"
 cp "$project/resources/desktop/icons/256.png" "$page/icon.png"
-sed "s/@BYTES@/$bytes/" "$project/web/page/index.html" >"$page/index.html"
+# A browser may still have the index.html of a release whose files had fixed names. It asks for this one.
+echo "if (performance.getEntriesByType('navigation')[0].type !== 'reload') location.reload();" >"$page/start.js"
+{
+    printf '\xef\xbb\xbf' # UTF-8, whatever the server says
+    sed "s/@BYTES@/$bytes/; /@SCRIPTS@/,\$d" "$sources/index.html"
+    scripts
+    sed '1,/@SCRIPTS@/d' "$sources/index.html"
+} >"$page/index.html"

@@ -2,32 +2,40 @@
 
 #include <emscripten.h>
 
-/// The page has mounted IDBFS at the home folder, and has read it before the program began. One round at a time: those
-/// that are asked for meanwhile become one more.
 // clang-format off
-EM_JS(void, halab_sync_storage, (), {
-    const state = Module.halabStorage = Module.halabStorage || {busy : false, again : false};
-    if (state.busy) {
-        state.again = true;
-        return;
-    }
-    state.busy = true;
-    FS.syncfs(false, (error) => {
-        state.busy = false;
-        if (error)
-            console.error("HA Lab could not keep its files:", error);
-        if (state.again) {
-            state.again = false;
-            _halab_storage_changed();
-        }
-    });
+EM_JS(void, halab_sync_storage, (), { Module.storage.sync(); });
+EM_JS(void, halab_ask_to_keep, (), { Module.storage.askToKeep(); });
+/// Later, since a write that fails is in the middle of Qt's settings.
+EM_JS(void, halab_watch_storage, (), {
+    Module.storage.watch((kind) => setTimeout(() => _halab_storage_troubled(kind)));
 });
 // clang-format on
 
-extern "C" EMSCRIPTEN_KEEPALIVE void halab_storage_changed() { halab_sync_storage(); }
-
 namespace halab::app {
+
+namespace storage_detail {
+
+std::function<void(StorageTrouble)>& watcher()
+{
+    static std::function<void(StorageTrouble)> one;
+    return one;
+}
+
+} // namespace storage_detail
 
 void syncStorage() { halab_sync_storage(); }
 
+void askForLastingStorage() { halab_ask_to_keep(); }
+
+void watchStorage(const std::function<void(StorageTrouble)>& told)
+{
+    storage_detail::watcher() = told;
+    halab_watch_storage();
+}
+
 } // namespace halab::app
+
+extern "C" EMSCRIPTEN_KEEPALIVE void halab_storage_troubled(int kind)
+{
+    halab::app::storage_detail::watcher()(static_cast<halab::app::StorageTrouble>(kind));
+}

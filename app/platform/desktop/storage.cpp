@@ -4,4 +4,8 @@ namespace halab::app {
 
 void syncStorage() { }
 
+void askForLastingStorage() { }
+
+void watchStorage(const std::function<void(StorageTrouble)>& /*told*/) { }
+
 } // namespace halab::app
