@@ -41,7 +41,8 @@ try() {
     xdotool windowfocus --sync "$window" key alt+l o
     window=$(timeout 120 xdotool search --sync --onlyvisible --name 'Open a class')
     xdotool windowfocus --sync "$window" key Return
-    page=$(curl -sf --retry 60 --retry-delay 1 --retry-connrefused http://127.0.0.1:7410/halab.wasm.gz | gzip -d | wc -c)
+    page=$(curl -sf --retry 60 --retry-delay 1 --retry-connrefused http://127.0.0.1:7410/ | grep -ao 'halab\.[0-9a-f]*\.wasm\.gz')
+    page=$(curl -sf "http://127.0.0.1:7410/$page" | gzip -d | wc -c)
     import -window root "$project/build/systems/$release-$name.png"
     echo "== $release, $name: passed; its class serves a program of $page bytes"
 }

@@ -108,6 +108,7 @@ fi
 if [[ $parts = *--web* ]]; then
     timed "web/build.sh" build_page
     mkdir -p "$project/build/web"
+    rm -f "$project"/build/web/page/{halab.*,qtloader.js} # their names change with their content
     "${inside[@]}" tar -c -C build/web page bin | tar -x --no-same-owner -C "$project/build/web"
     chown -R --reference="$project" "$project/build/web"
 fi

@@ -5,10 +5,8 @@
 (() => {
   const folder = pageAddress.pathname.replace(/\/(index\.html)?$|$/, '/');
   const used = new Set(), writes = [];
-  /** @type {Promise<?Cache>} */
-  const opened = (async () => caches.open(`halab ${folder}`))().catch(() => null);
-  /** A page without copies works as well, so no failure is one. @param {(cache: Cache) => *} use */
-  const withCache = (use) => opened.then((cache) => cache && use(cache)).catch(() => null);
+  /** The page also works without copies, so a browser may refuse. @param {(cache: Cache) => *} use */
+  const withCache = (use) => (async () => keepsNothing ? null : use(await caches.open(`halab ${folder}`)))().catch(() => null);
   const urlOf = (name) => pageAddress.origin + folder + name;
 
   hooks.copies = {

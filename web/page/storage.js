@@ -2,58 +2,55 @@
 // folder in IndexedDB. Several tabs share both. Where the browser refuses, all stays in this tab's memory.
 'use strict';
 
+/** Set by a script, as it loads, for a page that is to leave the browser's storage alone. */
+let keepsNothing = false;
+
 (() => {
-  const isEmbedded = window !== top || asked.has('embed');
   const denied = 1, failed = 2; // StorageTrouble
   let trouble = 0, listener = null, hasAskedToKeep = false;
 
-  /** Only the first trouble is told, and none to the reader of somebody's blog. @param {number} kind @param {*} error */
+  /** Only the first trouble is told. @param {number} kind @param {*} error */
   function note(kind, error) {
-    if (trouble)
+    if (trouble || keepsNothing)
       return;
     console.warn('HA Lab cannot use the storage of this browser:', error);
     trouble = kind;
     listener?.(kind);
   }
 
-  /**
-   * Puts a storage in the place of the browser's that never throws, since Qt would end the program.
-   * @param {string} name @param {(kind: number, error: *) => void} complain
-   */
-  function guard(name, complain) {
-    const unkept = new Map(), tried = (use) => { try { return use(); } catch { return null; } };
+  /** Puts a localStorage in the place of the browser's that never throws, since Qt would end the program. */
+  function guardSettings() {
+    const unkept = new Map();
     let real = null;
     try {
-      real = window[name];
+      real = keepsNothing ? null : localStorage;
       real.getItem('halab');
     } catch (error) {
-      real = null;
-      complain(denied, error);
+      note(denied, error);
     }
-    const count = () => tried(() => real?.length) ?? 0;
-    Object.defineProperty(window, name, {configurable: true, value: {
+    const stored = (use) => { try { return use(real); } catch { return null; } };
+    const count = () => stored((all) => all.length) ?? 0;
+    Object.defineProperty(window, 'localStorage', {configurable: true, value: {
       get length() { return count() + unkept.size; },
-      key: (index) => (index < count() ? tried(() => real.key(index)) : [...unkept.keys()][index - count()]) ?? '',
-      getItem: (key) => unkept.get(key) ?? tried(() => real?.getItem(key)) ?? null,
+      key: (index) => (index < count() ? stored((all) => all.key(index)) : [...unkept.keys()][index - count()]) ?? '',
+      getItem: (key) => unkept.get(key) ?? stored((all) => all.getItem(key)),
       setItem(key, value) {
         try {
           real.setItem(key, value);
           unkept.delete(key);
         } catch (error) {
           unkept.set(key, String(value));
-          complain(failed, error);
+          note(failed, error);
         }
       },
       removeItem(key) {
         unkept.delete(key);
-        tried(() => real?.removeItem(key));
+        stored((all) => all.removeItem(key));
       },
     }});
+    if (!navigator.cookieEnabled) // Qt would go past localStorage, with a warning for each setting
+      Object.defineProperty(navigator, 'cookieEnabled', {value: true});
   }
-  guard('localStorage', note);
-  guard('sessionStorage', () => {});
-  if (!navigator.cookieEnabled) // Qt would go past localStorage, with a warning for each setting
-    Object.defineProperty(navigator, 'cookieEnabled', {value: true});
 
   // The database is that of Emscripten's IDBFS, which earlier releases used: {timestamp, mode, contents} by path.
   const home = '/home/web_user', version = 21, table = 'FILE_DATA';
@@ -140,7 +137,7 @@
   }
 
   function askToKeep() {
-    if (!isEmbedded && !hasAskedToKeep)
+    if (window === top && !keepsNothing && !hasAskedToKeep)
       navigator.storage?.persist?.().catch(() => {});
     hasAskedToKeep = true;
   }
@@ -149,7 +146,7 @@
   function keepFiles(program) {
     const readWaitMax = 10000;
     let tabs = null, last = Promise.resolve();
-    const sync = (kind) => last = last.then(() => exchange(program.FS))
+    const sync = (kind) => last = last.then(() => !keepsNothing && exchange(program.FS))
       .then((hasWritten) => hasWritten && tabs?.postMessage(null), (error) => note(kind, error));
     try {
       tabs = new BroadcastChannel('halab files');
@@ -162,9 +159,9 @@
         return sync(failed);
       },
       watch(told) {
-        listener = asked.has('embed') ? null : told;
+        listener = told;
         if (trouble)
-          listener?.(trouble);
+          told(trouble);
       },
     };
     program.addRunDependency('storage');
@@ -175,5 +172,8 @@
     });
   }
 
-  hooks.beforeStart.push((config) => { config.preRun.push(keepFiles); });
+  hooks.beforeStart.push((config) => {
+    guardSettings();
+    config.preRun.push(keepFiles);
+  });
 })();
