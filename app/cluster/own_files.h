@@ -16,6 +16,8 @@
 #include <string>
 #include <vector>
 
+class QCborMap;
+
 namespace halab::app {
 
 class OwnFiles {
@@ -28,6 +30,10 @@ public:
     /// A cluster that was built here: the files of its lab folder.
     static Result<OwnFiles> ofLab(std::map<std::string, std::string> files);
     bool isLab() const { return m_isLab; }
+
+    /// Of what read() has read, for a tab that is loaded again.
+    QCborMap toRecord() const;
+    static Result<OwnFiles> fromRecord(const QCborMap& record);
 
     const std::map<std::string, std::string>& texts() const { return m_texts; } ///< by their names below folder()
     const QString& folder() const { return m_folder; }

@@ -13,10 +13,12 @@
 #include <QTimer>
 #include <QWidget>
 
+#include <functional>
 #include <optional>
 #include <vector>
 
 class QBoxLayout;
+class QCborMap;
 class QLabel;
 class QPushButton;
 class QVBoxLayout;
@@ -59,6 +61,14 @@ public:
     void performWithEdits(const lab::LabCommand& command);
     /// A node that would not start with the flags that are written for it, and why; empty if there is none.
     QString wrongFlags() const;
+    /// What the student has written, by node, for bringBack(). `withSent`: also what the nodes have got from here.
+    QCborMap edits(bool withSent) const;
+    /// The nodes for which that was not there already.
+    struct BroughtBack {
+        QStringList loaded, waiting;
+    };
+    /// Into another run of the lab. A file that its node had loaded is loaded again; all else waits in the editor.
+    void bringBack(const QCborMap& edits, const std::function<void(const BroughtBack&)>& done);
 
     FileEditor* editor() const { return m_editor; }
     FlagList* flags() const { return m_flags; }
@@ -121,6 +131,8 @@ private:
     /// Brings what is written to the node and has it read, by a restart where flags have changed.
     void apply();
     void perform(const std::vector<lab::LabCommand>& commands);
+    void bringBackTo(
+        const lab::NodeView& node, const lab::NodeSettings& settings, const QCborMap& edits, BroughtBack& brought);
     void dropDrafts();
     QString wrongFlagsOf(const std::string& node, lab::NodeKind kind) const;
     void arrange();

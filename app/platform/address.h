@@ -28,6 +28,8 @@ public:
     /// Not in a frame, whose history is the outer page's, and not where the browser has refused it. Nor before the
     /// visitor has used the page: who only looks leaves with one Back.
     virtual bool canAdd() const = 0;
+    /// In somebody else's page. There the address and the history stay as they are.
+    virtual bool isFramed() const = 0;
     /// So many entries forward, or back. `changed` comes when it is there.
     virtual void go(int by) = 0;
 

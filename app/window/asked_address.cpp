@@ -95,8 +95,10 @@ Value valueOf(const QString& name, const QString& value, const AddressChoices& c
                              : Value{.advice = AddressText::tr("The address also names an exercise.")};
     if (name == u"lab") {
         const auto labs = choices.labs.keys();
-        return {.text = oneOf(value, labs).text,
-            .advice = guess(value, labs, AddressText::tr("There is no exercise with this name."))};
+        const auto id = oneOf(value, labs).text;
+        return {.text = id.isEmpty() ? choices.folders.value(value.toLower()) : id,
+            .advice =
+                guess(value, labs + choices.folders.keys(), AddressText::tr("There is no exercise with this name."))};
     }
     auto timings = choices.labs.value(lab);
     if (lab.isEmpty())

@@ -13,6 +13,7 @@ namespace halab::app {
 struct AddressChoices {
     QStringList languages; ///< their codes
     QMap<QString, QStringList> labs = {}; ///< by their ids, each with its timings
+    QMap<QString, QString> folders = {}; ///< their ids by the names of their folders, in lower case
 };
 
 /// Empty: not asked for.

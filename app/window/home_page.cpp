@@ -44,6 +44,12 @@ QString timingTitle(const QString& timing)
 
 QString HomePage::timing() const { return m_timing->currentData().toString(); }
 
+void HomePage::showTiming(const QString& timing)
+{
+    const QSignalBlocker quiet(m_timing);
+    m_timing->setCurrentIndex(std::max(0, m_timing->findData(timing)));
+}
+
 QString HomePage::level() const { return m_levels->current() == u"all" ? QString() : m_levels->current(); }
 
 QStringList HomePage::way() const { return m_ways->labs(); }
@@ -69,7 +75,9 @@ void HomePage::setCourse(const CourseInfo& course)
 
 void HomePage::fillTimings()
 {
-    const auto kept = QSettings().value(QStringLiteral("timing"), QStringLiteral("classroom")).toString();
+    const auto kept = m_timing->count() > 0
+        ? timing()
+        : QSettings().value(QStringLiteral("timing"), QStringLiteral("classroom")).toString();
     QStringList timings;
     for (const auto& lab : m_labs)
         timings << lab.timings;
@@ -78,7 +86,7 @@ void HomePage::fillTimings()
     m_timing->clear();
     for (const auto& timing : timings)
         m_timing->addItem(timingTitle(timing), timing);
-    m_timing->setCurrentIndex(std::max(0, m_timing->findData(kept)));
+    showTiming(kept);
     m_timing->setVisible(timings.size() > 1);
 }
 

@@ -41,6 +41,7 @@ public:
     void focusSearch();
     /// The timing that was chosen here for all labs.
     QString timing() const;
+    void showTiming(const QString& timing); ///< as the one that is chosen, which is not remembered
     /// The level that was chosen here, as labs' files name it; empty for all.
     QString level() const;
     /// The ids of the labs of the way that was chosen here; empty for the whole course.

@@ -24,6 +24,7 @@
 #include "window/lab_page.h"
 #include "window/opening_dialog.h"
 #include "window/own_clusters.h"
+#include "window/tab_keeper.h"
 #include "window/window_pages.h"
 
 #include <algorithm>
@@ -142,8 +143,8 @@ void LabOpener::openLab(const LabInfo& lab, const How& how)
 
 void LabOpener::begin(const LabInfo& lab, const lab::SessionOptions& options, const Location& location)
 {
-    leaveLab([=, this] {
-        m_controller.open(options);
+    leaveFor(location, [=, this] {
+        run(lab.id, options, location);
         m_open = location.page == Location::cluster ? QString() : lab.id;
         if (location.page == Location::cluster) {
             RecentClusters::rememberFolder(lab.folder);
@@ -155,6 +156,13 @@ void LabOpener::begin(const LabInfo& lab, const lab::SessionOptions& options, co
         const auto following = next();
         m_pages.lab()->guide()->setNext(following && following->id != lab.id ? following->title : QString());
     });
+}
+
+void LabOpener::run(const QString& labId, lab::SessionOptions options, const Location& location)
+{
+    if (m_keeper)
+        m_keeper->begin(labId, location, options);
+    m_controller.open(options);
 }
 
 void LabOpener::show(QWidget* page, const QString& title, const Location& location)
@@ -190,10 +198,36 @@ bool LabOpener::hasWork() const { return m_pages.lab()->cluster()->hasWork(); }
 
 void LabOpener::leaveLab(const std::function<void()>& then)
 {
+    if (m_keeper && m_keeper->keep())
+        return then();
+    askToLeave(then);
+}
+
+/// A tab keeps one cluster, so the next one takes its place.
+void LabOpener::leaveFor(const Location& location, const std::function<void()>& then)
+{
+    const Location cluster{.page = Location::cluster};
+    if (!m_keeper || location != cluster)
+        return leaveLab(then);
+    if (isLabOpen() && m_pages.location() == cluster)
+        return askToLeave(then);
+    if (!m_keeper->hasWaitingCluster())
+        return leaveLab(then);
+    askWhich(m_pages.window(), tr("Replace the cluster that you left?"),
+        tr("You changed it, and did not save it. This tab keeps only one cluster."),
+        {{QStringLiteral("back"), tr("Open the old one"), [this, cluster] { m_keeper->reopen(cluster); }},
+            {QStringLiteral("yes"), tr("Replace"), [this, then] { leaveLab(then); }}},
+        tr("Cancel"));
+}
+
+void LabOpener::askToLeave(const std::function<void()>& then)
+{
     if (!hasWork())
         return then();
     const auto leave = [this, then] {
         m_pages.lab()->cluster()->letGo(); // one question is enough
+        if (m_keeper)
+            m_keeper->forget();
         then();
     };
     if (m_pages.lab()->cluster()->isCluster())
@@ -220,7 +254,7 @@ void LabOpener::showClusterPage()
 void LabOpener::openCluster(const ClusterStart& start, const QString& link)
 {
     const Location location{.page = Location::cluster, .link = link};
-    leaveLab([=, this] { beginCluster(start, location); });
+    leaveFor(location, [=, this] { beginCluster(start, location); });
 }
 
 void LabOpener::beginCluster(const ClusterStart& start, const Location& location)
@@ -231,7 +265,7 @@ void LabOpener::beginCluster(const ClusterStart& start, const Location& location
     auto options = optionsFor(readLab(QString::fromStdString(*folder)), {});
     options.reach = Reach::Lab; // whatever addresses the files have
     m_open.clear();
-    m_controller.open(options);
+    run({}, options, location);
     m_pages.lab()->begin(start);
     show(m_pages.lab(), tr("%1 — HA Lab").arg(shownLine(start.title)), location);
 }
@@ -269,8 +303,12 @@ void LabOpener::goHome()
         return m_pages.goBack();
     if (m_pages.isInLab() && m_pages.lab()->cluster()->isCluster())
         return showClusterPage();
-    if (m_pages.currentWidget() == m_pages.home())
-        return;
+    if (m_pages.currentWidget() != m_pages.home())
+        showStartPage();
+}
+
+void LabOpener::showStartPage()
+{
     leaveLab([this] {
         m_controller.close();
         show(m_pages.home(), tr("HA Lab"), {});

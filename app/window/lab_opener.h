@@ -20,6 +20,7 @@ namespace halab::app {
 class LabController;
 class LabList;
 class OwnClusters;
+class TabKeeper;
 class WindowPages;
 struct ClusterStart;
 
@@ -32,6 +33,8 @@ public:
 
     /// What all labs are opened with: how far their nodes may reach, whose pages they answer.
     void setOptions(const lab::SessionOptions& options) { m_options = options; }
+    /// In a browser: it keeps the work in a lab that is left, so nobody has to be asked.
+    void setKeeper(TabKeeper* keeper) { m_keeper = keeper; }
 
     /// What one of them has besides.
     struct How {
@@ -56,6 +59,7 @@ public:
     std::optional<LabInfo> next() const;
     void openNext();
 
+    void showStartPage();
     /// Where a cluster of one's own is built or opened.
     void showClusterPage();
     /// One page back: to where the cluster or the lab was opened.
@@ -76,6 +80,9 @@ Q_SIGNALS:
 private:
     void openLab(const LabInfo& lab, const How& how);
     void begin(const LabInfo& lab, const lab::SessionOptions& options, const Location& location);
+    void leaveFor(const Location& location, const std::function<void()>& then);
+    void askToLeave(const std::function<void()>& then);
+    void run(const QString& labId, lab::SessionOptions options, const Location& location);
     void beginCluster(const ClusterStart& start, const Location& location);
     lab::SessionOptions optionsFor(const LabInfo& lab, const QString& timing) const;
     void show(QWidget* page, const QString& title, const Location& location);
@@ -88,6 +95,7 @@ private:
     LabList& m_list;
     QString m_open; ///< the id of the open lab; empty for a cluster
     lab::SessionOptions m_options;
+    TabKeeper* m_keeper = nullptr;
     std::unique_ptr<OwnClusters> m_clusters;
 };
 

@@ -16,6 +16,7 @@
 #include "window/file_opener.h"
 #include "window/lab_opener.h"
 #include "window/main_window.h"
+#include "window/navigation.h"
 #include "window/teaching.h"
 #include "window/window_place.h"
 
@@ -77,7 +78,13 @@ int runWindow(const Arguments& arguments)
     QApplication::setApplicationDisplayName(QStringLiteral("HA Lab"));
     QApplication::setApplicationVersion(QStringLiteral(HALAB_VERSION));
     QGuiApplication::setDesktopFileName(QStringLiteral("io.github.halab.HALab"));
-    speak(languageFor(QString::fromStdString(language)));
+    auto addressBar = makeAddressBar();
+    const auto asked = addressBar ? readAddress(addressBar->current().query, languageChoices()) : AskedAddress();
+    if (!asked.theme.isEmpty())
+        theme = asked.theme.toStdString();
+    if (classPlace.empty())
+        classPlace = asked.classPlace.toStdString();
+    speak(languageFor(asked.language.isEmpty() ? QString::fromStdString(language) : asked.language));
     QIcon icon;
     for (const int size : {16, 32, 48, 128, 256})
         icon.addFile(QStringLiteral(":/icons/%1.png").arg(size));
@@ -88,8 +95,9 @@ int runWindow(const Arguments& arguments)
     quitOnSignals();
     auto shown = std::make_unique<MainWindow>(QString::fromStdString(labsFolder()));
     auto& window = *shown;
-    askBeforeLeaving([&window] { return window.hasWork(); });
     lab::SessionOptions options;
+    if (!asked.speed.isEmpty())
+        options.speed = asked.speed.toDouble();
     opening.applyTo(options);
     window.labs().setOptions(options);
     placeWindow(window);
@@ -106,6 +114,10 @@ int runWindow(const Arguments& arguments)
             window.openFolder(QString::fromStdString(*folder), QString::fromStdString(timing), speed);
         else
             window.openLab(folder ? QFileInfo(QString::fromStdString(*folder)).fileName() : lab, QString::fromStdString(timing), speed);
+    }
+    if (addressBar) {
+        const auto* navigation = new Navigation(window, std::move(addressBar), [](const QString& /*link*/) {});
+        askBeforeLeaving([navigation] { return navigation->isAtStake(); });
     }
     if (!classPlace.empty())
         window.teaching().joinClass(QString::fromStdString(classPlace));

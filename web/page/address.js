@@ -68,11 +68,12 @@ var tabStorage = (() => {
   const prefix = `halab ${folder}${addressBar.isFramed ? location.search : ''} `;
   /** @type {Map<string, string>} */
   const memory = new Map();
+  const storage = () => keepsNothing ? null : sessionStorage; // asking for it may throw
 
   /** @param {string} key */
   function read(key) {
     try {
-      return memory.get(key) ?? sessionStorage.getItem(prefix + key) ?? '';
+      return memory.get(key) ?? storage()?.getItem(prefix + key) ?? '';
     } catch {
       return '';
     }
@@ -87,9 +88,9 @@ var tabStorage = (() => {
   function write(key, text, fits) {
     memory.set(key, text);
     try {
-      sessionStorage.removeItem(prefix + key); // an older text must not come back in its place
+      storage().removeItem(prefix + key); // an older text must not come back in its place
       if (text && fits)
-        sessionStorage.setItem(prefix + key, text);
+        storage().setItem(prefix + key, text);
       return Boolean(fits);
     } catch {
       return false;
@@ -98,3 +99,8 @@ var tabStorage = (() => {
 
   return {read, write};
 })();
+
+hooks.beforeStart.push((config, place) => {
+  if (place)
+    config.arguments.push(`--class=${place}`);
+});

@@ -248,15 +248,6 @@ async function giveUp(error) {
   stopWith(`${texts[language].failed} ${why}`, cause ?? error);
 }
 
-/** What the address asks for: ?lab=silence-sync&timing=classroom&language=de. */
-function programArguments(place) {
-  if (place)
-    asked.set('class', place);
-  const flags = ['language', 'theme', 'timing', 'speed', 'class'].filter((name) => asked.has(name)).map((name) => `--${name}=${asked.get(name)}`);
-  const lab = asked.get('lab') ?? '';
-  return /^[a-z0-9][a-z0-9-]*$/.test(lab) ? [...flags, lab] : flags;
-}
-
 /**
  * Keys reach the program through a text field that Qt has put into the page. After a menu was closed, or a click beside a
  * dialog, the page itself has the focus: the next key then gives it back to the field, and is not lost.
@@ -276,7 +267,6 @@ function keepKeys() {
   });
 }
 
-hooks.beforeStart.push((config, place) => { config.arguments.push(...programArguments(place)); });
 hooks.afterStart.push(keepKeys);
 
 if (pageAddress.protocol === 'file:')

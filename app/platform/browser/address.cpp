@@ -1,5 +1,7 @@
 #include "platform/address.h"
 
+#include "base/words.h"
+
 #include <emscripten.h>
 #include <emscripten/val.h>
 
@@ -29,11 +31,13 @@ public:
     void replace(const Entry& entry) override { write("replaceState", entry); }
     bool add(const Entry& entry) override { return write("pushState", entry); }
     bool canAdd() const override { return m_bar.call<bool>("canAdd"); }
+    bool isFramed() const override { return m_bar["isFramed"].as<bool>(); }
     void go(int by) override { emscripten::val::global("history").call<void>("go", by); }
 
 private:
     bool write(const std::string& how, const Entry& entry) const
     {
+        emscripten::val::global("document")["documentElement"].set("lang", std::string(Words::language()));
         return m_bar.call<bool>("write", how, entry.query.toStdString(), entry.fragment.toStdString(),
             entry.note.toStdString(), entry.title.toStdString());
     }

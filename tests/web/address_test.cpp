@@ -1,0 +1,89 @@
+// The address, Back, Forward and reload in a real browser. tests/app/navigation_test.cpp has the cases without one.
+
+#include "support/real_time.h"
+#include "web/built_page.h"
+#include "web/open_page.h"
+#include "web/page_server.h"
+
+#include <memory>
+
+using namespace halab::test;
+
+class WebAddressTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        if (installedBrowser().isEmpty())
+            QSKIP("chromium is not installed");
+        if (const auto* lack = whatThePageLacks())
+            QSKIP(lack);
+        m_server = std::make_unique<PageServer>(builtForBrowsers("page"));
+    }
+
+    void backForwardAndReloadKeepTheStepAndAnEdit()
+    {
+        OpenPage page(m_server->address() + "below/a/path/?speed=5&lab=lose-one-prometheus&utm_source=mail");
+        QVERIFY2(page.hasStarted(), page.log().constData());
+        const QString inLab = "/below/a/path/?lab=lose-one-prometheus&speed=5";
+        QVERIFY(isAt(page, inLab));
+        const auto title = page.evaluate("document.title").toString();
+        QVERIFY2(title.endsWith(" — HA Lab"), qPrintable(title));
+        const int entries = page.evaluate("history.length").toInt();
+        page.play({"One more", "Answer", "Next step", "alertmanager-1", "Configuration"});
+        QCOMPARE(page.evaluate("history.length").toInt(), entries + 1); // the start page, and no step
+        QVERIFY(page.sees("alertmanager.yml of alertmanager-1"));
+        const auto editor = page.find("alertmanager.yml of alertmanager-1");
+        page.clickAt(editor["x"].toDouble(), editor["y"].toDouble());
+        page.press("#", 51);
+        QVERIFY(page.sees("alertmanager.yml, changed"));
+
+        page.evaluate("history.back()");
+        QVERIFY(page.sees("The course") && isAt(page, "/below/a/path/?speed=5"));
+        QCOMPARE(page.evaluate("document.title").toString(), "HA Lab");
+        page.evaluate("history.forward()");
+        QVERIFY(page.sees("You are back at step 2") && isAt(page, inLab));
+        QCOMPARE(page.evaluate("document.title").toString(), title);
+
+        QVERIFY(page.reload());
+        QVERIFY(page.sees("You are back at step 2"));
+        page.play({"alertmanager-1", "Configuration"});
+        QVERIFY(page.sees("alertmanager.yml, changed"));
+        page.keepPicture("web_address_reloaded");
+        page.play({"All exercises"});
+        QVERIFY(isAt(page, "/below/a/path/?speed=5"));
+        QCOMPARE(page.evaluate("history.length").toInt(), entries + 1);
+    }
+
+    /// In a browser that also refuses further entries of the history.
+    void mistakesAreNamedInTheReadersLanguage()
+    {
+        OpenPage page(m_server->address() + "?language=de-DE&theme=Dark&speed=100&lab=nope&class=junk&fbclid=1");
+        QVERIFY2(page.hasStarted(), page.log().constData());
+        QVERIFY(isAt(page, "/?language=de&theme=dark"));
+        QCOMPARE(page.evaluate("document.documentElement.lang").toString(), "de");
+        QVERIFY(page.sees("„lab=nope“ in der Adresse wurde ignoriert"));
+        page.keepPicture("web_address_mistakes");
+        page.evaluate("history.pushState = () => { throw new DOMException('refused', 'SecurityError'); }");
+        const int entries = page.evaluate("history.length").toInt();
+        page.play({"Cluster bauen"});
+        QVERIFY(isAt(page, "/?page=clusters&language=de&theme=dark"));
+        QCOMPARE(page.evaluate("document.title").toString(), "Dein eigener Cluster — HA Lab");
+        page.play({"Alle Übungen"});
+        QVERIFY(isAt(page, "/?language=de&theme=dark"));
+        QCOMPARE(page.evaluate("history.length").toInt(), entries);
+    }
+
+private:
+    static bool isAt(OpenPage& page, const QString& address)
+    {
+        return page.becomes("location.pathname + location.search + location.hash === " + Browser::quoted(address));
+    }
+
+    std::unique_ptr<PageServer> m_server;
+};
+
+HALAB_REAL_TIME_TEST(WebAddressTest, "address")
+
+#include "address_test.moc"
