@@ -3,6 +3,7 @@
 #include "guide/prediction_view.h"
 #include "guide/sentence_button.h"
 #include "lab/exercise/exercise.h"
+#include "platform/frame.h"
 #include "theme/theme.h"
 #include "widgets/flow_layout.h"
 #include "widgets/markup.h"
@@ -131,6 +132,7 @@ FinishCard::FinishCard(QWidget* parent)
         flow->addWidget(widget);
     }
     column->addWidget(buttons);
+    buttons->setVisible(!isEmbedded()); // they lead to other pages
     m_predictions = makeSection(QStringLiteral("predictions"), this);
     m_forks = makeSection(QStringLiteral("forks"), this);
     column->addWidget(m_predictions);
@@ -142,7 +144,7 @@ FinishCard::FinishCard(QWidget* parent)
 void FinishCard::setNext(const QString& title)
 {
     m_next->setVisible(!title.isEmpty());
-    m_nextTitle->setVisible(!title.isEmpty());
+    m_nextTitle->setVisible(!title.isEmpty() && !isEmbedded());
     m_nextTitle->setText(tr("Next: %1").arg(shownLine(title)));
     setLook(m_next, "kind", QStringLiteral("primary"));
     setLook(m_home, "kind", title.isEmpty() ? QStringLiteral("primary") : QString());

@@ -2,6 +2,7 @@
 
 #include "panes/edge_tab.h"
 #include "panes/history_panel.h"
+#include "platform/frame.h"
 #include "theme/theme.h"
 #include "widgets/shown_text.h"
 #include "widgets/tab_strip.h"
@@ -141,7 +142,7 @@ LabPanes::Fold LabPanes::foldFor(double letters)
 /// In the calm view the inspector always has its place beside the picture.
 LabPanes::Fold LabPanes::wantedFold() const
 {
-    const auto fold = foldFor(double(width()) / Theme::letter());
+    const auto fold = isEmbedded() ? Fold::Pages : foldFor(double(width()) / Theme::letter());
     return m_isCalm && fold == Fold::Inspector ? Fold::Nothing : fold;
 }
 
@@ -219,6 +220,12 @@ void LabPanes::setGuideTitle(const QString& title)
 {
     m_guideTitle = title;
     fillTabs();
+}
+
+void LabPanes::setHasGuide(bool hasGuide)
+{
+    m_hasGuide = hasGuide;
+    showPanes();
 }
 
 void LabPanes::fillTabs()
@@ -387,9 +394,10 @@ void LabPanes::showPanes()
     m_history->setLook(!isTabbed() ? HistoryPanel::Look::Panel
             : inHistory            ? HistoryPanel::Look::Page
                                    : HistoryPanel::Look::TimeLine);
-    m_tabRow->setVisible(isTabbed() && (alone || !m_cover));
+    m_tabRow->setVisible(isTabbed() && (alone || !m_cover) && (!isEmbedded() || page != u"picture"));
     m_rows->setVisible(!m_cover);
-    m_guide->setVisible(alone ? page == u"guide" : !(m_fold == Fold::Pages && m_isWide && page == u"node"));
+    const bool needsAll = (m_fold == Fold::Pages && m_isWide && page == u"node") || (isStacked() && page != u"picture");
+    m_guide->setVisible(alone ? page == u"guide" : m_hasGuide && !needsAll);
     m_rest->setVisible(!alone || page != u"guide");
     m_middle->setVisible(!inHistory && !(isTabbed() && page == u"story"));
     m_pictureRows->setVisible(!isTabbed() || page == u"picture");
@@ -401,7 +409,7 @@ void LabPanes::showPanes()
 void LabPanes::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    arrange();
+    isEmbedded() ? showPanes() : arrange();
 }
 
 /// What is hidden does not lay out its children, and they would keep sizes of another width.
@@ -441,6 +449,7 @@ void LabPanes::arrange()
     m_inspector->setMinimumWidth(m_fold == Fold::Nothing ? leastInspector() : 0);
     const int guide = guideWidth(), middle = std::max(1, width() - guide);
     m_columns->setSizes({guide, middle});
+    stack();
     if (m_fold == Fold::Nothing)
         m_middle->setSizes({std::max(1, middle - inspectorWidth()), inspectorWidth()});
     const int history = m_isCalm ? 0 : historyHeight(), story = m_isCalm ? storyHeight() : 0;
@@ -449,6 +458,24 @@ void LabPanes::arrange()
     const bool opensBeside = m_isCalm && m_fold == Fold::Nothing && !m_isWide;
     const QSize room(inspectorWidth() + m_middle->handleWidth(), m_story && !hasStory() ? story + 1 : 0);
     Q_EMIT panelRoomChanged(opensBeside ? room : QSize(0, 0), m_isNodeOpen);
+}
+
+bool LabPanes::isStacked() const
+{
+    constexpr double besideFrom = 52; // letters
+    return isEmbedded() && width() < pixels(besideFrom);
+}
+
+void LabPanes::stack()
+{
+    constexpr double pictureShare = 0.45;
+    if (const int place = isStacked() ? 1 : 0; m_columns->indexOf(m_guide) != place) {
+        m_columns->setOrientation(isStacked() ? Qt::Vertical : Qt::Horizontal);
+        m_columns->insertWidget(place, m_guide);
+        return arrange();
+    }
+    if (const int picture = int(height() * pictureShare); isStacked())
+        m_columns->setSizes({picture, height() - picture});
 }
 
 int LabPanes::guideWidth() const

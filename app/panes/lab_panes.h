@@ -19,6 +19,8 @@ class TabStrip;
 /// closes.
 ///
 /// An inspector with an editor has the whole height: guide | (picture / history or story) | inspector.
+///
+/// Embedded in another page there are only the guide and the picture, whose place a node takes while it is open.
 class LabPanes : public QWidget {
     Q_OBJECT
 
@@ -51,6 +53,8 @@ public:
     bool showPage(const QString& id);
     /// What the left pane is called where it is a tab.
     void setGuideTitle(const QString& title);
+    /// An embedded cluster has only its picture.
+    void setHasGuide(bool hasGuide);
     /// The node that the inspector shows names its tab.
     void setNode(const QString& name);
     /// More room for the inspector, at the cost of the others.
@@ -82,6 +86,8 @@ private:
     void showPanes();
     void arrange();
     void placeInspector();
+    bool isStacked() const; ///< embedded and narrow: the picture stands above the guide
+    void stack();
     QString pageWith(const QWidget* widget) const;
     bool isTabbed() const { return m_fold == Fold::Pages || m_fold == Fold::Everything; }
     bool isHistory(const QString& page) const;
@@ -122,6 +128,7 @@ private:
     double m_guideLetters, m_inspectorLetters, m_historyLetters;
     double m_calmGuideLetters, m_storyLetters;
     bool m_isWide = false, m_wantsTall = false, m_isCalm = false, m_isNodeOpen = false;
+    bool m_hasGuide = true;
 };
 
 } // namespace halab::app

@@ -1,5 +1,6 @@
 #include "window/failure_page.h"
 
+#include "platform/frame.h"
 #include "theme/theme.h"
 #include "widgets/shown_text.h"
 #include "widgets/wrap_label.h"
@@ -37,6 +38,7 @@ FailurePage::FailurePage(QWidget* parent)
     connect(home, &QPushButton::clicked, this, &FailurePage::homeWanted);
     buttons->addWidget(m_again);
     buttons->addWidget(home);
+    home->setVisible(!isEmbedded());
     buttons->addStretch(1);
     column->addWidget(title);
     column->addWidget(m_text);

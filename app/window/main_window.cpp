@@ -4,12 +4,15 @@
 #include "course/lab_list.h"
 #include "deploy/rules/lab_linter.h"
 #include "link/lab_controller.h"
+#include "platform/frame.h"
 #include "theme/theme.h"
 #include "widgets/button_accessible.h"
 #include "widgets/message.h"
 #include "widgets/settled_layout.h"
 #include "widgets/shown_text.h"
+#include "widgets/tab_ends.h"
 #include "widgets/touch.h"
+#include "window/embedded_view.h"
 #include "window/explainer.h"
 #include "window/file_opener.h"
 #include "window/home_page.h"
@@ -63,9 +66,11 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     auto* strip = new ClassStrip(*m_teaching->seat(), center);
     connect(strip, &ClassStrip::nameWanted, m_teaching, [this] { m_teaching->joinClass(); });
     column->addWidget(strip);
-    column->addWidget(m_pages, 1);
+    column->addWidget(isEmbedded() ? new EmbeddedView(*m_controller, *m_pages, center) : static_cast<QWidget*>(m_pages), 1);
     setCentralWidget(center);
-    new MainMenu(*this);
+    if (!isEmbedded())
+        new MainMenu(*this);
+    whenFrameIsEntered([this](bool isForward) { enterByTab(*this, isForward); });
     homePage()->setCourse(list->course());
     connect(list, &LabList::changed, homePage(), [this, list] { homePage()->setCourse(list->course()); });
     homePage()->focusFirst();
@@ -127,6 +132,11 @@ void MainWindow::closeEvent(QCloseEvent* event)
     m_teaching->endPresentation();
     keepPlace(*this);
     QMainWindow::closeEvent(event);
+}
+
+bool MainWindow::focusNextPrevChild(bool next)
+{
+    return (isAtTabEnd(*this, next) && leaveFrame()) || QMainWindow::focusNextPrevChild(next);
 }
 
 /// Enter presses the button that has the focus, as a blank does.

@@ -248,27 +248,6 @@ async function giveUp(error) {
   stopWith(`${texts[language].failed} ${why}`, cause ?? error);
 }
 
-/**
- * Keys reach the program through a text field that Qt has put into the page. After a menu was closed, or a click beside a
- * dialog, the page itself has the focus: the next key then gives it back to the field, and is not lost.
- */
-function keepKeys() {
-  document.addEventListener('keydown', (event) => {
-    if ((event.ctrlKey || event.metaKey) && event.key === 's')
-      event.preventDefault(); // this page as a file is of no use
-  }, true);
-  document.addEventListener('keydown', (event) => {
-    const field = document.querySelector('body > input[type=text]');
-    if (event.target !== document.body || !field)
-      return;
-    field.focus();
-    if (!field.dispatchEvent(new KeyboardEvent('keydown', event)))
-      event.preventDefault();
-  });
-}
-
-hooks.afterStart.push(keepKeys);
-
 if (pageAddress.protocol === 'file:')
   stopWith(texts[language].file, 'there is no web server');
 else if (!canRun())
