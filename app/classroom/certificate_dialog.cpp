@@ -1,7 +1,9 @@
 #include "classroom/certificate_dialog.h"
 
 #include "classroom/messages.h"
+#include "report/boxes.h"
 #include "theme/theme.h"
+#include "widgets/missing_letters.h"
 #include "widgets/wrap_label.h"
 
 #include <QDialogButtonBox>
@@ -51,6 +53,7 @@ CertificateDialog::CertificateDialog(const Certificate& certificate, QWidget* pa
     save->setDefault(true);
     column->addWidget(title);
     column->addLayout(form);
+    column->addWidget(noteOnMissingLetters(*m_name));
     column->addWidget(about);
     column->addWidget(m_fault);
     column->addWidget(buttons);
@@ -69,7 +72,7 @@ Certificate CertificateDialog::certificate() const
 void CertificateDialog::accept()
 {
     if (!certificate().name.isEmpty())
-        return QDialog::accept();
+        return askAboutBoxes(this, {certificate()}, [this] { QDialog::accept(); });
     m_fault->setText(tr("Enter your name. It stands on the certificate."));
     m_fault->show();
     m_name->setFocus();

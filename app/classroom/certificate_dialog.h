@@ -18,7 +18,7 @@ public:
     explicit CertificateDialog(const Certificate& certificate, QWidget* parent = nullptr);
 
     Certificate certificate() const;
-    void accept() override; ///< only with a name
+    void accept() override; ///< only with a name; asks before it would be printed as boxes
 
 private:
     Certificate m_certificate;

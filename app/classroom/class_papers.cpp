@@ -29,8 +29,13 @@ QStringList outcomesOf(const Lessons& lessons, const std::string& lab)
 
 Certificate certificateOf(const classroom::Seat& seat, const Lessons& lessons, const QString& course)
 {
-    Certificate certificate{
-        .name = shownLine(seat.name), .course = course, .from = {}, .to = {}, .exercises = {}, .isSigned = true};
+    Certificate certificate{.name = shownLine(seat.name),
+        .course = course,
+        .from = {},
+        .to = {},
+        .exercises = {},
+        .isSigned = true,
+        .seat = seat.number};
     for (const auto& result : resultsInOrder(seat)) {
         const auto& lab = result.progress.lab;
         const auto day = localDay(result.begunAt);
@@ -50,7 +55,9 @@ QString fileNameOf(const QString& name, QSet<QString>& taken)
     constexpr int lettersMax = 60;
     QString plain;
     for (const QChar c : name.left(lettersMax))
-        plain += c.isLetterOrNumber() || c == u'-' || c == u'(' || c == u')' || c.isSurrogate() ? c : QChar(u' ');
+        plain += c.isLetterOrNumber() || c.isMark() || c == u'-' || c == u'(' || c == u')' || c.isSurrogate()
+            ? c
+            : QChar(u' ');
     plain = plain.simplified();
     auto unique = plain.isEmpty() ? PapersText::tr("Student") : plain;
     for (int i = 2; taken.contains(unique.toLower()); ++i)
@@ -61,13 +68,19 @@ QString fileNameOf(const QString& name, QSet<QString>& taken)
 
 } // namespace
 
-QList<Certificate> certificatesOf(const classroom::Roster& roster, const Lessons& lessons)
+QList<Certificate> wordsOfPapers(const classroom::Roster& roster, const Lessons& lessons)
 {
     const auto course = shownLine(roster.task().course);
     QList<Certificate> all;
     for (const auto& [number, seat] : roster.seats())
-        if (!seat.results.empty())
-            all << certificateOf(seat, lessons, course);
+        all << certificateOf(seat, lessons, course);
+    return all;
+}
+
+QList<Certificate> certificatesOf(const classroom::Roster& roster, const Lessons& lessons)
+{
+    auto all = wordsOfPapers(roster, lessons);
+    all.removeIf([](const Certificate& one) { return one.exercises.isEmpty(); });
     return all;
 }
 

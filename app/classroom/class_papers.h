@@ -10,6 +10,8 @@ namespace halab::app {
 
 /// One for each student who has worked on an exercise, signed by the teacher.
 QList<Certificate> certificatesOf(const classroom::Roster& roster, const Lessons& lessons);
+/// All words of the papers: the report also names the students who get no certificate.
+QList<Certificate> wordsOfPapers(const classroom::Roster& roster, const Lessons& lessons);
 ClassReport classReportOf(const classroom::Roster& roster, const Lessons& lessons);
 
 /// All of them and the report as PDF files in a folder, which is made if it is missing.

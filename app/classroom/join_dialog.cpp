@@ -4,6 +4,7 @@
 #include "classroom/kept_seat.h"
 #include "classroom/messages.h"
 #include "theme/theme.h"
+#include "widgets/missing_letters.h"
 #include "widgets/shown_text.h"
 #include "widgets/wrap_label.h"
 
@@ -54,6 +55,7 @@ JoinDialog::JoinDialog(const QString& place, QWidget* parent)
     join->setDefault(true);
     column->addWidget(title);
     column->addLayout(form);
+    column->addWidget(noteOnMissingLetters(*m_name));
     column->addWidget(about);
     column->addWidget(m_fault);
     column->addWidget(buttons);

@@ -5,6 +5,7 @@
 #include "cluster/recent_card.h"
 #include "course/measures.h"
 #include "platform/abilities.h"
+#include "platform/browser_words.h"
 #include "platform/files.h"
 #include "theme/shapes.h"
 #include "widgets/shown_text.h"
@@ -181,7 +182,7 @@ void ClusterPage::open(const QStringList& paths)
     if (opened)
         return start(*opened, paths);
     const auto title = tr("%1 cannot be opened").arg(shownLine(QFileInfo(paths.value(0)).fileName()));
-    const auto why = shownText(opened.error().toString());
+    const auto why = wordsHere(shownText(opened.error().toString()));
     m_open->complain(title, why);
     m_scroll->ensureWidgetVisible(m_open);
     m_open->filesButton()->setFocus(Qt::OtherFocusReason);

@@ -8,6 +8,7 @@
 #include "cluster/node_tile.h"
 #include "host/vocabulary.h"
 #include "link/lab_controller.h"
+#include "platform/browser_words.h"
 #include "theme/theme.h"
 #include "widgets/button_menu.h"
 #include "widgets/finding_card.h"
@@ -344,7 +345,7 @@ void ClusterPanel::showCoverage()
         lines << tr("halab check lists the other %1.").arg(coverage.gaps.size() - gapsMax);
     if (!hindered.empty())
         lines << shownLine(deploy::lint::rulesSentence({hindered.begin(), hindered.end()}));
-    m_coverage->setText(breakable(lines.join(QStringLiteral("\n\n"))));
+    m_coverage->setText(breakable(wordsHere(lines.join(QStringLiteral("\n\n")))));
     m_coverage->setVisible(!lines.isEmpty());
 }
 

@@ -1,5 +1,6 @@
 #include "cluster/recent_card.h"
 
+#include "platform/browser_words.h"
 #include "theme/shapes.h"
 #include "theme/theme.h"
 #include "widgets/elided_label.h"
@@ -65,8 +66,8 @@ RecentCard::RecentCard(const RecentCluster& cluster, QWidget* parent)
     column->addLayout(foot);
     for (auto* label : findChildren<QLabel*>())
         label->setAttribute(Qt::WA_TransparentForMouseEvents); // the card is one button
-    setToolTip(m_isGone ? tr("It used to be here: %1").arg(shownText(cluster.paths.join(u'\n')))
-                        : shownText(cluster.paths.join(u'\n')));
+    const auto paths = wordsHere(shownText(cluster.paths.join(u'\n')));
+    setToolTip(m_isGone ? tr("It used to be here: %1").arg(paths) : paths);
     setAccessibleName((QStringList{title, about, when} + found).join(QStringLiteral(", ")));
     connect(
         m_menu, &QToolButton::clicked, this, [this] { openMenu(m_menu->mapToGlobal(QPoint(0, m_menu->height()))); });

@@ -150,7 +150,11 @@ void ConfigurationPage::tellDraft()
 {
     const bool isUnsent = std::any_of(m_kept.cbegin(), m_kept.cend(),
         [](const Kept& kept) { return kept.draft.hasUnsentFiles() || kept.draft.hasUnsentFlags(); });
-    auto now = isUnsent && !m_isQuiet ? std::optional(m_said) : std::nullopt;
+    const bool isRead = std::none_of(m_kept.cbegin(), m_kept.cend(), [](const Kept& kept) {
+        return std::ranges::any_of(
+            kept.draft.files(), [](const auto& file) { return file.written.size() > judgedMax; });
+    });
+    auto now = isUnsent && isRead && !m_isQuiet ? std::optional(m_said) : std::nullopt;
     if (now == m_told)
         return;
     m_told = std::move(now);

@@ -23,7 +23,7 @@ namespace {
 /// After the last key: who types on is not told of what he has not finished.
 constexpr int judgeAfterMs = 300;
 /// The editor gives way down to so many lines, to keep the buttons below it in sight. A lower page is scrolled.
-constexpr int linesMin = 5;
+constexpr int linesMin = 3;
 constexpr int besidePage = 16, betweenButtons = 6;
 
 QPushButton* makeButton(const QString& text, const char* name, const QString& about, QWidget* parent)

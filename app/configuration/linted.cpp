@@ -4,6 +4,7 @@
 #include "deploy/sources/lab.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
+#include "lab/nodes/kinds.h"
 #include "lab/nodes/linter.h"
 
 #include <QCoreApplication>
@@ -23,7 +24,7 @@ using deploy::lint::Severity;
 /// How the linter calls a node's file: nodes of a lab may share one, and have different texts in it meanwhile.
 std::string fileName(const QString& node, const QString& path) { return (node + path).toStdString(); }
 
-/// Of the files that differ from the lab's: the first error of each.
+/// Of the files that differ from the lab's: the first error of each. And flags with which the node would not start.
 std::vector<lab::LintFinding> unreadableFiles(const WrittenNode& node, const lab::NodeSpec& given)
 {
     const auto flag = [&](QStringView name) {
@@ -34,6 +35,18 @@ std::vector<lab::LintFinding> unreadableFiles(const WrittenNode& node, const lab
         return values.join(u',');
     };
     std::vector<lab::LintFinding> out;
+    const auto add = [&](const QString& message, const QString& path, int line) {
+        out.push_back({.rule = lab::LintFinding::unreadable,
+            .weight = lab::LintFinding::Weight::Error,
+            .message = message.arg(node.name).toStdString(),
+            .fix = {},
+            .node = given.name,
+            .file = path.toStdString(),
+            .line = line});
+    };
+    const auto isRefused = [](const FlagText& one) { return !one.refusal.isEmpty(); };
+    if (std::ranges::any_of(node.flags, isRefused) || !lab::kindOf(node.kind).check(argumentsOf(node.flags)))
+        add(QCoreApplication::translate("Linted", "%1 cannot start with these flags. Correct them first."), {}, 0);
     for (const auto& [path, text] : node.files.asKeyValueRange()) {
         const auto before = given.files.find(path.toStdString());
         if (before != given.files.end() && before->second == text.toStdString())
@@ -45,17 +58,9 @@ std::vector<lab::LintFinding> unreadableFiles(const WrittenNode& node, const lab
             .like = flag(u"like"),
             .features = flag(u"enable-feature")});
         const auto error = std::ranges::find_if(findings, &Finding::isError);
-        if (error == findings.end())
-            continue;
-        const auto message =
-            QCoreApplication::translate("Linted", "%1 cannot load this file. Correct the error first.");
-        out.push_back({.rule = lab::LintFinding::unreadable,
-            .weight = lab::LintFinding::Weight::Error,
-            .message = message.arg(node.name).toStdString(),
-            .fix = {},
-            .node = given.name,
-            .file = path.toStdString(),
-            .line = error->line + 1});
+        if (error != findings.end())
+            add(QCoreApplication::translate("Linted", "%1 cannot load this file. Correct the error first."), path,
+                error->line + 1);
     }
     return out;
 }

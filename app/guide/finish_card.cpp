@@ -3,6 +3,7 @@
 #include "guide/prediction_view.h"
 #include "guide/sentence_button.h"
 #include "lab/exercise/exercise.h"
+#include "platform/browser_words.h"
 #include "platform/frame.h"
 #include "theme/theme.h"
 #include "widgets/flow_layout.h"
@@ -162,7 +163,8 @@ void FinishCard::show(const lab::GuideView& guide)
             .arg(guide.scoreMax));
     if (guide.verdict == lab::Verdict::Fail)
         m_title->setText(m_title->text() + u'\n' + tr("You need %1 points to pass").arg(lab::Exercise().passPoints));
-    m_text->showText(guide.finishText, termsIn(labTextAsHtml(guide.finishText)) - m_explained);
+    const auto text = wordsHere(QString::fromStdString(guide.finishText)).toStdString();
+    m_text->showText(text, termsIn(labTextAsHtml(text)) - m_explained);
     m_export->setVisible(std::ranges::any_of(guide.steps, [](const auto& step) { return !step.rounds.empty(); }));
     showLosses(guide);
     showPredictions(guide);

@@ -99,22 +99,21 @@ void InspectorHead::applyTheme()
     m_asOf->setStyleSheet(QStringLiteral("color:%1; font-weight:600;").arg(colors.pending.name()));
 }
 
-void InspectorHead::showNode(const lab::NodeView& node, lab::NodeKind drawnAs, bool isPast)
+void InspectorHead::showNode(const lab::NodeView& node, lab::NodeKind drawnAs, bool isPast, bool isBrief)
 {
     const auto name = QString::fromStdString(node.name);
     m_title->setText(shownLine(name));
     m_subtitle->setText(shownLine(node.stateText));
     m_address->setText(node.address.empty() ? QString() : tr("web %1").arg(shownText(node.address)));
-    for (auto* line : std::initializer_list<QWidget*>{m_subtitle, m_address})
-        line->show();
+    for (auto* line : std::initializer_list<QWidget*>{m_icon, m_subtitle, m_address})
+        line->setVisible(!isBrief);
     m_note->setText(shownText(node.addressNote));
     const bool hasPlace = node.kind == lab::NodeKind::Alertmanager && node.position >= 0;
     m_icon->set(drawnAs, node.state, hasPlace ? QString::number(node.position) : QString());
     m_icon->setToolTip(hasPlace ? positionTold(node.position) : QString());
-    m_icon->show();
     m_verbs->show(name, node.state);
     m_verbs->setPast(isPast);
-    m_verbs->setVisible(!node.isGuest && !m_isReadOnly);
+    m_verbs->setVisible(!node.isGuest && !m_isReadOnly && !isBrief);
     m_wide->setVisible(!node.isGuest && !m_isAlone);
     showNotes();
 }

@@ -23,8 +23,8 @@ class InspectorHead : public QWidget {
 public:
     explicit InspectorHead(QWidget* parent = nullptr);
 
-    /// `drawnAs` is its kind in the picture.
-    void showNode(const lab::NodeView& node, lab::NodeKind drawnAs, bool isPast);
+    /// `drawnAs` is its kind in the picture. `isBrief`: only its name.
+    void showNode(const lab::NodeView& node, lab::NodeKind drawnAs, bool isPast, bool isBrief);
     /// No node: the cluster, or nothing yet.
     void showTitle(const QString& title, const QString& subtitle = {});
     /// There is no pane beside it that could make room.

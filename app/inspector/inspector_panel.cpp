@@ -28,6 +28,8 @@ namespace {
 constexpr int refreshIntervalMs = 800;
 /// After news about this node, so that a silence shows at once.
 constexpr int refreshSoonMs = 120;
+/// In letters. In a lower pane an editor needs the room of the node's state and verbs; it has its own *Restart*.
+constexpr int wholeHeadFrom = 40;
 
 /// In a small window a chart or a file would have little room.
 QWidget* scrolled(QWidget* page, QWidget* parent)
@@ -234,6 +236,13 @@ void InspectorPanel::showSubject()
                 : tr("Click a node in the picture to inspect it."));
 }
 
+void InspectorPanel::resizeEvent(QResizeEvent* event)
+{
+    QFrame::resizeEvent(event);
+    if (m_page && m_page->entry->isEditor)
+        showHeader();
+}
+
 void InspectorPanel::showHeader()
 {
     m_head->showAsOf(m_past ? tr("As it was at %1").arg(labTime(m_past->at(), m_past->snapshot()->startedAt)) : QString());
@@ -244,9 +253,10 @@ void InspectorPanel::showHeader()
     if (!node)
         return; // a guest that has gone
     auto shown = *node;
-    if (m_page && m_page->entry->isEditor)
+    const bool isEditor = m_page && m_page->entry->isEditor;
+    if (isEditor)
         shown.addressNote.clear(); // it would take a line from the file
-    m_head->showNode(shown, *subject(), m_past != nullptr);
+    m_head->showNode(shown, *subject(), m_past != nullptr, isEditor && height() < wholeHeadFrom * Theme::letter());
     const auto& guide = m_snapshot->guide;
     const auto text = guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size())
         ? QString::fromStdString(guide.steps[std::size_t(guide.currentStep)].text)

@@ -331,6 +331,13 @@ QList<QWidget*> LabPanes::stops() const
     return stops;
 }
 
+bool LabPanes::showsGuide() const { return m_guide->isVisibleTo(this); }
+
+bool LabPanes::showsPicture() const
+{
+    return m_picture->isVisibleTo(this) && !(m_fold == Fold::Inspector && m_edge->isChecked());
+}
+
 /// A low window has no room for both the story and a node.
 bool LabPanes::hasStory() const
 {
@@ -440,6 +447,8 @@ void LabPanes::arrange()
     // In a very low window a node needs the room of the time line, which the picture keeps.
     const bool hasTimeLine =
         m_history->timeLine() && (m_tabs->current() == u"picture" || height() >= pixels(nodeHeightMin));
+    const auto edges = m_tabRow->layout()->contentsMargins();
+    m_tabs->setRoom(width() - (m_fold == Fold::Pages ? guideWidth() : 0) - edges.left() - edges.right());
     placeLowerPanes();
     m_history->setVisible(
         !m_isCalm && hasRoomBelow() && (m_history->look() != HistoryPanel::Look::TimeLine || hasTimeLine));
@@ -458,6 +467,7 @@ void LabPanes::arrange()
     const bool opensBeside = m_isCalm && m_fold == Fold::Nothing && !m_isWide;
     const QSize room(inspectorWidth() + m_middle->handleWidth(), m_story && !hasStory() ? story + 1 : 0);
     Q_EMIT panelRoomChanged(opensBeside ? room : QSize(0, 0), m_isNodeOpen);
+    Q_EMIT arranged();
 }
 
 bool LabPanes::isStacked() const

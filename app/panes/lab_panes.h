@@ -63,6 +63,8 @@ public:
     void heightenInspector(bool tall);
     /// What can be seen, in the order of reading: for the way from pane to pane.
     QList<QWidget*> stops() const;
+    bool showsGuide() const;
+    bool showsPicture() const; ///< and nothing lies over it
     TabStrip* tabs() const { return m_tabs; }
     EdgeTab* edge() const { return m_edge; }
 
@@ -72,6 +74,7 @@ Q_SIGNALS:
     void panelRoomChanged(const QSize& room, bool isOpen);
     void detailsWanted(); ///< somebody wants to see a page that the calm view does not have
     void closeWanted(); ///< Esc, while the inspector is open in the calm view
+    void arranged(); ///< other panes may be in sight now
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

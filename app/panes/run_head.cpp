@@ -12,17 +12,24 @@ namespace halab::app {
 
 RunHead::RunHead(QWidget* parent)
     : QFrame(parent)
-    , m_row(new QHBoxLayout(this))
+    , m_row(new QHBoxLayout)
     , m_title(new ElidedLabel(this))
     , m_clock(new QLabel(this))
 {
     setObjectName(QStringLiteral("topBar"));
-    m_row->setContentsMargins(14, 9, 14, 9);
-    m_row->setSpacing(8);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(14, 9, 14, 9);
+    column->setSpacing(2);
+    for (auto* row : {new QHBoxLayout, m_row}) {
+        row->setSpacing(8);
+        column->addLayout(row);
+    }
     m_title->setFont(Theme::font(1.15, QFont::DemiBold));
     m_clock->setFont(Theme::mono(1.3));
     connect(&Theme::instance(), &Theme::changed, this, &RunHead::applyTheme);
 }
+
+QHBoxLayout* RunHead::upperRow() const { return static_cast<QHBoxLayout*>(layout()->itemAt(0)); }
 
 QToolButton* RunHead::addButton(const char* name, Symbol symbol, const QString& text, const QString& keys)
 {

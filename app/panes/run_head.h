@@ -26,6 +26,7 @@ public:
 
     QToolButton* addButton(const char* name, Symbol symbol, const QString& text, const QString& keys);
     QHBoxLayout* row() const { return m_row; }
+    QHBoxLayout* upperRow() const; ///< empty, unless the title needs a line of its own
     ElidedLabel* title() const { return m_title; }
     QLabel* clock() const { return m_clock; }
     /// The run's time at the moment that is shown.

@@ -15,7 +15,7 @@ struct Pair {
 };
 
 /// The first five never reach a page. The others do, and people expect the browser to follow them.
-constexpr std::array<Pair, 7> pairs{{
+constexpr std::array<Pair, 11> pairs{{
     {.usual = "Ctrl+N", .here = "Ctrl+Alt+C"},
     {.usual = "Ctrl+T", .here = "F2"},
     {.usual = "Ctrl+Shift+N", .here = "Ctrl+Alt+N"},
@@ -23,6 +23,10 @@ constexpr std::array<Pair, 7> pairs{{
     {.usual = "Ctrl+Q", .here = ""},
     {.usual = "Ctrl+L", .here = "Ctrl+Alt+P"},
     {.usual = "Ctrl+R", .here = "Ctrl+Alt+B"},
+    {.usual = "Ctrl++", .here = ""},
+    {.usual = "Ctrl+=", .here = ""},
+    {.usual = "Ctrl+-", .here = ""},
+    {.usual = "Ctrl+0", .here = ""},
 }};
 
 QString textOf(std::string_view keys) { return QString::fromLatin1(keys.data(), qsizetype(keys.size())); }

@@ -17,6 +17,8 @@
 #include <QTemporaryFile>
 #include <QWidget>
 
+#include <memory>
+
 namespace halab::app {
 
 namespace {
@@ -85,15 +87,12 @@ void saveReport(const QByteArray& file, const QString& title, QWidget* window)
         });
 }
 
-void saveReportTo(const QString& path, const QByteArray& file, QWidget* window)
+namespace {
+
+/// The recording's file lives as long as somebody needs it.
+void drawReport(const QString& path, const std::shared_ptr<QTemporaryFile>& source, QWidget* window)
 {
-    auto* source = new QTemporaryFile(window);
-    if (!source->open() || source->write(file) != file.size() || !source->flush()) {
-        tell(window, RecordingFiles::tr("Could not save the file: %1").arg(source->errorString()));
-        return source->deleteLater();
-    }
     const auto end = [source, path, window](bool isDone, const QString& complaint) {
-        source->deleteLater();
         if (isDone) {
             handOver(path);
             return tell(window,
@@ -114,6 +113,22 @@ void saveReportTo(const QString& path, const QByteArray& file, QWidget* window)
         {QStringLiteral("report"), QStringLiteral("--language=") + QString::fromStdString(Words::language()),
             QStringLiteral("--output=") + path, source->fileName()},
         window, end);
+}
+
+} // namespace
+
+void saveReportTo(const QString& path, const QByteArray& file, QWidget* window)
+{
+    const auto source = std::make_shared<QTemporaryFile>();
+    if (!source->open() || source->write(file) != file.size() || !source->flush())
+        return tell(window, RecordingFiles::tr("Could not save the file: %1").arg(source->errorString()));
+    const auto boxes = path.endsWith(u".pdf") ? boxesInReport(source->fileName().toStdString()) : QString();
+    if (boxes.isEmpty())
+        return drawReport(path, source, window);
+    ask(window, RecordingFiles::tr("These characters would be boxes or gaps in the PDF"),
+        RecordingFiles::tr("%1\n\nHA Lab has no font that can print them. A report as a web page keeps them.")
+            .arg(boxes),
+        RecordingFiles::tr("Save anyway"), [=] { drawReport(path, source, window); });
 }
 
 } // namespace halab::app

@@ -56,20 +56,23 @@ private:
     }
 
     /// Returns its height; without `isDrawn` nothing else happens.
-    qreal text(const QPointF& at, qreal width, const QString& words, const QFont& font, const QColor& color,
-        bool isDrawn = true, int align = Qt::AlignLeft)
+    qreal text(const QPointF& at, qreal width, const QString& words, QFont font, const QColor& color,
+        bool isDrawn = true, Qt::Alignment align = Qt::AlignLeft)
     {
         constexpr qreal fine = 100, high = 1e6;
         m_painter.save();
         m_painter.translate(at);
         m_painter.scale(1 / fine, 1 / fine);
+        if (needsShaping(words))
+            font.setStyleStrategy(QFont::PreferDefault);
         m_painter.setFont(font);
         m_painter.setPen(color);
-        const int flags = align | Qt::AlignTop | Qt::TextWordWrap;
+        QTextOption option(align | Qt::AlignAbsolute | Qt::AlignTop);
+        option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
         const QRectF room(0, 0, width * fine, high);
-        const auto height = m_painter.boundingRect(room, flags, words).height() / fine;
+        const auto height = m_painter.boundingRect(room, words, option).height() / fine;
         if (isDrawn)
-            m_painter.drawText(room, flags, words);
+            m_painter.drawText(room, words, option);
         m_painter.restore();
         return height;
     }
@@ -211,7 +214,7 @@ private:
                 column = 1 - column;
                 y = top;
                 if (column == 0 && m_writer.newPage())
-                    drawHeading(headAt, tr("New skills of %1").arg(m_certificate.name));
+                    drawHeading(headAt, tr("New skills of %1").arg(inOwnDirection(m_certificate.name)));
             }
             y += drawExercise({pageEdge + column * (width + columnGap), y}, width, scale, exercise, true);
         }
@@ -223,7 +226,7 @@ private:
         QStringList others;
         for (const auto& exercise : m_certificate.exercises)
             if (!exercise.isPassed)
-                others << exercise.title;
+                others << inOwnDirection(exercise.title);
         if (others.isEmpty())
             return 0;
         const auto words = tr("Also worked on: %1").arg(others.join(QStringLiteral(", ")));

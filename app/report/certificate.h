@@ -22,6 +22,7 @@ struct Certificate {
     QDate from, to; ///< days of the course; the same for one day
     QList<Exercise> exercises;
     bool isSigned = false; ///< there is a teacher, who signs it
+    int seat = 0; ///< in her class: she knows the student by it, also where the name shows as boxes
 
     int passed() const;
 };

@@ -1,6 +1,7 @@
 #include "report/class_report.h"
 
 #include "report/certificate.h"
+#include "report/paper.h"
 #include "report/pdf_pages.h"
 
 #include <QCoreApplication>
@@ -59,7 +60,8 @@ private:
     {
         add("h3",
             tr("%1: %2 of %3 students")
-                .arg(exercise.title, QString::number(exercise.passed), QString::number(m_report.students.size())));
+                .arg(inOwnDirection(exercise.title), QString::number(exercise.passed),
+                    QString::number(m_report.students.size())));
         for (const auto& outcome : exercise.outcomes)
             add("p", QStringLiteral("✓  ") + outcome);
     }

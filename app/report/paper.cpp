@@ -1,17 +1,60 @@
 #include "report/paper.h"
 
 #include "theme/theme.h"
+#include "widgets/missing_letters.h"
 
+#include <QFontDatabase>
 #include <QPdfWriter>
 
+#include <algorithm>
+
 namespace halab::app {
+
+namespace {
+
+QStringList& addedFamilies()
+{
+    static QStringList families;
+    return families;
+}
+
+} // namespace
 
 QFont paperFont(qreal points, QFont::Weight weight)
 {
     auto font = Theme::font(1, weight);
+    font.setFamilies(font.families() + addedFamilies());
     font.setPointSizeF(points);
     font.setStyleStrategy(QFont::PreferNoShaping);
     return font;
+}
+
+bool needsShaping(const QString& text)
+{
+    return std::ranges::any_of(text.toStdU32String(), [](char32_t letter) {
+        return QChar::isMark(letter) || QChar::script(letter) > QChar::Script_Cyrillic ||
+            QChar::category(letter) == QChar::Other_Format;
+    });
+}
+
+QString inOwnDirection(const QString& name)
+{
+    constexpr QChar isolate(0x2067), end(0x2069);
+    return name.isRightToLeft() ? isolate + name + end : name;
+}
+
+QString boxesOnPaper(const QString& text)
+{
+    auto font = paperFont(10);
+    font.setStyleStrategy(QFont::PreferDefault);
+    return codesOf(missingLetters(text, font, DrawnOn::Paper));
+}
+
+bool addPaperFont(const QByteArray& file)
+{
+    const auto families = QFontDatabase::applicationFontFamilies(QFontDatabase::addApplicationFontFromData(file));
+    addedFamilies() += families;
+    return !families.isEmpty();
 }
 
 void beginPaper(QPdfWriter& writer, const QString& title)

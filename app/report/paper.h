@@ -17,6 +17,16 @@ struct Paper {
 /// without a name, and missing in a text that is copied from the page.
 QFont paperFont(qreal points, QFont::Weight weight = QFont::Normal);
 
+/// Whether a text has letters that are wrong without those forms: they join, stand on others, or run to the left.
+bool needsShaping(const QString& text);
+/// A name that runs to the left keeps its order in a sentence, and leaves the words beside it where they are.
+QString inOwnDirection(const QString& name);
+
+/// The characters of a text that no font can print, as codes. Empty: there are none.
+QString boxesOnPaper(const QString& text);
+/// For characters that the others lack, until the program ends. False: these bytes are no font.
+bool addPaperFont(const QByteArray& file);
+
 /// A4, sharp, and with its title where programs show it.
 void beginPaper(QPdfWriter& writer, const QString& title);
 

@@ -58,6 +58,7 @@ public:
 
     void write(const QString& title)
     {
+        shapeOtherScripts();
         m_document.setPageSize({m_room.width(), pageHeight()});
         keepHeadsWithTexts();
         const int count = m_document.pageCount();
@@ -82,6 +83,23 @@ private:
     qreal scale() const { return m_writer.logicalDpiX() / 96.0; }
     qreal pageHeight() const { return m_room.height() - m_footHeight; }
 
+    /// What runs to the left still begins at the edge of its column.
+    void shapeOtherScripts()
+    {
+        for (auto block = m_document.begin(); block.isValid(); block = block.next()) {
+            if (!needsShaping(block.text()))
+                continue;
+            QTextCursor cursor(block);
+            auto format = block.blockFormat();
+            format.setAlignment(format.alignment() | Qt::AlignAbsolute);
+            cursor.setBlockFormat(format);
+            QTextCharFormat letters;
+            letters.setFontStyleStrategy(QFont::PreferDefault);
+            cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
+            cursor.mergeCharFormat(letters);
+        }
+    }
+
     /// A heading at the foot of a page goes to the next one.
     void keepHeadsWithTexts()
     {
@@ -103,13 +121,17 @@ private:
 
     void writeFoot(const QString& title, int page, int count)
     {
-        m_painter.setFont(footFont());
+        auto font = footFont();
+        if (needsShaping(title))
+            font.setStyleStrategy(QFont::PreferDefault);
+        m_painter.setFont(font);
         m_painter.setPen(QColor(0x62, 0x67, 0x6f));
-        const QFontMetricsF metrics(footFont(), &m_writer);
+        const QFontMetricsF metrics(font, &m_writer);
         const QRectF line(0, m_room.height() - metrics.height(), m_room.width(), metrics.height());
         const auto number = tr("%1 of %2").arg(page).arg(count);
         const auto room = line.width() - metrics.horizontalAdvance(number) * 2;
-        m_painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter, metrics.elidedText(title, Qt::ElideRight, room));
+        m_painter.drawText(line, Qt::AlignLeft | Qt::AlignAbsolute | Qt::AlignVCenter,
+            metrics.elidedText(title, Qt::ElideRight, room));
         m_painter.drawText(line, Qt::AlignRight | Qt::AlignVCenter, number);
     }
 

@@ -8,6 +8,7 @@
 #include "program/recording_file.h"
 #include "program/report_file.h"
 #include "program/terminal.h"
+#include "report/paper.h"
 #include "report/pdf_pages.h"
 #include "report/web_page.h"
 #include "theme/theme.h"
@@ -40,6 +41,8 @@ Status write(const std::string& path, const QByteArray& bytes)
     return {};
 }
 
+QString boxesInPdfOf(const lab::Account& account) { return boxesOnPaper(reportText(account, {}, {})); }
+
 Status report(const std::string& path, const ReportOptions& options)
 {
     const auto recording = openRecording(path);
@@ -52,6 +55,10 @@ Status report(const std::string& path, const ReportOptions& options)
     const bool isWeb = isNamed ? !isPdf : options.format != "pdf";
     const auto name = withoutEnding(path);
     const auto pictures = picturesOf(*recording, *account, isWeb);
+    if (const auto boxes = isPdf ? boxesInPdfOf(*account) : QString(); !boxes.isEmpty())
+        terminal::error("halab report",
+            path + ": no font can print " + boxes.toStdString() +
+                ", so the PDF has boxes or gaps; install a font that has them, or use --format=html");
     if (isPdf)
         HALAB_TRY(write(isNamed ? options.output : name + ".pdf", pdfPagesOf(*account, pictures)));
     if (isWeb)
@@ -60,6 +67,12 @@ Status report(const std::string& path, const ReportOptions& options)
 }
 
 } // namespace
+
+QString boxesInReport(const std::string& recording)
+{
+    const auto account = openRecording(recording).and_then([](const auto& read) { return lab::accountOf(read); });
+    return account ? boxesInPdfOf(*account) : QString();
+}
 
 Status writeReportHere(const std::string& recording, const std::string& output)
 {

@@ -9,6 +9,7 @@
 #include "explain/words.h"
 #include "host/world.h"
 #include "platform/aside.h"
+#include "platform/browser_words.h"
 #include "platform/engine_thread.h"
 #include "platform/files.h"
 #include "story/moment_table.h"
@@ -372,8 +373,11 @@ void StoryPage::showExplanation()
         if (problems.size() < troublesShownMax)
             problems.push_back(trouble.answer + " " + trouble.advice);
     if (const auto more = m_account.troubles.size() - problems.size(); more > 0)
-        problems.push_back(filled(Words::tr("%1 more problems are not shown. `halab explain --format=json` lists all."),
-            {std::to_string(more)}));
+        problems.push_back(
+            wordsHere(QString::fromStdString(
+                          filled(Words::tr("%1 more problems are not shown. `halab explain --format=json` lists all."),
+                              {std::to_string(more)})))
+                .toStdString());
     side(3, tr("Also in these logs"), {}, rows(problems, CardRow::Mark::Stop));
     m_side.front()->parentWidget()->setHidden(std::ranges::all_of(m_side, &QWidget::isHidden));
     arrange();
@@ -424,7 +428,7 @@ QString StoryPage::lineOf(const explain::Source& source) const
     const auto machine = makeMachineHost();
     const auto bytes = machine->host().disk().readRange(source.file, source.offset, shownMax);
     if (!bytes)
-        return shownText(bytes.error().toString());
+        return wordsHere(shownText(bytes.error().toString()));
     const auto end = bytes->find('\n');
     const bool isCut = end == std::string::npos && bytes->size() == shownMax;
     return shownText(bytes->substr(0, end)) + (isCut ? QStringLiteral("…") : QString());

@@ -415,6 +415,7 @@ QToolButton, QPushButton { qproperty-iconSize: @icon; }
 QLineEdit[state="wrong"], QLineEdit[state="wrong"]:focus { border-color: @alert; }
 QToolButton[kind="inside"] { border: none; border-radius: 5px; background: transparent; padding: 0px; min-height: 10px; }
 QToolButton[kind="inside"]:hover { background: @soft; }
+QFrame#pauseBar { background: @soft; border-top: 2px solid @accent; }
 QFrame#sentenceBanner QLabel { color: #FFFFFF; }
 QPushButton[kind="banner"] { background: #FFFFFF; color: #064171; border-color: #FFFFFF; font-weight: 600; }
 QPushButton[kind="banner"]:focus { border: 2px solid @accent; }

@@ -1,5 +1,6 @@
 #include "widgets/finding_card.h"
 
+#include "platform/browser_words.h"
 #include "theme/shapes.h"
 #include "theme/theme.h"
 #include "widgets/row_frame.h"
@@ -138,7 +139,8 @@ FindingCard::FindingCard(const deploy::lint::Finding& finding, Look look, QWidge
     m_fix = new WrapLabel(m_more);
     m_fix->setProperty("role", "muted");
     m_fix->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_fix->setText(finding.fix.empty() ? QString() : tr("How to fix it: %1").arg(breakable(shownText(finding.fix))));
+    m_fix->setText(
+        finding.fix.empty() ? QString() : tr("How to fix it: %1").arg(breakable(wordsHere(shownText(finding.fix)))));
     m_fix->setVisible(!finding.fix.empty());
     more->addWidget(m_excerpt);
     more->addWidget(m_fix);

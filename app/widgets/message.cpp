@@ -1,5 +1,6 @@
 #include "widgets/message.h"
 
+#include "platform/browser_words.h"
 #include "theme/theme.h"
 
 #include <QMessageBox>
@@ -12,7 +13,8 @@ namespace {
 /// Without the system's picture: the words say what it is.
 QMessageBox* makeBox(QWidget* parent, const QString& text)
 {
-    auto* box = new QMessageBox(QMessageBox::NoIcon, QObject::tr("HA Lab"), text, QMessageBox::NoButton, parent);
+    auto* box =
+        new QMessageBox(QMessageBox::NoIcon, QObject::tr("HA Lab"), wordsHere(text), QMessageBox::NoButton, parent);
     box->setAttribute(Qt::WA_DeleteOnClose);
     return box;
 }

@@ -33,7 +33,7 @@ TabStrip::TabStrip(QWidget* parent, Look look)
     m_more->setText(tr("More ▾"));
     m_more->setAccessibleName(tr("More pages"));
     m_more->setObjectName(QStringLiteral("moreTabs"));
-    m_more->setProperty("kind", "tab");
+    m_more->setProperty("kind", framed ? "segment" : "tab");
     m_more->setFocusPolicy(Qt::NoFocus); // the arrow keys reach all tabs
     giveMenu(*m_more, m_menu);
     m_row->addWidget(m_more);
@@ -118,18 +118,25 @@ void TabStrip::setWanted(const QString& id)
         fit();
 }
 
+void TabStrip::setRoom(int width)
+{
+    if (std::max(0, width) == maximumWidth())
+        return;
+    setMaximumWidth(std::max(0, width));
+    fit();
+}
+
 void TabStrip::resizeEvent(QResizeEvent*) { fit(); }
 
 void TabStrip::fit()
 {
-    if (m_look == Look::Segments)
-        return; // they are few, and never parted
+    const int whole = m_look == Look::Segments ? maximumWidth() - 2 * m_row->contentsMargins().left() : width();
     const int spacing = m_row->spacing();
     int all = 0;
     for (auto* button : m_buttons)
         all += button->sizeHint().width() + spacing;
-    const bool everything = all - spacing <= width();
-    int room = width() - (everything ? 0 : m_more->sizeHint().width() + spacing);
+    const bool everything = all - spacing <= whole;
+    int room = whole - (everything ? 0 : m_more->sizeHint().width() + spacing);
     // The current tab is always in sight, then the wanted one; the others come in order while there is room.
     QSet<QString> sure;
     for (const auto& id : {m_current, m_wanted})

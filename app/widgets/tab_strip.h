@@ -36,6 +36,8 @@ public:
     void setCurrent(const QString& id);
     /// Is in sight as well as the current one; empty: none.
     void setWanted(const QString& id);
+    /// Segments are parted only where they need more than this.
+    void setRoom(int width);
     QString current() const { return m_current; }
     QToolButton* button(const QString& id) const;
 

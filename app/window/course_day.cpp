@@ -2,11 +2,13 @@
 
 #include "classroom/certificate_dialog.h"
 #include "classroom/class_desk.h"
+#include "classroom/class_papers.h"
 #include "classroom/kept_seat.h"
 #include "classroom/plan_dialog.h"
 #include "course/lab_info.h"
 #include "host/world.h"
 #include "platform/files.h"
+#include "report/boxes.h"
 #include "widgets/message.h"
 #include "widgets/shown_text.h"
 #include "window/home_page.h"
@@ -103,8 +105,10 @@ void CourseDay::savePapers()
         tell(m_pages.window(),
             tr("The certificates of all students and the report of the class are in %1.").arg(shownLine(folder)));
     };
-    chooseFolder(
-        m_pages.window(), {.title = tr("Choose a folder for the certificates"), .place = inDocuments({})}, save);
+    askAboutBoxes(m_pages.window(), wordsOfPapers(desk->roster(), desk->lessons()), [this, save] {
+        chooseFolder(
+            m_pages.window(), {.title = tr("Choose a folder for the certificates"), .place = inDocuments({})}, save);
+    });
 }
 
 void CourseDay::saveCertificate()

@@ -1,5 +1,6 @@
 #include "window/failure_page.h"
 
+#include "platform/browser_words.h"
 #include "platform/frame.h"
 #include "theme/theme.h"
 #include "widgets/shown_text.h"
@@ -48,7 +49,7 @@ FailurePage::FailurePage(QWidget* parent)
     outer->addStretch(2);
 }
 
-void FailurePage::tell(const QString& why) { m_text->setText(shownText(why)); }
+void FailurePage::tell(const QString& why) { m_text->setText(wordsHere(shownText(why))); }
 
 void FailurePage::focusFirst() { m_again->setFocus(Qt::OtherFocusReason); }
 

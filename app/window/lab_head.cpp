@@ -302,13 +302,25 @@ void LabHead::showPlace()
     fitTitle();
 }
 
+/// On a phone it has a line of its own, with the buttons before it.
+void LabHead::placeTitle()
+{
+    auto* place = isNarrow(*parentWidget()) ? upperRow() : row();
+    if (place->indexOf(title()) >= 0)
+        return;
+    place->insertWidget(0, m_menu);
+    place->insertWidget(1, m_back);
+    place->insertWidget(place == row() ? 3 : 2, title(), place == row() ? 0 : 1);
+}
+
 /// The title is cut last: before that, what stands elsewhere, too, makes room. The time line has a clock, and the
 /// title's tool tip says which exercise it is.
 void LabHead::fitTitle()
 {
     auto* less = m_isCalm && m_steps ? m_steps->text() : m_isSmall ? clock() : m_number;
     const int itself = less->isHidden() ? less->sizeHint().width() + row()->spacing() : 0;
-    less->setVisible(row()->sizeHint().width() + itself <= parentWidget()->width());
+    const auto edges = layout()->contentsMargins();
+    less->setVisible(edges.left() + row()->sizeHint().width() + itself + edges.right() <= parentWidget()->width());
 }
 
 /// In a small window, or with large text, menus and what is seldom needed go behind two buttons.
@@ -317,6 +329,7 @@ void LabHead::fit()
     constexpr double wideFrom = 74, highFrom = 40, speedInWordsFrom = 96; // letters
     const double letter = Theme::letter();
     m_isSmall = parentWidget()->width() / letter < wideFrom || window()->height() / letter < highFrom;
+    placeTitle();
     showParts();
     const bool isBrief = hasMenus() || parentWidget()->width() / letter < speedInWordsFrom; // also in longer languages
     for (int i = 0; i < m_speed->count(); ++i)
@@ -360,7 +373,7 @@ void LabHead::showPauseText()
 /// The clock, and whether it is now, a pause, or the past.
 void LabHead::showTime()
 {
-    constexpr double wordsFrom = 50; // letters
+    const double wordsFrom = m_isCalm ? 70 : 50; // letters; in the calm view the button has words, too
     const auto& colors = Theme::instance().colors();
     const bool isPaused = m_controller.isPaused();
     const bool isLive = m_rewind.isLive();

@@ -73,6 +73,7 @@ private:
     void showPauseText();
     void fillMoreMenu();
     void showPlace();
+    void placeTitle();
     void fitTitle();
     void showTime();
     void applyTheme();

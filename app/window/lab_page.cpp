@@ -33,6 +33,7 @@
 #include "window/message_bar.h"
 #include "window/node_commands.h"
 #include "window/pane_keys.h"
+#include "window/pause_bar.h"
 
 #include <QSettings>
 #include <QStackedWidget>
@@ -101,7 +102,16 @@ void LabPage::arrange()
     column->setSpacing(0);
     column->addWidget(m_head);
     column->addWidget(panes(), 1);
+    column->addWidget(new PauseBar(m_controller, *m_run, this));
     column->addWidget(m_status);
+    connect(panes(), &LabPanes::arranged, this, [this, canvas, column] { // what is refused is seen on every tab
+        auto* place = panes()->showsPicture() ? canvas : column;
+        if (place->indexOf(m_message) >= 0)
+            return;
+        const bool isShown = !m_message->isHidden();
+        place->insertWidget(place == canvas ? 1 : column->indexOf(panes()) + 1, m_message);
+        m_message->setVisible(isShown);
+    });
 }
 
 /// What the lab tells goes to the views by way of the panes' Rewind.
@@ -344,6 +354,7 @@ void LabPage::showFailure(const QString& message)
 {
     m_failure->tell(message);
     m_run->canvas()->setCurrentWidget(m_failure);
+    panes()->showPage(QStringLiteral("picture"));
     m_guide->showNothing();
     if (!m_snapshot)
         inspector()->showNothing();

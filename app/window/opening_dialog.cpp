@@ -1,5 +1,6 @@
 #include "window/opening_dialog.h"
 
+#include "platform/abilities.h"
 #include "theme/theme.h"
 #include "widgets/check_box.h"
 #include "widgets/shown_text.h"
@@ -54,8 +55,10 @@ OpeningDialog::OpeningDialog(const LabInfo& lab, const lab::Opening& opening, QW
     auto* title = makeText(lab.title, "title", this);
     title->setFont(Theme::font(1.15, QFont::DemiBold));
     column->addWidget(title);
-    column->addWidget(
-        makeText(tr("This lab is not part of HA Lab. Its folder: %1").arg(shownLine(lab.folder)), "muted", this));
+    column->addWidget(makeText(can(Ability::Folders)
+            ? tr("This lab is not part of HA Lab. Its folder: %1").arg(shownLine(lab.folder))
+            : tr("This lab is not part of HA Lab. It runs inside this page, and connects to nothing outside."),
+        "muted", this));
     const auto section = [&](const QString& heading, const std::vector<std::string>& names) {
         if (names.empty())
             return;
@@ -64,10 +67,12 @@ OpeningDialog::OpeningDialog(const LabInfo& lab, const lab::Opening& opening, QW
         column->addWidget(makeText(listed(names), "", this));
     };
     section(tr("Nodes that it starts"), opening.nodes);
-    section(tr("Ports that it opens on this machine"), opening.ports);
+    const bool hasSockets = can(Ability::Sockets);
+    if (hasSockets)
+        section(tr("Ports that it opens on this machine"), opening.ports);
     section(tr("Files that its nodes read"), opening.files);
-    section(tr("Addresses outside the lab"), opening.outside);
-    if (!opening.outside.empty()) {
+    if (hasSockets && !opening.outside.empty()) {
+        section(tr("Addresses outside the lab"), opening.outside);
         column->addWidget(makeText(
             tr("The nodes want to connect to these addresses. Unless you allow it, they reach only each other."),
             "muted", this));

@@ -1,9 +1,13 @@
 #include "platform/browser/new_windows.h"
 
+#include "platform/browser/page_manners.h"
+#include "platform/dialog_room.h"
+
 #include <QEvent>
 #include <QGuiApplication>
 #include <QInputMethod>
 #include <QScreen>
+#include <QWindow>
 
 #include <utility>
 
@@ -13,12 +17,16 @@ namespace new_windows_detail {
 
 void fitTheScreen(QWidget& window)
 {
-    constexpr int edges = 16; // of the frame that Qt draws
-    const int room = window.screen()->availableGeometry().width() - edges;
-    if (window.windowType() != Qt::Dialog || window.width() <= room)
+    if (window.windowType() != Qt::Dialog && window.windowType() != Qt::Sheet)
         return;
-    window.setMinimumWidth(0); // its contents have their own
-    window.resize(room, window.height());
+    const auto fit = [&window] {
+        if (window.isVisible())
+            fitInto(window, window.screen()->availableGeometry() - window.windowHandle()->frameMargins());
+    };
+    dressFrames();
+    fit();
+    QMetaObject::invokeMethod(&window, fit, Qt::QueuedConnection); // it finds its place when it is shown
+    QObject::connect(window.screen(), &QScreen::availableGeometryChanged, &window, fit); // the phone is turned
 }
 
 } // namespace new_windows_detail
@@ -26,11 +34,15 @@ void fitTheScreen(QWidget& window)
 bool NewWindows::eventFilter(QObject* watched, QEvent* event)
 {
     const auto type = event->type();
-    if ((type != QEvent::WindowActivate && type != QEvent::Show) || !watched->isWidgetType())
+    if ((type != QEvent::WindowActivate && type != QEvent::Show && type != QEvent::Polish) || !watched->isWidgetType())
         return false;
     auto& window = *static_cast<QWidget*>(watched);
     if (!window.isWindow())
         return false;
+    if (type == QEvent::Polish) {
+        sayTitleOnce(window);
+        return false;
+    }
     if (type == QEvent::WindowActivate) {
         if (!window.isVisible())
             m_chosen = window.focusWidget();

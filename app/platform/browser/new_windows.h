@@ -10,7 +10,7 @@ namespace halab::app {
 ///
 /// The keyboard: Qt activates a window here before anything in it can be seen, and then passes over the field that was
 /// chosen to the one after it. A name that is typed at once would be lost.
-/// The size: a dialog that is wider than a phone is made as wide as the phone.
+/// The size: a dialog fits the screen, also that of a phone. Its frame looks like the window.
 class NewWindows : public QObject {
     Q_OBJECT
 

@@ -1,6 +1,7 @@
 #include "platform/running.h"
 
 #include "platform/browser/new_windows.h"
+#include "platform/browser/page_manners.h"
 #include "platform/browser/pasting.h"
 
 #include <QApplication>
@@ -46,6 +47,7 @@ std::unique_ptr<QApplication> makeApplication()
         QFontDatabase::addApplicationFont(fonts.next());
     application->installEventFilter(new NewWindows(application.get()));
     takePastedText();
+    leaveZoomToBrowser();
     return application;
 }
 

@@ -28,7 +28,8 @@ void addChanges(const Plan& plan, std::vector<std::string>& sentences)
 {
     constexpr std::size_t shownMost = 3, longest = 100;
     std::vector<std::pair<std::string_view, std::vector<std::string>>> changes;
-    const auto add = [&](const Line& line) {
+    const auto add = [&](const WrittenFile& file, std::size_t index) {
+        const Line& line = file.lines[index];
         const auto trimmed = [](const std::string& text) { return text.substr(std::min(indentOf(text), text.size())); };
         const auto may = [](const std::string& text) {
             return text.size() <= longest && text.find('`') == std::string::npos;
@@ -41,8 +42,9 @@ void addChanges(const Plan& plan, std::vector<std::string>& sentences)
         if (reason == changes.end())
             reason = changes.emplace(changes.end(), line.reason.says, std::vector<std::string>{});
         const std::string before = trimmed(line.before), now = trimmed(line.text);
-        const std::string text =
-            may(before) && may(now) ? "`" + before + "` is now `" + now + "`" : "a line that is too long to show here";
+        const std::string text = may(before) && may(now)
+            ? "`" + before + "` is now `" + now + "`"
+            : "Line " + std::to_string(index + 1) + " of `" + file.path + "` has changed";
         if (std::ranges::find(reason->second, text) == reason->second.end())
             reason->second.push_back(text);
     };
@@ -51,7 +53,8 @@ void addChanges(const Plan& plan, std::vector<std::string>& sentences)
     for (const Fleet* fleet : {isMade ? &plan.alertmanager : &plan.prometheus, &plan.alertmanager})
         for (const ConfigFiles& files : plan.isLab ? std::vector<ConfigFiles>{} : fleet->files)
             for (const WrittenFile& file : files)
-                std::ranges::for_each(file.lines, add);
+                for (std::size_t i = 0; i < file.lines.size(); ++i)
+                    add(file, i);
     for (const auto& [reason, texts] : changes) {
         std::string& out = sentences.emplace_back();
         for (std::size_t i = 0; i < std::min(texts.size(), shownMost); ++i)

@@ -1,6 +1,7 @@
 // config: {at, file, path, has} or {at, flag, has}: what a node's files and flags say; with at_least: for how long, at
 // the least. They are as they were written last, whether or not the node has read them since; with in_use it has to.
-// “has” finds a piece of a text, “equals” only a whole value.
+// “has” finds a piece of a text, “equals” only a whole value. What stands at a path of a file that is no YAML is not
+// known, so “not” does not hold of it either.
 
 #include "base/durations.h"
 #include "lab/exercise/documents.h"
@@ -84,11 +85,17 @@ private:
     {
         const auto* spec = evidence.exercise().node(node);
         const auto text = resolveName(m_has, evidence); // it may be a {{value}} of the timing
-        if (!spec || !text)
+        if (!spec || !text || (!m_inUse && !m_path.empty() && isUnreadable(*spec)))
             return Finding::unknown();
         const bool has = m_flag.empty() ? isInFile(*spec, *text) : isInFlags(*spec, *text);
         const bool holds = has && (!m_inUse || isInUse(node, evidence)) && (!m_differs || isAlone(*spec, evidence));
         return holds ? Finding::yes(evidence.now()) : Finding::no();
+    }
+
+    bool isUnreadable(const NodeSpec& spec) const
+    {
+        const auto file = spec.files.find(m_file);
+        return file != spec.files.end() && !documentOf(file->second);
     }
 
     /// Whether none of the others that are asked has the same there.

@@ -60,9 +60,11 @@ private:
         const auto* spec = evidence.exercise().node(node);
         if (!spec || !spec->files.contains(m_file))
             return Finding::no();
+        const auto* document = documentOf(spec->files.at(m_file));
+        if (!document)
+            return Finding::unknown();
         std::set<std::string> selectors;
-        if (const auto* document = documentOf(spec->files.at(m_file)))
-            collectSelectors(*document, selectors);
+        collectSelectors(*document, selectors);
         std::vector<Finding> findings{Finding::yes(evidence.now())};
         for (const auto& selector : selectors) {
             const auto path = "/api/v1/query?query=" + queryEscape("count(" + selector + ")");

@@ -1,0 +1,169 @@
+// On a phone, upright or turned, and on a laptop with a zoomed browser: a lab that stands still says so on every tab,
+// and the title and the editor's buttons are in sight.
+
+#include "app/clipped.h"
+#include "app/lab_window.h"
+#include "configuration/configuration_page.h"
+#include "configuration/file_editor.h"
+#include "panes/lab_panes.h"
+#include "platform/dialog_room.h"
+#include "program/language.h"
+#include "support/registry.h"
+#include "widgets/elided_label.h"
+
+#include <QDialog>
+#include <QScopeGuard>
+
+using namespace halab;
+using namespace halab::app;
+using test::LabWindow;
+using test::Student;
+
+class PhoneTest : public QObject {
+    Q_OBJECT
+
+    static bool isInSight(const QWidget* widget)
+    {
+        return widget && widget->visibleRegion().boundingRect() == widget->rect();
+    }
+
+    void open(const char* lab)
+    {
+        QFETCH(QSize, size);
+        QFETCH(QString, language);
+        QFETCH(bool, hasDetails);
+        speak(language);
+        QSettings().setValue(QStringLiteral("details"), hasDetails);
+        m_lab = std::make_unique<LabWindow>();
+        m_student = std::make_unique<Student>(m_lab->window());
+        m_lab->window().setMinimumSize(1, 1);
+        m_lab->window().resize(size);
+        m_lab->open(QString::fromLatin1(lab));
+    }
+
+    void picture(const QString& name)
+    {
+        m_lab->picture(QStringLiteral("phone-%1-%2").arg(QTest::currentDataTag(), name));
+    }
+
+    bool hasWholeTitle() const
+    {
+        const auto* title = m_lab->page().head()->title();
+        return title->width() >= title->fontMetrics().horizontalAdvance(title->text());
+    }
+
+    /// The one button that lets the lab go on, of the picture or of the bar.
+    QWidget* goOn() const
+    {
+        auto* ofPicture = m_student->find(QStringLiteral("goOn"));
+        auto* ofBar = m_student->find(QStringLiteral("pauseGoOn"));
+        return ofBar ? ofBar : ofPicture;
+    }
+
+    /// On each tab, and on each page of the node.
+    void isSaidEverywhere(const QString& words)
+    {
+        const auto isSaid = [&](const QString& where) {
+            QVERIFY2(m_student->waitFor([&] { return isInSight(goOn()); }), qPrintable(where));
+            auto* sentence = m_student->find(QStringLiteral("pauseSentence"));
+            const auto* sayer = sentence ? sentence : m_student->find(QStringLiteral("sentenceBanner"));
+            QVERIFY2(sayer->accessibleName().contains(words), qPrintable(where + sayer->accessibleName()));
+            QVERIFY2(m_student->waitFor([&] { return isInSight(sayer); }), qPrintable(where));
+        };
+        auto& page = m_lab->page();
+        for (const auto& id : {"picture", "guide", "sequence", "events", "story", "node"}) {
+            auto* tab = page.panes()->tabs()->button(QString::fromLatin1(id));
+            if (tab && page.panes()->tabs()->isVisible())
+                tab->click();
+            isSaid(QString::fromLatin1(id));
+        }
+        page.panes()->showPage(QStringLiteral("node"));
+        for (auto* tab : page.inspector()->tabs()->findChildren<QToolButton*>(QRegularExpression("^tab:"))) {
+            tab->click();
+            isSaid(tab->objectName());
+        }
+    }
+
+    static void sizes()
+    {
+        QTest::addColumn<QSize>("size");
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<bool>("hasDetails");
+        QTest::newRow("upright") << QSize(390, 844) << "fr" << false;
+        QTest::newRow("upright-details") << QSize(390, 844) << "de" << true;
+        QTest::newRow("turned") << QSize(844, 390) << "de" << false;
+        QTest::newRow("zoomed") << QSize(853, 440) << "en" << false;
+        QTest::newRow("zoomed-details") << QSize(960, 520) << "fr" << true;
+    }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        LabWindow::useOwnSettings();
+        QSettings().setValue(QStringLiteral("labPauses"), true);
+    }
+    void cleanup()
+    {
+        m_student.reset();
+        m_lab.reset();
+        speak(QStringLiteral("en"));
+    }
+
+    void aPauseIsSaidOnEveryTab_data() { sizes(); }
+    void aPauseIsSaidOnEveryTab()
+    {
+        open("silence-sync");
+        auto& page = m_lab->page();
+        auto& controller = m_lab->window().controller();
+        picture(QStringLiteral("begun"));
+        QVERIFY(hasWholeTitle());
+        page.select(QStringLiteral("alertmanager-2"));
+        page.showPage(QStringLiteral("node"));
+        page.inspector()->tabs()->setCurrent(QStringLiteral("silences"));
+        QVERIFY(m_student->waitFor([&] { return m_student->find(QStringLiteral("newSilence")) != nullptr; }));
+        m_student->click(m_student->find(QStringLiteral("newSilence")));
+        auto* dialog = m_student->find<QDialog>(QStringLiteral("silenceDialog"));
+        QVERIFY(dialog);
+        QTest::keyClick(dialog, Qt::Key_Return);
+        QVERIFY2(m_student->waitFor([&] { return controller.pauseReason().byLab; }), m_student->story());
+        m_student->comeBack();
+        picture(QStringLiteral("paused"));
+        QVERIFY(hasWholeTitle());
+        const auto written = QString::fromStdString(controller.pauseReason().text);
+        isSaidEverywhere(written.left(12));
+        m_student->click(goOn());
+        QVERIFY(!controller.isPaused() && !goOn());
+
+        controller.runUntil(lab::RunUntil::NextEvent);
+        QVERIFY2(m_student->waitFor([&] { return !controller.pauseReason().text.empty(); }), m_student->story());
+        isSaidEverywhere(QString::fromStdString(controller.pauseReason().text).left(12));
+    }
+
+    void reloadIsInSightWithAnError_data() { sizes(); }
+    void reloadIsInSightWithAnError()
+    {
+        open("one-label-too-many");
+        auto& page = m_lab->page();
+        page.showLine(QStringLiteral("prometheus-1"), QStringLiteral("/etc/prometheus/prometheus.yml"), 1);
+        auto* configuration = page.inspector()->configuration();
+        auto* editor = configuration->editor();
+        QVERIFY(m_student->waitFor([&] { return editor->text().contains(u"alerting:"); }));
+        editor->replaceText(
+            editor->text().replace(QStringLiteral("alerting:\n"), QStringLiteral("alerting:\n  alert_rel\n")));
+        QVERIFY(m_student->waitFor([&] { return !editor->findings().isEmpty(); }));
+        picture(QStringLiteral("error"));
+        QVERIFY(isInSight(m_student->find(QStringLiteral("configurationReload"))));
+        m_student->click(m_student->find(QStringLiteral("configurationReload")));
+        QVERIFY(m_student->hearsFromLab());
+        picture(QStringLiteral("refused"));
+        QVERIFY(isInSight(m_student->find(QStringLiteral("configurationReload"))));
+        QCOMPARE(test::clipped(m_lab->window()), QStringList());
+    }
+
+private:
+    std::unique_ptr<LabWindow> m_lab;
+    std::unique_ptr<Student> m_student;
+};
+
+HALAB_TEST(PhoneTest, "phone")
+#include "phone_test.moc"

@@ -1,0 +1,125 @@
+// Names in any script: right on a paper, or somebody is told first. Inter and DejaVu Sans are all that these tests
+// count on; no font has a code point that Unicode has not assigned.
+
+#include "app/lab_window.h"
+#include "classroom/certificate_dialog.h"
+#include "classroom/join_dialog.h"
+#include "report/boxes.h"
+#include "report/class_report.h"
+#include "report/paper.h"
+#include "support/registry.h"
+
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QPushButton>
+
+using namespace halab;
+using namespace halab::app;
+
+class ScriptsOnPaperTest : public QObject {
+    Q_OBJECT
+
+    static QString unknown(char32_t which = 0)
+    {
+        const char32_t letter = 0x50000 + which;
+        return QString::fromUcs4(&letter, 1);
+    }
+
+    static Certificate certificateOf(const QString& name, int seat = 0)
+    {
+        return {.name = name,
+            .course = {},
+            .from = {},
+            .to = QDate(2026, 3, 2),
+            .exercises = {{.title = "Silences", .points = 100, .isPassed = true, .outcomes = {"Create a silence"}}},
+            .isSigned = true,
+            .seat = seat};
+    }
+
+    static QByteArray reportOf(const QStringList& names, const QString& course = {})
+    {
+        ClassReport report{.course = course, .from = {}, .to = QDate(2026, 3, 2), .exercises = {}, .students = {}};
+        for (const auto& name : names)
+            report.students << ClassReport::Student{.name = name};
+        return classReportPdf(report);
+    }
+
+private Q_SLOTS:
+    void initTestCase() { test::LabWindow::useOwnSettings(); }
+
+    /// A PDF lists the character of each glyph that it has. Joined letters are Arabic's presentation forms.
+    void arabicIsJoined()
+    {
+        const auto name = QStringLiteral("محمد <b>x</b>");
+        for (const auto& pdf : {certificatePdf(certificateOf(name)), reportOf({name}), reportOf({}, name)}) {
+            QVERIFY2(pdf.contains("<FEE3>") && pdf.contains("<FEAA>"), "the first and the last letter of a word");
+            QVERIFY(!pdf.contains("<0645>"));
+        }
+    }
+
+    void whatNeedsShaping_data()
+    {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<bool>("needs");
+        for (const char* text : {"12:30 -> Zoë", "Ольга", "Σοφία", ""})
+            QTest::newRow(text) << QString::fromUtf8(text) << false;
+        for (const char* text : {"محمد", "שרה", "प्रिया", "สมศักดิ์", "Zoe\u0308", "👩\u200d💻"})
+            QTest::newRow(text) << QString::fromUtf8(text) << true;
+    }
+    void whatNeedsShaping()
+    {
+        QFETCH(QString, text);
+        QTEST(needsShaping(text), "needs");
+    }
+
+    void whatWouldBeABox()
+    {
+        QCOMPARE(boxesOnPaper(QStringLiteral("Zoe\u0308 Ольга محمد שרה ✓ 😀\ufe0f\u200d\u00a0")), QString());
+        QCOMPARE(boxesOnPaper("a" + unknown(1) + unknown() + unknown(1)), "U+50001 U+50000");
+        QString many;
+        for (char32_t i = 0; i < 100; ++i)
+            many += unknown(i);
+        QVERIFY(boxesOnPaper(many).endsWith(u"U+50005 …"));
+        auto odd = certificateOf("Ben", 2);
+        odd.course = unknown(1);
+        odd.exercises.first().outcomes << unknown(2);
+        QCOMPARE(boxesOn({certificateOf("Ada", 1), odd, certificateOf(unknown(), 3)}),
+            (QStringList{
+                "Seat 3, " + unknown() + ": U+50000", "The name of the course: U+50001", "The exercises: U+50002"}));
+        QVERIFY(!addPaperFont("no font"));
+    }
+
+    void aStudentIsAskedAndCanStop()
+    {
+        CertificateDialog dialog(certificateOf("Ada"));
+        dialog.open();
+        auto* note = dialog.findChild<QWidget*>("missingLetters");
+        QVERIFY(note->isHidden());
+        dialog.findChild<QLineEdit*>("certificateName")->setText("Ada " + unknown());
+        QVERIFY(!note->isHidden());
+        for (const auto* way : {"no", "withBoxes"}) {
+            QVERIFY(dialog.isVisible());
+            dialog.accept();
+            auto* question = dialog.findChildren<QMessageBox*>().last();
+            QVERIFY(question->informativeText().contains(u"U+50000"));
+            test::saveScreenshot(*question, QStringLiteral("boxes-question"));
+            question->findChild<QPushButton*>(way)->click();
+        }
+        QCOMPARE(dialog.result(), int(QDialog::Accepted));
+        QCOMPARE(dialog.certificate().name, "Ada " + unknown());
+    }
+
+    void whoJoinsIsToldThatTheNameIsKept()
+    {
+        const JoinDialog dialog({});
+        auto* name = dialog.findChild<QLineEdit*>("classNameOfMine");
+        for (const auto& typed : {unknown(), QStringLiteral("محمد")}) {
+            name->setText(typed);
+            QCOMPARE(dialog.findChild<QWidget*>("missingLetters")->isHidden(), typed != unknown());
+            QCOMPARE(dialog.name(), typed);
+        }
+    }
+};
+
+HALAB_TEST(ScriptsOnPaperTest, "scripts_on_paper")
+#include "scripts_on_paper_test.moc"
