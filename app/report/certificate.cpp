@@ -68,6 +68,7 @@ private:
         m_painter.setFont(font);
         m_painter.setPen(color);
         QTextOption option(align | Qt::AlignAbsolute | Qt::AlignTop);
+        option.setTextDirection(words.isRightToLeft() ? Qt::RightToLeft : Qt::LeftToRight);
         option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
         const QRectF room(0, 0, width * fine, high);
         const auto height = m_painter.boundingRect(room, words, option).height() / fine;

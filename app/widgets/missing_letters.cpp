@@ -34,7 +34,9 @@ bool isDrawn(char32_t letter, const QFont& font, DrawnOn where)
     layout.createLine();
     layout.endLayout();
     return std::ranges::all_of(layout.glyphRuns(), [where](const QGlyphRun& run) {
-        return std::ranges::all_of(run.glyphIndexes(), [&](quint32 glyph) {
+        const bool isFont =
+            !run.rawFont().fontTable("head").isEmpty(); // for the scripts of India Qt makes one of boxes
+        return isFont && std::ranges::all_of(run.glyphIndexes(), [&](quint32 glyph) {
             return glyph != 0 && (where == DrawnOn::Screen || !run.rawFont().pathForGlyph(glyph).isEmpty());
         });
     });

@@ -9,6 +9,7 @@
 #include "report/paper.h"
 #include "support/registry.h"
 
+#include <QFontDatabase>
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
@@ -87,6 +88,16 @@ private Q_SLOTS:
             (QStringList{
                 "Seat 3, " + unknown() + ": U+50000", "The name of the course: U+50001", "The exercises: U+50002"}));
         QVERIFY(!addPaperFont("no font"));
+    }
+
+    /// Whichever fonts this machine has.
+    void aScriptWithoutAFontIsNamed()
+    {
+        for (const auto& [script, name] :
+            {std::pair(QFontDatabase::Devanagari, "प्रिया"), {QFontDatabase::Tamil, "கவிதா"},
+                {QFontDatabase::Thai, "สมชาย"}, {QFontDatabase::Korean, "김민준"}, {QFontDatabase::Hebrew, "שרה"}})
+            QVERIFY2(
+                boxesOnPaper(QString::fromUtf8(name)).isEmpty() != QFontDatabase::families(script).isEmpty(), name);
     }
 
     void aStudentIsAskedAndCanStop()
