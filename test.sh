@@ -12,5 +12,6 @@ install_packages "${build_packages[@]}" "${test_packages[@]}"
 install_originals prometheus prometheus-alertmanager victoria-metrics
 unpack_originals trixie sid || echo "Later releases cannot be fetched: the tests against them will be skipped."
 install_packages chromium || echo "Chromium cannot be installed: the tests in a browser will be skipped."
+unpack_scorm_again || echo "scorm-again cannot be fetched: the tests of SCORM packages will be skipped."
 build_quickly all
 run_tests build/quick "$@"

@@ -53,6 +53,7 @@ constexpr Subcommand subcommands[] = {
     {"alertmanager", "run one Alertmanager with the real program's flags", halab::app::runAlertmanager, Loop::Plain},
     {"receiver", "run one webhook receiver, which stores and shows notifications", halab::app::runReceiver, Loop::Plain},
     {"serve", "give HA Lab to browsers, as a web page", halab::app::servePage, Loop::Plain},
+    {"pack", "write the web page with the exercises you choose, as a folder or a SCORM package", halab::app::packPage, Loop::Plain},
     {"test", "run unit tests: test rules FILE..., as promtool does, or test notifications FILE...", halab::app::testRules, Loop::Plain},
 };
 

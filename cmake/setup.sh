@@ -144,6 +144,21 @@ CONF
     done
 }
 
+# unpack_scorm_again: the library that stands in for a learning platform in the tests, from npm, beside the originals.
+unpack_scorm_again() {
+    local version=3.4.3 sum=f182724b4614c34a616a92d7e4d8967392013c5fae74116db98a5c5a11db5edb download status=0
+    local folder=${HALAB_ORIGINALS:-${XDG_CACHE_HOME:-$HOME/.cache}/halab/originals}/scorm-again-$version
+    [ ! -s "$folder/scorm12.js" ] || return 0
+    command -v npm >/dev/null || install_packages npm || return
+    echo "Unpacking scorm-again $version into $folder"
+    download=$(mktemp -d)
+    (cd "$download" && npm pack --silent --ignore-scripts "scorm-again@$version" >/dev/null &&
+        sha256sum --check --quiet <<<"$sum  scorm-again-$version.tgz" && mkdir -p "$folder" &&
+        tar -xzf "scorm-again-$version.tgz" -C "$folder" --strip-components=2 package/dist/scorm12.js) || status=1
+    rm -rf "$download"
+    return $status
+}
+
 # build_preset PRESET [TARGET...]: says nothing where there is nothing to build. Warnings are errors only with CI=true, so
 # that a compiler newer than this code stops nobody who just wants the program.
 build_preset() {

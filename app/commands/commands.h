@@ -26,6 +26,7 @@ int runPrometheus(const Arguments& arguments);    ///< one node, with the real p
 int runAlertmanager(const Arguments& arguments);
 int runReceiver(const Arguments& arguments);
 int servePage(const Arguments& arguments);        ///< serve: 0 ended, 1 cannot, 2 wrong use
+int packPage(const Arguments& arguments);         ///< pack: 0 written, 1 not, 2 wrong use
 int testRules(const Arguments& arguments);        ///< test rules: 0 all hold, 1 otherwise
 int testNotifications(const Arguments& arguments); ///< test notifications, without these two words: the same
 

@@ -132,10 +132,10 @@ Status LabList::remove(const LabInfo& lab)
     return removed;
 }
 
-QStringList LabList::showOnly(const QStringList& names, const QString& packedFolder)
+QStringList LabList::showOnly(const QStringList& names, const QString& packedFolder, const QString& title)
 {
     const auto packed = packedFolder.isEmpty() ? QStringList() : labFoldersIn(packedFolder);
-    ChapterInfo chapter{.title = QObject::tr("All exercises"), .needs = {}, .labs = {}};
+    ChapterInfo chapter{.title = title.isEmpty() ? QObject::tr("All exercises") : title, .needs = {}, .labs = {}};
     QStringList missing;
     for (const auto& name : names) {
         auto lab = find(name);

@@ -47,7 +47,7 @@ public:
     /// From now on the course is these labs, in this order, and one's own are not shown. A name is that of a folder in
     /// `packedFolder` (its id is then "packed.NAME"), or else one of the course. Returns the names that it did not
     /// find.
-    QStringList showOnly(const QStringList& names, const QString& packedFolder = {});
+    QStringList showOnly(const QStringList& names, const QString& packedFolder = {}, const QString& title = {});
 
     /// Reads what has changed in the folders. On a desktop it does so by itself, too, every two seconds.
     void refresh();

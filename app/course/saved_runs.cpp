@@ -32,8 +32,13 @@ bool SavedRuns::save(
     if (guide.isCatchingUp() || run.steps.empty() || isBehind)
         return !before;
     if (run.steps.size() < guide.steps.size())
-        QSettings().setValue(keyOf(labId), QString::fromStdString(toJson(run)));
+        keep(labId, run);
     return true;
+}
+
+void SavedRuns::keep(const QString& labId, const lab::SavedRun& run)
+{
+    QSettings().setValue(keyOf(labId), QString::fromStdString(toJson(run)));
 }
 
 } // namespace halab::app

@@ -17,6 +17,8 @@ public:
     /// `startedOver` and finished a step since. Returns false where it does: the place to go on is that one's.
     static bool save(const QString& labId, const lab::GuideView& guide, const std::string& timing,
         std::uint64_t seed = 0, bool startedOver = false);
+    /// One from elsewhere, in the place of what is there.
+    static void keep(const QString& labId, const lab::SavedRun& run);
 };
 
 } // namespace halab::app

@@ -490,6 +490,8 @@ void LabPanes::stack()
 
 int LabPanes::guideWidth() const
 {
+    if (isStacked() || !m_hasGuide)
+        return 0;
     const double letters = isRoomy() ? (m_isCalm ? m_calmGuideLetters : m_guideLetters) : 0;
     return std::min(std::max(pixels(letters), leastGuide()), width() / 2);
 }

@@ -71,7 +71,7 @@ void EmbeddedView::fillBar()
     m_bar->clock()->hide();
     m_bar->title()->setFont(Theme::font(1.0, QFont::DemiBold));
     auto* row = m_bar->row();
-    row->setContentsMargins(12, 2, 8, 2);
+    m_bar->layout()->setContentsMargins(12, 2, 8, 2);
     row->setSpacing(4);
     row->addWidget(m_bar->title(), 1);
     for (auto* button : {m_pause, m_reset}) {

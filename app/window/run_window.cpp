@@ -11,12 +11,14 @@
 #include "program/terminal.h"
 #include "accessibility/accessibility_menu.h"
 #include "lab/session.h"
+#include "platform/packing.h"
 #include "platform/running.h"
 #include "theme/theme.h"
 #include "window/file_opener.h"
 #include "window/lab_opener.h"
 #include "window/main_window.h"
 #include "window/navigation.h"
+#include "window/packed_course.h"
 #include "window/teaching.h"
 #include "window/window_place.h"
 
@@ -100,6 +102,7 @@ int runWindow(const Arguments& arguments)
         options.speed = asked.speed.toDouble();
     opening.applyTo(options);
     window.labs().setOptions(options);
+    showPackedCourse(window, packedCourse());
     placeWindow(window);
     showAtFirst(window);
     if (!labs.empty()) {

@@ -43,7 +43,7 @@ private Q_SLOTS:
         QTest::addColumn<QStringList>("command");
         for (const char* command :
             {"run", "grade", "replay", "report", "lint", "check", "drill", "export", "draw", "labs", "explain",
-                "prometheus", "alertmanager", "receiver", "serve", "test rules", "test notifications"})
+                "prometheus", "alertmanager", "receiver", "serve", "pack", "test rules", "test notifications"})
             QTest::newRow(command) << QString(command).split(' ');
     }
     void everyFlagIsInItsPage()

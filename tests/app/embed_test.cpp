@@ -1,0 +1,104 @@
+// The window under ?embed, at the sizes of a blog.
+
+#include "app/clipped.h"
+#include "app/lab_window.h"
+#include "guide/guide_panel.h"
+#include "panes/lab_panes.h"
+#include "platform/frame.h"
+#include "support/registry.h"
+#include "widgets/tab_ends.h"
+#include "widgets/tab_strip.h"
+
+#include <QMenuBar>
+
+using namespace halab;
+using namespace halab::app;
+using test::LabWindow;
+using test::Student;
+
+class EmbedTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { LabWindow::useOwnSettings(); }
+    void init()
+    {
+        QSettings().clear();
+        QSettings().setValue("details", false);
+        setEmbedded(true);
+    }
+    void cleanup() { setEmbedded(false); }
+
+    void pictureAndStepAndANodeWhenItIsNeeded_data()
+    {
+        QTest::addColumn<QSize>("size");
+        QTest::newRow("phone") << QSize(360, 480);
+        QTest::newRow("column") << QSize(640, 520);
+        QTest::newRow("wide") << QSize(900, 560);
+    }
+    void pictureAndStepAndANodeWhenItIsNeeded()
+    {
+        QFETCH(const QSize, size);
+        const auto name = QStringLiteral("embed-") + QTest::currentDataTag();
+        LabWindow lab(size);
+        lab.window().setFixedSize(size); // as a frame is
+        Student student(lab.window());
+        QVERIFY(student.find<QLabel>("embedLack") && !lab.window().homePage()->isVisible());
+        lab.picture(name + "-empty");
+
+        lab.open("silence-sync");
+        lab.pictures(name);
+        auto& page = lab.page();
+        const auto showsBoth = [&] { return page.topology()->isVisible() && page.guide()->isVisible(); };
+        QVERIFY(showsBoth());
+        QVERIFY(!page.head()->isVisible() && !page.panes()->tabs()->isVisible() && !page.panes()->story()->isVisible());
+        QVERIFY(lab.window().findChildren<QMenuBar*>().isEmpty());
+        QCOMPARE(test::clipped(lab.window()), QStringList());
+
+        student.clickNode("alertmanager-2");
+        lab.picture(name + "-node");
+        QVERIFY(page.inspector()->isVisible());
+        QCOMPARE(test::clipped(lab.window()), QStringList());
+        student.click(page.panes()->tabs()->button("picture"));
+        QVERIFY(showsBoth());
+        student.click(student.find<QToolButton>("embedPause"));
+        QVERIFY(lab.window().controller().isPaused());
+    }
+
+    /// Between its ends Tab comes to every stop, in both directions.
+    void tabHasTwoEnds_data()
+    {
+        QTest::addColumn<bool>("embedded");
+        QTest::addColumn<QString>("exercise");
+        QTest::newRow("embedded") << true << "silence-sync";
+        QTest::newRow("the whole page") << false << "silence-sync";
+        QTest::newRow("the start page") << false << "";
+    }
+    void tabHasTwoEnds()
+    {
+        QFETCH(const bool, embedded);
+        QFETCH(const QString, exercise);
+        setEmbedded(embedded);
+        LabWindow lab({900, 560});
+        if (!exercise.isEmpty())
+            lab.open(exercise);
+        Student student(lab.window());
+        student.rest();
+        for (const bool isForward : {true, false}) {
+            enterByTab(lab.window(), isForward);
+            QList<QWidget*> stops;
+            for (bool isEnd = false; !stops.contains(QApplication::focusWidget());) {
+                QVERIFY2(!isEnd, "the end came before the last stop");
+                stops << QApplication::focusWidget();
+                isEnd = isAtTabEnd(lab.window(), isForward);
+                student.key(isForward ? Qt::Key_Tab : Qt::Key_Backtab);
+                QCOMPARE(QApplication::focusWidget() == stops.first(), isEnd);
+            }
+            QVERIFY(stops.size() > 3);
+        }
+    }
+};
+
+HALAB_TEST(EmbedTest, "embed")
+
+#include "embed_test.moc"

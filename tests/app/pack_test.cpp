@@ -1,0 +1,271 @@
+// halab pack, and what the window makes of a pack. The page is a stand-in here: tests/web has the real one.
+
+#include "app/lab_window.h"
+#include "course/lab_list.h"
+#include "course/learning_record.h"
+#include "course/saved_runs.h"
+#include "oracle/processes.h"
+#include "program/course_pack.h"
+#include "program/likely_secrets.h"
+#include "support/registry.h"
+#include "support/small_lab.h"
+#include "support/zip_parts.h"
+#include "window/packed_course.h"
+
+#include <QRandomGenerator>
+#include <QXmlStreamReader>
+
+using namespace halab;
+using namespace halab::app;
+
+class PackTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+
+    QString path(const QString& name) const { return m_folder->filePath(name); }
+    QByteArray bytesOf(const QString& name) const
+    {
+        QFile file(path(name));
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+    QStringList namesIn(const QString& folder) const { return QDir(path(folder)).entryList(QDir::Files); }
+
+    void writePage(const QByteArray& hash) const
+    {
+        QDir().mkpath(path("page"));
+        test::writeFile(path("page/index.html"),
+            "<head></head><script>fetchPacked('halab." + hash + ".wasm.gz'); var packing = 1;</script>");
+        for (const auto& name : QByteArrayList{"halab." + hash + ".wasm.gz", "icon.png", "service-worker.js", "stray"})
+            test::writeFile(path("page/" + name), name);
+    }
+    test::Ran pack(const QStringList& arguments, const QString& page = "page") const
+    {
+        return test::run("env",
+            QStringList{
+                "-C", m_folder->path(), qEnvironmentVariable("HALAB_BIN_DIR") + "/halab", "pack", "--folder=" + page} +
+                arguments);
+    }
+    std::string packedIn(const QString& folder) const
+    {
+        return QString(bytesOf(folder + "/index.html"))
+            .section("const pack = ", 1)
+            .section(";</script>", 0, 0)
+            .toStdString();
+    }
+
+    static QList<LabInfo> someLabs(int count)
+    {
+        QList<LabInfo> labs(count);
+        for (int i = 0; i < count; ++i)
+            labs[i].id = QStringLiteral("packed.%1-%2").arg(QString(60, u'x')).arg(i);
+        return labs;
+    }
+
+private Q_SLOTS:
+    void initTestCase() { test::LabWindow::useOwnSettings(); }
+    void init()
+    {
+        QSettings().clear();
+        m_folder = std::make_unique<QTemporaryDir>();
+        writePage("0a1b");
+        QVERIFY(test::writeSmallLab(path("Own One")));
+    }
+
+    void theWindowShowsJustThePackedLabs()
+    {
+        test::writeFile(path("Own One/notes.md"), "# For the teacher\n");
+        test::writeFile(path("Own One/grades.csv"), "Ada,100\n");
+        const QString title = "</script><b>Q&A</b>";
+        const auto ran = pack({"--output=out", "--title=" + title, "ghost", "./Own One/", "page-twice"});
+        QVERIFY2(ran.code == 0, (ran.out + ran.err).constData());
+        QCOMPARE(namesIn("out"),
+            (QStringList{"halab-pack.txt", "halab.0a1b.wasm.gz", "icon.png", "index.html", "service-worker.js"}));
+        QCOMPARE(bytesOf("out/index.html").count("</script>"), 2);
+        const auto packed = coursePackFrom(packedIn("out"));
+        QVERIFY(packed && packed->labs[1].own);
+        QCOMPARE(packed->labs[1].own->files().size(), std::size_t{1});
+
+        test::LabWindow lab;
+        showPackedCourse(lab.window(), packedIn("out"));
+        const auto& chapters = lab.window().labs().list().course().chapters;
+        QCOMPARE(chapters.size(), 1);
+        QCOMPARE(chapters.first().title, title);
+        const auto& labs = chapters.first().labs;
+        QCOMPARE(labs.size(), 3);
+        QCOMPARE(labs[0].id + " " + labs[2].id, "ghost page-twice");
+        lab.pictures("pack-start");
+        lab.open(QFileInfo(labs[1].folder).fileName()); // without a question
+        QCOMPARE(test::Student(lab.window()).step(), "stop");
+    }
+
+    void theManifestListsEveryFile()
+    {
+        const QString title = "<Q> & \"A\" 王";
+        QCOMPARE(pack({"--scorm", "--output=new/out.zip", "--title=" + title, "ghost"}).code, 0);
+        auto parts = test::partsOf(bytesOf("new/out.zip").toStdString());
+        QXmlStreamReader xml(QByteArray::fromStdString(parts["imsmanifest.xml"]));
+        parts.erase("imsmanifest.xml");
+        QCOMPARE(parts.size(), std::size_t{5});
+        QStringList texts;
+        while (!xml.atEnd()) {
+            if (xml.readNext() != QXmlStreamReader::StartElement)
+                continue;
+            if (xml.name() == u"file")
+                QCOMPARE(parts.erase(xml.attributes().value("href").toString().toStdString()), std::size_t{1});
+            else if (xml.name() == u"resource")
+                texts << xml.attributes().value("http://www.adlnet.org/xsd/adlcp_rootv1p2", "scormtype").toString();
+            else if (xml.name() == u"title" || xml.name() == u"schemaversion")
+                texts << xml.readElementText();
+        }
+        QVERIFY2(!xml.hasError(), qPrintable(xml.errorString()));
+        QVERIFY(parts.empty());
+        QCOMPARE(texts, (QStringList{"1.2", title, title, "sco"}));
+    }
+
+    void onlyAnEarlierPackIsReplaced()
+    {
+        for (const auto& output : {QStringList{"--output=out"}, QStringList{"--scorm", "--output=out.zip"}}) {
+            QCOMPARE(pack(output + QStringList{"ghost"}).code, 0);
+            const auto again = pack(output + QStringList{"ghost"});
+            QVERIFY2(again.code == 1 && again.err.contains("add --replace"), again.err.constData());
+            QCOMPARE(pack(output + QStringList{"--replace", "watchdog"}).code, 0);
+        }
+        test::writeFile(path("out/logo.png"), "mine");
+        writePage("ffff");
+        QCOMPARE(pack({"--output=out", "--replace", "ghost"}).code, 0);
+        QCOMPARE(namesIn("out").filter(QRegularExpression("gz|logo")), (QStringList{"halab.ffff.wasm.gz", "logo.png"}));
+        QVERIFY(pack({"--output=twice", "ghost"}, "out").err.contains("is packed already"));
+    }
+
+    void mistakesAreNamed_data()
+    {
+        QTest::addColumn<QString>("arguments");
+        QTest::addColumn<QString>("page");
+        QTest::addColumn<int>("code");
+        QTest::addColumn<QString>("says");
+        const auto row = [](const QString& arguments, int code, const char* says, const char* page = "page") {
+            QTest::newRow(says) << arguments << page << code << says;
+        };
+        row("--output=out", 2, "name the labs");
+        row("ghost", 2, "--output=FOLDER is needed");
+        row("--output=out.zip ghost", 2, "add --scorm");
+        row("--scorm --output=out ghost", 2, "must end with .zip");
+        row("--output=out --title=a\nb ghost", 2, "one line");
+        row("--output=out ghost --title=" + QString(201, u'a'), 2, "at most 200 letters");
+        row("--output=out" + QString(" ghost").repeated(101), 2, "at most 100 labs");
+        row("--output=out gost", 1, "there is no lab 'gost'");
+        row("--output=out ghost ghost", 1, "two labs are called ghost");
+        row("--output=out ghost ./broken", 1, "broken/lab.yaml:");
+        row("--output=page --replace ghost", 1, "a new or empty folder");
+        row("--scorm --output=mine.zip --replace ghost", 1, "another name");
+        row("--output=mine.zip/out ghost", 1, "cannot be written");
+        row("--output=out ghost", 1, "has no index.html", "broken");
+        row("--output=out ghost", 1, "the page of this release", "other");
+    }
+    void mistakesAreNamed()
+    {
+        QFETCH(const QString, arguments);
+        QFETCH(const QString, page);
+        QFETCH(const int, code);
+        QFETCH(const QString, says);
+        QVERIFY(test::writeSmallLab(path("broken"), "colour: red\n") && QDir().mkpath(path("other")));
+        test::writeFile(path("other/index.html"), "<head></head>");
+        test::writeFile(path("mine.zip"), "mine");
+        const auto ran = pack(arguments.split(u' '), page);
+        QVERIFY2(QString(ran.out + ran.err).contains(says), (ran.out + ran.err).constData());
+        QCOMPARE(ran.code, code);
+        QVERIFY(QDir(m_folder->path()).entryList({"out*"}).isEmpty());
+        QCOMPARE(bytesOf("mine.zip"), "mine");
+    }
+
+    void aSecretIsNamedByItsLine()
+    {
+        QVERIFY(test::writeSmallLab(path("leaky"), "# password: hunter22\n"));
+        const auto ran = pack({"--output=out", "leaky"});
+        QCOMPARE(ran.code, 0);
+        const auto line = QByteArray::number(bytesOf("leaky/lab.yaml").count('\n'));
+        QVERIFY2(
+            ran.out.contains("leaky/lab.yaml:" + line + ": warning: this looks like a secret"), ran.out.constData());
+        QVERIFY(!(ran.out + ran.err).contains("hunter22"));
+    }
+
+    void whatLooksLikeASecret_data()
+    {
+        QTest::addColumn<bool>("isSecret");
+        for (const char* line : {"smtp_auth_password: hunter22", "- {routing_key: 'abc123', x: y}", R"("token":"abc")",
+                 "url: https://hooks.slack.com/services/T0/B0/x", "--url=http://me:pw@example.org/",
+                 "Authorization: Bearer abc", "-----BEGIN RSA PRIVATE KEY-----", "basic_auth: {password: x1}"})
+            QTest::newRow(line) << true;
+        for (const char* line : {"password_file: /run/password", "password: ${PASSWORD}",
+                 "authorization:", "url: http://webhook:8080/", "webhook_url: http://webhook:8080/chat", "key: app"})
+            QTest::newRow(line) << false;
+    }
+    void whatLooksLikeASecret()
+    {
+        QFETCH(const bool, isSecret);
+        QCOMPARE(linesWithSecrets(std::string("a: b\n") + QTest::currentDataTag()),
+            isSecret ? std::vector{2} : std::vector<int>());
+    }
+
+    void aDamagedPackIsRefused()
+    {
+        for (const char* json : {"{", "{}", R"({"labs":[{}]})", R"({"labs":[{"name":"../x"}]})",
+                 R"({"labs":[{"name":"x","files":"AAAA"}]})"})
+            QVERIFY2(!coursePackFrom(json), json);
+    }
+
+    void statusAndScore_data()
+    {
+        QTest::addColumn<QList<int>>("points"); // negative: not finished
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("nothing") << QList<int>() << "incomplete 0";
+        QTest::newRow("begun") << QList{-45} << "incomplete 22";
+        QTest::newRow("one of two") << QList{100} << "incomplete 50";
+        QTest::newRow("points, and not at the end") << QList{100, -90} << "incomplete 95";
+        QTest::newRow("one has too few") << QList{100, 69} << "completed 84";
+        QTest::newRow("just enough") << QList{70, 70} << "passed 70";
+    }
+    void statusAndScore()
+    {
+        QFETCH(const QList<int>, points);
+        const auto labs = someLabs(2);
+        for (int i = 0; i < points.size(); ++i)
+            LabProgress{.score = qAbs(points[i]), .finished = points[i] >= 0, .step = {}}.save(labs[i].id);
+        const auto record = learningRecordOf(labs, {});
+        QTEST(record.status + " " + QString::number(record.score), "expected");
+    }
+
+    /// The most labs, all unfinished, with answers that do not compress.
+    void pointsAlwaysFitAndComeBack()
+    {
+        QRandomGenerator random(1);
+        const auto labs = someLabs(int(CoursePack::labsMax));
+        QList<int> points;
+        for (const auto& lab : labs) {
+            lab::SavedRun run{.timing = "workshop", .steps = {{.id = "first", .points = {}, .answers = {}}}};
+            for (int i = 0; i < 20; ++i)
+                run.steps[0].answers[std::to_string(i)] = std::to_string(random.generate64());
+            SavedRuns::keep(lab.id, run);
+            points << random.bounded(101);
+            LabProgress{.score = points.last(), .finished = false, .step = "Second"}.save(lab.id);
+        }
+        const auto last = labs[77].id;
+        const auto run = toJson(*SavedRuns::load(last));
+        const auto record = learningRecordOf(labs, last);
+        QVERIFY(QRegularExpression("^[\\w.-]{1,4096}$").match(record.data).hasMatch());
+        QSettings().clear();
+        QVERIFY(bringLearningRecord(record, labs));
+        for (int i = 0; i < labs.size(); ++i)
+            QCOMPARE(LabProgress::load(labs[i].id).score, points[i]);
+        QCOMPARE(LabProgress::lastOpen(), last);
+        QCOMPARE(toJson(SavedRuns::load(last).value_or(lab::SavedRun())), run);
+        QVERIFY(!SavedRuns::load(labs.last().id));
+        for (const auto& damaged : QStringList{record.data.chopped(9), "2." + record.data.mid(2), "page=3"})
+            QVERIFY(!bringLearningRecord({.status = {}, .location = {}, .data = damaged}, labs));
+    }
+};
+
+HALAB_TEST(PackTest, "pack")
+
+#include "pack_test.moc"

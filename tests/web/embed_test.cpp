@@ -1,0 +1,110 @@
+// HA Lab in a frame of a blog, in Chromium: whose the keyboard, the wheel, the history and the storage are.
+
+#include "support/real_time.h"
+#include "web/built_page.h"
+#include "web/framed_page.h"
+#include "web/page_server.h"
+
+#include <memory>
+
+using namespace halab::test;
+
+class WebEmbedTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        if (installedBrowser().isEmpty())
+            QSKIP("chromium is not installed");
+        if (const auto* lack = whatThePageLacks())
+            QSKIP(lack);
+        for (const auto& file : QDir(builtForBrowsers("page")).entryInfoList(QDir::Files))
+            QVERIFY(QFile::link(file.filePath(), m_folder.filePath(file.fileName())));
+        writeFile(m_folder.filePath("blog.html"), FramedPage::html("<input id=before autofocus>", "<input id=after>"));
+        m_server = std::make_unique<PageServer>(m_folder.path());
+    }
+    void init() { m_blog = std::make_unique<FramedPage>(m_server->address() + "blog.html"); }
+    void cleanup() { m_blog.reset(); }
+
+    void anEmbeddedExerciseIsAGuest()
+    {
+        QVERIFY(m_blog->show("./?embed&lab=silence-sync"));
+        const auto entries = m_blog->evaluate("history.length");
+        QVERIFY(m_blog->sees("STEP 1"));
+        QVERIFY(m_blog->find("All exercises").isEmpty());
+        m_blog->keepPicture("web_embed");
+        QCOMPARE(focused(), "before");
+
+        turnWheel();
+        QVERIFY(m_blog->becomes("scrollY > 0"));
+        m_blog->evaluate("scrollTo(0, 0)");
+        m_blog->play({"alertmanager-2", "Silences", "New silence", "Create"});
+        QCOMPARE(focused(), "frame");
+        m_blog->play({"Picture", "Continue", "Next step"});
+        QVERIFY(m_blog->sees("STEP 2"));
+        QCOMPARE(m_blog->evaluate("localStorage.length + sessionStorage.length + scrollY").toInt(-1), 0);
+        QCOMPARE(m_blog->evaluate("history.length"), entries);
+
+        m_blog->evaluate("frames[0].open = (url, target) => window.opened = url.search + ' ' + target");
+        m_blog->play({"Open in HA Lab"});
+        QVERIFY(m_blog->becomes("window.opened === '?lab=silence-sync _blank'"));
+        tabGoesThrough();
+        itRestsOutOfView();
+    }
+
+    void theWholePageSharesTheKeyboardToo()
+    {
+        QVERIFY(m_blog->show("./"));
+        QVERIFY(m_blog->sees("The course"));
+        QCOMPARE(focused(), "before");
+        tabGoesThrough();
+    }
+
+private:
+    QString focused() { return m_blog->evaluate("document.activeElement.id").toString(); }
+
+    void turnWheel()
+    {
+        m_blog->call("Input.dispatchMouseEvent",
+            {{"type", "mouseWheel"}, {"x", 100}, {"y", 200}, {"deltaX", 0}, {"deltaY", 120}});
+    }
+
+    /// From the field before the frame to the one after it, and back.
+    void tabGoesThrough()
+    {
+        constexpr int stopsMax = 100, shift = 8;
+        m_blog->evaluate("document.getElementById('before').focus()");
+        for (const int modifiers : {0, shift}) {
+            int presses = 0;
+            do {
+                for (const char* type : {"rawKeyDown", "keyUp"})
+                    m_blog->call("Input.dispatchKeyEvent",
+                        {{"type", type}, {"key", "Tab"}, {"code", "Tab"}, {"windowsVirtualKeyCode", 9},
+                            {"modifiers", modifiers}});
+            } while (++presses < stopsMax && focused() == u"frame");
+            QCOMPARE(focused(), modifiers == shift ? "before" : "after");
+            QVERIFY2(presses > 4, "it has passed over the program's stops");
+        }
+    }
+
+    /// The program's timers are like these, which are set after the frame has heard that it is out of view.
+    void itRestsOutOfView()
+    {
+        m_blog->evaluate("new Promise(done => { scrollTo(0, 3000); new frames[0].IntersectionObserver((changes) => "
+                         "changes.at(-1).isIntersecting || done()).observe(frames[0].document.body); })");
+        const QString timers = "new Promise(done => { frames[0].setTimeout(() => window.hasRun = true); "
+                               "setTimeout(() => requestAnimationFrame(() => done(window.hasRun === true))); })";
+        QCOMPARE(m_blog->evaluate(timers), QJsonValue(false));
+        m_blog->evaluate("scrollTo(0, 0)");
+        QVERIFY(m_blog->becomes("window.hasRun"));
+    }
+
+    QTemporaryDir m_folder;
+    std::unique_ptr<PageServer> m_server;
+    std::unique_ptr<FramedPage> m_blog;
+};
+
+HALAB_REAL_TIME_TEST(WebEmbedTest, "embed")
+
+#include "embed_test.moc"

@@ -1,0 +1,32 @@
+#pragma once
+
+// A page of a test's own with HA Lab in a frame at its upper left corner, where OpenPage finds and clicks as usual.
+
+#include "web/open_page.h"
+
+namespace halab::test {
+
+class FramedPage : public OpenPage {
+public:
+    using OpenPage::OpenPage;
+
+    static QByteArray html(const QByteArray& before, const QByteArray& after)
+    {
+        return "<!doctype html><body style='margin: 0; padding-top: 600px; height: 5000px'>" + before +
+            "<iframe id=frame style='position: absolute; left: 0; top: 0; width: 900px; height: 560px; border: 0'>"
+            "</iframe><script>Object.defineProperty(window, 'halab', {get: () => frames[0].halab});</script>" +
+            after;
+    }
+
+    /// Until the program shows itself in the frame.
+    bool show(const QString& address)
+    {
+        if (!isReady() || !becomes("document.readyState === 'complete' && frames.length"))
+            return false;
+        setWindow(1000, 700, false);
+        evaluate("frames[0].isOld = true; frames[0].location.replace(" + quoted(address) + ")");
+        return becomes("!frames[0].isOld && halab && frames[0].document.getElementById('loading').hidden", patience);
+    }
+};
+
+} // namespace halab::test

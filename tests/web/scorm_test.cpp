@@ -1,0 +1,125 @@
+// What `halab pack` writes, in Chromium. The library scorm-again stands in for a learning platform.
+
+#include "support/real_time.h"
+#include "support/small_lab.h"
+#include "web/built_page.h"
+#include "web/framed_page.h"
+#include "web/page_server.h"
+
+using namespace halab::test;
+
+class WebScormTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        if (!QFile::exists(library()))
+            QSKIP("scorm-again was not fetched");
+        QVERIFY(writeSmallLab(m_folder.filePath("own-one")));
+    }
+
+    /// Modes, refusals and what is never lowered need no page.
+    void visitsKeepTheRules()
+    {
+        if (installed("node").isEmpty())
+            QSKIP("node.js is not installed");
+        const auto sources = qEnvironmentVariable("HALAB_SOURCE_DIR");
+        const auto ran =
+            run("node", {sources + "/tests/web/scorm_visits.js", sources + "/web/page/scorm.js", library()});
+        QVERIFY2(ran.out == "done\n", (ran.out + ran.err).constData());
+    }
+
+    void aFolderOpensAnOwnLabByItsName()
+    {
+        if (const auto* lack = whatIsLacking())
+            QSKIP(lack);
+        QVERIFY(pack({"--output=" + m_folder.filePath("course"), "--title=On call", "ghost"}));
+        const PageServer server(m_folder.filePath("course"));
+        OpenPage page(server.address() + "?lab=own-one");
+        QVERIFY(page.hasStarted());
+        QVERIFY(page.sees("Stop the webhook"));
+        page.play({"All exercises"});
+        QVERIFY(page.sees("On call") && page.sees("0 of 2 done"));
+        page.keepPicture("web_packed");
+    }
+
+    void progressIsThePlatformsLearners()
+    {
+        if (const auto* lack = whatIsLacking())
+            QSKIP(lack);
+        const auto zip = m_folder.filePath("course.zip"), site = m_folder.filePath("site");
+        QVERIFY(pack({"--scorm", "--output=" + zip}));
+        QCOMPARE(run("unzip", {zip, "-d", site}).code, 0);
+        QVERIFY(QFile::link(library(), site + "/scorm12.js"));
+        // A visit ends as the frame is given another page. The next one begins with what was committed.
+        writeFile(site + "/platform.html",
+            FramedPage::html("<script src=scorm12.js></script>",
+                "<script>const kept = {}, finished = []; function admit(learner) {"
+                "  const api = window.API = new Scorm12API({logLevel: 5}), earlier = kept[learner];"
+                "  const {lesson_status, lesson_location, score} = earlier?.core ?? {};"
+                "  if (earlier) api.loadFromJSON({cmi: {suspend_data: earlier.suspend_data,"
+                "    core: {lesson_status, lesson_location, score}}});"
+                "  api.on('LMSCommit', () => kept[learner] = api.renderCMIToJSONObject().cmi);"
+                "  api.on('LMSFinish', () => finished.push(learner));"
+                "}</script>"));
+        const PageServer server(site);
+        FramedPage page(server.address() + "platform.html");
+        const auto admit = [&](const QString& learner) {
+            return page.becomes("window.admit && !admit('" + learner + "')") && page.show("index.html");
+        };
+        const auto has = [&](const QString& learner, const QString& expected) {
+            return page.becomes("kept." + learner + "?.core.lesson_status + ' ' + kept." + learner +
+                "?.core.score.raw === '" + expected + "'");
+        };
+
+        QVERIFY(admit("ada"));
+        page.play({"Start", "webhook", "Stop webhook"});
+        QVERIFY(has("ada", "incomplete 40"));
+        QVERIFY(page.sees("Next step"));
+        QVERIFY(page.becomes("kept.ada.core.exit === 'suspend' && kept.ada.core.lesson_location === 'packed.own-one'"));
+
+        QVERIFY(admit("bob")); // in the same tab
+        page.play({"Start"});
+        QVERIFY(page.sees("STEP 1"));
+        QVERIFY(has("bob", "incomplete 0"));
+
+        QVERIFY(admit("ada"));
+        page.play({"Continue"});
+        QVERIFY(page.sees("STEP 2"));
+        page.play({"webhook", "Start webhook"});
+        QVERIFY(has("ada", "passed 100"));
+        QCOMPARE(page.evaluate("finished.join()").toString(), "ada,bob");
+        QCOMPARE(page.evaluate("frames[0].platform.textContent").toString("none"), "");
+        QCOMPARE(page.evaluate("localStorage.length + sessionStorage.length").toInt(-1), 0);
+
+        page.evaluate("API.LMSCommit = () => 'false'");
+        page.evaluate("frames[0].packing.report('passed', 100, '', '')");
+        QVERIFY(page.becomes("frames[0].platform.textContent.includes('has not saved your progress')"));
+        QVERIFY(page.sees("Show the result"));
+        page.keepPicture("web_scorm_refused");
+    }
+
+private:
+    static QString library() { return unpackedOriginals() + "/scorm-again-3.4.3/scorm12.js"; }
+    static const char* whatIsLacking()
+    {
+        return installedBrowser().isEmpty() ? "chromium is not installed" : whatThePageLacks();
+    }
+
+    bool pack(const QStringList& arguments) const
+    {
+        const auto ran = run(qEnvironmentVariable("HALAB_BIN_DIR") + "/halab",
+            QStringList{"pack", "--folder=" + builtForBrowsers("page")} + arguments +
+                QStringList{m_folder.filePath("own-one")});
+        if (ran.code != 0)
+            qWarning("%s%s", ran.out.constData(), ran.err.constData());
+        return ran.code == 0;
+    }
+
+    QTemporaryDir m_folder;
+};
+
+HALAB_REAL_TIME_TEST(WebScormTest, "scorm")
+
+#include "scorm_test.moc"
