@@ -1,7 +1,7 @@
 # What web/build.sh makes of the program for browsers.
 
 # The window, in the page of web/page. The labs, their configurations, the time zones and the fonts are its files.
-qt_add_executable(halab ${CMAKE_SOURCE_DIR}/app/window_main.cpp places.cpp)
+qt_add_executable(halab ${CMAKE_SOURCE_DIR}/app/window_main.cpp places.cpp reader.cpp)
 target_link_libraries(halab PRIVATE halab_app)
 set(files labs@/share/halab/labs conf@/share/halab/conf)
 list(TRANSFORM files PREPEND ${CMAKE_SOURCE_DIR}/)

@@ -8,12 +8,19 @@ namespace halab::app {
 
 namespace {
 
-/// A card of the picture; after the cards, its zones and machines.
+/// A card of the picture; after the cards, its zones and machines, and then its links.
 class PictureNode : public AccessibleItem<TopologyView>, public QAccessibleActionInterface {
 public:
     using AccessibleItem::AccessibleItem;
 
-    static int countIn(const TopologyView& view) { return int(view.plan().nodes.size() + view.plan().frames.size()); }
+    /// A larger cluster lists none: there L walks through the links of the selected node.
+    static constexpr std::size_t linksMax = 60;
+
+    static int countIn(const TopologyView& view)
+    {
+        const auto links = view.snapshot() ? view.snapshot()->links.size() : 0;
+        return int(view.plan().nodes.size() + view.plan().frames.size() + (links > linksMax ? 0 : links));
+    }
 
     bool isValid() const override { return place() < countIn(*view()); }
 
@@ -22,7 +29,11 @@ public:
         auto state = AccessibleItem::state();
         const auto focus = view()->focus();
         const auto* node = card();
-        state.selected = node ? focus.selected == node->name : isValid() && focus.frame == frame();
+        const auto ends = [](const lab::LinkView& one) { return std::tie(one.from, one.to, one.layer); };
+        if (const auto* line = link())
+            state.selected = view()->selectedLink() && ends(*view()->selectedLink()) == ends(*line);
+        else
+            state.selected = node ? focus.selected == node->name : isValid() && focus.frame == frame();
         return state;
     }
 
@@ -39,16 +50,15 @@ public:
             return shownLine(titleOf(*around));
         if (kind == QAccessible::Description && around && !around->zone.empty())
             return shownLine(lab::picture::titleOf({.name = around->zone, .isZone = true}));
-        return {};
+        return kind == QAccessible::Name && link() ? TopologyView::linkText(*link()) : QString();
     }
 
     QRect rect() const override
     {
         if (!isValid())
             return {};
-        const auto* node = card();
-        const auto box = node ? view()->cardOf(QString::fromStdString(node->name)) : view()->titleOf(framePlace());
-        return {view()->mapToGlobal(box.toRect().topLeft()), box.toRect().size()};
+        const auto box = boxInView().toRect();
+        return {view()->mapToGlobal(box.topLeft()), box.size()};
     }
 
     void* interface_cast(QAccessible::InterfaceType type) override
@@ -66,9 +76,19 @@ public:
             Q_EMIT view()->nodeSelected(QString::fromStdString(card()->name));
         else if (frame())
             view()->chooseFrame(*frame(), rect().center());
+        else if (link())
+            view()->chooseLink({*link()}, rect().center());
     }
 
 private:
+    QRectF boxInView() const
+    {
+        constexpr qreal reach = 8; // around the point between the ends of a link
+        const auto boxOf = [this](const std::string& node) { return view()->cardOf(QString::fromStdString(node)); };
+        if (const auto* line = link())
+            return QRectF(-reach, -reach, 2 * reach, 2 * reach).translated((boxOf(line->from).center() + boxOf(line->to).center()) / 2);
+        return card() ? boxOf(card()->name) : view()->titleOf(framePlace());
+    }
     const lab::NodeView* card() const
     {
         const auto& cards = view()->plan().nodes;
@@ -77,7 +97,12 @@ private:
     std::size_t framePlace() const { return std::size_t(place()) - view()->plan().nodes.size(); }
     const lab::picture::Frame* frame() const
     {
-        return isValid() && !card() ? &view()->plan().frames[framePlace()] : nullptr;
+        return !card() && framePlace() < view()->plan().frames.size() ? &view()->plan().frames[framePlace()] : nullptr;
+    }
+    const lab::LinkView* link() const
+    {
+        const bool isLink = isValid() && !card() && !frame();
+        return isLink ? &view()->snapshot()->links[framePlace() - view()->plan().frames.size()] : nullptr;
     }
 };
 

@@ -86,6 +86,8 @@ public:
     /// As a click does. A card of several nodes lists them first. `at` is on the screen.
     void chooseOnCard(const std::string& card, const QPoint& at, bool forMenu);
     void chooseFrame(const lab::picture::Frame& frame, const QPoint& at);
+    void chooseLink(const std::vector<lab::LinkView>& links, const QPoint& at);
+    static QString linkText(const lab::LinkView& link);
     /// All that stands still, in the picture's own pixels.
     void paintWhole(QPainter& painter);
 
@@ -154,10 +156,8 @@ private:
     QString messageAt(const QPointF& position) const; ///< in words, if one is held there
     QString tipAt(const QPointF& position) const;
     QString nodeTip(const lab::NodeView& view) const;
-    static QString linkText(const lab::LinkView& link);
     void click(const QPointF& position, bool forMenu);
     void dragTo(const QPointF& position);
-    void chooseLink(const std::vector<lab::LinkView>& links, const QPoint& at);
     void moveSelection(const QPointF& direction);
     void selectNextLink();
     void selectNextFrame();
