@@ -124,7 +124,8 @@ void describeValue(QAccessibleInterface& thing, PageElement& element)
     element.field = fieldTextOf(thing);
     if (element.role == "combobox") {
         element.aria["expanded"] = truth(thing.state().expanded);
-        element.children.push_back({element.id + "+value", "none", heard(thing.text(QAccessible::Value)), element.place});
+        element.children.push_back(
+            {element.id + "+value", "none", heard(thing.text(QAccessible::Value)), element.place});
     } else if (const auto* value = thing.valueInterface()) {
         element.aria["valuenow"] = value->currentValue().toString();
         element.aria["valuemin"] = value->minimumValue().toString();
@@ -136,8 +137,8 @@ void describeValue(QAccessibleInterface& thing, PageElement& element)
 
 PageElement describe(QAccessibleInterface& thing)
 {
-    PageElement element{
-        QString::number(QAccessible::uniqueId(&thing)), roleOf(thing), heard(thing.text(QAccessible::Name)), thing.rect()};
+    PageElement element{QString::number(QAccessible::uniqueId(&thing)), roleOf(thing),
+        heard(thing.text(QAccessible::Name)), thing.rect()};
     const auto state = thing.state();
     const auto description = heard(thing.text(QAccessible::Description));
     if (element.name.isEmpty() && element.role == "button")
@@ -203,7 +204,8 @@ public:
     PageTree all()
     {
         auto windows = QApplication::topLevelWidgets();
-        windows.removeIf([](QWidget* one) { return !one->isVisible() || !isInFront(*one) || one->inherits("QTipLabel"); });
+        windows.removeIf(
+            [](QWidget* one) { return !one->isVisible() || !isInFront(*one) || one->inherits("QTipLabel"); });
         const auto age = [](QWidget* one) { return QAccessible::uniqueId(QAccessible::queryAccessibleInterface(one)); };
         std::sort(windows.begin(), windows.end(), [&](QWidget* a, QWidget* b) {
             return std::pair(a->windowType() != Qt::Window, age(a)) < std::pair(b->windowType() != Qt::Window, age(b));
@@ -231,7 +233,8 @@ private:
         tidyNeighbours(inside);
         if (element.role.isEmpty() && widget.isWindow() && widget.windowType() != Qt::Popup)
             element.role = widget.windowType() == Qt::Window && out.empty() ? "main" : "dialog";
-        const bool isKept = placeElement(std::move(element), std::move(inside), widget.focusPolicy() & Qt::TabFocus, out);
+        const bool isKept =
+            placeElement(std::move(element), std::move(inside), widget.focusPolicy() & Qt::TabFocus, out);
         if (isKept && m_tree.focus.isEmpty() && m_focused && (&widget == m_focused || widget.isAncestorOf(m_focused)))
             m_tree.focus = id;
     }
@@ -271,7 +274,8 @@ private:
         const auto actions = menu.actions().mid(0, PageTree::itemsMax);
         for (int i = 0; i < actions.size(); ++i) {
             if (auto* action = actions[i]; action->isVisible() && !action->isSeparator() && !action->text().isEmpty())
-                addPart(describe(*action, element.id + u':' + QString::number(i), onScreen(menu, menu.actionGeometry(action))),
+                addPart(describe(*action, element.id + u':' + QString::number(i),
+                            onScreen(menu, menu.actionGeometry(action))),
                     &menu == m_focused && action == menu.activeAction(), element.children);
         }
         element.name.remove(u'&');
@@ -296,7 +300,8 @@ private:
         element.role = "grid";
         element.aria["rowcount"] = QString::number(model.rowCount() + 1);
         const auto addRow = [&](int row) { // -1: the head
-            PageElement line{element.id + "+row" + QString::number(row), "row", {}, {}, {{"rowindex", QString::number(row + 2)}}};
+            PageElement line{
+                element.id + "+row" + QString::number(row), "row", {}, {}, {{"rowindex", QString::number(row + 2)}}};
             for (int column = 0; column < std::min(model.columnCount(), PageTree::columnsMax); ++column) {
                 if (table.isColumnHidden(column))
                     continue;

@@ -1,7 +1,7 @@
 #pragma once
 
-// The open windows as the elements of a web page, in the words of WAI-ARIA 1.2. A browser shows the windows as pictures,
-// which say nothing to a screen reader: web/page/reader.js lays these elements over them.
+// The open windows as the elements of a web page, in the words of WAI-ARIA 1.2. A browser shows the windows as
+// pictures, which say nothing to a screen reader: web/page/reader.js lays these elements over them.
 
 #include <QMap>
 #include <QRect>
@@ -33,7 +33,8 @@ struct PageElement {
     QMap<QString, QString> aria = {}; ///< without "aria-": {"checked", "true"}
     std::optional<FieldText> field = {};
     std::vector<PageElement> children = {};
-    const void* family = nullptr; ///< the same for the choices of one question, the tabs of a strip, the items of a list
+    const void* family =
+        nullptr; ///< the same for the choices of one question, the tabs of a strip, the items of a list
 
     bool operator==(const PageElement&) const = default;
 };

@@ -86,7 +86,8 @@ private:
         constexpr qreal reach = 8; // around the point between the ends of a link
         const auto boxOf = [this](const std::string& node) { return view()->cardOf(QString::fromStdString(node)); };
         if (const auto* line = link())
-            return QRectF(-reach, -reach, 2 * reach, 2 * reach).translated((boxOf(line->from).center() + boxOf(line->to).center()) / 2);
+            return QRectF(-reach, -reach, 2 * reach, 2 * reach)
+                .translated((boxOf(line->from).center() + boxOf(line->to).center()) / 2);
         return card() ? boxOf(card()->name) : view()->titleOf(framePlace());
     }
     const lab::NodeView* card() const

@@ -120,8 +120,8 @@ class Reader {
     layer.append(this.elements.root, this.log);
     document.head.append(ours);
     screen.after(layer);
-    this.listen(this.elements.root, screen);
-    this.field.inert = true;
+    this.listen(this.elements.root);
+    this.shareLead(screen);
     this.keepUp();
   }
 
@@ -165,8 +165,8 @@ class Reader {
     this.isMovingFocus = false;
   }
 
-  /** @param {HTMLElement} root @param {HTMLElement} screen */
-  listen(root, screen) {
+  /** @param {HTMLElement} root */
+  listen(root) {
     /** @param {string} type @param {(event: Event, one: PageElement) => void} handle */
     const on = (type, handle) => root.addEventListener(type, (event) => {
       const one = this.elements.shown.get(event.target);
@@ -191,14 +191,25 @@ class Reader {
     on('keyup', (event, one) => this.passKey(event, one));
     for (const type of ['copy', 'cut'])
       root.addEventListener(type, (event) => this.passCopy(event));
+  }
+
+  /** @param {HTMLElement} screen */
+  shareLead(screen) {
     // Qt focuses a window's picture when it appears. The program is still at work then, and cannot be asked.
     screen.addEventListener('focusin', () => queueMicrotask(() => this.leads && this.update(true)));
     screen.addEventListener('pointerdown', ({pointerType}) => {
-      const hadKeys = root.contains(document.activeElement);
+      const hadKeys = this.elements.root.contains(document.activeElement);
       this.field.inert = false;
       if (hadKeys && pointerType !== 'touch') // a phone would show its keyboard
         this.field.focus();
     }, true);
+    // A frame is entered through Qt's field (keys.js): by a click, or by Tab from one of its ends.
+    this.field.inert = window === top;
+    addEventListener('blur', () => this.field.inert &&= window === top);
+    this.field.addEventListener('focusin', ({relatedTarget}) => relatedTarget?.matches('html > span') && queueMicrotask(() => {
+      this.field.inert = true;
+      this.update(true);
+    }));
   }
 
   /** @param {KeyboardEvent} event @param {PageElement} one */
