@@ -9,6 +9,7 @@
 #include "guide/step_card.h"
 #include "guide/step_help.h"
 #include "guide/step_numbers.h"
+#include "platform/frame.h"
 #include "theme/theme.h"
 #include "widgets/markup.h"
 #include "widgets/score_bar.h"
@@ -111,7 +112,7 @@ GuidePanel::GuidePanel(QWidget* parent)
     outer->addLayout(new RowOfOne(m_timeWaits, {18, 4, 18, 0}));
     outer->addLayout(new RowOfOne(makeNext(), {18, 4, 18, 10}));
     outer->addWidget(makeScore());
-    outer->addWidget(makeFoot());
+    (isEmbedded() ? m_column : outer)->addWidget(makeFoot()); // a low frame needs the room for the step
 }
 
 void GuidePanel::clear()
@@ -311,7 +312,7 @@ void GuidePanel::show(const lab::GuideView& guide)
     else if (!hadEnd && !m_lastWindow->isHidden())
         reveal(m_lastWindow);
     const bool isAboutShown = hasStep && (!m_isCalm || (!m_isResuming && shownStep() == m_current));
-    m_production->show(isAboutShown ? guide.steps[std::size_t(guide.currentStep)].production : std::string());
+    m_production->show(isAboutShown && !isEmbedded() ? guide.steps[std::size_t(guide.currentStep)].production : std::string());
     arrangeFoot();
 }
 

@@ -4,6 +4,7 @@
 #include "guide/guide_panel.h"
 #include "guide/help_buttons.h"
 #include "guide/notices.h"
+#include "platform/frame.h"
 #include "theme/theme.h"
 #include "widgets/score_bar.h"
 #include "widgets/small_pieces.h"
@@ -43,7 +44,7 @@ QWidget* GuidePanel::makeFoot()
     column->setSpacing(0);
     column->addWidget(makeHairline(m_foot));
     auto* row = new QHBoxLayout;
-    row->setContentsMargins(18, 9, 18, 10);
+    row->setContentsMargins(isEmbedded() ? QMargins(0, 9, 0, 0) : QMargins(18, 9, 18, 10));
     m_help = new HelpButtons(m_foot);
     row->addWidget(m_help);
     column->addLayout(row);

@@ -253,6 +253,8 @@ bool LabPanes::showPage(const QString& id)
 {
     if (id != u"guide" && id != u"picture" && id != u"node" && !isHistory(id))
         return false;
+    if (id == u"guide" && isStacked())
+        return showPage(QStringLiteral("picture")); // it stands below that
     if (m_isCalm && isHistory(id))
         Q_EMIT detailsWanted();
     if (m_isCalm && id == u"node")
@@ -472,7 +474,7 @@ void LabPanes::arrange()
 
 bool LabPanes::isStacked() const
 {
-    constexpr double besideFrom = 52; // letters
+    constexpr double besideFrom = 46; // letters
     return isEmbedded() && width() < pixels(besideFrom);
 }
 

@@ -429,9 +429,11 @@ void LabPage::showDetails(bool on)
 
 void LabPage::cyclePanes(int by) { m_keys->cycle(by); }
 
+void LabPage::orderStops() { m_keys->order(); }
+
 bool LabPage::focusNextPrevChild(bool next)
 {
-    m_keys->order();
+    orderStops();
     return QWidget::focusNextPrevChild(next);
 }
 

@@ -61,6 +61,8 @@ public:
     bool hasDetails() const;
     /// F6: to the next pane.
     void cyclePanes(int by);
+    /// Puts the stops of Tab in the order in which they stand now.
+    void orderStops();
 
     const lab::SnapshotPtr& snapshot() const { return m_snapshot; } ///< null before the lab runs
     RunPanes* run() const { return m_run; }

@@ -70,7 +70,7 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     setCentralWidget(center);
     if (!isEmbedded())
         new MainMenu(*this);
-    whenFrameIsEntered([this](bool isForward) { enterByTab(*this, isForward); });
+    whenFrameIsEntered([this](bool isForward) { takeKeyboard(isForward); });
     homePage()->setCourse(list->course());
     connect(list, &LabList::changed, homePage(), [this, list] { homePage()->setCourse(list->course()); });
     homePage()->focusFirst();
@@ -132,6 +132,12 @@ void MainWindow::closeEvent(QCloseEvent* event)
     m_teaching->endPresentation();
     keepPlace(*this);
     QMainWindow::closeEvent(event);
+}
+
+void MainWindow::takeKeyboard(bool isForward)
+{
+    labPage()->orderStops();
+    enterByTab(*this, isForward);
 }
 
 bool MainWindow::focusNextPrevChild(bool next)

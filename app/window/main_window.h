@@ -44,6 +44,7 @@ public:
     void openLab(const QString& labId, const QString& timing, double speed = 1);
     void openFolder(const QString& folder, const QString& timing, double speed = 1);
     void goHome();
+    void takeKeyboard(bool isForward); ///< from the page around a frame, by Tab or by Shift+Tab
     bool hasWork() const; ///< that is lost when it closes
 
 protected:

@@ -47,7 +47,7 @@ private Q_SLOTS:
         lab.picture(name + "-empty");
 
         lab.open("silence-sync");
-        lab.pictures(name);
+        lab.picture(name);
         auto& page = lab.page();
         const auto showsBoth = [&] { return page.topology()->isVisible() && page.guide()->isVisible(); };
         QVERIFY(showsBoth());
@@ -63,6 +63,13 @@ private Q_SLOTS:
         QVERIFY(showsBoth());
         student.click(student.find<QToolButton>("embedPause"));
         QVERIFY(lab.window().controller().isPaused());
+
+        Theme::instance().apply(Theme::Mode::Dark);
+        lab.window().setFixedSize(size);
+        lab.open("lose-one-prometheus");
+        lab.picture(name + "-dark");
+        QCOMPARE(test::clipped(lab.window()), QStringList());
+        Theme::instance().apply(Theme::Mode::Light);
     }
 
     /// Between its ends Tab comes to every stop, in both directions.
@@ -85,7 +92,7 @@ private Q_SLOTS:
         Student student(lab.window());
         student.rest();
         for (const bool isForward : {true, false}) {
-            enterByTab(lab.window(), isForward);
+            lab.window().takeKeyboard(isForward);
             QList<QWidget*> stops;
             for (bool isEnd = false; !stops.contains(QApplication::focusWidget());) {
                 QVERIFY2(!isEnd, "the end came before the last stop");
