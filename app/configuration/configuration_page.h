@@ -61,8 +61,9 @@ public:
     void performWithEdits(const lab::LabCommand& command);
     /// A node that would not start with the flags that are written for it, and why; empty if there is none.
     QString wrongFlags() const;
-    /// What the student has written, by node, for bringBack(). `withSent`: also what the nodes have got from here.
-    QCborMap edits(bool withSent) const;
+    /// What the student has written, by node, for bringBack(). With `current`, what all nodes have now, it has each
+    /// of their files, whoever changed it, and of the flags only those that are not sent.
+    QCborMap edits(const QMap<QString, lab::NodeSettings>& current = {}) const;
     /// The nodes for which that was not there already.
     struct BroughtBack {
         QStringList loaded, waiting;

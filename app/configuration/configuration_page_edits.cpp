@@ -39,12 +39,15 @@ void write(Draft& draft, const QCborMap& files)
 
 } // namespace kept_edits
 
-QCborMap ConfigurationPage::edits(bool withSent) const
+QCborMap ConfigurationPage::edits(const QMap<QString, lab::NodeSettings>& current) const
 {
+    auto nodes = m_kept;
+    for (auto node = current.begin(); node != current.end(); ++node)
+        nodes[node.key()].draft.take(*node);
     QCborMap all;
-    for (auto kept = m_kept.begin(); kept != m_kept.end(); ++kept) {
+    for (auto kept = nodes.cbegin(); kept != nodes.cend(); ++kept) {
         const auto& draft = kept->draft;
-        const bool hasSent = withSent && draft.canUndo();
+        const bool hasSent = !current.isEmpty() || draft.canUndo();
         if (!hasSent && !draft.hasUnsentFiles() && !draft.hasUnsentFlags())
             continue;
         QCborMap sent, typed;
@@ -56,7 +59,7 @@ QCborMap ConfigurationPage::edits(bool withSent) const
         }
         QCborMap node{
             {kept_edits::sent, sent}, {kept_edits::typed, typed}, {kept_edits::isLoaded, !kept->isFileUnread}};
-        if (hasSent || draft.hasUnsentFlags())
+        if ((hasSent && current.isEmpty()) || draft.hasUnsentFlags())
             node.insert(kept_edits::flags, kept_edits::listOf(draft.flags()));
         all.insert(kept.key(), node);
     }
@@ -91,7 +94,8 @@ void ConfigurationPage::bringBackTo(
     kept_edits::write(draft, edits.value(kept_edits::sent).toMap());
     auto commands = draft.send(node.name, false);
     const bool isSent = !commands.empty();
-    const bool isLoaded = isSent && edits.value(kept_edits::isLoaded).toBool() && node.state == lab::NodeState::Running;
+    const bool canLoad = node.state == lab::NodeState::Running || node.state == lab::NodeState::Settling;
+    const bool isLoaded = isSent && canLoad && edits.value(kept_edits::isLoaded).toBool();
     if (isLoaded)
         commands.push_back({.fault = "reload", .node = node.name, .other = {}});
     perform(commands);

@@ -105,7 +105,7 @@ void FileOpener::openDropped(const QStringList& paths)
 {
     const auto open = [this, paths] { this->open(paths); };
     const auto offered = offerFor(paths);
-    if (!m_labs.isLabOpen() || m_labs.hasWork() || isRecording(paths) || areLogs(paths) || offered.isEmpty())
+    if (!m_labs.isLabOpen() || m_labs.asksAboutWork() || isRecording(paths) || areLogs(paths) || offered.isEmpty())
         return open();
     askWhich(m_pages.window(), offered + u'?', tr("This closes the lab that is open now."),
         {{QStringLiteral("yes"), tr("Open"), open}}, tr("Stay"));

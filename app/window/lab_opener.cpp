@@ -196,6 +196,8 @@ bool LabOpener::isLabOpen() const { return m_controller.isOpen(); }
 
 bool LabOpener::hasWork() const { return m_pages.lab()->cluster()->hasWork(); }
 
+bool LabOpener::asksAboutWork() const { return hasWork() && (!m_keeper || m_pages.lab()->cluster()->isCluster()); }
+
 void LabOpener::leaveLab(const std::function<void()>& then)
 {
     if (m_keeper && m_keeper->keep())

@@ -70,7 +70,9 @@ public:
     bool isLabOpen() const;
     /// Whether work would be lost with the lab that runs.
     bool hasWork() const;
-    /// Asks first where it would.
+    /// Whether the opening of other files would bring a question about that work.
+    bool asksAboutWork() const;
+    /// Asks first where it would be lost.
     void leaveLab(const std::function<void()>& then);
 
 Q_SIGNALS:

@@ -74,7 +74,10 @@ Navigation::Navigation(MainWindow& window, std::unique_ptr<AddressBar> bar, Link
     connect(m_keeper, &TabKeeper::said, m_notices, &NoticeBar::say);
     connect(&window.pages(), &WindowPages::moved, this, &Navigation::noteMove);
     m_bar->changed = [this] { arrive(); };
-    m_bar->used = [this] { follow(); };
+    m_bar->used = [this] {
+        m_asked.ignored.clear();
+        follow();
+    };
     begin();
 }
 
@@ -98,10 +101,6 @@ void Navigation::begin()
         m_window.homePage()->showTiming(m_asked.timing);
     noteMove();
     open(asked);
-    for (const auto& sentence : m_asked.ignored.mid(0, navigation_detail::mistakesShownMax))
-        m_notices->say(sentence);
-    if (const auto more = m_asked.ignored.size() - navigation_detail::mistakesShownMax; more > 0)
-        m_notices->say(tr("Further parameters that were ignored: %1").arg(more));
 }
 
 void Navigation::arrive()
@@ -149,10 +148,14 @@ void Navigation::open(const Location& location)
     m_notices->say(tr("This address names a cluster or a lab that this tab does not have. Open its files again."));
 }
 
-/// What was said was about the page before.
+/// What was said was about the page before. Mistakes stay until the visitor does something: a link may open late.
 void Navigation::noteMove()
 {
     m_notices->clear();
+    for (const auto& sentence : m_asked.ignored.mid(0, navigation_detail::mistakesShownMax))
+        m_notices->say(sentence);
+    if (const auto more = m_asked.ignored.size() - navigation_detail::mistakesShownMax; more > 0)
+        m_notices->say(tr("Further parameters that were ignored: %1").arg(more));
     if (!m_window.controller().isOpen() && m_keeper->hasWaitingCluster())
         m_notices->offer(tr("Your cluster is not saved. It ends with this tab."), tr("Open it"),
             [this] { m_keeper->reopen({.page = Location::cluster}); });

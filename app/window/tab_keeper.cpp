@@ -75,21 +75,22 @@ TabKeeper::TabKeeper(LabController& controller, WindowPages& pages, LabOpener& l
     connect(&controller, &LabController::opened, this, [this] {
         if (++m_runs > 1) // started over meanwhile
             m_return = Return::None;
-        askForFiles();
     });
     connect(&controller, &LabController::changed, this, [this] {
-        m_files.reset();
-        askForFiles();
+        m_cluster.reset();
+        askForCluster();
     });
     connect(&controller, &LabController::snapshotChanged, this, [this](const lab::SnapshotPtr& snapshot) {
         const auto& guide = snapshot->guide;
+        if (!m_cluster || m_cluster->nodes.size() != qsizetype(snapshot->nodes.size()))
+            askForCluster();
         if (m_return == Return::Waits && (guide.isCluster || (guide.ready && !guide.isCatchingUp())))
             bringBack(guide);
     });
     auto* timer = new QTimer(this);
     connect(timer, &QTimer::timeout, this, [this] {
         keep();
-        askForFiles(); // not every change is announced
+        askForCluster(); // not every change is announced
     });
     timer->start(tab_keeper::keepEveryMs);
 }
@@ -101,7 +102,7 @@ void TabKeeper::begin(const QString& labId, const Location& location, lab::Sessi
     m_labId = labId;
     m_key = isCluster ? location.page : kept::keyOf(labId);
     const bool isReopened = std::exchange(m_reopened, {}) == m_key;
-    m_files.reset();
+    m_cluster.reset();
     m_runs = 0;
     m_return = Return::None;
     if (!location.link.isEmpty())
@@ -141,7 +142,7 @@ bool TabKeeper::keep()
     if (m_return != Return::None || !snapshot || snapshot->guide.isCatchingUp())
         return store(m_record);
     if (page->cluster()->isCluster())
-        return m_files && store(clusterRecord());
+        return m_cluster && store(clusterRecord());
     const auto& runs = page->branching()->runs();
     if (runs.at(runs.current()).isTried) // no run of the student's
         return store(m_record) && !m_labs.hasWork();
@@ -150,7 +151,7 @@ bool TabKeeper::keep()
     record.insert(kept::isFinished, guide.finished);
     if (guide.ready && !guide.finished) {
         record.insert(kept::run, kept::textOf(lab::savedRunOf(guide, snapshot->timing, snapshot->seed)));
-        record.insert(kept::edits, page->inspector()->configuration()->edits(true));
+        record.insert(kept::edits, page->inspector()->configuration()->edits());
     }
     return store(record);
 }
@@ -162,11 +163,27 @@ bool TabKeeper::store(const QCborMap& record)
     return m_isStored && m_hasLab;
 }
 
-void TabKeeper::askForFiles()
+/// No lab starts with a file that its node refuses. So the cluster is kept with the texts that it began with, and
+/// what has changed in them comes back as an edit.
+void TabKeeper::askForCluster()
 {
-    if (m_key != Location::cluster || !m_controller.isOpen())
+    const auto snapshot = m_controller.snapshot();
+    if (m_key != Location::cluster || !snapshot)
         return;
-    m_controller.labFiles(this, [this](const std::map<std::string, std::string>& files) { m_files = files; });
+    const auto state = std::make_shared<ClusterState>();
+    for (const auto& node : snapshot->nodes) {
+        const auto name = QString::fromStdString(node.name);
+        m_controller.settings(name, this, [=](const lab::NodeSettings& has) { state->nodes.insert(name, has); });
+    }
+    m_controller.labFiles(this, [this, state](const std::map<std::string, std::string>& files) {
+        std::map<std::string, std::string> given;
+        for (const auto& node : std::as_const(state->nodes))
+            for (const auto& file : node.files)
+                given.emplace(file.text, file.given);
+        for (const auto& [path, text] : files)
+            state->files[path] = given.contains(text) ? given.at(text) : text;
+        m_cluster = *state;
+    });
 }
 
 QCborMap TabKeeper::clusterRecord() const
@@ -175,7 +192,7 @@ QCborMap TabKeeper::clusterRecord() const
     const auto* page = m_pages.lab();
     const auto& start = page->cluster()->panel()->start();
     QCborMap files;
-    for (const auto& [path, text] : *m_files)
+    for (const auto& [path, text] : m_cluster->files)
         files.insert(QString::fromStdString(path), QByteArray::fromStdString(text));
     QCborArray notes;
     for (const auto& note : start.lab.notes)
@@ -183,7 +200,8 @@ QCborMap TabKeeper::clusterRecord() const
     const bool isRead = start.files && !start.files->isLab();
     return {{kept::files, files}, {kept::title, start.title}, {kept::about, start.about}, {kept::notes, notes},
         {kept::source, isRead ? start.files->toRecord() : QCborMap()}, {kept::isCopy, start.isCopy},
-        {kept::isUnsaved, m_labs.hasWork()}, {kept::edits, page->inspector()->configuration()->edits(false)}};
+        {kept::isUnsaved, m_labs.hasWork()},
+        {kept::edits, page->inspector()->configuration()->edits(m_cluster->nodes)}};
 }
 
 void TabKeeper::forget()

@@ -8,6 +8,7 @@
 #include "window/location.h"
 
 #include <QCborMap>
+#include <QMap>
 #include <QObject>
 
 #include <memory>
@@ -48,9 +49,14 @@ Q_SIGNALS:
     void said(const QString& text); ///< what was brought back, and what began anew
 
 private:
+    struct ClusterState {
+        std::map<std::string, std::string> files; ///< of a lab that starts it
+        QMap<QString, lab::NodeSettings> nodes;
+    };
+
     bool store(const QCborMap& record);
     QCborMap clusterRecord() const;
-    void askForFiles();
+    void askForCluster();
     bool keepOwnLab(const QString& labId, const std::string& folder);
     bool reopenCluster();
     bool reopenOwnLab();
@@ -68,7 +74,7 @@ private:
     bool m_hasLab = false; ///< so do the lab's own files
     enum class Return { None, Waits, UnderWay } m_return = Return::None; ///< of m_record into the run
     int m_runs = 0; ///< of this lab
-    std::optional<std::map<std::string, std::string>> m_files; ///< of a cluster; none while they are asked for
+    std::optional<ClusterState> m_cluster; ///< none while it is asked for
     std::shared_ptr<TemporaryFolder> m_folder; ///< of the dropped lab
 };
 

@@ -37,9 +37,9 @@ QList<Location> WindowPages::trail() const
         trail << Location{.page = Location::clusters};
     if (m_location != Location())
         trail << m_location;
-    if (isFront())
-        for (const auto* page : m_behind.mid(1) << currentWidget())
-            trail << Location{.page = Location::front, .link = m_links.value(page)};
+    const auto inFront = isFront() ? m_behind.mid(1) + QList{currentWidget()} : QList<QWidget*>();
+    for (const auto* page : inFront)
+        trail << Location{.page = Location::front, .link = m_links.value(page)};
     return trail;
 }
 

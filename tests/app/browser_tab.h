@@ -58,11 +58,16 @@ public:
         }
         return all.join(QStringLiteral(", ")) + (m_hasLeft ? QStringLiteral(", and has left") : QString());
     }
-    QString title() const { return m_entries[m_at].title; }
+    QString title()
+    {
+        settle();
+        return m_entries[m_at].title;
+    }
     QString notice() const { return m_navigation->notices().text(); }
     bool says(const QString& part)
     {
-        return student().hurryUntil([&] { return notice().contains(part); });
+        student().hurryUntil([&] { return notice().contains(part) || !window().controller().isOpen(); });
+        return notice().contains(part);
     }
 
     LabWindow& lab() { return *m_lab; }

@@ -149,7 +149,8 @@ private Q_SLOTS:
         QVERIFY(tab.student().hurryUntil([&] { return configuration(tab)->state().startsWith("In use since"); }));
         append(tab, "alertmanager-2", "only typed: [");
         auto student = tab.student();
-        student.click(configuration(tab)->files()->button(ConfigurationPage::flagsTab));
+        configuration(tab)->files()->setCurrent(ConfigurationPage::flagsTab);
+        student.rest();
         student.click(student.find("addFlag"));
         configuration(tab)->flags()->rows().last()->nameField()->setText("cluster.label");
         configuration(tab)->flags()->rows().last()->valueField()->setText("mine");
