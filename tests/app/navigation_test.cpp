@@ -257,8 +257,10 @@ private Q_SLOTS:
         tab.window().labs().openCluster(builtCluster({}));
         answer("yes"); // without saving
         QCOMPARE(tab.title(), "Built here — HA Lab");
+    }
 
-        closeTab();
+    void anotherTabDoesNotHaveTheCluster()
+    {
         BrowserTab other("page=cluster");
         QCOMPARE(other.history(), "[page=clusters]");
         QVERIFY(other.notice().contains("does not have"));
