@@ -16,9 +16,10 @@ struct PapersText {
     Q_DECLARE_TR_FUNCTIONS(ClassPapers)
 };
 
-bool hasPassed(const classroom::Standing& result)
+bool hasPassed(const classroom::Standing& result, const Lessons& lessons)
 {
-    return result.progress.isDone() && result.progress.points >= LabInfo::pointsToPass;
+    const auto* info = lessons.info(result.progress.lab);
+    return result.progress.isDone() && result.progress.points >= (info ? info->passPoints : LabInfo::pointsToPass);
 }
 
 QStringList outcomesOf(const Lessons& lessons, const std::string& lab)
@@ -43,7 +44,7 @@ Certificate certificateOf(const classroom::Seat& seat, const Lessons& lessons, c
         certificate.to = std::max(certificate.to, localDay(result.workedUntil));
         certificate.exercises << Certificate::Exercise{.title = lessons.of(lab).title,
             .points = result.progress.points,
-            .isPassed = hasPassed(result),
+            .isPassed = hasPassed(result, lessons),
             .outcomes = outcomesOf(lessons, lab)};
     }
     return certificate;
@@ -101,8 +102,8 @@ ClassReport classReportOf(const classroom::Roster& roster, const Lessons& lesson
             sum.begunAt = std::min(sum.begunAt, result.begunAt);
             sum.points += result.progress.points;
             ++sum.exercise.worked;
-            sum.exercise.passed += int(hasPassed(result));
-            student.passed += int(hasPassed(result));
+            sum.exercise.passed += int(hasPassed(result, lessons));
+            student.passed += int(hasPassed(result, lessons));
             student.points += result.progress.points;
             student.minutes += minutesWorked(result);
             report.to = std::max(report.to, localDay(result.workedUntil));

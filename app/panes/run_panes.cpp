@@ -73,8 +73,9 @@ void RunPanes::connectPanes()
     connect(m_inspector, &InspectorPanel::closeWanted, this, &RunPanes::closeNode);
     connect(m_panes, &LabPanes::panelRoomChanged, m_topology, &TopologyView::setPanelRoom);
     connect(m_panes, &LabPanes::closeWanted, this, &RunPanes::closeNode);
-    connect(m_panes, &LabPanes::foldChanged, this,
-        [this] { m_inspector->setAlone(m_panes->fold() == LabPanes::Fold::Everything); });
+    const auto showFold = [this] { m_inspector->setAlone(m_panes->fold() == LabPanes::Fold::Everything); };
+    connect(m_panes, &LabPanes::foldChanged, this, showFold);
+    showFold();
 }
 
 void RunPanes::setReadOnly()

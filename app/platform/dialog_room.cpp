@@ -10,12 +10,15 @@ namespace halab::app {
 
 namespace dialog_room_detail {
 
+constexpr char scrolled[] = "scrolledDialog";
+
 void scroll(QWidget& dialog)
 {
     auto* focus = dialog.focusWidget();
     auto* content = new QWidget;
     content->setLayout(dialog.layout());
     auto* area = new QScrollArea(&dialog);
+    area->setObjectName(scrolled);
     area->setFrameShape(QFrame::NoFrame);
     area->setFocusPolicy(Qt::NoFocus);
     area->setWidgetResizable(true);
@@ -60,7 +63,9 @@ void fitInto(QWidget& dialog, const QRect& room)
         if (buttons->minimumSizeHint().width() + besideButtons > room.width())
             buttons->setOrientation(Qt::Vertical);
     const bool sizesItself = qobject_cast<QMessageBox*>(&dialog) || !dialog.layout();
-    if (!sizesItself && dialog.size().boundedTo(room.size()) != dialog.size())
+    if (const auto* area = dialog.findChild<QScrollArea*>(dialog_room_detail::scrolled)) // there may be more room now
+        dialog.resize(QSize(dialog.width(), area->widget()->minimumSizeHint().height()).boundedTo(room.size()));
+    else if (!sizesItself && dialog.size().boundedTo(room.size()) != dialog.size())
         dialog_room_detail::shrink(dialog, room.size());
     if (auto place = dialog.geometry(); !room.contains(place)) {
         place.moveCenter(room.center());

@@ -38,7 +38,7 @@ Certificate ownCertificate(const QList<LabInfo>& labs)
         if (day.isValid())
             certificate.from = certificate.from.isValid() ? std::min(certificate.from, day) : day;
         certificate.exercises << Certificate::Exercise{
-            .title = lab.title, .points = progress.score, .isPassed = progress.isPassed(), .outcomes = lab.outcomes};
+            .title = lab.title, .points = progress.score, .isPassed = progress.isPassed(lab.passPoints), .outcomes = lab.outcomes};
     }
     if (!certificate.to.isValid())
         certificate.to = QDate::currentDate();

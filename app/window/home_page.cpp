@@ -184,7 +184,11 @@ void HomePage::arrange()
     constexpr int threeColumns = 1180, twoColumns = 780, besideFrom = 980;
     m_top->setDirection(width() >= atTextSize(besideFrom) ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     m_list->setColumns(width() >= atTextSize(threeColumns) ? 3 : width() >= atTextSize(twoColumns) ? 2 : 1);
-    const auto margins = m_scroll->widget()->layout()->contentsMargins();
+    constexpr int phone = 480;
+    auto margins = m_scroll->widget()->layout()->contentsMargins();
+    margins.setLeft(width() < atTextSize(phone) ? 8 : 32);
+    margins.setRight(margins.left());
+    m_scroll->widget()->layout()->setContentsMargins(margins);
     const int room = width() - margins.left() - margins.right() - m_scroll->verticalScrollBar()->sizeHint().width();
     m_about->setVisible(width() >= atTextSize(twoColumns));
     m_challenges->setVisible(width() >= atTextSize(twoColumns) && !m_challenges->text().isEmpty());

@@ -59,6 +59,26 @@ class LintedTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
+    /// The linter is silent about what it cannot read, which must not pass for a repair.
+    void whatANodeWouldRefuseIsNoRepair()
+    {
+        const auto refused = [](const std::function<void(WrittenNode&)>& change) {
+            auto written = nodes();
+            change(*std::ranges::find(written, QStringLiteral("prometheus-1"), &WrittenNode::name));
+            QStringList out;
+            for (const auto& finding : lintForGuide(folder(), written))
+                if (finding.rule == lab::LintFinding::unreadable)
+                    out << QString::fromStdString(finding.node + ':' + finding.file);
+            return out.join(u' ');
+        };
+        const QString file = "/etc/prometheus/prometheus.yml";
+        QCOMPARE(refused([](WrittenNode&) {}), QString());
+        for (const char* typed : {"alerting:\n  alert_rel\n", "alerting:\n  alert_rel:\n", "alerting: [\n"})
+            QCOMPARE(refused([&](WrittenNode& node) { node.files[file].replace("alerting:\n", typed); }),
+                "prometheus-1:" + file);
+        QCOMPARE(refused([](WrittenNode& node) { node.flags << flagsOf({"--log.level=loud"}); }), "prometheus-1:");
+    }
+
     /// Two files, each right by itself: the mistake is that they differ.
     void allNodesTogether()
     {

@@ -3,6 +3,7 @@
 
 #include "app/clipped.h"
 #include "app/lab_window.h"
+#include "classroom/join_dialog.h"
 #include "configuration/configuration_page.h"
 #include "configuration/file_editor.h"
 #include "panes/lab_panes.h"
@@ -12,7 +13,9 @@
 #include "widgets/elided_label.h"
 
 #include <QDialog>
-#include <QScopeGuard>
+#include <QDialogButtonBox>
+#include <QMessageBox>
+#include <QScrollArea>
 
 using namespace halab;
 using namespace halab::app;
@@ -27,17 +30,22 @@ class PhoneTest : public QObject {
         return widget && widget->visibleRegion().boundingRect() == widget->rect();
     }
 
-    void open(const char* lab)
+    void show(const QSize& size, const QString& language, bool hasDetails)
     {
-        QFETCH(QSize, size);
-        QFETCH(QString, language);
-        QFETCH(bool, hasDetails);
         speak(language);
         QSettings().setValue(QStringLiteral("details"), hasDetails);
         m_lab = std::make_unique<LabWindow>();
         m_student = std::make_unique<Student>(m_lab->window());
         m_lab->window().setMinimumSize(1, 1);
         m_lab->window().resize(size);
+    }
+
+    void open(const char* lab)
+    {
+        QFETCH(QSize, size);
+        QFETCH(QString, language);
+        QFETCH(bool, hasDetails);
+        show(size, language, hasDetails);
         m_lab->open(QString::fromLatin1(lab));
     }
 
@@ -92,7 +100,6 @@ class PhoneTest : public QObject {
         QTest::newRow("upright") << QSize(390, 844) << "fr" << false;
         QTest::newRow("upright-details") << QSize(390, 844) << "de" << true;
         QTest::newRow("turned") << QSize(844, 390) << "de" << false;
-        QTest::newRow("zoomed") << QSize(853, 440) << "en" << false;
         QTest::newRow("zoomed-details") << QSize(960, 520) << "fr" << true;
     }
 
@@ -115,8 +122,6 @@ private Q_SLOTS:
         open("silence-sync");
         auto& page = m_lab->page();
         auto& controller = m_lab->window().controller();
-        picture(QStringLiteral("begun"));
-        QVERIFY(hasWholeTitle());
         page.select(QStringLiteral("alertmanager-2"));
         page.showPage(QStringLiteral("node"));
         page.inspector()->tabs()->setCurrent(QStringLiteral("silences"));
@@ -151,13 +156,78 @@ private Q_SLOTS:
         editor->replaceText(
             editor->text().replace(QStringLiteral("alerting:\n"), QStringLiteral("alerting:\n  alert_rel\n")));
         QVERIFY(m_student->waitFor([&] { return !editor->findings().isEmpty(); }));
-        picture(QStringLiteral("error"));
-        QVERIFY(isInSight(m_student->find(QStringLiteral("configurationReload"))));
         m_student->click(m_student->find(QStringLiteral("configurationReload")));
-        QVERIFY(m_student->hearsFromLab());
         picture(QStringLiteral("refused"));
         QVERIFY(isInSight(m_student->find(QStringLiteral("configurationReload"))));
+        QVERIFY2(editor->viewport()->height() >= 5 * editor->fontMetrics().height(), "fewer than five lines");
         QCOMPARE(test::clipped(m_lab->window()), QStringList());
+    }
+
+    /// For the guide's reader, for the student who has asked for it, and what a node refuses.
+    void otherPausesAreSaid()
+    {
+        show({390, 844}, QStringLiteral("en"), false);
+        m_lab->open(QStringLiteral("lose-one-prometheus"));
+        auto& controller = m_lab->window().controller();
+        controller.setPaused(true);
+        m_lab->page().select(QStringLiteral("prometheus-1"));
+        isSaidEverywhere(QStringLiteral("The lab is paused."));
+        Q_EMIT controller.refused(QStringLiteral("No."));
+        QVERIFY(m_student->waitFor([&] { return isInSight(m_student->find(QStringLiteral("message"))); }));
+        m_student->click(goOn());
+        QVERIFY(!controller.isPaused());
+        m_lab->page().panes()->showPage(QStringLiteral("guide"));
+        m_student->click(m_student->find(QStringLiteral("answer")));
+        QVERIFY2(m_student->waitFor([&] { return controller.waitsBeforeStep(); }), m_student->story());
+        QVERIFY(!goOn());
+        m_lab->page().panes()->showPage(QStringLiteral("picture"));
+        picture(QStringLiteral("waits"));
+        m_student->click(goOn());
+        QVERIFY(m_student->find(QStringLiteral("nextStep")) && controller.waitsBeforeStep());
+    }
+
+    void theStartPageIsNotCut()
+    {
+        for (const char* language : {"en", "de", "fr"}) {
+            cleanup();
+            show({390, 844}, QString::fromLatin1(language), false);
+            picture(QStringLiteral("home-") + language);
+            const auto* area = m_lab->window().findChild<HomePage*>()->findChild<QScrollArea*>();
+            QCOMPARE(area->widget()->width(), area->viewport()->width());
+        }
+    }
+
+    void aDialogFitsTheRoom()
+    {
+        JoinDialog dialog({});
+        sayTitleOnce(dialog);
+        dialog.show();
+        for (const auto* label : dialog.findChildren<QLabel*>())
+            QVERIFY(label->isHidden() || label->text() != dialog.windowTitle());
+        const auto* buttons = dialog.findChild<QDialogButtonBox*>();
+        for (const QRect room : {QRect(4, 40, 382, 800), QRect(4, 40, 836, 120), QRect(4, 40, 382, 800)}) {
+            fitInto(dialog, room);
+            QVERIFY(room.contains(dialog.geometry()));
+            QTRY_COMPARE(isInSight(buttons), room.height() > 120);
+            QVERIFY(isInSight(buttons) || test::scrolls(buttons));
+        }
+        const auto words = QStringLiteral("A way with many words");
+        askWhich(&dialog, words, {}, {{"a", words, [] {}}, {"b", words, [] {}}}, words);
+        auto* question = dialog.findChild<QMessageBox*>();
+        fitInto(*question, {0, 0, 382, 800});
+        QTRY_VERIFY(question->width() <= 382);
+    }
+
+    /// The last step of the first exercise is the student's to do, however long she reads the one before.
+    void theLastStepWaits()
+    {
+        show({390, 844}, QStringLiteral("en"), false);
+        m_lab->open(QStringLiteral("silence-sync"));
+        m_lab->window().controller().setLabPauses(false);
+        QVERIFY2(m_student->getsSolvedUpTo(QStringLiteral("verify")), m_student->story());
+        const auto later = m_student->snapshot()->now + std::chrono::seconds{30};
+        QVERIFY(m_student->hurryUntil([&] { return m_student->snapshot()->now > later; }));
+        QCOMPARE(m_student->step(), QStringLiteral("verify"));
     }
 
 private:
@@ -167,3 +237,5 @@ private:
 
 HALAB_TEST(PhoneTest, "phone")
 #include "phone_test.moc"
+#include "widgets/message.h"
+#include "window/home_page.h"

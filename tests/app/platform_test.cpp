@@ -2,6 +2,7 @@
 
 #include "app/lab_window.h"
 #include "platform/browser_keys.h"
+#include "platform/browser_words.h"
 #include "platform/files.h"
 #include "support/registry.h"
 
@@ -41,6 +42,18 @@ private Q_SLOTS:
         QFETCH(QString, usual);
         QFETCH(QString, there);
         QCOMPARE(browserKeys(usual), there);
+    }
+
+    void aPageSpeaksOfWhatItHas()
+    {
+        for (const auto& [usual, there] : std::initializer_list<std::pair<QString, QString>>{
+                 {"/tmp/dropped/1/ha/a.yml:3: wrong, as /tmp/chosen/12/b.yml", "ha/a.yml:3: wrong, as b.yml"},
+                 {"/tmp/dropped/1: nothing there", "your files: nothing there"},
+                 {"/var/tmp/dropped/1/a /tmp/data/1", "/var/tmp/dropped/1/a /tmp/data/1"},
+                 {"# halab: allow single", "# halab: allow single"},
+                 {"Run `halab check`.", "Run `halab check`.\n\nThis page has no commands. They come with HA Lab for Linux."}})
+            QCOMPARE(browserWords(usual), there);
+        QCOMPARE(wordsHere("/tmp/dropped/1 halab run"), "/tmp/dropped/1 halab run");
     }
 
     /// None of them reaches the browser instead, and no two commands get the same.

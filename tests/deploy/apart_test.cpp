@@ -232,6 +232,24 @@ private Q_SLOTS:
             QVERIFY2(name == "README.md" || text.find("10.7.0.1") == std::string::npos, (name + "\n" + text).c_str());
     }
 
+    void aLongLineThatChangedIsNamedByItsPlace()
+    {
+        Texts texts = pairOf("podman");
+        const QString remark = " # " + QString(100, u'x');
+        for (auto& [name, text] : texts)
+            if (name.ends_with(".yml"))
+                text = QString::fromStdString(text).replace(QRegularExpression("(10\\.7\\.0\\.1.*)"), "\\1" + remark).toStdString();
+        const auto made =
+            deploy::exportDeployment(deploy::readDeployment(texts).deployment, *deploy::targetNamed("compose"), {});
+        QVERIFY(made);
+        const Texts written = test::textsOf(*made);
+        const auto readme = QString::fromStdString(written.at("README.md")).simplified();
+        const auto named = QRegularExpression("Line (\\d+) of `([^`]+)` has changed").match(readme);
+        QVERIFY2(named.hasMatch(), qPrintable(readme));
+        const auto lines = QString::fromStdString(written.at(named.captured(2).toStdString())).split(u'\n');
+        QVERIFY2(lines.value(named.captured(1).toInt() - 1).contains(remark), qPrintable(readme + lines.join(u'\n')));
+    }
+
     void serversSayWhereTheyAre()
     {
         QStringList names;
@@ -244,3 +262,5 @@ private Q_SLOTS:
 HALAB_TEST(ApartTest, "apart")
 
 #include "apart_test.moc"
+
+#include <QRegularExpression>

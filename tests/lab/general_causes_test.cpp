@@ -75,6 +75,31 @@ finish: {text: The end.}
     }
 
 private Q_SLOTS:
+    /// Whoever is to remove something from a file has not done so by breaking it.
+    void nothingIsMissingFromAFileThatCannotBeRead()
+    {
+        auto text = QString::fromStdString(lab("{wait: 1s}"));
+        text.replace("    anchor: {kind: alert.received}\n", "").replace("within: 10s", "within: 10m");
+        text.replace("notification: {receiver: webhook, status: resolved}",
+            "not: {config: {at: am, file: /etc/alertmanager/config.yml, path: route.group_wait}}");
+        const lt::LabFolder folder(text.toStdString());
+        QFile config(folder.folder.filePath(QStringLiteral("config.yml")));
+        QVERIFY(config.open(QIODevice::WriteOnly));
+        config.write("route: {receiver: a, group_wait: 1s}\nreceivers: [{name: a}]\n");
+        config.close();
+        const auto session = halab::lab::Session::open({.labFolder = folder.path(), .runtime = "simulated"});
+        QVERIFY2(session, session ? "" : session.error().toString().c_str());
+        auto& run = **session;
+        QVERIFY(run.world().runUntil([&] { return run.runner().isReady(); }, 1min));
+        const auto passesWith = [&](const char* written) {
+            return run.perform({.fault = "config.set", .node = "am", .other = {}, .file = file, .text = written},
+                       halab::lab::Actor::Student) &&
+                run.world().runUntil([&] { return run.snapshot().guide.finished; }, 5s);
+        };
+        QVERIFY(!passesWith("route: {receiver: a, group_wait: 1s\nreceivers: [{name: a}]\n"));
+        QVERIFY(passesWith("route: {receiver: a}\nreceivers: [{name: a}]\n"));
+    }
+
     void eachIsFound_data()
     {
         QTest::addColumn<QString>("actions");

@@ -1,0 +1,104 @@
+// The page on a phone, by touch: the first pause of exercise 1, a dialog upright and turned, and the browser's zoom.
+
+#include "support/real_time.h"
+#include "web/built_page.h"
+#include "web/open_page.h"
+#include "web/page_server.h"
+
+#include <memory>
+
+using namespace halab::test;
+
+class WebPhoneTest : public QObject {
+    Q_OBJECT
+
+    static constexpr int narrow = 390, high = 844;
+
+    /// Each as soon as it is there and stands still.
+    void tap(const QStringList& names)
+    {
+        for (const auto& name : names) {
+            QJsonObject place;
+            const auto standsStill = [&] {
+                const auto before = std::exchange(
+                    place, m_page->find(name, {QAccessible::Button, QAccessible::CheckBox, QAccessible::RadioButton, QAccessible::PageTab, QAccessible::ListItem}));
+                return !place.isEmpty() && place["x"] == before["x"] && place["y"] == before["y"];
+            };
+            QVERIFY2(eventually(standsStill, OpenPage::patience), qPrintable("there is no " + name));
+            QVERIFY2(place["x"].toInt() < narrow && place["y"].toInt() < high, qPrintable(name + " is out of reach"));
+            const QJsonArray finger{QJsonObject{{"x", place["x"]}, {"y", place["y"]}}};
+            m_page->call("Input.dispatchTouchEvent", {{"type", "touchStart"}, {"touchPoints", finger}});
+            m_page->call("Input.dispatchTouchEvent", {{"type", "touchEnd"}, {"touchPoints", QJsonArray()}});
+        }
+    }
+
+    /// `frame` is that of the dialog.
+    bool dialogBecomes(const QString& condition)
+    {
+        return m_page->becomes("((frame) => Boolean(frame && (" + condition +
+            ")))(document.getElementById('qt-shadow-container').shadowRoot.querySelector('.qt-window.has-border'))");
+    }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        if (installedBrowser().isEmpty())
+            QSKIP("chromium is not installed");
+        if (const auto* lack = whatThePageLacks())
+            QSKIP(lack);
+        m_server = std::make_unique<PageServer>(builtForBrowsers("page"));
+        m_page = std::make_unique<OpenPage>(m_server->address() + "?lab=silence-sync");
+        QVERIFY2(m_page->hasStarted(narrow, high), m_page->log().constData());
+        m_page->call("Emulation.setTouchEmulationEnabled", {{"enabled", true}});
+        QVERIFY(m_page->sees("STEP 1"));
+    }
+    void cleanupTestCase() { m_page.reset(); }
+
+    /// A browser zooms unless the page prevents it. Ctrl+1 is a key that the program takes.
+    void zoomKeysAreTheBrowsers()
+    {
+        tap({"Picture"});
+        m_page->evaluate("window.keys = []; window.prevented = Event.prototype.preventDefault;"
+                         "Event.prototype.preventDefault = function () { keys.push(this.key); prevented.call(this); }");
+        for (const char* key : {"-", "0", "+", "=", "1"})
+            for (const char* type : {"rawKeyDown", "keyUp"})
+                m_page->call("Input.dispatchKeyEvent", {{"type", type}, {"key", key}, {"modifiers", 2}});
+        QVERIFY(m_page->becomes("keys.includes('1')"));
+        QCOMPARE(m_page->evaluate("Event.prototype.preventDefault = prevented; [...new Set(keys)].join('')").toString(), "1");
+    }
+
+    void aDialogFitsAndLooksLikeTheWindow()
+    {
+        tap({"alertmanager-2", "Silences", "New silence"});
+        const QString fits = "((box) => box.left >= 0 && box.top >= 0 && box.right <= innerWidth && box.bottom <= "
+                             "innerHeight)(frame.getBoundingClientRect())";
+        QVERIFY(dialogBecomes(fits));
+        QVERIFY(dialogBecomes("frame.querySelector('.title-bar').firstChild.offsetWidth === 0"));
+        QVERIFY(m_page->find("New silence on", {QAccessible::StaticText}).isEmpty());
+        m_page->keepPicture("web_phone_dialog");
+        m_page->setWindow(high, narrow, false);
+        QVERIFY(dialogBecomes("innerHeight < innerWidth && " + fits));
+        m_page->setWindow(narrow, high, false);
+        QVERIFY(dialogBecomes("frame.offsetHeight > 400 && " + fits));
+    }
+
+    void thePauseIsSaidOnEveryTab()
+    {
+        tap({"Create"});
+        for (const char* tab : {"alertmanager-2", "Story", "Picture", "Guide"}) {
+            tap({tab});
+            QVERIFY2(m_page->sees("A packet is on its way") && m_page->sees("Continue"), tab);
+        }
+        m_page->keepPicture("web_phone_paused");
+        tap({"Continue", "Next step"});
+        QVERIFY(m_page->sees("STEP 2"));
+    }
+
+private:
+    std::unique_ptr<PageServer> m_server;
+    std::unique_ptr<OpenPage> m_page;
+};
+
+HALAB_REAL_TIME_TEST(WebPhoneTest, "phone")
+
+#include "phone_test.moc"
