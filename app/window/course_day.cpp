@@ -37,8 +37,10 @@ Certificate ownCertificate(const QList<LabInfo>& labs)
         certificate.to = std::max(certificate.to, day);
         if (day.isValid())
             certificate.from = certificate.from.isValid() ? std::min(certificate.from, day) : day;
-        certificate.exercises << Certificate::Exercise{
-            .title = lab.title, .points = progress.score, .isPassed = progress.isPassed(lab.passPoints), .outcomes = lab.outcomes};
+        certificate.exercises << Certificate::Exercise{.title = lab.title,
+            .points = progress.score,
+            .isPassed = progress.isPassed(lab.passPoints),
+            .outcomes = lab.outcomes};
     }
     if (!certificate.to.isValid())
         certificate.to = QDate::currentDate();

@@ -11,6 +11,8 @@
 #include "program/language.h"
 #include "support/registry.h"
 #include "widgets/elided_label.h"
+#include "widgets/message.h"
+#include "window/home_page.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>
@@ -237,5 +239,3 @@ private:
 
 HALAB_TEST(PhoneTest, "phone")
 #include "phone_test.moc"
-#include "widgets/message.h"
-#include "window/home_page.h"

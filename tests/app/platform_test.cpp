@@ -51,7 +51,8 @@ private Q_SLOTS:
                  {"/tmp/dropped/1: nothing there", "your files: nothing there"},
                  {"/var/tmp/dropped/1/a /tmp/data/1", "/var/tmp/dropped/1/a /tmp/data/1"},
                  {"# halab: allow single", "# halab: allow single"},
-                 {"Run `halab check`.", "Run `halab check`.\n\nThis page has no commands. They come with HA Lab for Linux."}})
+                 {"Run `halab check`.",
+                     "Run `halab check`.\n\nThis page has no commands. They come with HA Lab for Linux."}})
             QCOMPARE(browserWords(usual), there);
         QCOMPARE(wordsHere("/tmp/dropped/1 halab run"), "/tmp/dropped/1 halab run");
     }

@@ -238,7 +238,9 @@ private Q_SLOTS:
         const QString remark = " # " + QString(100, u'x');
         for (auto& [name, text] : texts)
             if (name.ends_with(".yml"))
-                text = QString::fromStdString(text).replace(QRegularExpression("(10\\.7\\.0\\.1.*)"), "\\1" + remark).toStdString();
+                text = QString::fromStdString(text)
+                           .replace(QRegularExpression("(10\\.7\\.0\\.1.*)"), "\\1" + remark)
+                           .toStdString();
         const auto made =
             deploy::exportDeployment(deploy::readDeployment(texts).deployment, *deploy::targetNamed("compose"), {});
         QVERIFY(made);

@@ -20,8 +20,10 @@ class WebPhoneTest : public QObject {
         for (const auto& name : names) {
             QJsonObject place;
             const auto standsStill = [&] {
-                const auto before = std::exchange(
-                    place, m_page->find(name, {QAccessible::Button, QAccessible::CheckBox, QAccessible::RadioButton, QAccessible::PageTab, QAccessible::ListItem}));
+                const auto before = std::exchange(place,
+                    m_page->find(name,
+                        {QAccessible::Button, QAccessible::CheckBox, QAccessible::RadioButton, QAccessible::PageTab,
+                            QAccessible::ListItem}));
                 return !place.isEmpty() && place["x"] == before["x"] && place["y"] == before["y"];
             };
             QVERIFY2(eventually(standsStill, OpenPage::patience), qPrintable("there is no " + name));
@@ -64,7 +66,8 @@ private Q_SLOTS:
             for (const char* type : {"rawKeyDown", "keyUp"})
                 m_page->call("Input.dispatchKeyEvent", {{"type", type}, {"key", key}, {"modifiers", 2}});
         QVERIFY(m_page->becomes("keys.includes('1')"));
-        QCOMPARE(m_page->evaluate("Event.prototype.preventDefault = prevented; [...new Set(keys)].join('')").toString(), "1");
+        QCOMPARE(m_page->evaluate("Event.prototype.preventDefault = prevented; [...new Set(keys)].join('')").toString(),
+            "1");
     }
 
     void aDialogFitsAndLooksLikeTheWindow()
