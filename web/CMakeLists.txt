@@ -10,7 +10,7 @@ foreach(weight Regular SemiBold)
     list(APPEND files /usr/share/fonts/opentype/inter/Inter-${weight}.otf@/fonts/Inter-${weight}.otf)
 endforeach()
 list(TRANSFORM files PREPEND "SHELL:--preload-file ")
-target_link_options(halab PRIVATE ${files} -lidbfs.js ${HALAB_PAGE_LINK}) # -Os, or -O1 by --quick
+target_link_options(halab PRIVATE ${files} ${HALAB_PAGE_LINK}) # -Os, or -O1 by --quick
 set_target_properties(halab PROPERTIES QT_WASM_EXTRA_EXPORTED_METHODS "addRunDependency,removeRunDependency")
 file(GLOB_RECURSE contents CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/labs/* ${CMAKE_SOURCE_DIR}/conf/*)
 set_target_properties(halab PROPERTIES LINK_DEPENDS "${contents}")

@@ -1,5 +1,6 @@
 #include "cluster/cluster_page.h"
 
+#include "base/unzip.h"
 #include "cluster/build_card.h"
 #include "cluster/open_card.h"
 #include "cluster/recent_card.h"
@@ -7,6 +8,8 @@
 #include "platform/abilities.h"
 #include "platform/browser_words.h"
 #include "platform/files.h"
+#include "platform/storage.h"
+#include "program/zipped_lab.h"
 #include "theme/shapes.h"
 #include "widgets/shown_text.h"
 #include "widgets/small_pieces.h"
@@ -142,7 +145,7 @@ void ClusterPage::showRecent()
         card->deleteLater(); // one of them may have asked for this
     }
     m_recent.clear();
-    const auto all = RecentClusters::load();
+    const auto all = RecentClusters::openable();
     for (const auto& cluster : m_showsAll ? all : all.mid(0, recentShown)) {
         auto* card = new RecentCard(cluster, m_recentBox);
         connect(card, &QAbstractButton::clicked, this, [this, cluster] { startAgain(cluster); });
@@ -178,7 +181,15 @@ void ClusterPage::open(const QStringList& paths)
         if (const auto lab = labFolderOf(paths.front()); !lab.isEmpty())
             return Q_EMIT labWanted(lab);
     m_folder = QFileInfo(paths.value(0)).absolutePath();
-    const auto opened = openedCluster(paths);
+    const auto first = paths.value(0).toStdString();
+    const bool isZip = paths.size() == 1 && QFileInfo(paths.front()).isFile() && isNamedLikeAZip(first);
+    const auto zipped = isZip ? unpackLab(first) : fail(ErrorKind::NotFound, {});
+    if (zipped) {
+        syncStorage();
+        return Q_EMIT labWanted(QString::fromStdString(*zipped));
+    }
+    const auto opened =
+        zipped.error().kind == ErrorKind::NotFound ? openedCluster(paths) : tl::unexpected(zipped.error());
     if (opened)
         return start(*opened, paths);
     const auto title = tr("%1 cannot be opened").arg(shownLine(QFileInfo(paths.value(0)).fileName()));
@@ -200,7 +211,7 @@ void ClusterPage::chooseFiles()
 {
     app::chooseFiles(this,
         {.title = tr("Choose configuration files of Prometheus and Alertmanager"),
-            .kinds = tr("Configurations (*.yml *.yaml *.sh *.service *.container *.json *.env);;All files (*)"),
+            .kinds = tr("Configurations (*.yml *.yaml *.sh *.service *.container *.json *.env *.zip);;All files (*)"),
             .place = m_folder},
         [this](const QStringList& paths) { open(paths); });
 }

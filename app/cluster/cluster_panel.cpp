@@ -5,6 +5,7 @@
 #include "cluster/file_dialog.h"
 #include "cluster/finding_places.h"
 #include "cluster/mending.h"
+#include "cluster/missing_files.h"
 #include "cluster/node_tile.h"
 #include "host/vocabulary.h"
 #include "link/lab_controller.h"
@@ -53,6 +54,7 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
+    column->addWidget(makeMissing());
     column->addWidget(makeTiles());
     column->addWidget(makeHairline(this));
     auto* headRow = new QHBoxLayout;
@@ -125,6 +127,33 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     });
     connect(&Theme::instance(), &Theme::changed, this, &ClusterPanel::dress);
     dress();
+}
+
+QWidget* ClusterPanel::makeMissing()
+{
+    auto* box = new QWidget(this);
+    auto* card = new QFrame(box);
+    card->setProperty("card", "warning");
+    m_missing = new WrapLabel(card);
+    m_missing->setObjectName(QStringLiteral("missingFiles"));
+    (new QVBoxLayout(card))->addWidget(m_missing);
+    (new QVBoxLayout(box))->addWidget(card);
+    box->layout()->setContentsMargins(12, 12, 12, 0);
+    box->hide();
+    return box;
+}
+
+void ClusterPanel::showMissing()
+{
+    constexpr qsizetype namedMax = 5;
+    const auto names = m_isFromFiles ? missingFiles(m_start.files->reading()) : QStringList();
+    const auto named = names.mid(0, namedMax).join(QStringLiteral(", ")) + (names.size() > namedMax ? ", …" : "");
+    const auto count =
+        Words::tr("%n file is missing: drop the whole folder.|%n files are missing: drop the whole folder.", nullptr,
+            int(names.size()));
+    m_missing->setText(shownLine(count) + u'\n' +
+        tr("Without %1, this cluster does not behave like yours.").arg(breakable(shownLine(named))));
+    m_missing->parentWidget()->parentWidget()->setVisible(!names.isEmpty());
 }
 
 QWidget* ClusterPanel::makeTiles()
@@ -216,6 +245,7 @@ void ClusterPanel::begin(const ClusterStart& start)
             : start.isCopy      ? tr("A copy. The original is not changed")
                                 : tr("Built here"));
     m_open->setText(start.files ? tr("Open other files…") : tr("Open files…"));
+    showMissing();
     showFindings();
     addNotes();
 }

@@ -56,9 +56,11 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    QWidget* makeMissing();
     QWidget* makeTiles();
     QWidget* makeDesignButton();
     QWidget* makeFoot();
+    void showMissing();
     void showFindings();
     void showCoverage();
     void showCounts();
@@ -96,6 +98,7 @@ private:
     WrapLabel* m_notes = nullptr;
     WrapLabel* m_foot = nullptr;
     QPushButton* m_open = nullptr;
+    WrapLabel* m_missing = nullptr; ///< files that were left behind
 };
 
 } // namespace halab::app

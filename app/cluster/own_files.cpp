@@ -1,5 +1,6 @@
 #include "cluster/own_files.h"
 
+#include "base/unzip.h"
 #include "base/utf8.h"
 #include "deploy/paths.h"
 #include "deploy/rules/linter.h"
@@ -181,12 +182,13 @@ QString labFolderOf(const QString& path)
 
 QString openableText(const QStringList& paths)
 {
-    static constexpr std::array endings{"yml", "yaml", "sh", "service", "json", "env", "conf"};
+    static constexpr std::array endings{"yml", "yaml", "sh", "service", "json", "env", "conf", "zip"};
     constexpr int lookedAtMax = 400;
     if (paths.isEmpty())
         return {};
     const auto mayTell = [](const QFileInfo& file) {
-        return std::ranges::any_of(endings, [&](const char* one) { return file.suffix() == QLatin1String(one); });
+        return std::ranges::any_of(
+            endings, [&](const char* one) { return file.suffix().toLower() == QLatin1String(one); });
     };
     for (const auto& path : paths) {
         const QFileInfo info(path);
@@ -204,6 +206,8 @@ QString openableText(const QStringList& paths)
     const auto name = shownLine(QFileInfo(paths.front()).fileName());
     if (QFileInfo(paths.front()).isDir())
         return own_files::FilesText::tr("Open the folder %1").arg(name);
+    if (paths.size() == 1 && isNamedLikeAZip(name.toStdString()))
+        return own_files::FilesText::tr("Open the files in %1").arg(name);
     return paths.size() == 1 ? own_files::FilesText::tr("Open %1 and the files that it refers to").arg(name)
                              : own_files::FilesText::tr("Open %1 and %2 more").arg(name).arg(paths.size() - 1);
 }

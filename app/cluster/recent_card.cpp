@@ -17,7 +17,6 @@ namespace halab::app {
 RecentCard::RecentCard(const RecentCluster& cluster, QWidget* parent)
     : QAbstractButton(parent)
     , m_cluster(cluster)
-    , m_isGone(cluster.isGone())
 {
     setObjectName(QStringLiteral("recent:") + cluster.title);
     setFocusPolicy(Qt::StrongFocus);
@@ -28,11 +27,10 @@ RecentCard::RecentCard(const RecentCluster& cluster, QWidget* parent)
     column->setSpacing(3);
     const auto title = shownLine(cluster.title);
     const auto when = whenText(cluster.when, QDateTime::currentDateTime());
-    const auto about = m_isGone ? tr("not found") : shownLine(cluster.about);
+    const auto about = shownLine(cluster.about);
     auto* head = new QHBoxLayout;
     m_title = new ElidedLabel(this);
     m_title->setText(title);
-    m_title->setProperty("role", m_isGone ? "muted" : "");
     auto* date = new QLabel(when, this);
     date->setProperty("role", "muted");
     head->addWidget(m_title, 1);
@@ -50,13 +48,11 @@ RecentCard::RecentCard(const RecentCluster& cluster, QWidget* parent)
         found << (count == 1 ? one : several.arg(count));
         foot->addWidget(makeChip(found.back(), meaning));
     };
-    if (!m_isGone) {
-        add(cluster.errors, tr("1 error"), tr("%1 errors"), "alert");
-        add(cluster.warnings, tr("1 warning"), tr("%1 warnings"), "pending");
-        add(cluster.hints, tr("1 hint"), tr("%1 hints"), "gossip");
-        if (cluster.isChecked && found.isEmpty())
-            add(1, tr("no findings"), {}, "ok");
-    }
+    add(cluster.errors, tr("1 error"), tr("%1 errors"), "alert");
+    add(cluster.warnings, tr("1 warning"), tr("%1 warnings"), "pending");
+    add(cluster.hints, tr("1 hint"), tr("%1 hints"), "gossip");
+    if (cluster.isChecked && found.isEmpty())
+        add(1, tr("no findings"), {}, "ok");
     foot->addStretch(1);
     m_menu = makeIconButton(this, "recentMenu", tr("Actions for %1").arg(title), {});
     m_menu->setProperty("kind", "plain");
@@ -66,8 +62,7 @@ RecentCard::RecentCard(const RecentCluster& cluster, QWidget* parent)
     column->addLayout(foot);
     for (auto* label : findChildren<QLabel*>())
         label->setAttribute(Qt::WA_TransparentForMouseEvents); // the card is one button
-    const auto paths = wordsHere(shownText(cluster.paths.join(u'\n')));
-    setToolTip(m_isGone ? tr("It used to be here: %1").arg(paths) : paths);
+    setToolTip(wordsHere(shownText(cluster.paths.join(u'\n'))));
     setAccessibleName((QStringList{title, about, when} + found).join(QStringLiteral(", ")));
     connect(
         m_menu, &QToolButton::clicked, this, [this] { openMenu(m_menu->mapToGlobal(QPoint(0, m_menu->height()))); });
@@ -117,7 +112,7 @@ void RecentCard::paintEvent(QPaintEvent* /*event*/)
     painter.setRenderHint(QPainter::Antialiasing);
     const qreal line = hasFocus() ? 2 : 1;
     painter.setPen(QPen(hasFocus() ? colors.accent : underMouse() ? colors.muted : colors.hairline, line));
-    painter.setBrush(m_isGone ? colors.canvas : colors.panel);
+    painter.setBrush(colors.panel);
     painter.drawRoundedRect(QRectF(rect()).adjusted(line / 2, line / 2, -line / 2, -line / 2), radius, radius);
 }
 

@@ -33,7 +33,6 @@ private:
     void dress();
 
     RecentCluster m_cluster;
-    bool m_isGone;
     ElidedLabel* m_title = nullptr;
     QToolButton* m_menu = nullptr;
     QList<QLabel*> m_chips;

@@ -65,6 +65,13 @@ QList<RecentCluster> RecentClusters::load()
     return out;
 }
 
+QList<RecentCluster> RecentClusters::openable()
+{
+    auto all = load();
+    all.removeIf([](const RecentCluster& one) { return one.isGone(); });
+    return all;
+}
+
 void RecentClusters::save(const QList<RecentCluster>& all)
 {
     QSettings settings;
@@ -119,6 +126,8 @@ void RecentClusters::rememberFolder(const QString& folder)
 void RecentClusters::add(const RecentCluster& cluster)
 {
     auto all = load();
+    if (all.size() >= keptMax) // what is gone goes first
+        all = openable();
     all.removeIf([&](const RecentCluster& one) { return one.isSame(cluster); });
     all.prepend(cluster);
     save(all.mid(0, keptMax));

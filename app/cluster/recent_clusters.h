@@ -30,6 +30,8 @@ public:
     static constexpr int keptMax = 24;
 
     static QList<RecentCluster> load(); ///< the newest first
+    /// Without those that are gone. They may come back with a drive, or be another tab's.
+    static QList<RecentCluster> openable();
     static void remember(const ClusterStart& start, const QStringList& paths);
     /// A lab folder that a cluster was saved to, or opened from.
     static void rememberFolder(const QString& folder);

@@ -3,6 +3,7 @@
 #include "course/saved_runs.h"
 #include "host/world.h"
 #include "lab/loading/course.h"
+#include "platform/storage.h"
 #include "widgets/shown_text.h"
 
 #include <QFileInfo>
@@ -101,13 +102,25 @@ void LabProgress::save(const QString& labId) const
     const auto before = load(labId);
     // Points of a run that was given up count only as long as none has been finished.
     const int kept = finished == before.finished ? std::max(score, before.score) : finished ? score : before.score;
-    settings.setValue(progressKey(labId) + QStringLiteral("/score"), kept);
-    settings.setValue(progressKey(labId) + QStringLiteral("/finished"), finished || before.finished);
-    settings.setValue(progressKey(labId) + QStringLiteral("/step"), step);
-    if (finished)
-        settings.setValue(progressKey(labId) + QStringLiteral("/finishedAt"), QDateTime::currentDateTime());
+    LabProgress{.score = kept,
+        .finished = finished || before.finished,
+        .step = step,
+        .finishedAt = finished ? QDateTime::currentDateTime() : QDateTime()}
+        .put(labId);
     settings.setValue(QStringLiteral("progress/last"), finished ? QString() : labId);
     settings.setValue(QStringLiteral("progress/lastAt"), QDateTime::currentDateTime());
+}
+
+void LabProgress::put(const QString& labId) const
+{
+    QSettings settings;
+    settings.setValue(progressKey(labId) + QStringLiteral("/score"), score);
+    settings.setValue(progressKey(labId) + QStringLiteral("/finished"), finished);
+    settings.setValue(progressKey(labId) + QStringLiteral("/step"), step);
+    if (finishedAt.isValid())
+        settings.setValue(progressKey(labId) + QStringLiteral("/finishedAt"), finishedAt);
+    if (score > 0)
+        askForLastingStorage();
 }
 
 QString LabProgress::lastOpen(const QDateTime& now)

@@ -87,7 +87,10 @@ struct LabProgress {
     bool isPassed(int passPoints = LabInfo::pointsToPass) const { return finished && score >= passPoints; }
 
     static LabProgress load(const QString& labId);
+    /// Of the lab that is worked on now. A better result of before stays.
     void save(const QString& labId) const;
+    /// Just as it is.
+    void put(const QString& labId) const;
     /// The lab that was worked on last, within the day before `now`, and is not finished; empty if none.
     static QString lastOpen(const QDateTime& now = QDateTime::currentDateTime());
 };

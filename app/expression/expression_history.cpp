@@ -18,6 +18,7 @@ ExpressionHistory::ExpressionHistory()
 void ExpressionHistory::add(const QString& expression)
 {
     leave();
+    m_entries = ExpressionHistory().m_entries; // another window or tab may have added some
     const auto text = expression.trimmed();
     if (text.isEmpty() || (!m_entries.isEmpty() && m_entries.front() == text))
         return;

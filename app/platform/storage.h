@@ -11,6 +11,9 @@ namespace halab::app {
 /// its other tabs; a desktop has done so already.
 void syncStorage();
 
+/// `changed` is called when files of another tab have arrived here.
+void watchOtherTabs(const std::function<void()>& changed);
+
 /// There is something that the user would miss. A browser is asked not to delete it when it tidies up.
 void askForLastingStorage();
 

@@ -1,6 +1,7 @@
 #include "present/lesson_notes.h"
 
 #include "host/world.h"
+#include "platform/storage.h"
 #include "widgets/user_file.h"
 
 #include <QStandardPaths>
@@ -81,12 +82,15 @@ Status LessonNotes::write(const QString& moment, const QString& text)
 {
     const auto title = moment.simplified();
     const auto kept = text.trimmed();
+    m_own = readNotes(m_file); // another window or tab may have written
     if (kept.isEmpty() || kept == m_given.value(title))
         m_own.remove(title);
     else
         m_own[title] = kept;
     const auto machine = makeMachineHost();
-    return machine->host().disk().replace(m_file.toStdString(), markdownOf(m_own).toStdString());
+    HALAB_TRY(machine->host().disk().replace(m_file.toStdString(), markdownOf(m_own).toStdString()));
+    syncStorage();
+    return {};
 }
 
 } // namespace halab::app

@@ -1,5 +1,8 @@
 #include "program/data_folder.h"
 
+#include "base/unzip.h"
+#include "program/zipped_lab.h"
+
 #include <QDir>
 #include <QFileInfo>
 #include <QStandardPaths>
@@ -41,6 +44,8 @@ Result<std::string> findLab(const std::string& name)
     const QFileInfo given(text);
     if (given.isFile() && given.fileName() == QLatin1String("lab.yaml"))
         return given.absolutePath().toStdString();
+    if (given.isFile() && isNamedLikeAZip(name))
+        return unpackLab(name);
     if (given.isDir() && QFileInfo::exists(text + QStringLiteral("/lab.yaml")))
         return given.absoluteFilePath().toStdString();
     const auto all = labsFolder();

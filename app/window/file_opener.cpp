@@ -11,6 +11,7 @@
 #include "window/home_page.h"
 #include "window/lab_opener.h"
 #include "window/lab_page.h"
+#include "window/progress_file.h"
 #include "window/run_files.h"
 #include "window/window_pages.h"
 
@@ -39,6 +40,8 @@ QStringList pathsIn(const QMimeData& data)
 
 bool isRecording(const QStringList& paths) { return paths.size() == 1 && isRecordingFile(paths.front()); }
 
+bool isProgress(const QStringList& paths) { return paths.size() == 1 && ProgressFile::isOne(paths.front()); }
+
 /// What Alertmanagers leave behind, by their names: another page tells what they say.
 bool areLogs(const QStringList& paths)
 {
@@ -50,6 +53,7 @@ bool areLogs(const QStringList& paths)
 QString offerFor(const QStringList& paths)
 {
     return isRecording(paths) ? FileOpener::tr("Open this recording")
+        : isProgress(paths)   ? FileOpener::tr("Load the progress in this file")
         : areLogs(paths)      ? FileOpener::tr("Explain the notifications in these logs")
                               : openableText(paths);
 }
@@ -63,6 +67,7 @@ FileOpener::FileOpener(WindowPages& pages, LabOpener& labs, RunFiles& runs, Expl
     , m_runs(runs)
     , m_explainer(explainer)
     , m_note(new DropNote(pages.window()))
+    , m_progress(new ProgressFile(pages, labs.list()))
 {
     pages.window()->setAcceptDrops(true);
     pages.window()->installEventFilter(this);
@@ -94,6 +99,8 @@ void FileOpener::open(const QStringList& paths)
 {
     if (isRecording(paths))
         return m_runs.open(paths.front());
+    if (isProgress(paths))
+        return m_progress->open(paths.front());
     if (areLogs(paths))
         return m_explainer.openLogs(paths);
     showPlace();
@@ -105,7 +112,8 @@ void FileOpener::openDropped(const QStringList& paths)
 {
     const auto open = [this, paths] { this->open(paths); };
     const auto offered = offerFor(paths);
-    if (!m_labs.isLabOpen() || m_labs.asksAboutWork() || isRecording(paths) || areLogs(paths) || offered.isEmpty())
+    const bool closesNothing = isRecording(paths) || isProgress(paths) || areLogs(paths) || offered.isEmpty();
+    if (!m_labs.isLabOpen() || m_labs.asksAboutWork() || closesNothing)
         return open();
     askWhich(m_pages.window(), offered + u'?', tr("This closes the lab that is open now."),
         {{QStringLiteral("yes"), tr("Open"), open}}, tr("Stay"));

@@ -8,20 +8,23 @@ namespace halab::app {
 class DropNote;
 class Explainer;
 class LabOpener;
+class ProgressFile;
 class RunFiles;
 class WindowPages;
 
-/// Files that somebody chooses, or drops on the window: those of a cluster or a lab, a recording, or logs.
+/// Files that somebody chooses, or drops on the window: those of a cluster or a lab, also as a zip, a recording,
+/// logs, or progress.
 class FileOpener : public QObject {
     Q_OBJECT
 
 public:
     FileOpener(WindowPages& pages, LabOpener& labs, RunFiles& runs, Explainer& explainer);
 
-    /// Files and folders that say how Prometheus and Alertmanager are run, the folder of a lab, a recording, or logs.
+    /// Files and folders that say how Prometheus and Alertmanager are run, a lab, a recording, logs, or progress.
     void open(const QStringList& paths);
     void chooseFiles();
     void chooseFolder();
+    ProgressFile& progress() const { return *m_progress; }
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -36,6 +39,7 @@ private:
     RunFiles& m_runs;
     Explainer& m_explainer;
     DropNote* m_note;
+    ProgressFile* m_progress;
 };
 
 } // namespace halab::app

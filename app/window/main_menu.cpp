@@ -28,6 +28,7 @@
 #include "window/lab_page.h"
 #include "window/language_menu.h"
 #include "window/main_window.h"
+#include "window/progress_file.h"
 #include "window/run_files.h"
 #include "window/running_clusters.h"
 #include "window/teaching.h"
@@ -102,6 +103,9 @@ void MainMenu::fillFileMenu(QMenu& menu)
             else
                 tell(&m_window, tr("Open an exercise, a cluster or a recording first."));
         });
+    menu.addSeparator();
+    menu.addAction(tr("Sa&ve progress…"), &files.progress(), &ProgressFile::save);
+    menu.addAction(tr("Loa&d progress…"), &files.progress(), &ProgressFile::choose);
     m_ofClusters << save;
     if (!can(Ability::Quitting))
         return;

@@ -21,8 +21,10 @@
 #include "window/lab_opener.h"
 #include "window/lab_page.h"
 #include "window/main_menu.h"
+#include "window/progress_file.h"
 #include "window/run_files.h"
 #include "window/running_clusters.h"
+#include "window/storage_strip.h"
 #include "window/teaching.h"
 #include "window/window_pages.h"
 #include "window/window_place.h"
@@ -66,6 +68,10 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     auto* strip = new ClassStrip(*m_teaching->seat(), center);
     connect(strip, &ClassStrip::nameWanted, m_teaching, [this] { m_teaching->joinClass(); });
     column->addWidget(strip);
+    auto* storage = new StorageStrip(center);
+    connect(storage, &StorageStrip::saveWanted, &m_files->progress(), &ProgressFile::save);
+    column->addWidget(storage);
+    watchOtherTabs([list] { list->refresh(); }); // a page's window never ends
     column->addWidget(isEmbedded() ? new EmbeddedView(*m_controller, *m_pages, center) : static_cast<QWidget*>(m_pages), 1);
     setCentralWidget(center);
     if (!isEmbedded())

@@ -2,6 +2,7 @@
 
 #include "base/ascii.h"
 #include "base/letters.h"
+#include "base/unzip.h"
 #include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/source.h"
@@ -32,6 +33,8 @@ bool mayMatter(std::string_view name)
     return dot == std::string_view::npos ||
         !std::ranges::binary_search(others, std::string_view(lowerAscii(std::string(name.substr(dot + 1)))));
 }
+
+bool folderMayMatter(std::string_view name) { return !name.starts_with('.') && name != "node_modules"; }
 
 bool isBinary(std::string_view bytes)
 {
@@ -70,6 +73,8 @@ public:
         // A pipe of the shell ("<(helm template …)") has no real path, and can be read.
         auto bytes = m_disk.read(spelled(name));
         HALAB_TRY(bytes);
+        if (isNamedLikeAZip(name))
+            return zip(name, *bytes);
         if (bytes->size() > fileBytesMax)
             return fail(ErrorKind::Limit, name + " is larger than 16 MiB");
         m_files.alone.insert(name);
@@ -95,7 +100,7 @@ private:
             const auto path = pathFrom(name, entry);
             if (!isFolder)
                 HALAB_TRY(file(path));
-            else if (!entry.starts_with('.') && entry != "node_modules")
+            else if (folderMayMatter(entry))
                 HALAB_TRY(folderBelow(path, open));
         }
         return {};
@@ -133,6 +138,31 @@ private:
         if (bytes)
             return take(path, *bytes);
         m_files.unread.insert(path); // of somebody else
+        return {};
+    }
+
+    /// As the folder that was packed: "cluster.zip/compose.yaml".
+    Status zip(const std::string& name, const std::string& bytes)
+    {
+        const auto unzipped = unzip(bytes);
+        if (!unzipped)
+            return tl::unexpected(
+                Error{.kind = unzipped.error().kind, .message = unzipped.error().message, .file = name});
+        m_top = name;
+        const auto matters = [](const std::string& path) {
+            return mayMatter(fileNameOf(path)) && std::ranges::all_of(splitAt(folderOf(path), '/'), folderMayMatter);
+        };
+        for (const auto& path : unzipped->links)
+            if (matters(path))
+                m_files.unread.insert(pathFrom(name, path));
+        for (const auto& [path, content] : unzipped->files) {
+            if (!matters(path))
+                continue;
+            if (content.size() > fileBytesMax)
+                m_files.unread.insert(pathFrom(name, path));
+            else
+                HALAB_TRY(take(pathFrom(name, path), content));
+        }
         return {};
     }
 

@@ -1,3 +1,4 @@
+#include "base/unzip.h"
 #include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/source.h"
@@ -77,7 +78,7 @@ std::vector<std::string> namedBy(
         if (path.empty() || !isOurs || path == file)
             continue; // what lies elsewhere is not ours to read
         for (const auto& one : word.find('*') == std::string_view::npos ? std::vector{path} : glob(disk, path))
-            if (disk.follow(one))
+            if (disk.follow(one) && !isNamedLikeAZip(one)) // a server would not look into it
                 found.push_back(one);
     }
     return found;

@@ -148,7 +148,7 @@ private Q_SLOTS:
             QStringLiteral("cluster-mistake-") + QString::fromLatin1(QTest::currentDataTag()).replace(u' ', u'-'));
     }
 
-    /// Recent ones start again; one whose file is gone says so, and each can be forgotten.
+    /// Recent ones start again; one whose file is gone is not listed, and each can be forgotten.
     void recentOnes()
     {
         const OwnFolder folder;
@@ -172,10 +172,10 @@ private Q_SLOTS:
         QVERIFY(lab.window().isInLab());
         QVERIFY(QFile::remove(compose));
         lab.window().goHome();
+        QVERIFY(student.waitFor([&] { return !isThere(); }));
+        folder.writeCompose(); // its drive is back
+        lab.window().labs().showClusterPage();
         QVERIFY(student.waitFor(isThere));
-        QVERIFY(card->accessibleName().contains(QStringLiteral("not found")));
-        student.click(card);
-        QVERIFY(!lab.window().isInLab());
         Q_EMIT card->forgetWanted();
         QVERIFY(
             student.waitFor([&] { return student.find<RecentCard>(QStringLiteral("recent:Built here")) != nullptr; }));
@@ -214,3 +214,4 @@ private Q_SLOTS:
 HALAB_TEST(ClusterPageTest, "cluster_page")
 
 #include "cluster_page_test.moc"
+#include "window/lab_opener.h"

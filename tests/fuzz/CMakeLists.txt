@@ -36,6 +36,7 @@ halab_fuzz(api_bodies DEPENDS halab::alertmanager)
 halab_fuzz(remote_write DEPENDS halab::prometheus)
 halab_fuzz(deployment DEPENDS halab::deploy)
 halab_fuzz(notification_tests DEPENDS halab::deploy)
+halab_fuzz(zip DEPENDS halab::base)
 halab_fuzz(dns DEPENDS halab::host)
 halab_fuzz(discovery DEPENDS halab::prometheus)
 

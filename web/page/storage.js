@@ -150,10 +150,11 @@ let keepsNothing = false;
       .then((hasWritten) => hasWritten && tabs?.postMessage(null), (error) => note(kind, error));
     try {
       tabs = new BroadcastChannel('halab files');
-      tabs.onmessage = () => sync(failed);
+      tabs.onmessage = () => sync(failed).then(() => program.storage.onArrival());
     } catch {} // where storage is denied
     program.storage = {
       askToKeep,
+      onArrival() {},
       sync() {
         askToKeep();
         return sync(failed);

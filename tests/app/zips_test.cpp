@@ -1,0 +1,168 @@
+// Zips in the window and on the command line, and files that come without their folder.
+
+#include "app/lab_window.h"
+#include "app/own_cluster_files.h"
+#include "base/zip.h"
+#include "cluster/cluster_page.h"
+#include "cluster/missing_files.h"
+#include "cluster/open_card.h"
+#include "cluster/recent_clusters.h"
+#include "program/data_folder.h"
+#include "support/registry.h"
+#include "window/opening_dialog.h"
+
+#include <QDirIterator>
+#include <QLabel>
+
+using namespace halab;
+using namespace halab::app;
+using test::LabWindow;
+using test::OwnFolder;
+using test::Student;
+
+class ZipsTest : public QObject {
+    Q_OBJECT
+
+    static QByteArray zipOfFolder(const QString& folder, const QString& top)
+    {
+        std::vector<ZipEntry> entries;
+        for (QDirIterator files(folder, QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
+            const auto path = files.next();
+            entries.push_back({.name = (top + QDir(folder).relativeFilePath(path)).toStdString(),
+                .bytes = OwnFolder::read(path).toStdString()});
+        }
+        return QByteArray::fromStdString(zipOf(entries));
+    }
+
+    static QStringList findingsOf(const OwnFiles& files)
+    {
+        QStringList out;
+        for (const auto& one : files.findings())
+            out << QString::fromStdString(one.rule) + ":" + QString::number(one.place.line);
+        return out;
+    }
+
+private Q_SLOTS:
+    void initTestCase() { LabWindow::useOwnSettings(); }
+    void init() { QSettings().clear(); }
+
+    void aZipIsReadAsItsFolder()
+    {
+        const OwnFolder folder, downloads;
+        folder.writeCompose();
+        folder.write(".git/compose.yaml", "services: {hidden: {image: prom/prometheus}}");
+        const auto plain = OwnFiles::read({folder.path()});
+        QVERIFY(plain && !plain->findings().empty());
+        for (const char* top : {"", "monitoring/"}) {
+            const auto zipped = OwnFiles::read({downloads.write("Mine.ZIP", zipOfFolder(folder.path(), top))});
+            QVERIFY2(zipped, zipped.error().toString().c_str());
+            QCOMPARE(findingsOf(*zipped), findingsOf(*plain));
+            QVERIFY(zipped->texts().contains("Mine.ZIP/conf/rules.yml"));
+            QCOMPARE(zipped->texts().size(), plain->texts().size());
+        }
+    }
+
+    void theWindowOpensThem()
+    {
+        const OwnFolder folder, saved, downloads;
+        folder.writeCompose();
+        LabWindow lab;
+        Student student(lab.window());
+        const auto cluster = downloads.write("mine.zip", zipOfFolder(folder.path(), "mine/"));
+        lab.window().files().open({downloads.write("cut.zip", OwnFolder::read(cluster).chopped(30))});
+        QVERIFY(lab.window().pages().cluster()->opening()->complaint().contains("damaged or incomplete"));
+        QCOMPARE(openableText({cluster}), "Open the files in mine.zip");
+        lab.window().files().open({cluster});
+        QVERIFY(lab.window().isInLab());
+        QVERIFY(!lab.window().findChild<QLabel*>("missingFiles")->isVisible());
+        QCOMPARE(RecentClusters::openable().front().paths, QStringList{cluster});
+
+        for (const auto& [path, text] : deploy::buildCluster({}).files)
+            saved.write(QString::fromStdString(path), QByteArray::fromStdString(text));
+        lab.window().files().open({downloads.write("saved.zip", zipOfFolder(saved.path(), "cluster-2/"))});
+        auto* question = lab.window().findChild<OpeningDialog*>(); // as for any lab from elsewhere
+        QVERIFY(question);
+        question->accept();
+        QVERIFY(student.waitFor([] { return RecentClusters::openable().front().title == u"cluster-2"; }));
+    }
+
+    void aLabIsFoundInAZip_data()
+    {
+        QTest::addColumn<QStringList>("names");
+        QTest::addColumn<QString>("found");
+        QTest::newRow("without a folder") << QStringList{"lab.yaml", "conf/a.yml"} << "/sent";
+        QTest::newRow("in its folder") << QStringList{"first/lab.yaml"} << "/first";
+        QTest::newRow("beside its files") << QStringList{"labs/first/lab.yaml", "conf/a.yml"} << "/sent/labs/first";
+        QTest::newRow("two") << QStringList{"a/lab.yaml", "b/lab.yaml"} << "open one of them.";
+        QTest::newRow("none") << QStringList{"my-lab.yaml"} << "has no lab.yaml.";
+    }
+    void aLabIsFoundInAZip()
+    {
+        QFETCH(const QStringList, names);
+        QFETCH(const QString, found);
+        const OwnFolder folder, downloads;
+        for (const auto& name : names)
+            folder.write(name, "text");
+        const auto lab = findLab(downloads.write("sent.zip", zipOfFolder(folder.path(), {})).toStdString());
+        const auto text = QString::fromStdString(lab ? *lab : lab.error().message);
+        QVERIFY2(text.endsWith(found), qPrintable(text));
+        QVERIFY(!lab || OwnFolder::read(text + "/lab.yaml") == "text");
+    }
+
+    void whatIsMissingIsNamed_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QByteArray>("text");
+        QTest::addColumn<QString>("missing");
+        const QByteArray service = "services:\n  p:\n    image: prom/prometheus:v2.42.0\n    volumes:\n";
+        QTest::newRow("mounted files") << "compose.yaml"
+                                       << service +
+                "    - ./one.yml:/etc/prometheus/prometheus.yml:ro\n    - ./conf/rules.yml:/etc/prometheus/rules.yml\n"
+                "    - ./data:/prometheus\n    - /etc/localtime:/etc/localtime\n"
+                                       << "conf/rules.yml one.yml";
+        QTest::newRow("a mounted folder") << "compose.yaml" << service + "    - ./conf:/etc/prometheus\n"
+                                          << "prometheus.yml";
+        QTest::newRow("only data") << "compose.yaml" << service + "    - ./data:/prometheus\n"
+                                   << "";
+        QTest::newRow("rules") << "prometheus.yml" << QByteArray("rule_files: [alerts.yml]\nscrape_configs: []\n")
+                               << "alerts.yml";
+        QTest::newRow("a unit") << "alertmanager.service"
+                                << QByteArray("[Service]\nExecStart=/usr/bin/alertmanager --config.file=/etc/am.yml\n")
+                                << "am.yml";
+    }
+    void whatIsMissingIsNamed()
+    {
+        QFETCH(const QString, name);
+        QFETCH(const QByteArray, text);
+        const OwnFolder folder;
+        const auto files = OwnFiles::read({folder.write(name, text)});
+        QVERIFY2(files, files.error().toString().c_str());
+        QTEST(missingFiles(files->reading()).join(u' '), "missing");
+    }
+
+    void aComposeFileAloneSaysSoAtTheTop()
+    {
+        const OwnFolder folder, alone;
+        const auto compose = folder.writeCompose();
+        LabWindow lab;
+        const auto* note = lab.window().findChild<QLabel*>("missingFiles");
+        lab.window().files().open({alone.write("compose.yaml", OwnFolder::read(compose))});
+        QVERIFY(note->isVisible());
+        QVERIFY2(note->text().startsWith("2 files are missing: drop the whole folder."), qPrintable(note->text()));
+        lab.pictures("cluster-missing-files");
+        lab.window().files().open({compose}); // its files lie beside it
+        QVERIFY(!note->isVisible());
+    }
+
+    void whatIsGoneMakesRoomFirst()
+    {
+        const OwnFolder saved;
+        RecentClusters::rememberFolder(saved.path());
+        for (int i = 0; i < 2 * RecentClusters::keptMax; ++i)
+            RecentClusters::rememberFolder(saved.path() + "/dropped-" + QString::number(i));
+        QCOMPARE(RecentClusters::openable().size(), 1);
+    }
+};
+
+HALAB_TEST(ZipsTest, "zips")
+#include "zips_test.moc"

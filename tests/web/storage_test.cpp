@@ -1,0 +1,179 @@
+// What the page keeps in a real browser: with two tabs, without storage, over an update, and without its server.
+
+#include "base/zip.h"
+#include "support/real_time.h"
+#include "web/built_page.h"
+#include "web/open_page.h"
+#include "web/page_server.h"
+
+#include <memory>
+
+using namespace halab::test;
+
+class WebStorageTest : public QObject {
+    Q_OBJECT
+
+    static QByteArray contentOf(const QString& path)
+    {
+        QFile file(path);
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+
+    /// Runs `script` before the page's own ones.
+    static bool startsAfter(OpenPage& tab, const QString& script, const QString& url)
+    {
+        tab.call("Page.addScriptToEvaluateOnNewDocument", {{"source", script}});
+        tab.call("Page.navigate", {{"url", url}});
+        return tab.hasStarted();
+    }
+
+    void downloadHere(OpenPage& tab) const
+    {
+        tab.call("Browser.setDownloadBehavior", {{"behavior", "allow"}, {"downloadPath", m_downloads.path()}});
+    }
+    bool isDownloaded(const QString& name) const
+    {
+        return eventually([&] { return !contentOf(m_downloads.filePath(name)).isEmpty(); });
+    }
+
+    /// Builds a cluster and saves it, from the page of clusters.
+    static void saveCluster(OpenPage& tab)
+    {
+        tab.play({"Start"});
+        QVERIFY(tab.sees("Add a node"));
+        for (const char* type : {"rawKeyDown", "keyUp"})
+            tab.call("Input.dispatchKeyEvent",
+                {{"type", type}, {"key", "s"}, {"code", "KeyS"}, {"windowsVirtualKeyCode", 83}, {"modifiers", 2}});
+        tab.play({"OK"});
+    }
+
+    /// The names of the saved clusters in the database, once the tab has written all that it wanted to.
+    static QString storedClusters(OpenPage& tab)
+    {
+        return tab
+            .evaluate("halab.storage.sync().then(() => new Promise((done) => {"
+                      " indexedDB.open('/home/web_user').onsuccess = ({target}) => {"
+                      "  target.result.transaction('FILE_DATA').objectStore('FILE_DATA').getAllKeys().onsuccess ="
+                      "   ({target}) => done(target.result.flatMap((path) =>"
+                      "    /saved.([^/]*).lab.yaml$/.exec(path)?.[1] ?? []).sort().join(' ')); }; }))")
+            .toString();
+    }
+
+    QTemporaryDir m_downloads;
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        if (installedBrowser().isEmpty())
+            QSKIP("chromium is not installed");
+        if (const auto* lack = whatThePageLacks())
+            QSKIP(lack);
+    }
+
+    void twoTabsKeepEachOthersClusters()
+    {
+        const PageServer server(builtForBrowsers("page"));
+        const auto url = server.address() + "?page=clusters";
+        OpenPage first("about:blank");
+        downloadHere(first);
+        QVERIFY(startsAfter(first, // a file as the first release has stored it
+            "navigator.storage.persist = async () => window.hasAsked = true;"
+            "indexedDB.open('/home/web_user', 21).onupgradeneeded = ({target}) => {"
+            " const files = target.result.createObjectStore('FILE_DATA'); files.createIndex('timestamp', 'timestamp');"
+            " files.put({timestamp: new Date(1e12), mode: 33188, contents: Uint8Array.of(111, 107)},"
+            "  '/home/web_user/.local/share/halab/saved/old/lab.yaml'); };",
+            url));
+        const QString old = "'/home/web_user/.local/share/halab/saved/old/lab.yaml'";
+        QCOMPARE(first.evaluate("halab.FS.readFile(" + old + ", {encoding: 'utf8'})").toString(), "ok");
+        QVERIFY(!first.evaluate("!!window.hasAsked").toBool());
+        OpenPage second(first, url);
+        QVERIFY(second.hasStarted());
+
+        saveCluster(first);
+        QVERIFY(first.becomes("window.hasAsked"));
+        QCOMPARE(storedClusters(first), "cluster old");
+        saveCluster(second);
+        QCOMPARE(storedClusters(second), "cluster cluster-2 old");
+        second.evaluate("halab.FS.unlink(" + old + ")");
+        QCOMPARE(storedClusters(second), "cluster cluster-2");
+        QCOMPARE(storedClusters(first), "cluster cluster-2");
+
+        QVERIFY(isDownloaded("cluster-2.zip")); // which the page opens again
+        first.drop({m_downloads.filePath("cluster-2.zip")}, 600, 400);
+        QVERIFY(first.sees("Open the files in cluster-2.zip?"));
+        first.play({"Open"});
+        QVERIFY(first.sees("cluster-2"));
+
+        second.evaluate("IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError'); };"
+                        "halab.FS.writeFile('/home/web_user/large', 'x'); halab.storage.sync()");
+        QVERIFY(second.sees("This browser could not store your last change"));
+        second.keepPicture("web_storage_full");
+    }
+
+    void withoutStorageProgressGoesByFile()
+    {
+        const PageServer server(builtForBrowsers("page"));
+        OpenPage tab("about:blank");
+        downloadHere(tab);
+        QVERIFY(startsAfter(tab,
+            "const deny = {get() { throw new DOMException('denied', 'SecurityError'); }, configurable: true};"
+            "for (const name of ['localStorage', 'sessionStorage', 'indexedDB', 'caches', 'BroadcastChannel'])"
+            " Object.defineProperty(window, name, deny);"
+            "Object.defineProperties(navigator, {serviceWorker: deny, cookieEnabled: {value: false, configurable: "
+            "true}});",
+            server.address()));
+        QVERIFY(tab.sees("This browser blocks HA Lab's storage"));
+        tab.keepPicture("web_storage_denied");
+
+        const QByteArray progress = "{\"halab_progress\":1,\"labs\":{\"silence-sync\":{\"score\":85,\"finished\":true,"
+                                    "\"finished_at\":\"2026-01-02T03:04:05Z\"}}}\n";
+        writeFile(m_downloads.filePath("brought.json"), progress);
+        tab.drop({m_downloads.filePath("brought.json")}, 600, 400);
+        QVERIFY(tab.sees("The file has brought your progress in 1 exercise"));
+        tab.play({"OK", "Save progress", "OK", "Dismiss"});
+        QVERIFY(isDownloaded("halab-progress.json"));
+        QCOMPARE(contentOf(m_downloads.filePath("halab-progress.json")), progress);
+
+        const auto zip = halab::zipOf(
+            {{.name = "mine/compose.yaml", .bytes = "services: {from-the-zip: {image: 'prom/prometheus:v2.42.0'}}\n"}});
+        writeFile(m_downloads.filePath("mine.zip"), QByteArray::fromStdString(zip));
+        tab.drop({m_downloads.filePath("mine.zip")}, 600, 400);
+        QVERIFY(tab.sees("from-the-zip"));
+        QVERIFY(tab.find("This browser").isEmpty()); // it is said once
+    }
+
+    void aNewReleaseIsTakenWholeAndWorksOffline()
+    {
+        const QTemporaryDir folder;
+        for (const auto& file : QDir(builtForBrowsers("page")).entryInfoList(QDir::Files))
+            QVERIFY(QFile::copy(file.filePath(), folder.filePath(file.fileName())));
+        const auto oldData = QDir(folder.path()).entryList({"halab.*.data.gz"}).value(0);
+        const auto programBytes = QDir(folder.path()).entryInfoList({"halab.*.wasm.gz"}).value(0).size();
+        const auto isKept = [](const QString& name) {
+            return "caches.match('" + name + "', {cacheName: 'halab /course/'}).then((copy) => !!copy)";
+        };
+        auto server = std::make_unique<PageServer>(folder.path());
+        OpenPage tab(server->address() + "course/?language=en");
+        QVERIFY(tab.hasStarted());
+        QVERIFY(tab.evaluate("navigator.serviceWorker.ready.then(() => " + isKept(oldData) + ")").toBool());
+        tab.evaluate("caches.open('halab /other/').then((cache) => cache.put('/other/a', new Response('')))");
+
+        QVERIFY(QFile::rename(folder.filePath(oldData), folder.filePath("halab.new.data.gz")));
+        const auto index = folder.filePath("index.html");
+        writeFile(index, contentOf(index).replace(oldData.toUtf8(), "halab.new.data.gz"));
+        QVERIFY(tab.reload());
+        QVERIFY(eventually([&] { return !tab.evaluate(isKept(oldData)).toBool(true); }));
+        QVERIFY2(server->bytesSent() < 2 * programBytes, "the program has come only once");
+        QVERIFY(tab.evaluate("caches.match('/other/a').then((copy) => !!copy)").toBool());
+        QVERIFY(!tab.evaluate(isKept("class/1")).toBool(true));
+
+        server.reset();
+        QVERIFY(tab.reload());
+        QVERIFY(tab.sees("The course"));
+        QVERIFY(tab.evaluate("document.body.innerHTML.includes('halab.new.data.gz')").toBool());
+    }
+};
+
+HALAB_REAL_TIME_TEST(WebStorageTest, "storage")
+
+#include "storage_test.moc"
