@@ -41,7 +41,7 @@ void Attendance::retry(const std::string& why)
     const auto wait =
         Duration{static_cast<Duration::rep>(static_cast<double>(m_wait.count()) * (0.5 + m_line.random.uniform()))};
     m_wait = std::min<Duration>(2 * m_wait, retryMost);
-    m_timer = m_line.clock.after(wait, [this] { m_isSeated ? report() : join(); });
+    m_timer = m_line.clock.after(wait, [this] { m_isJoining ? join() : report(); });
     if (wasFrozen && m_events.frozen)
         m_events.frozen(false);
     setWatched(false);
@@ -49,13 +49,41 @@ void Attendance::retry(const std::string& why)
         m_events.lost(why);
 }
 
-void Attendance::join() { post(joinPath, toJson(m_joining), &Attendance::takeJoined); }
+void Attendance::displace()
+{
+    if (m_events.displaced)
+        m_events.displaced();
+}
+
+void Attendance::rename(const std::string& name)
+{
+    m_joining.name = name;
+    m_timer.stop();
+    join();
+}
+
+void Attendance::fetch(const Task& task, LabFetch::Done done)
+{
+    m_fetch = done ? std::make_unique<LabFetch>(m_line, m_joining.ticket, task, std::move(done)) : nullptr;
+}
+
+void Attendance::join()
+{
+    m_isJoining = true;
+    post(joinPath, toJson(m_joining), &Attendance::takeJoined);
+}
 
 void Attendance::takeJoined(const Result<Line::Answer>& answer)
 {
     if (!answer)
         return retry(answer.error().message);
-    if (answer->status == 429 || answer->status >= 500)
+    if (answer->status == 409)
+        return displace();
+    if (answer->status == 429) { // the class is there, and has no answer yet
+        m_timer = m_line.clock.after(2 * reportSoon, [this] { join(); });
+        return;
+    }
+    if (answer->status >= 500)
         return retry(attendance_detail::sentenceOf(*answer));
     const auto welcome = answer->status == 200
         ? welcomeFrom(answer->body)
@@ -66,6 +94,7 @@ void Attendance::takeJoined(const Result<Line::Answer>& answer)
         m_seen = 0; // another class counts anew
     m_joining.ticket = welcome->ticket;
     m_isSeated = true;
+    m_isJoining = false;
     m_wait = reportSoon;
     if (m_isLost && m_events.back)
         m_events.back();
@@ -84,9 +113,12 @@ void Attendance::tell(const Progress& progress)
 {
     if (progress == m_progress)
         return;
+    const bool isLeft = progress.lab != m_progress.lab || (m_progress.isDone() && !progress.isDone());
+    if (isLeft && m_progress.steps > 0 && m_progress != m_heard && m_untold.size() < untoldMax)
+        m_untold.push_back(m_progress);
     m_progress = progress;
     m_isNew = true;
-    if (!m_isSeated || m_isLost || m_call || m_hasLeft)
+    if (m_isJoining || m_isLost || m_call || m_hasLeft)
         return; // it goes with the next report
     const auto since = m_line.clock.elapsed() - m_reportedAt;
     reportAfter(std::max<Duration>(Duration::zero(), reportSoon - since));
@@ -95,8 +127,13 @@ void Attendance::tell(const Progress& progress)
 void Attendance::report()
 {
     m_reportedAt = m_line.clock.elapsed();
-    m_isNew = false;
-    Report report{.ticket = m_joining.ticket, .seen = m_seen, .progress = m_progress};
+    m_isNew = !m_untold.empty();
+    m_sent = m_isNew ? m_untold.front() : m_progress;
+    Report report{.ticket = m_joining.ticket,
+        .seen = m_seen,
+        .progress = m_sent,
+        .attempt = m_joining.attempt,
+        .hindrance = m_hindrance};
     auto text = toJson(report);
     if (m_isWatched && m_events.picture) {
         report.picture = m_events.picture();
@@ -114,6 +151,8 @@ void Attendance::takeReported(const Result<Line::Answer>& answer)
         m_isSeated = false;
         return join();
     }
+    if (answer->status == 409)
+        return displace();
     if (answer->status == 410)
         return m_events.ended ? m_events.ended(attendance_detail::sentenceOf(*answer)) : void();
     if (answer->status != 200)
@@ -125,6 +164,9 @@ void Attendance::takeReported(const Result<Line::Answer>& answer)
         m_events.back();
     m_isLost = false;
     m_wait = reportSoon;
+    m_heard = m_sent;
+    if (!m_untold.empty() && m_untold.front() == m_heard)
+        m_untold.pop_front();
     reportAfter(m_isNew ? reportSoon : reportEvery);
     take(*reply);
 }
@@ -160,12 +202,13 @@ void Attendance::take(const Reply& reply)
 void Attendance::leave(std::function<void()> done)
 {
     m_timer.stop();
+    m_fetch.reset();
     m_hasLeft = true;
     if (!m_isSeated) {
         m_call.reset(); // no seat is wanted any more
         return done();
     }
-    const Report report{.ticket = m_joining.ticket, .seen = m_seen, .progress = {}};
+    const Report report{.ticket = m_joining.ticket, .seen = m_seen, .attempt = m_joining.attempt};
     m_call = m_line.post(leavePath, toJson(report), [done = std::move(done)](const Result<Line::Answer>&) { done(); });
 }
 

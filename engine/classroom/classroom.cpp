@@ -29,6 +29,10 @@ int statusOf(ErrorKind kind)
         return 410;
     case ErrorKind::Limit:
         return 503;
+    case ErrorKind::Unsupported:
+        return 409;
+    case ErrorKind::Timeout:
+        return 429;
     default:
         return 400;
     }
@@ -57,8 +61,23 @@ Classroom::Classroom(Host& host, const Task& task, const std::string& page)
     : m_host(host)
     , m_roster(task, [&host] { return classroom_detail::makeTicket(host.random()); })
 {
-    if (!page.empty())
-        m_page.emplace(host.disk(), page);
+    setPage(page);
+}
+
+void Classroom::setPage(const std::string& folder)
+{
+    m_page.reset();
+    if (!folder.empty())
+        m_page.emplace(m_host.disk(), folder);
+}
+
+Task Classroom::withLab(Task task, std::string bytes)
+{
+    m_lab = bytes.size() <= labBytesMax ? std::move(bytes) : std::string();
+    task.digest = m_digest = m_lab.empty() ? std::string() : sha256Hex(m_lab);
+    task.bytes = m_lab.size();
+    m_pieces.clear();
+    return task;
 }
 
 Result<std::unique_ptr<Classroom>> Classroom::open(
@@ -105,13 +124,15 @@ http::Response Classroom::answerStudent(const http::Request& request)
     using namespace classroom_detail;
     if (request.path == classPath && request.method == "GET")
         return jsonAnswer("{\"class\":1}");
-    if (request.path != joinPath && request.path != reportPath && request.path != leavePath)
+    if (request.path != joinPath && request.path != reportPath && request.path != leavePath && request.path != labPath)
         return refusal(404, "This class does not know this request. Perhaps your HA Lab is newer than your teacher's.");
     if (request.method != "POST")
         return refusal(405, "Only students' windows come here.");
     if (!isFromStudent(request, m_host.name()))
         return refusal(403,
             "Only the page at http://" + address().toString() + " can take part in this class. Open this address.");
+    if (request.path == labPath)
+        return piece(request);
     return request.path == joinPath ? join(request) : report(request);
 }
 
@@ -136,7 +157,7 @@ http::Response Classroom::report(const http::Request& request)
     if (!report)
         return refusal(400, report.error().message);
     if (request.path == leavePath) {
-        m_roster.leave(report->ticket, now());
+        m_roster.leave(report->ticket, now(), report->attempt);
         return jsonAnswer("{}");
     }
     if (const auto rate = m_rates.find(report->ticket);
@@ -149,6 +170,21 @@ http::Response Classroom::report(const http::Request& request)
     }
     m_rates.try_emplace(report->ticket);
     return jsonAnswer(toJson(*reply));
+}
+
+http::Response Classroom::piece(const http::Request& request)
+{
+    using namespace classroom_detail;
+    const auto wanted = pieceWantedFrom(request.body);
+    if (!wanted)
+        return refusal(400, wanted.error().message);
+    if (!m_roster.isSeated(wanted->ticket))
+        return refusal(403, "Only students with a seat get the exercise.");
+    if (wanted->digest != m_digest || wanted->from >= m_lab.size())
+        return refusal(404, "The class does not work on this exercise.");
+    if (!m_pieces[wanted->ticket].takes(m_host.clock().elapsed(), piecesOfSeatMax))
+        return refusal(429, "Too many requests.");
+    return {.headers = {{"Content-Type", "application/octet-stream"}}, .body = m_lab.substr(wanted->from, bodyBytesMax)};
 }
 
 /// Where there is no program for a browser.

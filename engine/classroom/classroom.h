@@ -21,7 +21,7 @@ namespace halab::classroom {
 class Classroom {
 public:
     /// Of what is accepted from the network in one second, beside the sizes of messages.h.
-    static constexpr std::size_t reportsOfSeatMax = 10, joinsMax = 60;
+    static constexpr std::size_t reportsOfSeatMax = 10, piecesOfSeatMax = 20, joinsMax = 60;
 
     /// Port 0: any that is free. `page` is the folder of the program as a web page; without it, a browser is told how
     /// to join with an installed one. Error: in the system's words, e.g. that the port is taken.
@@ -36,6 +36,11 @@ public:
     Time now() const { return m_host.clock().now(); }
     SocketAddress address() const { return m_server->address(); }
     bool hasPage() const { return m_page.has_value(); }
+    void setPage(const std::string& folder); ///< empty: none
+
+    /// The one lab that students with a seat can fetch, instead of that of before. Gives the task what they ask by.
+    /// Empty bytes, or more than labBytesMax: none.
+    Task withLab(Task task, std::string bytes);
 
 private:
     /// How often somebody has asked within the last second.
@@ -53,6 +58,7 @@ private:
     http::Response answerStudent(const http::Request& request);
     http::Response join(const http::Request& request);
     http::Response report(const http::Request& request);
+    http::Response piece(const http::Request& request);
     http::Response howToJoin(const http::Request& request) const;
     void look();
 
@@ -60,7 +66,8 @@ private:
     Roster m_roster;
     std::optional<web::StaticFiles> m_page;
     std::unique_ptr<http::Server> m_server;
-    std::map<std::string, Rate> m_rates; ///< by ticket, of those that are known
+    std::string m_lab, m_digest;
+    std::map<std::string, Rate> m_rates, m_pieces; ///< by ticket, of those that are known
     Rate m_joins;
     Timer m_look;
 };

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <tuple>
 #include <utility>
 
 namespace halab::classroom {
@@ -14,6 +15,7 @@ namespace messages_detail {
 
 constexpr std::array<std::pair<Order::Kind, std::string_view>, 3> kinds{
     {{Order::Kind::Hint, "hint"}, {Order::Kind::Explanation, "explanation"}, {Order::Kind::Task, "task"}}};
+constexpr std::array<std::string_view, 5> hindrances{"", "missing", "fetching", "broken", "asked"};
 constexpr double largest = 1e15; ///< what a number of JSON holds exactly
 
 std::string cut(std::string_view text, std::size_t bytesMax, bool hasLines)
@@ -49,6 +51,14 @@ std::uint64_t countOf(const json::Value& value)
     return std::isnan(number) ? 0 : static_cast<std::uint64_t>(std::clamp(number, 0.0, largest));
 }
 
+/// It also names a folder.
+std::string digestFrom(const json::Value& value)
+{
+    constexpr std::size_t letters = 64;
+    const std::string text(value.text());
+    return text.size() == letters && text.find_first_not_of("0123456789abcdef") == std::string::npos ? text : "";
+}
+
 /// A message is one object of bounded size.
 Result<json::Value> read(std::string_view text)
 {
@@ -63,10 +73,19 @@ Result<json::Value> read(std::string_view text)
 
 } // namespace messages_detail
 
+bool Progress::isBehind(const Progress& other) const
+{
+    const auto rank = [](const Progress& one) {
+        return std::tuple(one.isDone(), one.isDone() ? 0 : one.step, one.points);
+    };
+    return rank(*this) < rank(other);
+}
+
 void write(json::Writer& out, const Task& task)
 {
     out.beginObject().field("lab", task.lab).field("timing", task.timing).field("step", task.step);
-    out.field("course", task.course).endObject();
+    out.field("course", task.course).field("digest", task.digest).key("bytes").unsignedInteger(task.bytes);
+    out.field("own", task.isOwn).endObject();
 }
 
 Task taskFrom(const json::Value& value)
@@ -75,7 +94,10 @@ Task taskFrom(const json::Value& value)
     return {.lab = bounded(value["lab"].text(), idBytesMax),
         .timing = bounded(value["timing"].text(), idBytesMax),
         .step = numberOf(value["step"], 0, stepsMax, 0),
-        .course = bounded(value["course"].text(), courseBytesMax)};
+        .course = bounded(value["course"].text(), courseBytesMax),
+        .digest = messages_detail::digestFrom(value["digest"]),
+        .bytes = static_cast<std::size_t>(numberOf(value["bytes"], 0, static_cast<int>(labBytesMax) + 1, 0)),
+        .isOwn = value["own"].boolOr(false)};
 }
 
 void write(json::Writer& out, const Progress& progress)
@@ -148,7 +170,16 @@ std::string toJson(const Report& report)
     write(out, report.progress);
     if (report.picture)
         write(out.key("picture"), *report.picture);
+    out.field("attempt", report.attempt).field("hindrance", hindrances.at(static_cast<std::size_t>(report.hindrance)));
     out.endObject();
+    return out.take();
+}
+
+std::string toJson(const PieceWanted& piece)
+{
+    json::Writer out;
+    out.beginObject().field("ticket", piece.ticket).field("digest", piece.digest);
+    out.key("from").unsignedInteger(piece.from).endObject();
     return out.take();
 }
 
@@ -204,7 +235,21 @@ Result<Report> reportFrom(std::string_view json)
         .progress = progressFrom((*value)["progress"])};
     if (const auto& picture = (*value)["picture"]; picture.object())
         out.picture = pictureFrom(picture);
+    out.attempt = bounded((*value)["attempt"].text(), idBytesMax);
+    if (const auto* const known = std::ranges::find(hindrances, (*value)["hindrance"].text());
+        known != hindrances.end())
+        out.hindrance = static_cast<Hindrance>(known - hindrances.begin());
     return out;
+}
+
+Result<PieceWanted> pieceWantedFrom(std::string_view json)
+{
+    using namespace messages_detail;
+    const auto value = read(json);
+    HALAB_TRY(value);
+    return PieceWanted{.ticket = bounded((*value)["ticket"].text(), idBytesMax),
+        .digest = digestFrom((*value)["digest"]),
+        .from = static_cast<std::size_t>(numberOf((*value)["from"], 0, static_cast<int>(labBytesMax), 0))};
 }
 
 Result<Reply> replyFrom(std::string_view json)

@@ -7,6 +7,28 @@
 
 namespace halab::classroom {
 
+namespace roster_detail {
+
+constexpr char inUse[] = "this seat is in use in another window";
+
+} // namespace roster_detail
+
+const Progress* Seat::standingIn(const std::string& lab) const
+{
+    const auto result = results.find(lab);
+    const auto* best = result == results.end() ? nullptr : &result->second.progress;
+    return progress.lab == lab && !(best && best->isDone()) ? &progress : best;
+}
+
+const Answer* Seat::answerTo(const std::string& lab, const std::string& question) const
+{
+    const auto result = results.find(lab);
+    for (const auto* one : {standingIn(lab), &progress, result == results.end() ? nullptr : &result->second.progress})
+        if (one && one->lab == lab && one->answers.contains(question))
+            return &one->answers.at(question);
+    return nullptr;
+}
+
 Duration Seat::stuckFor(Time now) const
 {
     if (progress.isDone() || progress.isWaiting || isFrozen || !isHere || progress.step < 0)
@@ -58,19 +80,36 @@ void Roster::note(Seat& seat, Note note)
     ++m_changes;
 }
 
+/// A page that was loaded anew and a copy of its tab come with the same ticket. Only the first window's next report
+/// tells them apart.
+Status Roster::claim(Post& post, const std::string& attempt, Time now)
+{
+    const auto& seat = m_seats.at(post.seat);
+    if (post.isHeldAgainst(attempt) && seat.isHere && now - seat.heardAt < freeAfter) {
+        if (std::exchange(post.claimant, attempt) != attempt)
+            post.claimedAt = now;
+        if (seat.heardAt > post.claimedAt)
+            return fail(ErrorKind::Unsupported, roster_detail::inUse);
+        return fail(ErrorKind::Timeout, "this seat was in use a moment ago");
+    }
+    post.holder = attempt;
+    return {};
+}
+
 Result<Welcome> Roster::join(const Joining& joining, Time now)
 {
     auto known = m_tickets.find(joining.ticket);
     if (const auto before = m_attempts.find(joining.attempt); known == m_tickets.end() && before != m_attempts.end())
         known = m_tickets.find(before->second);
     if (known != m_tickets.end()) {
+        HALAB_TRY(claim(known->second, joining.attempt, now));
         auto& seat = m_seats.at(known->second.seat);
         if (!seat.isHere)
             note(seat, {.at = now, .kind = Note::Kind::Back, .question = {}, .value = {}});
         rename(seat, joining.name);
         seat.isHere = true;
         seat.hasLeft = false;
-        seat.heardAt = seat.movedAt = now;
+        seat.heardAt = seat.movedAt = seat.taskAt = now;
         return Welcome{.ticket = known->first, .seat = seat.number, .task = m_task};
     }
     if (m_seats.size() >= seatsMax)
@@ -78,11 +117,11 @@ Result<Welcome> Roster::join(const Joining& joining, Time now)
     Seat seat;
     seat.number = ++m_lastSeat;
     rename(seat, joining.name);
-    seat.joinedAt = seat.heardAt = seat.movedAt = now;
+    seat.joinedAt = seat.heardAt = seat.movedAt = seat.taskAt = now;
     seat.isFrozen = m_isFrozen;
     note(seat, {.at = now, .kind = Note::Kind::Joined, .question = {}, .value = {}});
     auto ticket = m_makeTicket();
-    m_tickets[ticket] = {.seat = seat.number, .orders = {}};
+    m_tickets[ticket] = {.seat = seat.number, .orders = {}, .holder = joining.attempt};
     if (!joining.attempt.empty())
         m_attempts[joining.attempt] = ticket;
     const int number = seat.number;
@@ -124,7 +163,8 @@ void Roster::compare(Seat& seat, const Progress& now, Time at)
         seat.doneAt = zeroTime;
     else if (isZero(seat.doneAt))
         seat.doneAt = at;
-    if (now.step >= 0)
+    const bool isRepeated = isAnew && standing != seat.results.end() && now.isDone() && standing->second.progress.isDone();
+    if (now.step >= 0 && !isRepeated)
         note(seat,
             {.at = at,
                 .kind = now.isDone() ? Note::Kind::Done : Note::Kind::Step,
@@ -142,6 +182,10 @@ Result<Reply> Roster::report(const Report& report, Time now)
     if (known == m_tickets.end())
         return fail(ErrorKind::NotFound, "this class does not know you: please join again");
     auto& post = known->second;
+    if (post.isHeldAgainst(report.attempt))
+        return fail(ErrorKind::Unsupported, roster_detail::inUse);
+    if (post.holder.empty()) // a class that goes on
+        post.holder = report.attempt;
     auto& seat = m_seats.at(post.seat);
     if (!seat.isHere) {
         seat.movedAt = now; // the time away is nobody's fault
@@ -158,6 +202,8 @@ Result<Reply> Roster::report(const Report& report, Time now)
         ++m_changes;
     }
     keepResult(seat, now);
+    seat.takesLabs = !report.attempt.empty();
+    seat.hindrance = report.hindrance;
     const bool isWatched = seat.number == m_watched;
     if (isWatched)
         see(report);
@@ -168,7 +214,7 @@ Result<Reply> Roster::report(const Report& report, Time now)
     return Reply{.orders = {post.orders.begin(), end}, .isFrozen = seat.isFrozen, .isWatched = isWatched};
 }
 
-/// The time is that of the work until it was done, whatever they do afterwards.
+/// The time is that of the work until it was done, whatever they do afterwards. The answers are those of that work.
 void Roster::keepResult(Seat& seat, Time now)
 {
     const auto& progress = seat.progress;
@@ -183,8 +229,11 @@ void Roster::keepResult(Seat& seat, Time now)
     auto& result = known->second;
     if (!result.progress.isDone())
         result.workedUntil = now;
-    if (std::pair(progress.step, progress.points) >= std::pair(result.progress.step, result.progress.points))
-        result.progress = progress;
+    if (progress.isBehind(result.progress))
+        return;
+    const auto before = std::exchange(result.progress, progress);
+    if (before.isDone())
+        result.progress.answers = before.answers;
 }
 
 void Roster::watch(int seat)
@@ -206,10 +255,10 @@ void Roster::see(const Report& report)
     ++m_pictures;
 }
 
-void Roster::leave(const std::string& ticket, Time now)
+void Roster::leave(const std::string& ticket, Time now, const std::string& attempt)
 {
     const auto known = m_tickets.find(ticket);
-    if (known == m_tickets.end())
+    if (known == m_tickets.end() || known->second.isHeldAgainst(attempt))
         return;
     auto& seat = m_seats.at(known->second.seat);
     seat.isHere = false;
@@ -225,15 +274,20 @@ void Roster::send(const std::vector<int>& seats, Order order)
     for (auto& [ticket, post] : m_tickets) {
         if (std::ranges::find(seats, post.seat) == seats.end())
             continue;
-        // Only the last task counts.
-        if (order.kind == Order::Kind::Task)
+        auto& seat = m_seats.at(post.seat);
+        if (order.kind == Order::Kind::Task) { // only the last one counts
             std::erase_if(post.orders, [](const Order& other) { return other.kind == Order::Kind::Task; });
+            seat.taskAt = m_lookedAt;
+        }
         post.orders.push_back(order);
         if (post.orders.size() > ordersMax)
             post.orders.pop_front();
-        auto& seat = m_seats.at(post.seat);
-        if (order.kind == Order::Kind::Hint)
-            ++seat.hintsSent[seat.progress.lab.empty() ? m_task.lab : seat.progress.lab];
+        if (order.kind != Order::Kind::Hint)
+            continue;
+        const auto& lab = seat.progress.lab.empty() ? m_task.lab : seat.progress.lab;
+        ++seat.hintsSent[lab];
+        note(seat,
+            {.at = m_lookedAt, .kind = Note::Kind::HintSent, .value = bounded(order.text, answerBytesMax), .lab = lab});
     }
     ++m_changes;
 }
@@ -295,6 +349,7 @@ void Roster::goOnWith(const KeptClass& before)
 
 bool Roster::look(Time now)
 {
+    m_lookedAt = now;
     const auto before = m_changes;
     for (auto& [number, seat] : m_seats) {
         if (!seat.isHere || now - seat.heardAt < goneAfter)

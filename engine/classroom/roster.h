@@ -20,12 +20,12 @@ struct KeptClass;
 
 /// One line of what a seat has done.
 struct Note {
-    enum class Kind { Joined, Gone, Back, Step, Right, Wrong, Hint, Done };
+    enum class Kind { Joined, Gone, Back, Step, Right, Wrong, Hint, Done, HintSent };
 
     Time at = zeroTime;
     Kind kind = Kind::Joined;
     int step = -1;
-    std::string question = {}, value = {}; ///< of an answer
+    std::string question = {}, value = {}; ///< of an answer; the text of a hint that was sent
     std::string lab = {}; ///< whose step it is
 
     bool operator==(const Note&) const = default;
@@ -51,7 +51,13 @@ struct Seat {
     std::map<std::string, int> hintsSent; ///< by exercise
     std::deque<Note> notes; ///< the newest last
     std::map<std::string, Standing> results; ///< by exercise: who begins another or the same anew loses nothing
+    Time taskAt = zeroTime; ///< when it was told its exercise
+    Hindrance hindrance = Hindrance::None;
+    bool takesLabs = true; ///< older programs do not
 
+    /// What counts in an exercise: the finished one, whatever is open now; else the latest. Null: it was never begun.
+    const Progress* standingIn(const std::string& lab) const;
+    const Answer* answerTo(const std::string& lab, const std::string& question) const; ///< null: none was given
     Duration stuckFor(Time now) const; ///< zero: not stuck
     Duration timeTaken(Time now) const; ///< for the open exercise, until it was done
 };
@@ -63,6 +69,8 @@ public:
     static constexpr std::chrono::minutes stuckAfter{3};
     /// A student tells something every second.
     static constexpr std::chrono::seconds goneAfter{6};
+    /// Another window gets a seat only when the one that has it is silent for so long.
+    static constexpr std::chrono::seconds freeAfter{4};
 
     /// `makeTicket` gives texts that nobody can guess.
     explicit Roster(Task task, std::function<std::string()> makeTicket);
@@ -70,11 +78,13 @@ public:
     // The students' side.
     /// With the ticket of a seat that seat again, whatever became of the connection; its name may have been corrected.
     /// The same for who asks once more because the answer was late.
-    /// Limit: the class is full.
+    /// Limit: the class is full. Timeout: ask again, the seat's window may still be there. Unsupported: it is.
     Result<Welcome> join(const Joining& joining, Time now);
     /// NotFound: this class does not know the ticket. Canceled: the teacher has taken the seat away.
+    /// Unsupported: another window has it now.
     Result<Reply> report(const Report& report, Time now);
-    void leave(const std::string& ticket, Time now);
+    void leave(const std::string& ticket, Time now, const std::string& attempt = {});
+    bool isSeated(const std::string& ticket) const { return m_tickets.contains(ticket); }
 
     // The teacher's side. Numbers that have no seat are ignored.
     void send(const std::vector<int>& seats, Order order);
@@ -111,10 +121,18 @@ private:
     struct Post {
         int seat = 0;
         std::deque<Order> orders; ///< not carried out yet
+        std::string holder = {}, claimant = {}; ///< attempts: of the window that has the seat, and of one that wants it
+        Time claimedAt = zeroTime;
+
+        bool isHeldAgainst(const std::string& attempt) const
+        {
+            return !holder.empty() && !attempt.empty() && holder != attempt;
+        }
     };
 
     static constexpr int asksMax = 4;
 
+    Status claim(Post& post, const std::string& attempt, Time now);
     void see(const Report& report);
     static void keepResult(Seat& seat, Time now);
     std::string freeName(const std::string& wanted, int seat) const;
@@ -132,6 +150,7 @@ private:
     std::uint64_t m_lastOrder = 0, m_changes = 0, m_pictures = 0;
     int m_watched = 0, m_askedInVain = 0;
     int m_lastSeat = 0;
+    Time m_lookedAt = zeroTime; ///< the time of what the teacher does
     bool m_isFrozen = false; ///< who joins now, too
 };
 

@@ -239,7 +239,7 @@ private Q_SLOTS:
         auto& pupil = *lesson.pupils.front();
         pupil.isOld = true;
         lesson.sit(pupil, *lesson.world->host(pupil.host), pupil.welcome.ticket);
-        lesson.pass(2s);
+        lesson.pass(Roster::freeAfter + 2s);
         auto& roster = lesson.room->roster();
         roster.watch(pupil.welcome.seat);
         QVERIFY(!roster.cannotBeWatched());
