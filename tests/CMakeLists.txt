@@ -50,7 +50,7 @@ set_tests_properties(oracle.machine_faults PROPERTIES PROCESSORS 3) # eight smal
 halab_tests(installed DEPENDS Qt6::Network)
 halab_tests(scripts DEPENDS Qt6::Network)
 add_dependencies(test_scripts test_model) # it has classes that can skip
-halab_tests(web DEPENDS halab::classroom Qt6::Gui) # skipped where web/build.sh has made no page
+halab_tests(web DEPENDS halab::classroom halab::lab Qt6::Gui) # skipped where web/build.sh has made no page
 add_dependencies(test_web class_student)
 set_tests_properties(web.class web.page web.storage web.embed web.scorm PROPERTIES PROCESSORS 2) # a browser
 # The longest begin first, also in a new build folder, where ctest has no times of an earlier run.

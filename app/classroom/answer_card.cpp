@@ -30,10 +30,10 @@ QList<AnswerBars::Row> countAnswers(const classroom::Roster& roster, const Lesso
     for (const auto& choice : question.choices)
         rows.append({.answer = choice, .seats = 0, .isRight = question.right.contains(choice)});
     for (const auto& [number, seat] : roster.seats()) {
-        const auto given = seat.progress.answers.find(question.id.toStdString());
-        if (given == seat.progress.answers.end())
+        const auto* given = seat.answerTo(roster.task().lab, question.id.toStdString());
+        if (!given)
             continue;
-        const auto value = shownLine(given->second.value);
+        const auto value = shownLine(given->value);
         const auto text = question.texts.value(value, value);
         auto row = std::ranges::find(rows, text, &AnswerBars::Row::answer);
         if (row == rows.end()) {
@@ -41,7 +41,7 @@ QList<AnswerBars::Row> countAnswers(const classroom::Roster& roster, const Lesso
             row = std::prev(rows.end());
         }
         ++row->seats;
-        row->isRight = row->isRight || given->second.isRight;
+        row->isRight = row->isRight || given->isRight;
     }
     std::ranges::stable_sort(rows, std::ranges::greater(), &AnswerBars::Row::seats);
     return rows.mid(0, rowsMax);

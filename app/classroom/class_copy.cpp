@@ -2,6 +2,8 @@
 
 #include "widgets/user_file.h"
 
+#include <QDateTime>
+#include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QSettings>
@@ -31,6 +33,24 @@ void ClassCopy::save(const std::string& kept)
 }
 
 void ClassCopy::remove() { QFile::remove(QString::fromStdString(path())); }
+
+std::unique_ptr<QLockFile> ClassCopy::hold()
+{
+    const auto name = QString::fromStdString(path());
+    QDir().mkpath(QFileInfo(name).path());
+    auto lock = std::make_unique<QLockFile>(name + QStringLiteral(".lock"));
+    lock->setStaleLockTime(0); // only by the end of its program
+    (void)lock->tryLock();
+    return lock;
+}
+
+std::optional<classroom::KeptClass> ClassCopy::interrupted()
+{
+    auto kept = load(fromUnixMilliseconds(QDateTime::currentMSecsSinceEpoch()));
+    if (kept && hold()->error() == QLockFile::LockFailedError)
+        kept.reset();
+    return kept;
+}
 
 std::optional<classroom::KeptClass> ClassCopy::load(Time now)
 {

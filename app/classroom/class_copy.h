@@ -2,6 +2,9 @@
 
 #include "classroom/kept_class.h"
 
+#include <QLockFile>
+
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -15,6 +18,10 @@ public:
     static void remove();
     /// What is left of today's class; nothing where nobody had joined it.
     static std::optional<classroom::KeptClass> load(Time now);
+    /// Held while the class is open.
+    static std::unique_ptr<QLockFile> hold();
+    /// The same as load(), unless the program of that class is still running.
+    static std::optional<classroom::KeptClass> interrupted();
 
 private:
     static std::string path();

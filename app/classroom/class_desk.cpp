@@ -1,10 +1,12 @@
 #include "classroom/class_desk.h"
 
+#include "base/hash.h"
 #include "classroom/class_copy.h"
 #include "classroom/class_papers.h"
 #include "classroom/class_workbook.h"
+#include "classroom/lab_parcel.h"
 #include "classroom/results.h"
-#include "program/data_folder.h"
+#include "program/page_folder.h"
 #include "widgets/shown_text.h"
 
 #include <algorithm>
@@ -30,16 +32,19 @@ ClassDesk::~ClassDesk()
         ClassCopy::remove();
 }
 
-Status ClassDesk::open(const SocketAddress& address, const classroom::Task& task, const std::string& labFolder)
+Status ClassDesk::open(
+    const SocketAddress& address, const classroom::Task& task, const std::string& labFolder, const std::string& parcel)
 {
     close();
     auto machine = makeMachineHost();
     m_plan = DayPlan::load(QDate::currentDate());
-    auto room = classroom::Classroom::open(machine->host(), address, withCourse(task), webFolder());
+    auto room = classroom::Classroom::open(machine->host(), address, {});
     HALAB_TRY(room);
     m_machine = std::move(machine);
     m_room = std::move(*room);
-    begin(task, labFolder);
+    m_copyHeld = ClassCopy::hold();
+    findPage();
+    roster().setTask(begin(task, labFolder, parcel));
     m_shown = m_seen = m_saved = m_copied = 0;
     m_sinceCopy.start();
     m_look.start();
@@ -56,24 +61,32 @@ void ClassDesk::close()
     m_room.reset();
     m_machine.reset();
     ClassCopy::remove();
+    m_copyHeld.reset();
     Q_EMIT closed();
 }
 
-void ClassDesk::begin(const classroom::Task& task, const std::string& labFolder)
+classroom::Task ClassDesk::begin(const classroom::Task& task, const std::string& labFolder, const std::string& parcel)
 {
     m_lesson = readLesson(labFolder, task.timing);
+    m_lesson.id = shownLine(task.lab);
     m_lessons.put(m_lesson);
+    m_hasLabChanged = false;
     if (!task.lab.empty())
         m_plan.begin(QString::fromStdString(task.lab), m_lesson.minutes, QDateTime::currentDateTime());
     if (DayPlan::isKept())
         m_plan.save();
+    auto sent = m_room->withLab(task, parcel);
+    sent.course = m_plan.course.toStdString();
+    return sent;
 }
 
-classroom::Task ClassDesk::withCourse(classroom::Task task) const
+void ClassDesk::lookAtLab()
 {
-    task.course = m_plan.course.toStdString();
-    return task;
+    if (isOpen() && roster().task().isOwn && !roster().task().digest.empty())
+        m_hasLabChanged = sha256Hex(parcelOf(m_lesson.folder).bytes) != roster().task().digest;
 }
+
+void ClassDesk::findPage() { m_room->setPage(app::findPage().value_or(std::string())); }
 
 void ClassDesk::setPlan(const DayPlan& plan)
 {
@@ -94,13 +107,15 @@ void ClassDesk::beginBreak()
 void ClassDesk::goOnWith(const classroom::KeptClass& before)
 {
     roster().goOnWith(before);
+    if (const auto task = roster().task();
+        task.isOwn && task.lab == before.task.lab && task.digest != before.task.digest)
+        roster().setTask(task); // it was changed meanwhile
     Q_EMIT changed();
 }
 
-void ClassDesk::goOn(const classroom::Task& task, const std::string& labFolder)
+void ClassDesk::goOn(const classroom::Task& task, const std::string& labFolder, const std::string& parcel)
 {
-    begin(task, labFolder);
-    roster().setTask(withCourse(task));
+    roster().setTask(begin(task, labFolder, parcel));
     Q_EMIT lessonChanged();
     Q_EMIT planChanged();
     Q_EMIT changed();

@@ -9,6 +9,7 @@
 #include "host/world.h"
 
 #include <QElapsedTimer>
+#include <QLockFile>
 #include <QObject>
 #include <QTimer>
 
@@ -26,11 +27,17 @@ public:
 
     void setCourse(const QList<LabInfo>& labs) { m_lessons.setCourse(labs); }
 
-    /// `labFolder` holds the task's exercise. Error: in the system's words.
-    Status open(const SocketAddress& address, const classroom::Task& task, const std::string& labFolder);
+    /// `labFolder` holds the task's exercise, and `parcel` is what students get of it (lab_parcel.h). Error: in the
+    /// system's words.
+    Status open(const SocketAddress& address, const classroom::Task& task, const std::string& labFolder,
+        const std::string& parcel = {});
     void close();
     /// The whole class goes on to another exercise; its results so far stay.
-    void goOn(const classroom::Task& task, const std::string& labFolder);
+    void goOn(const classroom::Task& task, const std::string& labFolder, const std::string& parcel = {});
+    /// Compares the teacher's own lab with what the class has sent.
+    void lookAtLab();
+    bool hasLabChanged() const { return m_hasLabChanged; }
+    void findPage(); ///< again
     /// Seats and results of a class that has ended by mistake; before anybody has joined this one.
     void goOnWith(const classroom::KeptClass& before);
 
@@ -66,11 +73,12 @@ Q_SIGNALS:
 private:
     void look();
     void keepCopy();
-    classroom::Task withCourse(classroom::Task task) const;
-    void begin(const classroom::Task& task, const std::string& labFolder);
+    /// Returns the task as students get it.
+    classroom::Task begin(const classroom::Task& task, const std::string& labFolder, const std::string& parcel);
 
     std::unique_ptr<MachineHost> m_machine;
     std::unique_ptr<classroom::Classroom> m_room;
+    std::unique_ptr<QLockFile> m_copyHeld;
     Lesson m_lesson;
     Lessons m_lessons;
     DayPlan m_plan;
@@ -78,6 +86,7 @@ private:
     QElapsedTimer m_sinceCopy;
     std::uint64_t m_shown = 0, m_seen = 0, m_saved = 0, m_copied = 0;
     int m_quiet = 0; ///< looks without news
+    bool m_hasLabChanged = false;
 };
 
 /// This machine's addresses in its networks, those of the network that leads elsewhere first.

@@ -2,6 +2,7 @@
 
 #include "classroom/answer_card.h"
 #include "classroom/code.h"
+#include "classroom/page_notice.h"
 #include "classroom/seat_card.h"
 #include "classroom/seat_grid.h"
 #include "classroom/seat_panel.h"
@@ -64,9 +65,8 @@ void ClassPage::showLesson()
     m_answered->setLesson(lesson);
 }
 
-void ClassPage::beginClass()
+void ClassPage::showInvitation()
 {
-    showLesson();
     const auto address = m_desk.address();
     const auto code = QString::fromStdString(classroom::codeOf(address));
     m_code->setText(code);
@@ -75,6 +75,13 @@ void ClassPage::beginClass()
             ? tr("To join, run  halab --class %1  or choose Class, Join a class… and enter this code:")
                   .arg(shownLine(address.toString()))
             : tr("To join, open %1 in a browser. In an installed HA Lab, enter this code:").arg(m_desk.url()));
+}
+
+void ClassPage::beginClass()
+{
+    showLesson();
+    showInvitation();
+    m_pageNotice->refresh();
     m_isFrozen = false;
     m_freeze->setText(tr("Pause all"));
     m_grid->choose({});
@@ -111,16 +118,17 @@ void ClassPage::refresh()
     const auto& lesson = m_desk.lesson();
     QList<SeatView> shown;
     QList<int> bySteps(lesson.steps.size() + 1, 0);
-    m_here = m_stuck = m_done = 0;
+    m_here = m_stuck = m_done = m_hindered = 0;
     m_all = int(roster.seats().size());
     const auto seats = seatsNow();
     for (const auto& view : seats) {
         const auto& seat = roster.seats().at(view.number);
-        const bool isStuck = view.state == SeatView::State::Stuck, isDone = seat.progress.isDone();
+        const bool isStuck = view.state == SeatView::State::Stuck, isDone = view.isDone;
         m_here += int(seat.isHere);
         m_stuck += int(isStuck);
         m_done += int(isDone);
-        if (view.state != SeatView::State::Elsewhere && view.step >= 0)
+        m_hindered += int(view.state == SeatView::State::Hindered);
+        if (view.isCounted)
             ++bySteps[std::min(isDone ? int(lesson.steps.size()) : view.step, int(lesson.steps.size()))];
         if (m_filter == Filter::All || (m_filter == Filter::Stuck && isStuck) || (m_filter == Filter::Done && isDone))
             shown.append(view);
@@ -137,6 +145,7 @@ void ClassPage::refresh()
     m_filters[0]->setText(tr("All %1").arg(m_all));
     m_filters[1]->setText(tr("Stuck %1").arg(m_stuck));
     m_filters[2]->setText(tr("Done %1").arg(m_done));
+    m_changed->setVisible(m_desk.hasLabChanged());
     m_predicted->show(roster);
     m_answered->show(roster);
     m_clock->setText(QTime::currentTime().toString(QStringLiteral("HH:mm")));
@@ -205,6 +214,8 @@ QString ClassPage::status() const
 {
     QStringList parts{tr("%1 of %2 students connected").arg(m_here).arg(m_all)};
     parts << tr("%1 done").arg(m_done) << tr("%1 stuck").arg(m_stuck);
+    if (m_hindered > 0)
+        parts << tr("exercise not opened: %1").arg(m_hindered);
     return parts.join(QStringLiteral("   ·   "));
 }
 

@@ -23,6 +23,7 @@ namespace halab::app {
 
 class AnswerCard;
 class ElidedLabel;
+class PageNotice;
 class SeatGrid;
 class SeatPanel;
 class SeatTable;
@@ -62,6 +63,7 @@ Q_SIGNALS:
     void themeWanted();
     void closeWanted();
     void exerciseWanted(); ///< another one for the class
+    void sendingWanted(); ///< the exercise as it is now
     void nextWanted(); ///< what the plan has next
     void planWanted(); ///< to make or change the plan of the day
     void papersWanted(); ///< certificates and the report of the class
@@ -75,6 +77,7 @@ protected:
 private:
     QFrame* makeTopBar();
     QFrame* makeInvitation();
+    QFrame* makeChangeNotice();
     QWidget* makeSeats();
     void addChips(QVBoxLayout& column);
     void connectSeats();
@@ -82,6 +85,7 @@ private:
     QFrame* makeFoot();
     void beginClass();
     void showLesson();
+    void showInvitation();
     void refresh();
     QList<SeatView> seatsNow(); ///< all, as they sit
     void showSeats(const QList<SeatView>& seats);
@@ -100,7 +104,7 @@ private:
     std::optional<bool> m_wantsTable;
     int m_looked = 0; ///< whose lab is shown; 0 = nobody's
     std::unique_ptr<WallView> m_wall;
-    int m_here = 0, m_stuck = 0, m_done = 0, m_all = 0;
+    int m_here = 0, m_stuck = 0, m_done = 0, m_hindered = 0, m_all = 0;
     bool m_isFrozen = false;
 
     QToolButton* m_back = nullptr;
@@ -113,6 +117,8 @@ private:
     QToolButton* m_theme = nullptr;
     WrapLabel* m_invitation = nullptr;
     QLabel* m_code = nullptr;
+    PageNotice* m_pageNotice = nullptr;
+    QFrame* m_changed = nullptr;
     QList<QToolButton*> m_filters;
     StepSpread* m_spread = nullptr;
     QStackedWidget* m_stack = nullptr; ///< the seats, or the lab of one

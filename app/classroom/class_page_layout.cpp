@@ -2,6 +2,7 @@
 
 #include "classroom/answer_card.h"
 #include "classroom/class_page.h"
+#include "classroom/page_notice.h"
 #include "classroom/plan_strip.h"
 #include "classroom/seat_grid.h"
 #include "classroom/seat_panel.h"
@@ -186,6 +187,24 @@ QFrame* ClassPage::makeInvitation()
     return card;
 }
 
+QFrame* ClassPage::makeChangeNotice()
+{
+    m_changed = new QFrame(this);
+    m_changed->setProperty("card", "warning");
+    m_changed->hide();
+    auto* row = new QHBoxLayout(m_changed);
+    row->setContentsMargins(16, 8, 16, 8);
+    row->setSpacing(16);
+    auto* text = new WrapLabel(m_changed);
+    text->setText(tr("You changed the files of this exercise. The students still have the earlier version."));
+    auto* send = new QPushButton(tr("Send it again…"), m_changed);
+    send->setObjectName(QStringLiteral("sendAgain"));
+    connect(send, &QPushButton::clicked, this, &ClassPage::sendingWanted);
+    row->addWidget(text, 1);
+    row->addWidget(send);
+    return m_changed;
+}
+
 void ClassPage::addChips(QVBoxLayout& column)
 {
     const auto makeChip = [this] {
@@ -225,6 +244,13 @@ QWidget* ClassPage::makeSeats()
     column->setContentsMargins(16, 14, 16, 14);
     column->setSpacing(12);
     column->addWidget(makeInvitation());
+    m_pageNotice = new PageNotice(page);
+    connect(m_pageNotice, &PageNotice::named, this, [this] {
+        m_desk.findPage();
+        showInvitation();
+    });
+    column->addWidget(m_pageNotice);
+    column->addWidget(makeChangeNotice());
     auto* plan = new PlanStrip(m_desk, page);
     connect(plan, &PlanStrip::nextWanted, this, &ClassPage::nextWanted);
     connect(plan, &PlanStrip::planWanted, this, &ClassPage::planWanted);

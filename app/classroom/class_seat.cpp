@@ -2,9 +2,7 @@
 
 #include "classroom/class_line.h"
 #include "classroom/code.h"
-#include "classroom/kept_seat.h"
 #include "classroom/lab_picture.h"
-#include "classroom/progress.h"
 #include "link/lab_controller.h"
 #include "widgets/shown_text.h"
 
@@ -14,25 +12,17 @@
 
 namespace halab::app {
 
-ClassSeat::ClassSeat(LabController& controller, QObject* parent)
+ClassSeat::ClassSeat(LabController& controller, LabList& labs, QObject* parent)
     : QObject(parent)
     , m_controller(controller)
+    , m_labs(labs)
 {
+    connect(&controller, &LabController::opened, this, [this] { m_openFolder.clear(); });
     connect(&controller, &LabController::snapshotChanged, this, [this](const lab::SnapshotPtr& snapshot) {
-        if (isIn())
+        if (isIn() && m_seat != 0)
             tellProgress(snapshot->guide);
     });
     connect(&controller, &LabController::pauseChanged, this, &ClassSeat::keepFrozen);
-}
-
-/// Until a step has begun again, the class sees what the student had.
-void ClassSeat::tellProgress(const lab::GuideView& guide)
-{
-    if (guide.isCatchingUp() && m_progress.lab == guide.labId)
-        m_progress.isWaiting = true;
-    else
-        m_progress = progressOf(guide);
-    m_line->attendance->tell(m_progress);
 }
 
 /// Callbacks of a connection may lead here: it ends when they have returned, and the goodbye is on its way.
@@ -48,105 +38,99 @@ void ClassSeat::drop()
 
 void ClassSeat::join(const Endpoint& place, const QString& name)
 {
+    const auto where = QString::fromStdString(place.toString());
+    m_staysPut = isIn() && m_seat != 0 && where == m_kept.place;
+    if (m_staysPut) {
+        m_kept.name = name;
+        m_line->attendance->rename(name.toStdString());
+        return Q_EMIT changed();
+    }
     drop();
     freeze(false); // by another teacher
-    const auto kept = KeptSeat::load();
-    m_place = QString::fromStdString(place.toString());
-    m_name = name;
-    m_trouble = tr("joining…");
-    m_isWatched = false;
+    m_kept = KeptSeat::of(where, name);
+    m_isWatched = m_isLost = m_isDisplaced = m_isBorrowed = false;
     m_seat = 0;
-    const auto ticket = kept.place == m_place ? kept.ticket.toStdString() : std::string();
+    m_task = {};
+    m_progress = {};
+    m_open.clear();
+    m_openFolder.clear();
+    m_hindrance = classroom::Hindrance::None;
+    ++m_joined;
     m_line = std::make_unique<Line>();
     m_line->machine = makeMachineHost();
     m_line->attendance = std::make_unique<classroom::Attendance>(classLine(m_line->machine->host(), place),
-        classroom::Joining{.name = name.toStdString(), .ticket = ticket}, events());
-    if (const auto snapshot = m_controller.snapshot())
-        tellProgress(snapshot->guide);
+        classroom::Joining{.name = name.toStdString(), .ticket = m_kept.ticket.toStdString()}, events());
     Q_EMIT changed();
 }
 
+void ClassSeat::rejoin(bool staysPut)
+{
+    const auto before = kept();
+    if (const auto place = classroom::placeOf(before.place.toStdString()))
+        join(*place, before.name);
+    m_staysPut = staysPut;
+}
+
 /// What comes from the class is carried out when its message is done with.
+void ClassSeat::later(std::function<void()> what)
+{
+    const auto stillIn = [this, joined = m_joined, what = std::move(what)] {
+        if (isIn() && joined == m_joined)
+            what();
+    };
+    QMetaObject::invokeMethod(this, stillIn, Qt::QueuedConnection);
+}
+
 classroom::Attendance::Events ClassSeat::events()
 {
-    const auto later = [this, joined = ++m_joined](auto what) {
-        const auto stillIn = [this, joined, what] {
-            if (isIn() && joined == m_joined)
-                what();
-        };
-        QMetaObject::invokeMethod(this, stillIn, Qt::QueuedConnection);
+    const auto set = [this](bool ClassSeat::*state, bool on) {
+        later([=, this] {
+            this->*state = on;
+            Q_EMIT changed();
+        });
     };
-    return {.joined =
-                [this, later](const classroom::Welcome& welcome) {
-                    later([this, welcome] {
-                        auto kept = KeptSeat::load();
-                        if (kept.place != m_place)
-                            kept = {.place = m_place, .since = QDateTime::currentDateTime()};
-                        kept.ticket = QString::fromStdString(welcome.ticket);
-                        kept.name = m_name;
-                        kept.save();
-                        const auto open = m_controller.snapshot();
-                        const bool isThere = open && open->guide.labId == welcome.task.lab;
-                        m_seat = welcome.seat;
-                        m_trouble.clear();
-                        Q_EMIT changed();
-                        take(welcome.task, isThere);
-                    });
-                },
+    return {.joined = [this](const classroom::Welcome& said) { later([this, said] { welcome(said); }); },
         .ordered =
-            [this, later](const classroom::Order& order) {
+            [this](const classroom::Order& order) {
                 later([this, order] {
                     if (order.kind == classroom::Order::Kind::Task)
-                        take(order.task, false);
+                        take(order.task, Cause::Order);
                     else
                         Q_EMIT told(shownText(order.text));
                 });
             },
-        .frozen = [this, later](bool on) { later([this, on] { freeze(on); }); },
-        .lost =
-            [this, later](const std::string& why) {
-                later([this, why = shownLine(why)] {
-                    m_trouble = tr("no connection to the class: %1").arg(why);
-                    Q_EMIT changed();
-                });
-            },
-        .back =
-            [this, later] {
+        .frozen = [this](bool on) { later([this, on] { freeze(on); }); },
+        .lost = [set](const std::string&) { set(&ClassSeat::m_isLost, true); },
+        .back = [set] { set(&ClassSeat::m_isLost, false); },
+        .ended = [this](const std::string& why) { later([this, why = shownLine(why)] { end(why); }); },
+        .watched = [set](bool on) { set(&ClassSeat::m_isWatched, on); },
+        .picture = [this] { return picture(); },
+        .displaced =
+            [this] {
                 later([this] {
-                    m_trouble.clear();
-                    Q_EMIT changed();
+                    m_isDisplaced = true;
+                    end({});
                 });
-            },
-        .ended = [this, later](const std::string& why) { later([this, why = shownLine(why)] { end(why); }); },
-        .watched =
-            [this, later](bool on) {
-                later([this, on] {
-                    m_isWatched = on;
-                    Q_EMIT changed();
-                });
-            },
-        .picture = [this] { return picture(); }};
+            }};
 }
 
-/// An exercise that was open in this class before goes on where it was left, unless the teacher sends a step.
-void ClassSeat::take(const classroom::Task& task, bool isThere)
+void ClassSeat::welcome(const classroom::Welcome& welcome)
 {
-    const auto lab = shownLine(task.lab);
-    auto kept = KeptSeat::load();
-    const bool wasOpen = kept.labs.contains(lab);
-    if (!wasOpen)
-        kept.labs << lab;
-    kept.course = shownLine(task.course);
-    kept.save();
-    if (!isThere)
-        Q_EMIT taskWanted(lab, shownLine(task.timing), wasOpen && task.step == 0 ? -1 : task.step);
-}
-
-void ClassSeat::rejoin()
-{
-    const auto kept = KeptSeat::load();
-    if (const auto place = classroom::placeOf(kept.place.toStdString()))
-        join(*place, kept.name);
+    const auto ticket = QString::fromStdString(welcome.ticket);
+    if (m_seat == 0 && ticket == m_kept.ticket) // the class may not have heard of them before the program ended
+        for (const auto& work : std::as_const(m_kept.labs))
+            if (work.best.isDone())
+                m_line->attendance->tell(work.best);
+    m_line->attendance->tell(m_progress);
+    m_kept.ticket = ticket;
+    m_kept.hasLeft = false;
+    m_kept.save();
+    m_kept.keepForTab();
+    m_seat = welcome.seat;
+    m_task = welcome.task;
+    if (const auto snapshot = m_controller.snapshot())
+        tellProgress(snapshot->guide);
+    take(welcome.task, std::exchange(m_staysPut, false) ? Cause::Return : Cause::Welcome);
 }
 
 /// What the teacher sees who looks; without nodes where no lab is open.
@@ -156,14 +140,25 @@ classroom::Picture ClassSeat::picture() const
     return snapshot ? pictureOf(*snapshot, m_controller.isPaused()) : classroom::Picture();
 }
 
-QString ClassSeat::stateText() const
+QString ClassSeat::seatText() const
 {
-    if (!m_trouble.isEmpty())
-        return m_trouble;
-    const auto seat = tr("Seat %1, %2").arg(m_seat).arg(m_name);
-    return m_isFrozen ? tr("%1. Your teacher has paused the lab").arg(seat)
-        : m_isWatched ? tr("%1. Your teacher is looking at your lab").arg(seat)
-                      : seat;
+    return m_seat == 0 ? tr("Joining the class…") : tr("Seat %1, %2").arg(m_seat).arg(shownLine(m_kept.name));
+}
+
+QString ClassSeat::notice() const
+{
+    if (m_isLost)
+        return m_seat == 0
+            ? tr("The class at %1 does not answer, or is full. HA Lab keeps trying.").arg(shownLine(m_kept.place))
+            : tr("No connection to the class. Keep working: your points will arrive when it is back.");
+    QStringList notices;
+    if (m_isWatched)
+        notices << tr("Your teacher is looking at your lab.");
+    if (m_isFrozen)
+        notices << tr("Your teacher has paused the lab.");
+    if (m_hindrance != classroom::Hindrance::None && !m_hindranceWhy.isEmpty())
+        notices << m_hindranceWhy;
+    return notices.join(u' ');
 }
 
 void ClassSeat::freeze(bool on)
@@ -196,17 +191,21 @@ void ClassSeat::keepFrozen()
 
 void ClassSeat::leave()
 {
+    m_kept = kept();
     drop();
     end({});
 }
 
 void ClassSeat::end(const QString& why)
 {
-    KeptSeat::forget();
+    if (!m_isDisplaced && !m_kept.ticket.isEmpty()) {
+        m_kept.hasLeft = true;
+        m_kept.save();
+    }
+    KeptSeat::forgetForTab();
     m_line.reset();
     m_isWatched = false;
     freeze(false);
-    m_trouble.clear();
     Q_EMIT changed();
     if (!why.isEmpty())
         Q_EMIT ended(why);

@@ -3,6 +3,9 @@
 #include <QFrame>
 #include <QStringList>
 
+#include <string>
+
+class QGridLayout;
 class QPushButton;
 
 namespace halab::app {
@@ -23,20 +26,32 @@ public:
 
 Q_SIGNALS:
     void nameWanted(); ///< to correct it
+    void seatWanted(); ///< another one, with another name
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void offerReturn();
+    QFrame* makeCard();
     void refresh();
+    void fit();
+    void forgetMessages();
     void tell(const QString& text);
 
     ClassSeat& m_seat;
     QStringList m_unread;
+    std::string m_about; ///< the exercise in which they came
+    QString m_said; ///< the notice that a screen reader was told
+    QGridLayout* m_grid;
     ElidedLabel* m_state;
+    WrapLabel* m_notice;
+    QPushButton* m_open;
+    QPushButton* m_other;
     QPushButton* m_name;
     QPushButton* m_return;
     QPushButton* m_leave;
-    QFrame* m_card;
-    WrapLabel* m_message;
+    QFrame* m_card = nullptr;
+    WrapLabel* m_message = nullptr;
 };
 
 } // namespace halab::app

@@ -1,7 +1,6 @@
 #include "classroom/join_dialog.h"
 
 #include "classroom/code.h"
-#include "classroom/kept_seat.h"
 #include "classroom/messages.h"
 #include "theme/theme.h"
 #include "widgets/missing_letters.h"
@@ -16,10 +15,10 @@
 
 namespace halab::app {
 
-JoinDialog::JoinDialog(const QString& place, QWidget* parent)
+JoinDialog::JoinDialog(const QString& place, const QString& name, QWidget* parent)
     : QDialog(parent)
-    , m_place(new QLineEdit(place.isEmpty() ? KeptSeat::load().place : place, this))
-    , m_name(new QLineEdit(KeptSeat::load().name, this))
+    , m_place(new QLineEdit(place, this))
+    , m_name(new QLineEdit(name, this))
     , m_fault(new WrapLabel(this))
 {
     constexpr int margin = 22, letters = 34;

@@ -15,7 +15,7 @@ class JoinDialog : public QDialog {
     Q_OBJECT
 
 public:
-    explicit JoinDialog(const QString& place, QWidget* parent = nullptr);
+    explicit JoinDialog(const QString& place, const QString& name = {}, QWidget* parent = nullptr);
 
     const Endpoint& place() const { return m_where; }
     QString name() const;

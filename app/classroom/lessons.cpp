@@ -21,10 +21,9 @@ const Lesson& Lessons::of(const std::string& lab) const
         m_read.erase(m_read.begin());
     const auto* known = info(lab);
     auto lesson = known ? readLesson(known->folder.toStdString(), {}) : Lesson();
-    if (lesson.isEmpty()) {
-        lesson.id = id;
+    if (lesson.isEmpty())
         lesson.title = id;
-    }
+    lesson.id = id;
     return m_read[id] = std::move(lesson);
 }
 

@@ -1,6 +1,7 @@
 #include "classroom/open_class_dialog.h"
 
 #include "classroom/messages.h"
+#include "classroom/page_notice.h"
 #include "classroom/reach_check.h"
 #include "theme/theme.h"
 #include "widgets/combo_box.h"
@@ -12,6 +13,8 @@
 #include <QPushButton>
 #include <QSpinBox>
 #include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace halab::app {
 
@@ -72,6 +75,9 @@ OpenClassDialog::OpenClassDialog(const QString& exercise, const QList<InterfaceA
         column->addWidget(widget);
     column->addLayout(form);
     column->addWidget(card);
+    auto* page = new PageNotice(this);
+    column->addWidget(page);
+    page->refresh();
     column->addWidget(m_fault);
     column->addWidget(buttons);
     connect(m_address, &QComboBox::currentIndexChanged, this, &OpenClassDialog::tellWhoReaches);
@@ -87,6 +93,12 @@ OpenClassDialog::OpenClassDialog(const QString& exercise, const QList<InterfaceA
 SocketAddress OpenClassDialog::address() const
 {
     return {m_addresses.value(m_address->currentIndex()), static_cast<std::uint16_t>(m_port->value())};
+}
+
+void OpenClassDialog::propose(const SocketAddress& address)
+{
+    m_address->setCurrentIndex(std::max(0, int(m_addresses.indexOf(address.ip))));
+    m_port->setValue(address.port);
 }
 
 void OpenClassDialog::tellWhoReaches()

@@ -22,6 +22,7 @@ public:
     OpenClassDialog(const QString& exercise, const QList<InterfaceAddress>& others, QWidget* parent = nullptr);
 
     SocketAddress address() const;
+    void propose(const SocketAddress& address); ///< where students look for a class that goes on
     void showFault(const QString& why); ///< and stays open
 
 Q_SIGNALS:

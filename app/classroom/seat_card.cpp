@@ -22,6 +22,7 @@ QColor colorOf(SeatView::State state)
     case SeatView::State::Done:
         return colors.ok;
     case SeatView::State::Stuck:
+    case SeatView::State::Hindered:
         return colors.pending;
     default:
         return colors.muted;
@@ -141,7 +142,7 @@ void SeatCard::paintState(QPainter& painter, const QRectF& row) const
     const QFont font = Theme::font(0.88, QFont::DemiBold);
     const QFontMetricsF metrics(font);
     const auto color = colorOf(m_seat.state);
-    const bool isUrgent = m_seat.state == SeatView::State::Stuck;
+    const bool isUrgent = m_seat.needsHelp();
     const qreal side = row.height() * 0.58, pad = isUrgent ? row.height() * 0.3 : 0;
     const auto ground = isUrgent ? theme.soft(color) : isChecked() ? theme.colors().accentSoft : theme.colors().panel;
     const qreal wide = std::min(row.width(), pad * 2 + side + 5 + metrics.horizontalAdvance(text) + 1);

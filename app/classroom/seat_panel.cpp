@@ -204,22 +204,27 @@ void SeatPanel::show(const classroom::Roster& roster, const QList<int>& chosen, 
     m_sendStuck->setText(tr("Send it to all %1 students stuck here").arg(m_stuckHere.size()));
     offerHints(first.progress.step);
     if (m_chosen.size() == 1)
-        showOne(first, now);
+        showOne(first, roster.task(), now);
     else
         showSeveral(roster);
 }
 
-void SeatPanel::showOne(const classroom::Seat& seat, Time now)
+void SeatPanel::showOne(const classroom::Seat& seat, const classroom::Task& task, Time now)
 {
-    const auto& progress = seat.progress;
+    const auto result = seat.results.find(task.lab);
+    const bool isDone = result != seat.results.end() && result->second.progress.isDone();
+    const auto& progress = isDone ? result->second.progress : seat.progress;
+    const auto taken = isDone ? result->second.workedUntil - result->second.begunAt : seat.timeTaken(now);
     m_name->setText(QStringLiteral("%1  %2").arg(seat.number).arg(shownLine(seat.name)));
-    const auto minutes = std::chrono::floor<std::chrono::minutes>(seat.timeTaken(now)).count();
+    const auto minutes = std::chrono::floor<std::chrono::minutes>(taken).count();
     m_place->setText(progress.isDone() ? tr("done, %1 points, %2 min").arg(progress.points).arg(minutes)
                                        : tr("step %1 of %2, %3 points, %4 min")
                                              .arg(std::max(0, progress.step) + 1)
                                              .arg(progress.steps)
                                              .arg(progress.points)
                                              .arg(minutes));
+    if (const auto hindrance = hindranceText(seat, task, now); !isDone && !hindrance.isEmpty())
+        m_place->setText(tr("has not opened the exercise: %1").arg(hindrance));
     QStringList lines;
     const auto count = std::min<std::size_t>(notesShown, seat.notes.size());
     for (auto note = seat.notes.end() - std::ptrdiff_t(count); note != seat.notes.end(); ++note)

@@ -39,7 +39,7 @@ Q_SIGNALS:
 private:
     QWidget* makeHints();
     QWidget* makeVerbs();
-    void showOne(const classroom::Seat& seat, Time now);
+    void showOne(const classroom::Seat& seat, const classroom::Task& task, Time now);
     void showSeveral(const classroom::Roster& roster);
     void offerHints(int step);
     void send();

@@ -56,7 +56,7 @@ QString SeatModel::text(const SeatView& seat, int column)
 QVariant SeatModel::sortedBy(const SeatView& seat, int column)
 {
     using enum SeatView::State;
-    static constexpr std::array urgent{Stuck, Frozen, Elsewhere, Gone, Working, Done};
+    static constexpr std::array urgent{Hindered, Stuck, Frozen, Elsewhere, Gone, Working, Done};
     constexpr int minutesMax = 10'000;
     switch (column) {
     case Number:
@@ -94,7 +94,7 @@ QVariant SeatModel::data(const QModelIndex& index, int role) const
     case Qt::TextAlignmentRole:
         return alignmentOf(index.column());
     case Qt::ForegroundRole:
-        if (index.column() == State && seat.state == SeatView::State::Stuck)
+        if (index.column() == State && seat.needsHelp())
             return Theme::instance().colors().pending;
         if (index.column() == State && seat.state == SeatView::State::Done)
             return Theme::instance().colors().ok;

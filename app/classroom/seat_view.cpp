@@ -38,9 +38,13 @@ QString SeatView::stateText() const
     case State::Frozen:
         return SeatText::tr("paused by you");
     case State::Gone:
+        if (isDone)
+            return SeatText::tr("done, offline");
         return minutes > 0 ? SeatText::tr("offline for %1 min").arg(minutes) : SeatText::tr("offline");
     case State::Elsewhere:
         return SeatText::tr("another exercise");
+    case State::Hindered:
+        return SeatText::tr("has not opened it");
     }
     return {};
 }
@@ -56,29 +60,63 @@ QString SeatView::spoken() const
     return parts.join(QStringLiteral(", "));
 }
 
+QString hindranceText(const classroom::Seat& seat, const classroom::Task& task, Time now)
+{
+    using enum classroom::Hindrance;
+    constexpr std::chrono::seconds opensWithin{10};
+    if (!seat.isHere)
+        return {};
+    if (seat.hindrance == Missing)
+        return SeatText::tr("does not have this exercise");
+    if (seat.hindrance == Broken)
+        return SeatText::tr("could not load this exercise");
+    const bool lacksIt = !seat.standingIn(task.lab);
+    if (lacksIt && task.isOwn && !seat.takesLabs)
+        return SeatText::tr("older HA Lab, cannot receive it");
+    if (now - seat.taskAt < opensWithin)
+        return {};
+    if (seat.hindrance != None)
+        return seat.hindrance == Asked ? SeatText::tr("has not agreed to open it")
+                                       : SeatText::tr("is still loading it");
+    if (!lacksIt)
+        return {};
+    return seat.takesLabs ? SeatText::tr("no reason is known") : SeatText::tr("older HA Lab, may not have it");
+}
+
 SeatView seatViewOf(const classroom::Seat& seat, const classroom::Task& task, const Lessons& lessons, Time now)
 {
     const auto& lesson = lessons.of(task.lab);
-    const auto& progress = seat.progress;
-    SeatView view{.number = seat.number, .name = shownLine(seat.name), .points = progress.points};
-    const bool isElsewhere = !progress.lab.empty() && progress.lab != task.lab;
-    view.step = progress.step;
-    view.steps = progress.steps;
+    const auto* standing = seat.standingIn(task.lab);
+    const bool isDone = standing && standing->isDone();
+    const auto& progress = isDone ? *standing : seat.progress;
+    const bool isElsewhere = !seat.progress.lab.empty() && seat.progress.lab != task.lab;
+    const auto hindrance = isDone ? QString() : hindranceText(seat, task, now);
+    SeatView view{.number = seat.number,
+        .name = shownLine(seat.name),
+        .points = progress.points,
+        .step = progress.step,
+        .steps = progress.steps,
+        .isDone = isDone,
+        .isCounted = progress.lab == task.lab && progress.step >= 0};
     const auto stuck = seat.stuckFor(now);
     if (!seat.isHere) {
         view.state = SeatView::State::Gone;
         view.minutes = minutesOf(now - seat.heardAt);
+    } else if (!hindrance.isEmpty()) {
+        view.state = SeatView::State::Hindered;
     } else if (seat.isFrozen) {
         view.state = SeatView::State::Frozen;
+    } else if (isDone) {
+        view.state = SeatView::State::Done;
     } else if (isElsewhere) {
         view.state = SeatView::State::Elsewhere;
-    } else if (progress.isDone()) {
-        view.state = SeatView::State::Done;
     } else if (stuck > Duration::zero()) {
         view.state = SeatView::State::Stuck;
         view.minutes = minutesOf(stuck);
     }
-    view.title = isElsewhere                  ? lessons.of(progress.lab).title
+    view.title = !hindrance.isEmpty()         ? hindrance
+        : isElsewhere && isDone               ? SeatText::tr("now: %1").arg(lessons.of(seat.progress.lab).title)
+        : isElsewhere                         ? lessons.of(progress.lab).title
         : progress.isDone()                   ? QString()
         : progress.step < 0                   ? SeatText::tr("starting…")
         : progress.step < lesson.steps.size() ? lesson.steps[progress.step].title
@@ -110,6 +148,8 @@ QString noteText(const classroom::Note& note, const Lessons& lessons)
                                                    : SeatText::tr("Answered “%1”: wrong").arg(value);
     case Kind::Hint:
         return SeatText::tr("Used a hint");
+    case Kind::HintSent:
+        return SeatText::tr("You sent a hint: %1").arg(shownLine(note.value));
     case Kind::Done:
         return SeatText::tr("Finished the exercise");
     }

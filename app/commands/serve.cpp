@@ -6,7 +6,7 @@
 #include "host/http/server.h"
 #include "host/web/static_files.h"
 #include "host/world.h"
-#include "program/data_folder.h"
+#include "program/page_folder.h"
 #include "program/terminal.h"
 
 #include <QCoreApplication>
@@ -45,17 +45,14 @@ Result<SocketAddress> addressOf(Host& host, const std::string& typed)
     return http::parseListenAddress(host, hasPort ? typed : typed + ":" + std::to_string(usualPort));
 }
 
-/// The page of HA Lab, or the folder that was named.
-Result<std::string> folderOf(const Disk& disk, const std::string& named)
+/// The page of HA Lab, or the folder that was named, which may hold any page.
+Result<std::string> folderOf(const std::string& named)
 {
-    const auto folder = named.empty() ? webFolder() : named;
-    if (folder.empty())
-        return fail(ErrorKind::NotFound,
-            "this installation has no web page. Make it with web/build.sh from the source of HA Lab, and name its "
-            "folder with --folder");
-    if (!disk.exists(folder + "/index.html"))
-        return fail(ErrorKind::NotFound, folder + " has no index.html. Name the folder that web/build.sh has made");
-    return folder;
+    if (named.empty())
+        return findPage();
+    if (const auto checked = checkPage(named); !checked && checked.error().kind != ErrorKind::Unsupported)
+        return tl::unexpected(checked.error());
+    return named;
 }
 
 /// One line for each address that a browser can open.
@@ -82,7 +79,8 @@ int servePage(const Arguments& arguments)
     std::vector<std::string> addresses;
     std::string named;
     Flags flags("halab serve", about);
-    flags.string("folder", named, "Folder with the page. Default: the page that came with HA Lab.");
+    flags.string("folder", named,
+        "Folder with the page. Default: the page that came with HA Lab, or the one chosen for a class.");
     flags.arguments("ADDRESS", addresses, "Where to listen. Default: 127.0.0.1:7411.");
     if (const auto parsed = flags.parse(arguments); !parsed)
         return complain(parsed.error().toString() + ", try --help", 2);
@@ -95,9 +93,9 @@ int servePage(const Arguments& arguments)
 
     const auto machine = makeMachineHost();
     auto& host = machine->host();
-    const auto folder = folderOf(host.disk(), named);
+    const auto folder = folderOf(named);
     if (!folder)
-        return complain(folder.error().message, 1);
+        return complain(folder.error().message + " Name the folder of the page with --folder", 1);
     const auto address = addressOf(host, addresses.empty() ? std::string() : addresses.front());
     if (!address)
         return complain(address.error().message, 2);

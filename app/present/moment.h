@@ -23,7 +23,10 @@ struct AskedQuestion {
     QStringList facts; ///< what one has to know for it
     QList<Choice> choices; ///< of a number: those that the class has given
     bool isNumber = false;
+    bool isTime = false; ///< the numbers are seconds
     bool hasVotes = false; ///< the class's answers are shown
+
+    QString shown(const Choice& choice) const { return isTime ? choice.text + QStringLiteral(" s") : choice.text; }
 };
 
 /// A place where a lesson stands still: a sentence, and the picture that goes with it.

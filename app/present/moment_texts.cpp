@@ -84,7 +84,8 @@ Moment questionMoment(
         .ask = withoutMarks(shownText(question.ask)),
         .facts = factsOf(step.text),
         .choices = {},
-        .isNumber = question.choices.empty()};
+        .isNumber = question.choices.empty(),
+        .isTime = question.choices.empty() && question.isTime};
     for (const auto& choice : question.choices)
         asked.choices.append({.text = shownLine(question.shown(choice))});
     return {.kind = Moment::Kind::Question,

@@ -47,7 +47,8 @@ QStringList choicesOf(const AskedQuestion& question)
     QStringList lines;
     for (int i = 0; i < question.choices.size(); ++i) {
         const auto& choice = question.choices[i];
-        const auto text = question.isNumber ? choice.text : QChar(u'A' + i) + QStringLiteral("  ") + choice.text;
+        const auto text =
+            question.isNumber ? question.shown(choice) : QChar(u'A' + i) + QStringLiteral("  ") + choice.text;
         lines << (question.hasVotes ? text + QStringLiteral(": %1").arg(choice.votes) : text);
     }
     return lines;

@@ -14,7 +14,7 @@ namespace {
 
 constexpr int questionWrap = Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap;
 // In letters.
-constexpr qreal askSize = 1.35, letterBadge = 1.5, badgeGap = 0.6, rowGap = 0.42, partGap = 0.75, barsWidth = 13,
+constexpr qreal askSize = 1.35, letterBadge = 1.5, badgeGap = 0.6, rowGap = 0.42, partGap = 0.75, barsWidth = 15,
                 voteHeight = 0.75;
 
 QFont askedFont(int pixels)
@@ -71,10 +71,16 @@ QuestionView::Layout QuestionView::laidOut(const QStringList& facts, int pixels)
     }
     y += facts.isEmpty() ? 0 : partGap * pixels;
     const qreal left = m_question.isNumber ? 0 : (letterBadge + badgeGap) * pixels;
-    const qreal wide = width() - left - (m_question.hasVotes ? barsWidth * pixels : 0);
+    qreal wide = width() - left;
+    if (m_question.hasVotes) { // a bar stands right beside its answer
+        qreal widest = 0;
+        for (const auto& choice : m_question.choices)
+            widest = std::max(widest, strong.horizontalAdvance(m_question.shown(choice)) + pixels / 2.0);
+        wide = std::min(widest, wide - barsWidth * pixels);
+    }
     for (int i = 0; i < m_question.choices.size(); ++i) {
         const auto& choice = m_question.choices[i];
-        const QRectF text = strong.boundingRect({0, 0, wide, whole.height()}, questionWrap, choice.text);
+        const QRectF text = strong.boundingRect({0, 0, wide, whole.height()}, questionWrap, m_question.shown(choice));
         const QRectF box(left, y, wide, std::max(letterBadge * pixels, text.height()));
         out.rows.append({m_question.isNumber ? QString() : QString(QChar(u'A' + i)), choice, box});
         y = box.bottom() + rowGap * pixels;
@@ -142,19 +148,20 @@ void QuestionView::paintRow(QPainter& painter, const Row& row, const Layout& lay
     }
     painter.setFont(questionFont(layout.pixels, QFont::DemiBold));
     painter.setPen(row.choice.isRight ? colors.ok : colors.text);
-    painter.drawText(row.box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, row.choice.text);
+    painter.drawText(row.box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, m_question.shown(row.choice));
     if (!m_question.hasVotes)
         return;
-    constexpr qreal numberWidth = 2.6;
+    constexpr qreal numberWidth = 6.2;
     const qreal room = (barsWidth - numberWidth - 1) * pixels;
     const QRectF bar(row.box.right() + pixels, row.box.center().y() - voteHeight * pixels / 2,
         std::max(0.25 * pixels, room * row.choice.votes / most), voteHeight * pixels);
     painter.setPen(Qt::NoPen);
     painter.setBrush(row.choice.votes > 0 ? mark : colors.hairline);
     painter.drawRoundedRect(bar, pixels * 0.15, pixels * 0.15);
-    painter.setPen(colors.text);
+    painter.setPen(colors.muted);
+    painter.setFont(questionFont(layout.pixels));
     painter.drawText(QRectF(bar.right() + 0.4 * pixels, row.box.top(), numberWidth * pixels, row.box.height()),
-        Qt::AlignLeft | Qt::AlignVCenter, QString::number(row.choice.votes));
+        Qt::AlignLeft | Qt::AlignVCenter, row.choice.votes == 1 ? tr("1 vote") : tr("%1 votes").arg(row.choice.votes));
 }
 
 } // namespace halab::app

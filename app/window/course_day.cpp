@@ -3,7 +3,7 @@
 #include "classroom/certificate_dialog.h"
 #include "classroom/class_desk.h"
 #include "classroom/class_papers.h"
-#include "classroom/kept_seat.h"
+#include "classroom/class_seat.h"
 #include "classroom/plan_dialog.h"
 #include "course/lab_info.h"
 #include "host/world.h"
@@ -24,13 +24,19 @@ namespace halab::app {
 namespace {
 
 /// What this machine's student has finished; in a class, since the seat was taken: others may have worked here before.
-Certificate ownCertificate(const QList<LabInfo>& labs)
+Certificate ownCertificate(const QList<LabInfo>& labs, const KeptSeat& seat)
 {
-    const auto seat = KeptSeat::load();
     const bool isInClass = seat.isFresh(QDateTime::currentDateTime());
+    const bool isShared = isInClass && seat.sharesMachine(); // then the start page has the points of several
     Certificate certificate{.name = seat.name, .course = seat.course, .from = {}, .to = {}, .exercises = {}};
     for (const auto& lab : labs) {
-        const auto progress = LabProgress::load(lab.id);
+        auto progress = LabProgress::load(lab.id);
+        if (isShared) {
+            const auto best =
+                seat.labs.value(lab.origin == LabInfo::Origin::Class ? lab.id.section(u'.', 1) : lab.id).best;
+            progress.finished = best.isDone();
+            progress.score = best.points;
+        }
         if (!progress.finished || (isInClass && progress.finishedAt < seat.since))
             continue;
         const auto day = progress.finishedAt.date();
@@ -115,7 +121,7 @@ void CourseDay::savePapers()
 
 void CourseDay::saveCertificate()
 {
-    const auto own = ownCertificate(m_pages.home()->course().labs());
+    const auto own = ownCertificate(m_pages.home()->course().labs(), m_teaching.seat()->kept());
     if (own.passed() == 0)
         return tell(m_pages.window(),
             tr("Your certificate lists the exercises that you have completed with at least %1 points. Complete one "

@@ -225,7 +225,7 @@ void LabPage::begin(const LabInfo& lab, int count)
 {
     m_lab = lab;
     m_place = {.number = lab.number, .count = count, .isChallenge = lab.isChallenge};
-    m_hasStartedOver = false;
+    m_hasStartedOver = m_isPresented = false;
     m_cluster->leave();
     showDetails(wantsDetails()); // somebody may have looked at a page of them meanwhile
     start();
@@ -283,6 +283,7 @@ void LabPage::askToStartAgain()
 
 void LabPage::startAgain()
 {
+    m_isPresented = false;
     start();
     if (m_cluster->isCluster())
         m_cluster->beginAgain();
@@ -338,7 +339,7 @@ void LabPage::keepProgress(const lab::GuideView& guide)
     const int step = guide.currentStep;
     if (step >= 0 && step < int(guide.steps.size()))
         progress.step = shownText(guide.steps[std::size_t(step)].title);
-    if (m_branching->runs().at(m_branching->runs().current()).isTried)
+    if (m_isPresented || m_branching->runs().at(m_branching->runs().current()).isTried)
         return; // the lab plays
     const QString key =
         m_lab.id + progress.step + QString::number(progress.score) + (progress.finished ? u'f' : u'-');

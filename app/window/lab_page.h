@@ -42,6 +42,8 @@ public:
     void startAgain();
     /// The same lab from a step on; it does those before itself.
     void startAt(int step);
+    /// This run was shown on a projector: it is nobody's progress.
+    void notePresented() { m_isPresented = true; }
     /// Asks first where points would be lost.
     void askToStartAgain();
     /// The same lab in the other world, "loopback" or "simulated", at the step that was reached.
@@ -111,6 +113,7 @@ private:
     LabHead::Place m_place;
     lab::SnapshotPtr m_snapshot;
     QString m_savedProgress;
+    bool m_isPresented = false;
     bool m_hasStartedOver = false; ///< the student wanted it: what was kept of the attempt before may go
     bool m_hasDetails; ///< of exercises
 

@@ -1,6 +1,5 @@
 #include "window/main_window.h"
 
-#include "classroom/class_strip.h"
 #include "course/lab_list.h"
 #include "deploy/rules/lab_linter.h"
 #include "link/lab_controller.h"
@@ -65,9 +64,8 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     auto* column = new QVBoxLayout(center);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    auto* strip = new ClassStrip(*m_teaching->seat(), center);
-    connect(strip, &ClassStrip::nameWanted, m_teaching, [this] { m_teaching->joinClass(); });
-    column->addWidget(strip);
+    for (auto* strip : m_teaching->makeStrips(center))
+        column->addWidget(strip);
     auto* storage = new StorageStrip(center);
     connect(storage, &StorageStrip::saveWanted, &m_files->progress(), &ProgressFile::save);
     column->addWidget(storage);

@@ -184,7 +184,8 @@ http::Response Classroom::piece(const http::Request& request)
         return refusal(404, "The class does not work on this exercise.");
     if (!m_pieces[wanted->ticket].takes(m_host.clock().elapsed(), piecesOfSeatMax))
         return refusal(429, "Too many requests.");
-    return {.headers = {{"Content-Type", "application/octet-stream"}}, .body = m_lab.substr(wanted->from, bodyBytesMax)};
+    return {
+        .headers = {{"Content-Type", "application/octet-stream"}}, .body = m_lab.substr(wanted->from, bodyBytesMax)};
 }
 
 /// Where there is no program for a browser.

@@ -163,7 +163,8 @@ void Roster::compare(Seat& seat, const Progress& now, Time at)
         seat.doneAt = zeroTime;
     else if (isZero(seat.doneAt))
         seat.doneAt = at;
-    const bool isRepeated = isAnew && standing != seat.results.end() && now.isDone() && standing->second.progress.isDone();
+    const bool isRepeated =
+        isAnew && standing != seat.results.end() && now.isDone() && standing->second.progress.isDone();
     if (now.step >= 0 && !isRepeated)
         note(seat,
             {.at = at,

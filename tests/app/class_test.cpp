@@ -145,7 +145,7 @@ private Q_SLOTS:
         QVERIFY2(desk.open({IpAddress::v4(127, 0, 0, 1), port}, {}, {}), "the class needs the same port");
     }
 
-    /// Two real windows: a student joins with the code, gets a hint, is paused, and sits there again after a crash.
+    /// Two real windows: a student joins with the code, gets a hint, is watched and paused.
     void aStudentIsHelped()
     {
         ClassDesk desk;
@@ -192,7 +192,7 @@ private Q_SLOTS:
             });
         };
         QVERIFY(student.waitFor([&] { return seen(lab::NodeState::Running); }));
-        QVERIFY(lab.window().teaching().seat()->stateText().contains(u"looking at your lab"));
+        QVERIFY(lab.window().teaching().seat()->notice().contains(u"looking at your lab"));
         lab.window().controller().perform({.fault = "stop", .node = "alertmanager-2", .other = {}});
         QVERIFY(student.waitFor([&] { return seen(lab::NodeState::Stopped); }));
         test::saveScreenshot(page, QStringLiteral("class-watch"));
@@ -219,14 +219,6 @@ private Q_SLOTS:
         Q_EMIT page.panel()->stepWanted({1}, 1);
         QVERIFY2(student.waitFor([&] { return seat()->progress.step == 1; }), student.story());
 
-        // Another window with the same settings, as after a crash.
-        {
-            LabController controller;
-            ClassSeat again(controller);
-            again.join(*classroom::placeOf(desk.address().toString()), QStringLiteral("Anna"));
-            QVERIFY(student.waitFor([&] { return again.stateText().startsWith(u"Seat 1"); }));
-            QCOMPARE(desk.roster().seats().size(), std::size_t{1});
-        }
         student.click(student.find(QStringLiteral("leaveClass")));
         QVERIFY(student.waitFor([&] { return seat()->hasLeft; }));
         QVERIFY(!lab.window().teaching().seat()->isIn());

@@ -152,7 +152,7 @@ private Q_SLOTS:
         LabWindow lab;
         Student student(lab.window());
         auto& controller = lab.window().controller();
-        ClassSeat seat(controller);
+        ClassSeat seat(controller, lab.window().labs().list());
         if (runtime == u"loopback")
             lab.useLoopback();
         lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"), 10);

@@ -1,4 +1,5 @@
-// Over the simulated network: a seat belongs to one window, what was finished stays, and a lab reaches those with a seat.
+// Over the simulated network: a seat belongs to one window, what was finished stays, and a lab reaches those with a
+// seat.
 
 #include "classroom/attendance.h"
 #include "classroom/classroom.h"
@@ -131,7 +132,8 @@ private Q_SLOTS:
         QTest::addColumn<int>("counts");
         for (const bool isOffline : {false, true}) {
             const auto row = [&](const char* name, const char* next, int step, int points, int counts) {
-                QTest::addRow("%s%s", name, isOffline ? ", offline" : "") << isOffline << next << step << points << counts;
+                QTest::addRow("%s%s", name, isOffline ? ", offline" : "")
+                    << isOffline << next << step << points << counts;
             };
             row("another exercise", "b", 1, 10, 80);
             row("no exercise", "", -1, 0, 80);
@@ -150,7 +152,8 @@ private Q_SLOTS:
         auto& anna = room.open("Anna");
         room.cut(anna, isOffline);
         const auto lab = next.toStdString();
-        for (const auto& progress : {at("a", 3, 80), at(lab.c_str(), 0, 0, "no"), at(lab.c_str(), step, points, "no")}) {
+        for (const auto& progress :
+            {at("a", 3, 80), at(lab.c_str(), 0, 0, "no"), at(lab.c_str(), step, points, "no")}) {
             anna.attendance->tell(progress);
             room.pass(4s);
         }
@@ -216,15 +219,18 @@ private Q_SLOTS:
     {
         Room room;
         auto& roster = room.room->roster();
-        const auto welcome = roster.join(*joiningFrom("{\"name\":\"Old\",\"ticket\":\"\",\"attempt\":\"12\"}"), room.room->now());
+        const auto welcome =
+            roster.join(*joiningFrom("{\"name\":\"Old\",\"ticket\":\"\",\"attempt\":\"12\"}"), room.room->now());
         const auto report =
             reportFrom("{\"ticket\":\"" + welcome->ticket + "\",\"seen\":0,\"progress\":{\"lab\":\"a\",\"steps\":3}}");
         QVERIFY(roster.report(*report, room.room->now()));
         QVERIFY(!room.seat().takesLabs);
-        const auto old = welcomeFrom("{\"ticket\":\"t\",\"seat\":1,\"task\":{\"lab\":\"a\",\"timing\":\"\",\"step\":0}}");
+        const auto old =
+            welcomeFrom("{\"ticket\":\"t\",\"seat\":1,\"task\":{\"lab\":\"a\",\"timing\":\"\",\"step\":0}}");
         QVERIFY(old->task == Task{.lab = "a"});
-        const auto kept = keptClassFrom("{\"at\":1e12,\"task\":{\"lab\":\"a\",\"digest\":\"../x\"},\"seats\":[{\"seat\":1,"
-                                        "\"ticket\":\"t\",\"name\":\"Old\",\"joined\":1e12}]}");
+        const auto kept =
+            keptClassFrom("{\"at\":1e12,\"task\":{\"lab\":\"a\",\"digest\":\"../x\"},\"seats\":[{\"seat\":1,"
+                          "\"ticket\":\"t\",\"name\":\"Old\",\"joined\":1e12}]}");
         QVERIFY(kept->task == Task{.lab = "a"});
         QCOMPARE(kept->seats.size(), std::size_t{1});
     }

@@ -6,12 +6,15 @@
 #include "classroom/classroom.h"
 #include "classroom/kept_class.h"
 #include "host/world.h"
-#include "oracle/browser.h"
+#include "lab/loading/lab_bundle.h"
 #include "support/real_time.h"
+#include "support/teachers_lab.h"
 #include "web/built_page.h"
+#include "web/open_page.h"
 
 #include <QElapsedTimer>
 #include <QProcess>
+#include <QTemporaryDir>
 
 #include <algorithm>
 #include <memory>
@@ -51,10 +54,9 @@ private Q_SLOTS:
             QVERIFY2(isAtWork, browser.log().constData());
         }
 
-        // The page is loaded anew: the same seat.
+        // The page is loaded anew: the same seat, without a question.
         browsers.front()->evaluate("window.halab = undefined; location.reload()");
-        QVERIFY(eventually([&] { return studentsAtWork(room) == count - 1; }, patience));
-        join(*browsers.front(), {});
+        QVERIFY(browsers.front()->becomes("window.halab && halab.places().includes('Seat 1, A')", patience));
         QVERIFY(eventually([&] { return studentsAtWork(room) == count; }, patience));
         QCOMPARE(room.roster().seats().size(), std::size_t(count));
 
@@ -89,6 +91,57 @@ private Q_SLOTS:
             QVERIFY(other->waitForFinished());
     }
 
+    void aTeachersLabInTwoTabs()
+    {
+        const auto machine = makeMachineHost();
+        const auto room = openRoom(machine->host(), {IpAddress::v4(127, 0, 0, 1), 0});
+        const QTemporaryDir folder;
+        QVERIFY(room && writeTeachersLab(folder.path()));
+        const auto bundle = lab::LabBundle::read(machine->host().disk(), folder.path().toStdString());
+        QVERIFY(bundle);
+        room->roster().setTask(room->withLab({.lab = "own.pager", .isOwn = true}, bundle->bytes()));
+        const auto& seats = room->roster().seats();
+        const auto reaches = [&](int seat, int step, int points) {
+            return eventually(
+                [&] {
+                    const auto now = seats.contains(seat) ? seats.at(seat).progress : classroom::Progress();
+                    return now.lab == "own.pager" && now.step == step && now.points == points;
+                },
+                patience);
+        };
+        const auto url = "http://" + QString::fromStdString(room->address().toString()) + "/";
+        OpenPage first(url);
+        QVERIFY(first.hasStarted());
+        join(first, "A");
+        QVERIFY2(reaches(1, 0, 0), first.log().constData());
+        first.play({"Our team", "Answer"});
+        QVERIFY(reaches(1, 1, 40));
+        {
+            // The second tab has the first one's address, with its exercise.
+            OpenPage second(first, first.evaluate("location.href").toString());
+            QVERIFY(second.hasStarted(390, 844));
+            second.play({"Back to the class"});
+            QVERIFY(second.sees("The seat of A is in use"));
+            second.keepPicture("web_class_seat_in_use");
+            second.play({"Join with another name"});
+            join(second, "B");
+            QVERIFY(reaches(2, 0, 0));
+            room->roster().watch(2);
+            QVERIFY(second.sees("Your teacher is looking"));
+            second.keepPicture("web_class_watched");
+            QVERIFY(second.reload() && second.sees("Seat 2, B"));
+            QVERIFY(reaches(2, 0, 0));
+            second.evaluate("location.href = 'about:blank'");
+        }
+        QVERIFY(first.reload() && first.sees("Seat 1, A"));
+        first.play({"Always", "Answer"});
+        QVERIFY(reaches(1, 2, 100));
+        first.keepPicture("web_class_own_lab");
+        QCOMPARE(seats.size(), std::size_t{2});
+        QCOMPARE(seats.at(1).name, std::string("A"));
+        QCOMPARE(seats.at(2).results.at("own.pager").progress.points, 0);
+    }
+
 private:
     using Others = std::vector<std::unique_ptr<QProcess>>;
 
@@ -121,12 +174,11 @@ private:
 
     static constexpr int patience = 120'000; ///< a busy machine takes its time
 
-    /// The dialog asks for a name alone, or knows it already.
+    /// The dialog asks for a name alone.
     static void join(Browser& browser, const QString& name)
     {
         QVERIFY(browser.becomes("window.halab && halab.places().includes('Join a class')", patience));
-        if (!name.isEmpty())
-            browser.press(name, name.front().unicode()); // without a click: the field has the keyboard
+        browser.press(name, name.front().unicode()); // without a click: the field has the keyboard
         browser.press("Enter", 13);
     }
 
