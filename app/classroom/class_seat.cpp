@@ -22,6 +22,10 @@ ClassSeat::ClassSeat(LabController& controller, LabList& labs, QObject* parent)
         if (isIn() && m_seat != 0)
             tellProgress(snapshot->guide);
     });
+    connect(&controller, &LabController::failed, this, [this] {
+        if (isIn() && exercise() == m_task.lab)
+            hinder(classroom::Hindrance::Broken); // its page says why
+    });
     connect(&controller, &LabController::pauseChanged, this, &ClassSeat::keepFrozen);
 }
 

@@ -71,9 +71,16 @@ void ClassSeat::open(const LabInfo& lab, Cause cause, bool isReplaced)
     const bool isThere = m_controller.options().labFolder == lab.folder.toStdString() || m_open == m_task.lab;
     const bool stays = cause != Cause::Order && m_controller.isOpen() && !m_isBorrowed && !isReplaced && !isChanged &&
         (isThere || (cause == Cause::Return && wasOpen));
-    hinder(stays ? classroom::Hindrance::None : classroom::Hindrance::Asked);
-    if (!stays)
-        Q_EMIT taskWanted(lab.id, shownLine(m_task.timing), m_task.step, m_task.step == 0 ? work.run : lab::SavedRun());
+    if (stays)
+        return hinder(classroom::Hindrance::None);
+    Q_EMIT taskWanted(lab.id, shownLine(m_task.timing), m_task.step, m_task.step == 0 ? work.run : lab::SavedRun());
+    const bool isStarting = m_controller.isOpen() && !m_controller.snapshot() &&
+        m_controller.options().labFolder == lab.folder.toStdString();
+    if (isStarting) {
+        m_open = m_task.lab;
+        m_isBorrowed = false;
+    }
+    hinder(isStarting ? classroom::Hindrance::None : classroom::Hindrance::Asked);
 }
 
 void ClassSeat::openTask()
