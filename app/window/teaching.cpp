@@ -29,6 +29,7 @@
 #include "window/home_page.h"
 #include "window/lab_opener.h"
 #include "window/lab_page.h"
+#include "window/opening_dialog.h"
 #include "window/window_pages.h"
 
 #include <QDateTime>
@@ -375,6 +376,8 @@ void Teaching::askForSeat(const QString& place, const QString& name)
 
 void Teaching::openTask(const QString& lab, const QString& timing, int step, const lab::SavedRun& run)
 {
+    for (auto* question : m_pages.window()->findChildren<OpeningDialog*>())
+        question->reject(); // it may be about files that were replaced since
     const auto known = m_labs.list().find(lab);
     if (!known || !run.steps.empty())
         return m_labs.open(lab, {.timing = QString::fromStdString(run.timing), .resume = run});
