@@ -6,6 +6,7 @@
 #include "commands/lab_play.h"
 #include "commit.h"
 #include "program/data_folder.h"
+#include "program/link_file.h"
 #include "program/terminal.h"
 #include "deploy/rules/lab_linter.h"
 
@@ -69,6 +70,7 @@ std::string helpPage()
                       "                                     a compose file, scripts, systemd units, Kubernetes manifests\n"
                       "       halab http://SERVER... [flags]  copy running servers into a cluster of your own, to rehearse\n"
                       "                                     a failure. They are only read\n"
+                      "       halab 'LINK' [flags]          open a link that somebody has copied in HA Lab\n"
                       "       halab SUBCOMMAND [flags]      work on the command line\n\n"
                       "HA Lab: learn how Prometheus and Alertmanager stay available.\n\nSubcommands:\n";
     for (const auto& subcommand : subcommands)
@@ -155,6 +157,8 @@ int dispatch(int argc, char** argv)
         std::setlocale(LC_NUMERIC, "C"); // Qt took the user's; the originals' formats know no decimal comma
         return subcommand.run(rest);
     }
+    if (halab::app::linkNamedBy(first)) // before addresses: nobody asks the page's server
+        return halab::app::openWindow(arguments);
     if (halab::running::isAddress(first)) {
         QCoreApplication application(argc, argv);
         return halab::app::rehearse(arguments);

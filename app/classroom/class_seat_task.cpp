@@ -4,6 +4,7 @@
 #include "classroom/progress.h"
 #include "classroom/task_lab.h"
 #include "course/lab_list.h"
+#include "deploy/links/link_lab.h"
 #include "lab/loading/lab_bundle.h"
 #include "link/lab_controller.h"
 #include "widgets/shown_text.h"
@@ -136,6 +137,10 @@ void ClassSeat::noteLab(const lab::GuideView& guide)
 /// Until a step has begun again, the class sees what the student had.
 void ClassSeat::tellProgress(const lab::GuideView& guide)
 {
+    if (links::isFromLink(m_controller.options())) { // whatever it is called, it is not the class's exercise
+        m_open.clear();
+        return m_openFolder.clear();
+    }
     if (m_openFolder != m_controller.options().labFolder)
         noteLab(guide);
     if (m_isBorrowed)

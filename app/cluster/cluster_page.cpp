@@ -9,6 +9,7 @@
 #include "platform/browser_words.h"
 #include "platform/files.h"
 #include "platform/storage.h"
+#include "program/link_file.h"
 #include "program/zipped_lab.h"
 #include "theme/shapes.h"
 #include "widgets/shown_text.h"
@@ -177,6 +178,8 @@ void ClusterPage::forget(const RecentCluster& cluster)
 void ClusterPage::open(const QStringList& paths)
 {
     m_open->offer({});
+    if (const auto link = paths.size() == 1 ? linkInFile(paths.front().toStdString()) : std::nullopt)
+        return Q_EMIT linkWanted(QString::fromStdString(*link));
     if (paths.size() == 1)
         if (const auto lab = labFolderOf(paths.front()); !lab.isEmpty())
             return Q_EMIT labWanted(lab);

@@ -44,6 +44,7 @@ Q_SIGNALS:
     void themeWanted();
     void startWanted(const halab::app::ClusterStart& start);
     void complained(const QString& why); ///< nothing could be started
+    void linkWanted(const QString& text); ///< of a file that holds one
     void labWanted(const QString& folder); ///< the path was a lab's
 
 protected:

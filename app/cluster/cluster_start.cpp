@@ -1,5 +1,6 @@
 #include "cluster/cluster_start.h"
 
+#include "deploy/links/link_lab.h"
 #include "host/world.h"
 #include "lab/cluster/lab_text.h"
 #include "lab/loading/loader.h"
@@ -62,7 +63,7 @@ Result<ClusterStart> openedCluster(const QStringList& paths)
 ClusterStart savedCluster(const QString& folder, const QString& title)
 {
     ClusterStart out;
-    out.isCopy = isWrittenCluster(folder.toStdString());
+    out.isCopy = isWrittenCluster(folder.toStdString()) || links::isFromLink({.labFolder = folder.toStdString()});
     out.title = out.isCopy ? title : QFileInfo(folder).fileName();
     const auto machine = makeMachineHost();
     if (const auto text = machine->host().disk().read(folder.toStdString() + "/lab.yaml"))

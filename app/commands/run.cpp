@@ -5,11 +5,13 @@
 #include "commands/asking.h"
 #include "commands/commands.h"
 #include "commands/lab_console.h"
+#include "commands/tell_link.h"
 #include "program/data_folder.h"
 #include "program/lab_names.h"
 #include "program/lab_opening.h"
 #include "commands/lab_play.h"
 #include "program/language.h"
+#include "program/link_file.h"
 #include "program/open_cluster.h"
 #include "commands/progress.h"
 #include "program/recording_file.h"
@@ -164,7 +166,8 @@ int runLab(const Arguments& arguments)
     asking.bindTo(flags);
     flags.arguments("LAB", labs,
         "The name of a lab, its folder or its lab.yaml. Or files and folders that describe your own cluster, or the addresses of "
-        "running servers, which are copied. Or a recording of a simulated run, which continues where it was saved.");
+        "running servers, which are copied. Or a recording of a simulated run, which continues where it was saved. Or a "
+        "link, which is played as it says and compared with its maker's run: exit code 0 the same, 1 different.");
     offerLabs(flags, labs);
     if (const auto status = flags.parse(arguments); !status)
         return run_detail::complain(status.error().toString() + ", try --help");
@@ -174,6 +177,10 @@ int runLab(const Arguments& arguments)
     }
     if (labs.empty())
         return run_detail::complain("name a LAB, try --help");
+    if (const auto link = labs.size() == 1 ? linkNamedBy(labs.front()) : std::nullopt) {
+        speak(languageFor(QString::fromStdString(language)));
+        return tellLink("halab run", *link);
+    }
     const auto recorded = run_detail::recordingIn(labs);
     if (!recorded)
         return run_detail::complain(recorded.error().toString());

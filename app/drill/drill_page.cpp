@@ -114,7 +114,8 @@ void DrillPage::showChosen()
     const auto* cause = finding ? drilled.causeOf(*finding) : nullptr;
     const auto count = drilled.report.findings.size();
     m_buttons->setVisible(!isLimits && count > 0);
-    m_watch->setVisible(finding && m_news.scenario);
+    for (auto* button : {m_watch, m_link})
+        button->setVisible(finding && m_news.scenario);
     m_fix->setVisible(cause != nullptr && cause->repair && cause->repair->works);
     m_next->setVisible(count > (finding ? 1 : 0));
     m_next->setText(finding ? tr("Next (%1 of %2)").arg(*finding + 1).arg(count) : tr("First finding"));

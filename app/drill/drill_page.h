@@ -44,11 +44,13 @@ public:
     void setOptions(const lab::drill::Options& options) { m_options = options; }
 
     const DrillNews& news() const { return m_news; }
+    std::optional<std::size_t> chosenFinding() const; ///< in the report of news()
     DrillWork& work() const { return *m_work; }
 
 Q_SIGNALS:
     void backWanted();
     void themeWanted();
+    void linkWanted();
     void recordingMade(const QByteArray& file, const halab::lab::drill::Finding& finding);
 
 protected:
@@ -73,7 +75,6 @@ private:
     void take(const DrillNews& news);
     void showProgress();
     void showChosen();
-    std::optional<std::size_t> chosenFinding() const;
     void goToFinding(int by);
     void watch();
     void endWatching();
@@ -114,6 +115,7 @@ private:
     QPushButton* m_watch = nullptr;
     QPushButton* m_fix = nullptr;
     QPushButton* m_next = nullptr;
+    QPushButton* m_link = nullptr;
     QWidget* m_limits = nullptr;
     ElidedLabel* m_notTried = nullptr;
     ElidedLabel* m_assumed = nullptr;

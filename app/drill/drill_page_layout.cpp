@@ -148,8 +148,9 @@ QWidget* DrillPage::makeSide()
     m_fix = named(new QPushButton(tr("Fix it and try again"), m_buttons), "drillFix");
     m_next = named(new QPushButton(tr("First finding"), m_buttons), "drillNext");
     m_next->setToolTip(tr("Go to the next finding (F8)"));
+    m_link = named(new QPushButton(tr("Copy a link…"), m_buttons), "drillLink");
     auto* buttons = new FlowLayout(m_buttons, 6, 6);
-    for (auto* button : {m_watch, m_fix, m_next})
+    for (auto* button : {m_watch, m_fix, m_next, m_link})
         buttons->addWidget(button);
     auto* row = new QHBoxLayout;
     row->setContentsMargins(12, 2, 12, 4);
@@ -215,6 +216,7 @@ void DrillPage::connectParts()
     });
     connect(m_pairs, &QPushButton::clicked, this, [this] { start(2); });
     connect(m_watch, &QPushButton::clicked, this, &DrillPage::watch);
+    connect(m_link, &QPushButton::clicked, this, &DrillPage::linkWanted);
     connect(m_fix, &QPushButton::clicked, this, &DrillPage::fix);
     connect(m_undo, &QPushButton::clicked, this, &DrillPage::undo);
     connect(m_next, &QPushButton::clicked, this, [this] { goToFinding(1); });

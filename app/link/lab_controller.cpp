@@ -1,5 +1,6 @@
 #include "link/lab_controller.h"
 
+#include "deploy/links/link_lab.h"
 #include "lab/nodes/faults.h"
 #include "lab/runner/posted_alerts.h"
 #include "lab/runner/runner.h"
@@ -135,10 +136,13 @@ void LabController::forgetRun()
 void LabController::open(const lab::SessionOptions& options)
 {
     m_options = options;
+    if (links::isFromLink(options)) // whoever asks
+        m_options.runtime = "simulated";
     const auto generation = beginOpening();
     Q_EMIT pauseChanged();
     present();
-    callLater(m_worker, [this, options, generation] { m_worker->open(options, generation, &lab::Pilot::open); });
+    callLater(
+        m_worker, [this, options = m_options, generation] { m_worker->open(options, generation, &lab::Pilot::open); });
 }
 
 void LabController::openAgain(

@@ -178,9 +178,9 @@ void RecordingPage::fill()
     showMoment();
 }
 
-void RecordingPage::showFinding(const lab::drill::Finding& finding)
+void RecordingPage::showFinding(const lab::drill::Finding& finding, const QString& heading)
 {
-    m_summary->addStory(finding, m_recording->lab.startedAt);
+    m_summary->addStory(finding, m_recording->lab.startedAt, heading);
     m_panes->rewind()->playhead().goTo(m_recording->lab.startedAt + finding.storyBegins);
 }
 

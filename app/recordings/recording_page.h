@@ -29,8 +29,9 @@ public:
 
     /// The error says what is wrong with the file; what was shown before stays.
     Status open(const QString& path);
-    /// The run that is open shows this finding of a drill: it goes to where its story begins.
-    void showFinding(const lab::drill::Finding& finding);
+    /// The run that is open shows this finding of a drill: it goes to where its story begins. `heading`: of the
+    /// story, where it is not the program's own word.
+    void showFinding(const lab::drill::Finding& finding, const QString& heading = {});
     /// Points and times beside those of another run of the same lab.
     void compareWith(const QString& path);
     void chooseOther();

@@ -107,9 +107,9 @@ void RunSummary::begin(const std::shared_ptr<const lab::GuideView>& guide, Time 
     show(guide);
 }
 
-void RunSummary::addStory(const lab::drill::Finding& finding, Time start)
+void RunSummary::addStory(const lab::drill::Finding& finding, Time start, const QString& heading)
 {
-    m_title->setText(tr("What happened"));
+    m_title->setText(heading.isEmpty() ? tr("What happened") : heading);
     for (const auto& line : finding.story) {
         const Time at = start + finding.storyBegins + line.at;
         auto* box = new QWidget(m_list);

@@ -30,7 +30,7 @@ public:
         const QString& about);
     void show(const std::shared_ptr<const lab::GuideView>& guide);
     /// Of a cluster: the story of the drill's finding that this run shows.
-    void addStory(const lab::drill::Finding& finding, Time start);
+    void addStory(const lab::drill::Finding& finding, Time start, const QString& heading);
 
 Q_SIGNALS:
     void momentWanted(halab::Time at);

@@ -1,5 +1,6 @@
 #include "runs/worlds.h"
 
+#include "deploy/links/link_lab.h"
 #include "link/lab_controller.h"
 #include "platform/abilities.h"
 #include "widgets/button_menu.h"
@@ -118,6 +119,8 @@ void Worlds::askForChange() { askFor(m_controller.isSimulated() && hasWorld("loo
 void Worlds::askFor(const std::string& runtime)
 {
     showRuntime(m_controller.options().runtime); // until the student agrees
+    if (links::isFromLink(m_controller.options()))
+        return tell(m_badge->window(), tr("A link runs only in the simulated world."));
     const auto snapshot = m_controller.snapshot();
     const auto cost = snapshot && snapshot->guide.isCluster
         ? tr("The cluster starts again from the beginning. You lose the changes that you made to it.")

@@ -58,6 +58,8 @@ QWidget* EmbeddedView::makeLack()
     return page;
 }
 
+void EmbeddedView::setWaiting(bool on) { m_lack->findChild<WrapLabel*>()->setVisible(!on); }
+
 void EmbeddedView::fillBar()
 {
     m_pause = makeIconButton(m_bar, "embedPause", tr("Pause or continue"), QStringLiteral("Ctrl+Space"));

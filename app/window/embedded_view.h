@@ -20,6 +20,9 @@ public:
     /// Takes the pages.
     EmbeddedView(LabController& controller, WindowPages& pages, QWidget* parent);
 
+    /// A link is being opened: it is too early to say that there is nothing to show.
+    void setWaiting(bool on);
+
 private:
     QWidget* makeLack();
     void fillBar();

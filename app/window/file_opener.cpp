@@ -4,6 +4,7 @@
 #include "cluster/own_files.h"
 #include "explain/file_names.h"
 #include "platform/files.h"
+#include "program/link_file.h"
 #include "recordings/recording_files.h"
 #include "widgets/message.h"
 #include "window/drop_note.h"
@@ -41,6 +42,7 @@ QStringList pathsIn(const QMimeData& data)
 bool isRecording(const QStringList& paths) { return paths.size() == 1 && isRecordingFile(paths.front()); }
 
 bool isProgress(const QStringList& paths) { return paths.size() == 1 && ProgressFile::isOne(paths.front()); }
+bool isLinkFile(const QStringList& paths) { return paths.size() == 1 && linkInFile(paths.front().toStdString()); }
 
 /// What Alertmanagers leave behind, by their names: another page tells what they say.
 bool areLogs(const QStringList& paths)
@@ -54,6 +56,7 @@ QString offerFor(const QStringList& paths)
 {
     return isRecording(paths) ? FileOpener::tr("Open this recording")
         : isProgress(paths)   ? FileOpener::tr("Load the progress in this file")
+        : isLinkFile(paths)   ? FileOpener::tr("Open this link")
         : areLogs(paths)      ? FileOpener::tr("Explain the notifications in these logs")
                               : openableText(paths);
 }
@@ -103,7 +106,8 @@ void FileOpener::open(const QStringList& paths)
         return m_progress->open(paths.front());
     if (areLogs(paths))
         return m_explainer.openLogs(paths);
-    showPlace();
+    if (!isLinkFile(paths))
+        showPlace();
     m_pages.cluster()->open(paths);
 }
 

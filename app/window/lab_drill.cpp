@@ -37,6 +37,7 @@ DrillPage* LabDrill::page()
     m_page = m_pages.addFront<DrillPage>();
     m_pages.setWaiting(m_page);
     connect(m_page, &DrillPage::recordingMade, this, &LabDrill::watch);
+    connect(m_page, &DrillPage::linkWanted, this, &LabDrill::linkWanted);
     connect(&m_pages, &WindowPages::currentChanged, m_page, [this] {
         if (m_pages.currentWidget() == m_page)
             m_page->focusFirst();
@@ -44,6 +45,14 @@ DrillPage* LabDrill::page()
             m_page->leave();
     });
     return m_page;
+}
+
+bool LabDrill::isShown() const
+{
+    const auto* recording = m_runs.page();
+    const bool isWatched =
+        m_folder && m_pages.currentWidget() == recording && recording->path().startsWith(m_folder->path());
+    return m_page && (m_pages.currentWidget() == m_page || isWatched);
 }
 
 void LabDrill::show()

@@ -26,6 +26,11 @@ public:
     /// Of servers that run elsewhere.
     void showCopy(const QString& title, const deploy::Subject& subject);
     DrillPage* page(); ///< made when it is first asked for
+    /// Its page is on the screen, or the recording of one of its findings.
+    bool isShown() const;
+
+Q_SIGNALS:
+    void linkWanted(); ///< to the finding that is chosen
 
 private:
     void open(const QString& title, Result<deploy::Subject> subject, bool isChangeable);

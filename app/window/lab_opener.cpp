@@ -10,6 +10,7 @@
 #include "guide/guide_panel.h"
 #include "host/world.h"
 #include "inspector/inspector_panel.h"
+#include "lab/journal/repeat.h"
 #include "lab/loading/loader.h"
 #include "lab/loading/opening.h"
 #include "link/lab_controller.h"
@@ -72,6 +73,13 @@ void LabOpener::openFolder(const QString& folder, const How& how)
     m_list.refresh();
     const auto listed = m_list.inFolder(folder);
     openLab(listed ? *listed : readLab(folder), how);
+}
+
+void LabOpener::openLinked(const QString& folder, const lab::journal::Journal& journal, const Location& location)
+{
+    auto lab = readLab(folder);
+    lab.id += QStringLiteral("@link");
+    begin(lab, lab::journal::optionsOf(journal, optionsFor(lab, {})), location);
 }
 
 void LabOpener::resume(const QString& labId)
@@ -147,7 +155,8 @@ void LabOpener::begin(const LabInfo& lab, const lab::SessionOptions& options, co
         run(lab.id, options, location);
         m_open = location.page == Location::cluster ? QString() : lab.id;
         if (location.page == Location::cluster) {
-            RecentClusters::rememberFolder(lab.folder);
+            if (location.link.isEmpty())
+                RecentClusters::rememberFolder(lab.folder);
             m_pages.lab()->begin(savedCluster(lab.folder, lab.title));
         } else {
             m_pages.lab()->begin(lab, m_list.countBeside(lab));
@@ -239,8 +248,10 @@ void LabOpener::askToLeave(const std::function<void()>& then)
                 {QStringLiteral("yes"), tr("Leave without saving"), leave}},
             tr("Stay"));
     askWhich(m_pages.window(), tr("Leave this exercise?"),
-        tr("You changed files or flags in this step. These changes are lost when you leave. The steps that you have "
-           "finished are kept."),
+        m_pages.location().link.isEmpty()
+            ? tr("You changed files or flags in this step. These changes are lost when you leave. The steps that you "
+                 "have finished are kept.")
+            : tr("You changed files or flags. Nothing of a link is kept when you leave."),
         {{QStringLiteral("yes"), tr("Leave"), leave}}, tr("Stay"));
 }
 

@@ -4,6 +4,7 @@
 // where something would be lost, or where a lab wants to reach what is not its own.
 
 #include "course/lab_info.h"
+#include "lab/journal/journal.h"
 #include "lab/session.h"
 #include "window/location.h"
 
@@ -50,6 +51,8 @@ public:
     /// Goes on at the step that was left (saved_runs.h); without one it begins at the first.
     void resume(const QString& labId);
     void openCluster(const ClusterStart& start, const QString& link = {});
+    /// The lab that a link has brought, as its journal wants it. Nobody is asked whether it may run.
+    void openLinked(const QString& folder, const lab::journal::Journal& journal, const Location& location);
 
     LabList& list() const { return m_list; }
     const QList<LabInfo>& labs() const; ///< of the list, as it is now

@@ -6,6 +6,7 @@
 #include "cluster/cluster_start.h"
 #include "configuration/configuration_page.h"
 #include "course/saved_runs.h"
+#include "deploy/links/link_lab.h"
 #include "events/events_panel.h"
 #include "guide/guide_panel.h"
 #include "inspector/inspector_panel.h"
@@ -335,6 +336,8 @@ void LabPage::showSnapshot(const lab::SnapshotPtr& snapshot)
 
 void LabPage::keepProgress(const lab::GuideView& guide)
 {
+    if (links::isFromLink(m_controller.options()))
+        return;
     LabProgress progress{.score = guide.score, .finished = guide.finished, .step = {}};
     const int step = guide.currentStep;
     if (step >= 0 && step < int(guide.steps.size()))

@@ -27,6 +27,7 @@
 #include "window/lab_opener.h"
 #include "window/lab_page.h"
 #include "window/language_menu.h"
+#include "window/links.h"
 #include "window/main_window.h"
 #include "window/progress_file.h"
 #include "window/run_files.h"
@@ -90,6 +91,9 @@ void MainMenu::fillFileMenu(QMenu& menu)
         &LabExport::show);
     menu.addAction(tr("E&xplain notifications from logs…"), keysHere(Qt::CTRL | Qt::SHIFT | Qt::Key_L),
         &m_window.explainer(), &Explainer::chooseLogs);
+    menu.addSeparator();
+    menu.addAction(tr("Copy a lin&k…"), &m_window.links(), &Links::copy);
+    menu.addAction(tr("Open a l&ink…"), &m_window.links(), &Links::choose);
     menu.addSeparator();
     menu.addAction(tr("Open a &recording…"), keysHere(Qt::CTRL | Qt::ALT | Qt::Key_O), &runs, &RunFiles::choose);
     menu.addAction(tr("Save a re&cording…"), keysHere(Qt::CTRL | Qt::ALT | Qt::Key_S), &runs, &RunFiles::save);

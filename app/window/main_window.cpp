@@ -4,6 +4,7 @@
 #include "deploy/rules/lab_linter.h"
 #include "link/lab_controller.h"
 #include "platform/frame.h"
+#include "sharing/link_strip.h"
 #include "theme/theme.h"
 #include "widgets/button_accessible.h"
 #include "widgets/message.h"
@@ -19,6 +20,7 @@
 #include "window/lab_export.h"
 #include "window/lab_opener.h"
 #include "window/lab_page.h"
+#include "window/links.h"
 #include "window/main_menu.h"
 #include "window/progress_file.h"
 #include "window/run_files.h"
@@ -60,6 +62,7 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     m_export = new LabExport(*m_controller, *m_pages);
     m_files = new FileOpener(*m_pages, *m_labs, *m_runs, *m_explainer);
     m_teaching = new Teaching(*m_controller, *m_pages, *m_labs);
+    m_links = new Links(*m_controller, *m_pages, *m_labs, *m_runs, *m_drill, labsFolder);
     auto* center = new QWidget(this);
     auto* column = new QVBoxLayout(center);
     column->setContentsMargins(0, 0, 0, 0);
@@ -70,7 +73,10 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     connect(storage, &StorageStrip::saveWanted, &m_files->progress(), &ProgressFile::save);
     column->addWidget(storage);
     watchOtherTabs([list] { list->refresh(); }); // a page's window never ends
+    column->addWidget(m_links->strip());
     column->addWidget(isEmbedded() ? new EmbeddedView(*m_controller, *m_pages, center) : static_cast<QWidget*>(m_pages), 1);
+    if (auto* embedded = center->findChild<EmbeddedView*>())
+        connect(m_links, &Links::opening, embedded, &EmbeddedView::setWaiting);
     setCentralWidget(center);
     if (!isEmbedded())
         new MainMenu(*this);

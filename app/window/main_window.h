@@ -12,6 +12,7 @@ class LabDrill;
 class LabExport;
 class LabOpener;
 class LabPage;
+class Links;
 class RunFiles;
 class RunningClusters;
 class Teaching;
@@ -35,6 +36,7 @@ public:
     LabExport& exporting() const { return *m_export; }
     LabDrill& drill() const { return *m_drill; }
     FileOpener& files() const { return *m_files; }
+    Links& links() const { return *m_links; }
     Teaching& teaching() const { return *m_teaching; }
 
     // In short, of the above.
@@ -66,6 +68,7 @@ private:
     LabDrill* m_drill = nullptr;
     FileOpener* m_files = nullptr;
     Teaching* m_teaching = nullptr;
+    Links* m_links = nullptr;
 };
 
 } // namespace halab::app

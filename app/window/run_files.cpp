@@ -75,7 +75,7 @@ RunFiles::RunFiles(LabController& controller, WindowPages& pages, LabOpener& lab
 
 bool RunFiles::isShown() const { return m_page && m_pages.currentWidget() == m_page; }
 
-void RunFiles::open(const QString& path)
+void RunFiles::open(const QString& path, const QString& link)
 {
     if (!m_page) {
         m_page = m_pages.addFront<RecordingPage>();
@@ -84,7 +84,7 @@ void RunFiles::open(const QString& path)
     }
     if (const auto opened = m_page->open(path); !opened)
         return tell(m_pages.window(), shownText(opened.error().toString()));
-    m_pages.showFront(m_page);
+    m_pages.showFront(m_page, link);
     m_page->panes()->focusPicture();
 }
 
@@ -92,6 +92,8 @@ void RunFiles::open(const QString& path)
 void RunFiles::goOn(Time moment)
 {
     const auto& recording = *m_page->recording();
+    if (!m_pages.trail().back().link.isEmpty())
+        return Q_EMIT linkGoesOn(moment - recording.lab.startedAt);
     const auto& labs = m_labs.labs();
     const auto own = std::ranges::find_if(labs, [&](const LabInfo& lab) { return isLabOf(lab, recording.lab); });
     const auto folder =

@@ -19,13 +19,17 @@ class RunFiles : public QObject {
 public:
     RunFiles(LabController& controller, WindowPages& pages, LabOpener& labs);
 
-    /// A run that somebody has saved, to look at. What is wrong with the file is said.
-    void open(const QString& path);
+    /// A run that somebody has saved, to look at. What is wrong with the file is said. `link`: the fragment of the
+    /// link that it was made from.
+    void open(const QString& path, const QString& link = {});
     void choose();
     void save();
     /// Of the recording that is looked at, or of the lab that runs.
     void report();
     RecordingPage* page() const { return m_page; } ///< null before there was a recording
+
+Q_SIGNALS:
+    void linkGoesOn(halab::Duration at); ///< the run of a link is to go on from there
 
 private:
     void goOn(Time moment);

@@ -8,6 +8,7 @@
 #include "program/lab_opening.h"
 #include "commands/lab_play.h"
 #include "program/language.h"
+#include "program/link_file.h"
 #include "program/terminal.h"
 #include "accessibility/accessibility_menu.h"
 #include "lab/session.h"
@@ -16,6 +17,7 @@
 #include "theme/theme.h"
 #include "window/file_opener.h"
 #include "window/lab_opener.h"
+#include "window/links.h"
 #include "window/main_window.h"
 #include "window/navigation.h"
 #include "window/packed_course.h"
@@ -105,7 +107,9 @@ int runWindow(const Arguments& arguments)
     showPackedCourse(window, packedCourse());
     placeWindow(window);
     showAtFirst(window);
-    if (!labs.empty()) {
+    if (const auto link = labs.size() == 1 ? linkNamedBy(labs.front()) : std::nullopt) {
+        window.links().open(QString::fromStdString(*link));
+    } else if (!labs.empty()) {
         const auto lab = QString::fromStdString(labs.front());
         const auto folder = findLab(labs.front());
         if (labs.size() > 1 || (!folder && isThere(labs.front()))) {
@@ -119,7 +123,7 @@ int runWindow(const Arguments& arguments)
             window.openLab(folder ? QFileInfo(QString::fromStdString(*folder)).fileName() : lab, QString::fromStdString(timing), speed);
     }
     if (addressBar) {
-        const auto* navigation = new Navigation(window, std::move(addressBar), [](const QString& /*link*/) {});
+        const auto* navigation = new Navigation(window, std::move(addressBar), [&window](const QString& link) { window.links().open(link); });
         askBeforeLeaving([navigation] { return navigation->isAtStake(); });
     }
     if (!classPlace.empty())

@@ -44,9 +44,11 @@ std::uint64_t digestEvent(const Event& event, std::uint64_t state)
     state = digestText(event.node, state);
     state = digestText(event.kind, state);
     state = digestNumber(event.fields.size(), state);
+    // The text is in the reader's language, and so are these fields.
     for (const auto& [key, value] : event.fields)
-        state = digestValue(value, digestText(key, state));
-    return digestText(event.reason, state); // the text is in the reader's language
+        if (key != "title" && key != "says" && key != "findings")
+            state = digestValue(value, digestText(key, state));
+    return digestText(event.reason, state);
 }
 
 } // namespace

@@ -31,7 +31,7 @@ const std::vector<Room>& rooms()
                 {"figures", "cluster", "export"},
                 {"inspector"},
                 {"panes"},
-                {"recordings", "present", "runs", "watching", "drill"},
+                {"recordings", "present", "runs", "watching", "drill", "sharing"},
                 {"classroom"},
                 {"window"},
                 {"window_main"},
@@ -62,7 +62,7 @@ const std::vector<Room>& rooms()
                 {"targets"},
                 {"cluster"},
                 {"causes"},
-                {"trial"},
+                {"trial", "links"},
             }},
         {"engine/alertmanager/", "alertmanager/",
             {

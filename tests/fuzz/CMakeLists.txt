@@ -37,6 +37,7 @@ halab_fuzz(remote_write DEPENDS halab::prometheus)
 halab_fuzz(deployment DEPENDS halab::deploy)
 halab_fuzz(notification_tests DEPENDS halab::deploy)
 halab_fuzz(zip DEPENDS halab::base)
+halab_fuzz(link DEPENDS halab::deploy)
 halab_fuzz(dns DEPENDS halab::host)
 halab_fuzz(discovery DEPENDS halab::prometheus)
 

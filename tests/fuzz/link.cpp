@@ -1,0 +1,30 @@
+// A link, whatever it holds. Bytes that begin with { are its contents, since no fuzzer gets past the checksum. A link
+// that is read is written and read again, listed, cleaned and played for a moment.
+
+#include "deploy/links/cleaner.h"
+#include "deploy/links/link_player.h"
+#include "deploy/links/link_text.h"
+#include "deploy/links/link_words.h"
+#include "fuzz/fuzz.h"
+
+using namespace halab;
+
+int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
+{
+    const auto bytes = fuzz::bytesOf(data, size);
+    const auto link = links::readLink(bytes.starts_with('{') ? links::packed(bytes) : std::string(bytes));
+    if (!link) {
+        fuzz::require(!link.error().message.empty());
+        return 0;
+    }
+    const auto fragment = links::fragmentOf(*link);
+    fuzz::require(links::isLink(fragment) && links::readLink(fragment).has_value());
+    fuzz::require(!links::actionsOf(*link).empty());
+    links::Cleaner cleaner(links::Cleaner::Comments::Plain);
+    for (const auto& [path, text] : link->files) {
+        fuzz::require(!path.starts_with('/'));
+        (void)cleaner.file(path, text);
+    }
+    (void)finished(links::LinkPlayer(*link, {}, Duration::zero()));
+    return 0;
+}

@@ -1,0 +1,65 @@
+#pragma once
+
+// Links as the desktop makes them, for the tests of the engine, the window and the page.
+
+#include "deploy/causes/subject.h"
+#include "deploy/links/link_lab.h"
+#include "deploy/links/link_maker.h"
+#include "deploy/rules/lab_linter.h"
+#include "deploy/sources/source.h"
+#include "lab/drill/drill.h"
+#include "lab/pilot/pilot.h"
+#include "support/drilled_pair.h"
+
+#include <QString>
+
+namespace halab::test {
+
+inline std::string labsOfLinks() { return qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/labs"; }
+
+inline links::MadeLink madeLink(links::Link draft)
+{
+    auto made = finished(links::LinkMaker(std::move(draft), labsOfLinks()));
+    if (!made)
+        qFatal("no link: %s", made.error().toString().c_str());
+    return std::move(*made);
+}
+
+inline lab::RecordedLab courseLab(const std::string& name)
+{
+    return links::labIn(labsOfLinks() + "/" + name, "classroom").value();
+}
+
+/// The end of an exercise that the lab has solved, and the digest that the run had there.
+inline links::Link solvedDraft(const std::string& name)
+{
+    deploy::lintLabs(); // as both programs do: checks ask the linter
+    lab::Pilot::Listener nobody;
+    lab::Pilot pilot(nobody);
+    pilot.openSolved(
+        {.labFolder = labsOfLinks() + "/" + name, .runtime = "simulated", .timing = "classroom", .headless = true});
+    if (!pilot.run())
+        qFatal("%s cannot be solved", name.c_str());
+    auto draft = links::momentDraft(courseLab(name), pilot.run()->journal(), pilot.run()->place());
+    draft.digest = pilot.run()->world().trace().digest();
+    return draft;
+}
+
+inline deploy::Subject pairSubject()
+{
+    deploy::Files files;
+    for (const auto& [path, text] : drilledPair())
+        files.texts[path] = text;
+    return deploy::subjectOf(deploy::readDeployment(files)).value();
+}
+
+/// What the drill finds in drilledPair().
+inline links::Link pairFindingDraft()
+{
+    lab::drill::Drill drill(pairSubject().cluster,
+        {.kinds = {lab::drill::Failure::Kind::Kill}, .names = {"alertmanager-1"}, .isBrief = true});
+    while (!drill.advance()) { }
+    return links::findingDraft(*drill.scenario(), drill.report().findings.at(0));
+}
+
+} // namespace halab::test
