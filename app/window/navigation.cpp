@@ -22,7 +22,7 @@ namespace halab::app {
 
 namespace navigation_detail {
 
-constexpr qsizetype mistakesShownMax = 4;
+constexpr qsizetype mistakesShownMax = 8;
 
 QString noteOf(const QList<Location>& trail)
 {
@@ -72,6 +72,7 @@ Navigation::Navigation(MainWindow& window, std::unique_ptr<AddressBar> bar, Link
     qobject_cast<QBoxLayout*>(window.centralWidget()->layout())->insertWidget(0, m_notices);
     window.labs().setKeeper(m_keeper);
     connect(m_keeper, &TabKeeper::said, m_notices, &NoticeBar::say);
+    connect(m_keeper, &TabKeeper::outdated, m_notices, &NoticeBar::clear);
     connect(&window.pages(), &WindowPages::moved, this, &Navigation::noteMove);
     m_bar->changed = [this] { arrive(); };
     m_bar->used = [this] {

@@ -84,6 +84,10 @@ TabKeeper::TabKeeper(LabController& controller, WindowPages& pages, LabOpener& l
         const auto& guide = snapshot->guide;
         if (!m_cluster || m_cluster->nodes.size() != qsizetype(snapshot->nodes.size()))
             askForCluster();
+        if (m_saidOf && m_saidOf != guide.currentStep) {
+            m_saidOf.reset();
+            Q_EMIT outdated();
+        }
         if (m_return == Return::Waits && (guide.isCluster || (guide.ready && !guide.isCatchingUp())))
             bringBack(guide);
     });
@@ -104,6 +108,7 @@ void TabKeeper::begin(const QString& labId, const Location& location, lab::Sessi
     const bool isReopened = std::exchange(m_reopened, {}) == m_key;
     m_cluster.reset();
     m_runs = 0;
+    m_saidOf.reset();
     m_return = Return::None;
     if (!location.link.isEmpty())
         return m_key.clear();
@@ -291,6 +296,7 @@ bool TabKeeper::reopenOwnLab()
 void TabKeeper::bringBack(const lab::GuideView& guide)
 {
     m_return = Return::UnderWay;
+    m_saidOf = guide.currentStep;
     const auto done = [this, anew = whatBeganAnew(guide)](const ConfigurationPage::BroughtBack& brought) {
         m_return = Return::None;
         if (m_record.value(tab_keeper::isUnsaved).toBool())

@@ -47,6 +47,7 @@ public:
 
 Q_SIGNALS:
     void said(const QString& text); ///< what was brought back, and what began anew
+    void outdated(); ///< that was said of another step
 
 private:
     struct ClusterState {
@@ -73,6 +74,7 @@ private:
     bool m_isStored = false; ///< that outlives a reload
     bool m_hasLab = false; ///< so do the lab's own files
     enum class Return { None, Waits, UnderWay } m_return = Return::None; ///< of m_record into the run
+    std::optional<int> m_saidOf; ///< the step
     int m_runs = 0; ///< of this lab
     std::optional<ClusterState> m_cluster; ///< none while it is asked for
     std::shared_ptr<TemporaryFolder> m_folder; ///< of the dropped lab

@@ -128,7 +128,7 @@ private Q_SLOTS:
 
     void mistakesAreNamedAndLeaveTheAddress()
     {
-        BrowserTab tab("lab=nope&language=es&theme=<b>purple</b>&speed=100&timing=x&class=junk");
+        BrowserTab tab("lab=nope&language=es&theme=<b>purple</b>&speed=100&timing=x&class=junk&a&b&c&d");
         QCOMPARE(tab.history(), "[]");
         QVERIFY2(tab.notice().contains("theme=<b>purple</b>") && tab.notice().endsWith("ignored: 2"),
             qPrintable(tab.notice()));
@@ -203,6 +203,8 @@ private Q_SLOTS:
         BrowserTab tab("lab=lose-one-prometheus");
         QVERIFY(tab.says("You are back at step 2"));
         QCOMPARE(toJson(SavedRuns::load("lose-one-prometheus").value_or(lab::SavedRun())), stored);
+        QVERIFY(tab.student().getsStepSolved());
+        QCOMPARE(tab.notice(), ""); // it was about step 2
     }
 
     void whatIsTooLargeIsAskedFor()

@@ -33,11 +33,11 @@ private Q_SLOTS:
         const int entries = page.evaluate("history.length").toInt();
         page.play({"One more", "Answer", "Next step", "alertmanager-1", "Configuration"});
         QCOMPARE(page.evaluate("history.length").toInt(), entries + 1); // the start page, and no step
-        QVERIFY(page.sees("alertmanager.yml of alertmanager-1"));
-        const auto editor = page.find("alertmanager.yml of alertmanager-1");
+        QVERIFY(page.sees("config.yml of alertmanager-1"));
+        const auto editor = page.find("config.yml of alertmanager-1");
         page.clickAt(editor["x"].toDouble(), editor["y"].toDouble());
         page.press("#", 51);
-        QVERIFY(page.sees("alertmanager.yml, changed"));
+        QVERIFY(page.sees("config.yml, changed"));
 
         page.evaluate("history.back()");
         QVERIFY(page.sees("The course") && isAt(page, "/below/a/path/?speed=5"));
@@ -49,7 +49,7 @@ private Q_SLOTS:
         QVERIFY(page.reload());
         QVERIFY(page.sees("You are back at step 2"));
         page.play({"alertmanager-1", "Configuration"});
-        QVERIFY(page.sees("alertmanager.yml, changed"));
+        QVERIFY(page.sees("config.yml, changed"));
         page.keepPicture("web_address_reloaded");
         page.play({"All exercises"});
         QVERIFY(isAt(page, "/below/a/path/?speed=5"));
