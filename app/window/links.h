@@ -29,6 +29,7 @@ public:
 
     /// A whole link or its fragment, as it has arrived. What is wrong with it is said.
     void open(const QString& text);
+    void cancel() { setOpening(false); } ///< one that is not open yet
     /// Asks for one.
     void choose();
     /// Of the lab, the recording or the finding that is shown.

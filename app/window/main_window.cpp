@@ -100,8 +100,6 @@ HomePage* MainWindow::homePage() const { return m_pages->home(); }
 bool MainWindow::isInLab() const { return m_pages->isInLab(); }
 void MainWindow::goHome() { m_labs->goHome(); }
 
-bool MainWindow::hasWork() const { return m_labs->hasWork() || m_teaching->isUnsaved(); }
-
 void MainWindow::openLab(const QString& labId, const QString& timing, double speed)
 {
     m_labs->open(labId, {.timing = timing, .speed = speed});

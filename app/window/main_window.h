@@ -47,7 +47,6 @@ public:
     void openFolder(const QString& folder, const QString& timing, double speed = 1);
     void goHome();
     void takeKeyboard(bool isForward); ///< from the page around a frame, by Tab or by Shift+Tab
-    bool hasWork() const; ///< that is lost when it closes
 
 protected:
     bool event(QEvent* event) override;

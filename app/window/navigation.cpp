@@ -4,6 +4,7 @@
 #include "program/language.h"
 #include "window/home_page.h"
 #include "window/lab_opener.h"
+#include "window/links.h"
 #include "window/main_window.h"
 #include "window/notice_bar.h"
 #include "window/tab_keeper.h"
@@ -74,6 +75,10 @@ Navigation::Navigation(MainWindow& window, std::unique_ptr<AddressBar> bar, Link
     connect(m_keeper, &TabKeeper::said, m_notices, &NoticeBar::say);
     connect(m_keeper, &TabKeeper::outdated, m_notices, &NoticeBar::clear);
     connect(&window.pages(), &WindowPages::moved, this, &Navigation::noteMove);
+    connect(&window.links(), &Links::opening, this, [this](bool isUnderWay) {
+        m_isLinkOpening = isUnderWay;
+        QMetaObject::invokeMethod(this, &Navigation::follow, Qt::QueuedConnection);
+    });
     m_bar->changed = [this] { arrive(); };
     m_bar->used = [this] {
         m_asked.ignored.clear();
@@ -118,6 +123,7 @@ void Navigation::arrive()
     }
     if (std::exchange(m_awaited, 0) == m_trail.size())
         return follow();
+    m_window.links().cancel();
     if (!navigation_detail::closeDialog() || current.note.isEmpty())
         open(m_trail.back());
     // Forward again, not a new entry: browsers skip over those that a page adds in answer to Back.
@@ -165,7 +171,7 @@ void Navigation::noteMove()
 
 void Navigation::follow()
 {
-    if (m_awaited > 0)
+    if (m_awaited > 0 || m_isLinkOpening)
         return;
     const auto wanted = m_window.pages().trail();
     const auto common = std::ranges::mismatch(m_trail, wanted).in1 - m_trail.begin();

@@ -53,6 +53,7 @@ private:
     AskedAddress m_asked;
     QList<Location> m_trail; ///< of the history, up to its current entry; never empty
     qsizetype m_awaited = 0; ///< the length that it has when go() is done; 0: none is under way
+    bool m_isLinkOpening = false; ///< meanwhile the address stays as it is
 };
 
 /// The languages that an address can ask for, and no labs.
