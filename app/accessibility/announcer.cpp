@@ -44,7 +44,12 @@ void Announcer::setVerbosity(Verbosity verbosity)
     QSettings().setValue(QLatin1String(tellingKey), int(verbosity));
 }
 
-void Announcer::showSnapshot(const lab::SnapshotPtr& snapshot) { queue(m_teller.newsOf(*snapshot)); }
+void Announcer::showSnapshot(const lab::SnapshotPtr& snapshot) 
+{
+    const auto news = m_teller.newsOf(*snapshot);
+    m_ofGuide << news;
+    queue(news);
+}
 
 void Announcer::add(const lab::EventBatch& events) { queue(m_teller.newsOf(*events)); }
 
@@ -54,6 +59,7 @@ void Announcer::clear()
 {
     m_teller.clear();
     m_waiting.clear();
+    m_ofGuide.clear();
     m_breath.stop();
     setAccessibleName({});
 }
@@ -71,10 +77,17 @@ void Announcer::speak()
 {
     m_waiting.removeDuplicates();
     const int left = int(m_waiting.size()) - sentencesMax;
-    QStringList now = m_waiting.mid(0, sentencesMax);
+    m_ofGuide.removeDuplicates();
+    const auto kept = m_ofGuide.last(std::min<qsizetype>(m_ofGuide.size(), sentencesMax));
+    auto room = sentencesMax - kept.size();
+    QStringList now;
+    for (const auto& sentence : std::as_const(m_waiting))
+        if (kept.contains(sentence) || room-- > 0)
+            now << sentence;
     if (left > 0)
         now << tr("And %n more.", nullptr, left);
     m_waiting.clear();
+    m_ofGuide.clear();
     for (auto& sentence : now)
         if (!sentence.isEmpty() && !QStringLiteral(".!?:…").contains(sentence.back()))
             sentence += u'.';

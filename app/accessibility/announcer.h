@@ -37,6 +37,7 @@ private:
 
     Teller m_teller;
     QStringList m_waiting;
+    QStringList m_ofGuide; ///< those of them that are left out last
     QTimer m_breath; ///< what happens together is said together
 };
 

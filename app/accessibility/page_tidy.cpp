@@ -31,7 +31,7 @@ PageElement groupOf(Elements members, const Elements& before)
     return group;
 }
 
-/// A name that begins with the first text inside sums up such texts: it is read in their place.
+/// A name that contains the first text inside sums up such texts: it is read in their place.
 void sayOnce(PageElement& group, Elements& inside, bool takesKeys)
 {
     const auto description = group.aria.value("description");
@@ -40,7 +40,7 @@ void sayOnce(PageElement& group, Elements& inside, bool takesKeys)
     if (inside.size() == 1 && inside.front().role == "tablist")
         inside.front().name = std::exchange(group.name, {});
     const auto first = std::ranges::find_if(inside, isText);
-    if (takesKeys || first == inside.end() || !group.name.startsWith(first->name))
+    if (takesKeys || first == inside.end() || !group.name.contains(first->name))
         return;
     const auto isRepeated = [&](const PageElement& one) { return isText(one) && group.name.contains(one.name); };
     first->name = group.name;

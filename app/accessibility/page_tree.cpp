@@ -9,9 +9,9 @@
 #include <QAccessible>
 #include <QApplication>
 #include <QButtonGroup>
+#include <QGridLayout>
 #include <QHeaderView>
 #include <QLabel>
-#include <QLayout>
 #include <QMenu>
 #include <QMenuBar>
 #include <QRegularExpression>
@@ -19,6 +19,7 @@
 #include <QTableView>
 
 #include <algorithm>
+#include <map>
 
 namespace halab::app {
 
@@ -31,15 +32,22 @@ QString truth(bool isTrue) { return isTrue ? "true" : "false"; }
 /// Without the signs that only steer the breaking of lines.
 QString heard(QString text)
 {
-    return text.remove(u'\u200b').remove(u'\u2060').replace(u'\u00a0', u' ').replace(u'\u2011', u'-').trimmed();
+    return text.remove(u'\ufeff').remove(u'\u200b').remove(u'\u2060').replace(u'\u00a0', u' ').replace(u'\u2011', u'-').trimmed();
 }
 
 QRect onScreen(const QWidget& widget, const QRect& part) { return {widget.mapToGlobal(part.topLeft()), part.size()}; }
 
 void addInOrder(const QLayout& layout, QWidgetList& widgets)
 {
+    std::multimap<std::pair<int, int>, QLayoutItem*> items; // by row and column
     for (int i = 0; i < layout.count(); ++i) {
-        if (auto* item = layout.itemAt(i); item->widget())
+        int row = 0, column = 0, span = 0;
+        if (const auto* grid = qobject_cast<const QGridLayout*>(&layout))
+            grid->getItemPosition(i, &row, &column, &span, &span);
+        items.emplace(std::pair(row, column), layout.itemAt(i));
+    }
+    for (const auto& [cell, item] : items) {
+        if (item->widget())
             widgets << item->widget();
         else if (item->layout())
             addInOrder(*item->layout(), widgets);
@@ -68,7 +76,7 @@ QWidgetList shownChildren(const QWidget& parent)
 bool isHeading(const QWidget& label)
 {
     const auto& font = label.font();
-    return font.weight() >= QFont::DemiBold && QFontMetrics(font).height() > QFontMetrics(Theme::font()).height();
+    return font.weight() >= QFont::DemiBold && font.pointSizeF() > Theme::font().pointSizeF();
 }
 
 void describeButton(const QAbstractButton& button, QAccessible::Role role, PageElement& element)
@@ -123,9 +131,15 @@ void describeValue(QAccessibleInterface& thing, PageElement& element)
 {
     element.field = fieldTextOf(thing);
     if (element.role == "combobox") {
+        if (const auto* box = qobject_cast<QWidget*>(thing.object()); box && !box->accessibleName().isEmpty())
+            element.name = box->accessibleName(); // on Linux and in a browser, Qt names it by its value
         element.aria["expanded"] = truth(thing.state().expanded);
         element.children.push_back(
             {element.id + "+value", "none", heard(thing.text(QAccessible::Value)), element.place});
+    } else if (const auto* label = qobject_cast<QLabel*>(thing.object())) {
+        const bool isNamed = !label->accessibleName().isEmpty() && label->textFormat() == Qt::PlainText;
+        if (isNamed && !element.name.contains(heard(label->text()))) // a clock
+            element.name += QStringLiteral(": ") + heard(label->text());
     } else if (const auto* value = thing.valueInterface()) {
         element.aria["valuenow"] = value->currentValue().toString();
         element.aria["valuemin"] = value->minimumValue().toString();

@@ -39,6 +39,9 @@ void Teller::tellStep(const lab::GuideView& guide, QStringList& out)
         if (isNews(m_checks[step.id + '/' + check.id], said))
             out << (check.verdict == lab::Verdict::Pass ? TellerText::tr("Yes: %1") : TellerText::tr("Not yet: %1"))
                        .arg(shownLine(said));
+        for (const auto& question : check.questions) // why an answer is wrong
+            if (isNews(m_checks[step.id + '/' + check.id + '/' + question.id], question.told) && question.told != said)
+                out << shownLine(question.told);
     }
     if (isNews(m_step, step.id))
         out << TellerText::tr("Step %1 of %2: %3")

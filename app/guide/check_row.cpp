@@ -195,8 +195,11 @@ void CheckRow::show(const lab::CheckView& check)
         m_bar->set(check.progress, QStringLiteral("accent"));
     else
         m_bar->set(check.progress, QStringLiteral("pending"), seconds(check.windowFrom) / to, 1);
-    setAccessibleName(QStringList{m_title->text(), QString::fromUtf8(verdictName(check.verdict).data(), qsizetype(verdictName(check.verdict).size())), m_time->text()}
-                          .join(QStringLiteral(", ")));
+    const auto open = failed ? tr("failed") : tr("not yet");
+    QStringList told{m_title->text(), passed ? tr("passed") : open};
+    if (!m_time->isHidden())
+        told << m_time->text();
+    setAccessibleName(told.join(QStringLiteral(", ")));
     setAccessibleDescription(text.isEmpty() ? m_time->toolTip() : text);
 }
 

@@ -70,10 +70,8 @@ public:
     QStringList keyBindingsForAction(const QString& /*action*/) const override { return {}; }
     void doAction(const QString& action) override
     {
-        if (card() && (action == showMenuAction() || view()->plan().jobOf(card()->name)))
+        if (card())
             view()->chooseOnCard(card()->name, rect().center(), action == showMenuAction());
-        else if (card())
-            Q_EMIT view()->nodeSelected(QString::fromStdString(card()->name));
         else if (frame())
             view()->chooseFrame(*frame(), rect().center());
         else if (link())

@@ -127,6 +127,11 @@ class Reader {
 
   get leads() { return this.field.inert; }
 
+  /** A letter in a field changes nothing until its `input`. @param {Event} event @param {PageElement} one */
+  static isTyping({key, ctrlKey, metaKey, altKey}, one) {
+    return one.field && key?.length === 1 && !ctrlKey && !metaKey && !altKey;
+  }
+
   keepUp() {
     const began = performance.now();
     this.update(false);
@@ -174,7 +179,8 @@ class Reader {
         return;
       this.field.inert = true;
       handle(event, one);
-      this.update(true, type === 'focusin');
+      if (!Reader.isTyping(event, one))
+        this.update(true, type === 'focusin');
     });
     on('focusin', (event, {id}) => this.program.readerFocus(id));
     on('click', (event, {id}) => this.program.readerPress(id.replace('+value', '')));
