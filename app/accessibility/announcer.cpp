@@ -44,7 +44,7 @@ void Announcer::setVerbosity(Verbosity verbosity)
     QSettings().setValue(QLatin1String(tellingKey), int(verbosity));
 }
 
-void Announcer::showSnapshot(const lab::SnapshotPtr& snapshot) 
+void Announcer::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
     const auto news = m_teller.newsOf(*snapshot);
     m_ofGuide << news;

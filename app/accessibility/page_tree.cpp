@@ -32,7 +32,12 @@ QString truth(bool isTrue) { return isTrue ? "true" : "false"; }
 /// Without the signs that only steer the breaking of lines.
 QString heard(QString text)
 {
-    return text.remove(u'\ufeff').remove(u'\u200b').remove(u'\u2060').replace(u'\u00a0', u' ').replace(u'\u2011', u'-').trimmed();
+    return text.remove(u'\ufeff')
+        .remove(u'\u200b')
+        .remove(u'\u2060')
+        .replace(u'\u00a0', u' ')
+        .replace(u'\u2011', u'-')
+        .trimmed();
 }
 
 QRect onScreen(const QWidget& widget, const QRect& part) { return {widget.mapToGlobal(part.topLeft()), part.size()}; }

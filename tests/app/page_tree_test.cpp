@@ -13,7 +13,7 @@
 
 #include <QDialog>
 #include <QFormLayout>
-#include <QJsonArray>
+#include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -96,7 +96,8 @@ void verifyWhole()
     const auto tree = readPageTree();
     QSet<QString> ids;
     for (const auto& one : flat(tree.windows)) {
-        QVERIFY2(!one.name.isEmpty() || mayBeUnnamed.contains(one.role), qPrintable(one.role + " in " + written(tree.windows)));
+        QVERIFY2(!one.name.isEmpty() || mayBeUnnamed.contains(one.role),
+            qPrintable(one.role + " in " + written(tree.windows)));
         QVERIFY2(!ids.contains(one.id), qPrintable(one.id));
         ids << one.id;
     }
@@ -106,7 +107,8 @@ void verifyWhole()
         const bool isControl = qobject_cast<QAbstractButton*>(widget) || qobject_cast<QComboBox*>(widget) ||
             qobject_cast<QAbstractSlider*>(widget);
         if (isControl && widget->isVisible() && widget->focusPolicy() != Qt::NoFocus && isInFront(*widget->window()))
-            QVERIFY2(ids.contains(QString::number(QAccessible::uniqueId(QAccessible::queryAccessibleInterface(widget)))),
+            QVERIFY2(
+                ids.contains(QString::number(QAccessible::uniqueId(QAccessible::queryAccessibleInterface(widget)))),
                 qPrintable(widget->metaObject()->className() + (' ' + widget->objectName())));
     }
 }
@@ -131,45 +133,72 @@ private Q_SLOTS:
         const auto row = [](const char* name, const Maker& make, const char* expected) {
             QTest::newRow(name) << make << QString(expected);
         };
-        row("hidden, empty and unnamed things are none", [](QWidget& window) {
-            add(window, new QLabel("later"))->hide();
-            add(window, new QLabel);
-            add(*add(window, new QWidget), new QLabel("now"));
-        }, "paragraph 'now'");
-        row("the order is that of the layout", [](QWidget& window) {
-            auto* grid = new QGridLayout(&window);
-            grid->addWidget(new QLabel("c"), 1, 0);
-            grid->addWidget(new QLabel("b"), 0, 1);
-            grid->addWidget(new QLabel("a"), 0, 0);
-        }, "paragraph 'a', paragraph 'b', paragraph 'c'");
-        row("a pane with a heading", [](QWidget& window) {
-            add(*add(window, new QWidget, "Guide"), new QLabel("Stop it"))->setFont(Theme::font(1.2, QFont::DemiBold));
-        }, "region 'Guide' (heading 'Stop it')");
-        row("a label is said once", [](QWidget& window) {
-            (new QFormLayout(&window))->addRow("&Comment", new QLineEdit);
-        }, "textbox 'Comment'");
-        row("a summary stands for its parts", [](QWidget& window) {
-            auto* check = add(window, new QWidget, "It arrives, passed, 2 s");
-            for (const char* text : {"It arrives", "2 s", "It came twice."})
-                add(*check, new QLabel(text));
-        }, "paragraph 'It arrives, passed, 2 s', paragraph 'It came twice.'");
-        row("a clock", [](QWidget& window) { add(window, new QLabel("00:07"), "Time")->setTextFormat(Qt::PlainText); },
+        row(
+            "hidden, empty and unnamed things are none",
+            [](QWidget& window) {
+                add(window, new QLabel("later"))->hide();
+                add(window, new QLabel);
+                add(*add(window, new QWidget), new QLabel("now"));
+            },
+            "paragraph 'now'");
+        row(
+            "the order is that of the layout",
+            [](QWidget& window) {
+                auto* grid = new QGridLayout(&window);
+                grid->addWidget(new QLabel("c"), 1, 0);
+                grid->addWidget(new QLabel("b"), 0, 1);
+                grid->addWidget(new QLabel("a"), 0, 0);
+            },
+            "paragraph 'a', paragraph 'b', paragraph 'c'");
+        row(
+            "a pane with a heading",
+            [](QWidget& window) {
+                add(*add(window, new QWidget, "Guide"), new QLabel("Stop it"))
+                    ->setFont(Theme::font(1.2, QFont::DemiBold));
+            },
+            "region 'Guide' (heading 'Stop it')");
+        row(
+            "a label is said once",
+            [](QWidget& window) { (new QFormLayout(&window))->addRow("&Comment", new QLineEdit); },
+            "textbox 'Comment'");
+        row(
+            "a summary stands for its parts",
+            [](QWidget& window) {
+                auto* check = add(window, new QWidget, "It arrives, passed, 2 s");
+                for (const char* text : {"It arrives", "2 s", "It came twice."})
+                    add(*check, new QLabel(text));
+            },
+            "paragraph 'It arrives, passed, 2 s', paragraph 'It came twice.'");
+        row(
+            "a clock", [](QWidget& window) { add(window, new QLabel("00:07"), "Time")->setTextFormat(Qt::PlainText); },
             "paragraph 'Time: 00:07'");
         row("one answer", question(false), "radiogroup 'Who sends?' (radio 'one', radio 'both')");
         row("several answers", question(true), "region 'Who sends?' (checkbox 'one', checkbox 'both')");
-        row("a number", [](QWidget& window) { add(window, new NumberField, "How many?"); },
+        row(
+            "a number", [](QWidget& window) { add(window, new NumberField, "How many?"); },
             "spinbutton 'How many?', button 'One less', button 'One more'");
-        row("a choice", [](QWidget& window) { add(window, new ComboBox, "Speed")->addItems({"slow", "fast"}); },
+        row(
+            "a choice",
+            [](QWidget& window) {
+                add(window, new ComboBox, "Speed")->addItems({"slow", "fast"});
+            },
             "combobox 'Speed' (none 'slow')");
-        row("tabs", [](QWidget& window) {
-            add(window, new TabStrip(nullptr, TabStrip::Look::Segments), "Parts")->setTabs({{"a", "Alerts"}, {"s", "Sent"}});
-        }, "tablist 'Parts' (tab 'Alerts', tab 'Sent')");
-        row("a table", [](QWidget& window) {
-            auto* table = add(window, new QTableWidget(1, 1), "Events");
-            table->setHorizontalHeaderLabels({"Node"});
-            table->setItem(0, 0, new QTableWidgetItem("<b>x</b>"));
-            table->verticalHeader()->hide();
-        }, "grid 'Events' (row (columnheader 'Node'), row (gridcell '<b>x</b>'))");
+        row(
+            "tabs",
+            [](QWidget& window) {
+                add(window, new TabStrip(nullptr, TabStrip::Look::Segments), "Parts")
+                    ->setTabs({{"a", "Alerts"}, {"s", "Sent"}});
+            },
+            "tablist 'Parts' (tab 'Alerts', tab 'Sent')");
+        row(
+            "a table",
+            [](QWidget& window) {
+                auto* table = add(window, new QTableWidget(1, 1), "Events");
+                table->setHorizontalHeaderLabels({"Node"});
+                table->setItem(0, 0, new QTableWidgetItem("<b>x</b>"));
+                table->verticalHeader()->hide();
+            },
+            "grid 'Events' (row (columnheader 'Node'), row (gridcell '<b>x</b>'))");
     }
     void widgetsBecomeElements()
     {
@@ -247,12 +276,18 @@ private Q_SLOTS:
         QTest::addColumn<QString>("before");
         QTest::addColumn<QString>("after");
         QTest::addColumn<int>("caret");
-        QTest::newRow("into nothing") << "" << "a" << 1;
-        QTest::newRow("among its like") << "aaa" << "aaaa" << 2;
-        QTest::newRow("taken out") << "abc" << "ac" << 1;
-        QTest::newRow("all taken out") << "abc" << "" << 0;
-        QTest::newRow("all replaced") << "student" << "<b>Zoë" << 6;
-        QTest::newRow("half a pair is the same") << "a😀b" << "a😁b" << 3;
+        QTest::newRow("into nothing") << ""
+                                      << "a" << 1;
+        QTest::newRow("among its like") << "aaa"
+                                        << "aaaa" << 2;
+        QTest::newRow("taken out") << "abc"
+                                   << "ac" << 1;
+        QTest::newRow("all taken out") << "abc"
+                                       << "" << 0;
+        QTest::newRow("all replaced") << "student"
+                                      << "<b>Zoë" << 6;
+        QTest::newRow("half a pair is the same") << "a😀b"
+                                                 << "a😁b" << 3;
     }
     void whatIsWrittenIsTyped()
     {
@@ -303,9 +338,8 @@ private Q_SLOTS:
         auto snapshot = std::make_shared<lab::Snapshot>();
         snapshot->guide.waitingFor = "noon";
         announcer->showSnapshot(snapshot);
-        QJsonArray said;
-        QVERIFY(test::waitFor([&] { return !(said = news.take(false)["said"].toArray()).isEmpty(); }));
-        QCOMPARE(said, QJsonArray{"a. b. c. Waiting until: noon. And 2 more."});
+        QVERIFY(test::waitFor([&] { return !announcer->last().isEmpty(); }));
+        QCOMPARE(announcer->last(), "a. b. c. Waiting until: noon. And 2 more.");
     }
 
     void everyControlOfAnExerciseHasAName()
@@ -317,8 +351,9 @@ private Q_SLOTS:
         lab.open("lose-one-prometheus");
         for (const char* node : {"prometheus-1", "alertmanager-1", "webhook"}) {
             pressElement(element("button", node).id);
-            for (auto* tab : lab.window().findChildren<QAbstractButton*>(QRegularExpression("^tab:"))) {
-                if (!tab->parentWidget()->isVisible())
+            const auto tabs = lab.window().findChildren<QAbstractButton*>(QRegularExpression("^tab:"));
+            for (const auto& tab : QList<QPointer<QAbstractButton>>(tabs.begin(), tabs.end())) {
+                if (!tab || !tab->parentWidget()->isVisible())
                     continue;
                 tab->click();
                 QVERIFY(student.hearsFromLab());

@@ -78,9 +78,13 @@ private Q_SLOTS:
         m_page->evaluate("window.qt = document.getElementById('qt-shadow-container').shadowRoot;"
                          "qt.querySelector('.qt-window-a11y-container button').click()");
         m_page->drop({folder.filePath("alertmanager.yml")}, 600, 400);
-        QVERIFY(eventually([&] { return QJsonDocument(nodes()).toJson().contains(name.toUtf8()); }, OpenPage::patience));
-        QCOMPARE(m_page->evaluate("document.querySelectorAll('#reader img').length +"
-                                  "qt.querySelectorAll('.qt-window-a11y-container *').length").toInt(-1), 0);
+        QVERIFY(
+            eventually([&] { return QJsonDocument(nodes()).toJson().contains(name.toUtf8()); }, OpenPage::patience));
+        QCOMPARE(m_page
+                     ->evaluate("document.querySelectorAll('#reader img').length +"
+                                "qt.querySelectorAll('.qt-window-a11y-container *').length")
+                     .toInt(-1),
+            0);
     }
 
 private:
@@ -130,7 +134,8 @@ private:
     bool hears(const QString& words)
     {
         const auto isSaid = [&](const QString& sentence) { return sentence.contains(words); };
-        return eventually([&] { return !nodes().isEmpty() && std::ranges::any_of(m_heard, isSaid); }, OpenPage::patience);
+        return eventually(
+            [&] { return !nodes().isEmpty() && std::ranges::any_of(m_heard, isSaid); }, OpenPage::patience);
     }
 
     /// The protocol has no default action. In Chromium that is a click on the node's element, without a pointer.
