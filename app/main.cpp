@@ -42,6 +42,7 @@ constexpr Subcommand subcommands[] = {
     {"grade", "check labs by playing their own solution, or grade recorded runs", halab::app::gradeLabs, Loop::Plain},
     {"replay", "show what happened in a recorded run, or compare two runs", halab::app::replayRun, Loop::Plain},
     {"report", "write a report of a recorded run, as PDF and as a web page", halab::app::reportRuns, Loop::None},
+    {"new", "write a small lab that works, to begin one of your own", halab::app::newLab, Loop::Plain},
     {"lint", "find mistakes and risky values in a lab's files", halab::app::adviseOnLabs, Loop::Plain},
     {"check", "find what keeps a deployment from being highly available", halab::app::checkDeployment, Loop::Plain},
     {"drill", "try each failure on a simulated copy, and find the one that loses an alert", halab::app::drillDeployment, Loop::Plain},

@@ -149,8 +149,13 @@ QWidget* PlanDialog::makeChoice(const CourseInfo& course)
     for (const auto& chapter : course.chapters) {
         column->addWidget(planHeading(chapter.title, page));
         for (const auto& lab : chapter.labs) {
-            if (!lab.error.isEmpty())
+            if (!lab.isExercise()) {
+                auto* broken = new CheckBox(shownName(planTitle({.lab = lab.id}, chapter.labs)), page);
+                broken->setEnabled(false);
+                broken->setToolTip(lab.error);
+                column->addWidget(broken);
                 continue;
+            }
             auto* choice =
                 new CheckBox(shownName(tr("%1 (%2 min)").arg(lab.title, QString::number(lab.minutes))), page);
             choice->setObjectName(QStringLiteral("plan-") + lab.id);
@@ -315,6 +320,8 @@ void PlanDialog::refresh()
                                    : tr("Exercises: %1. The day ends at %2.")
                                          .arg(exercises)
                                          .arg(plan.end(now).time().toString(QStringLiteral("HH:mm"))));
+    if (std::ranges::any_of(items.mid(plan.next()), [this](const PlanItem& item) { return m_model->isMissing(item); }))
+        m_sum->setText(m_sum->text() + u' ' + tr("A lab of this plan is missing or has an error."));
 }
 
 DayPlan PlanDialog::plan() const

@@ -20,7 +20,9 @@ QString planTitle(const PlanItem& item, const QList<LabInfo>& labs)
     if (item.isBreak())
         return PlanModel::tr("Break");
     const auto known = std::ranges::find(labs, item.lab, &LabInfo::id);
-    return known == labs.end() ? shownLine(item.lab) : known->title;
+    if (known == labs.end())
+        return PlanModel::tr("Not found: %1").arg(shownLine(item.lab.section(u'.', -1)));
+    return known->isExercise() ? known->title : PlanModel::tr("Cannot be played: %1").arg(known->title);
 }
 
 PlanModel::PlanModel(const QList<LabInfo>& labs, const DayPlan& plan, QObject* parent)
@@ -35,6 +37,12 @@ void PlanModel::change(const std::function<void(DayPlan&)>& command)
     beginResetModel();
     command(m_plan);
     endResetModel();
+}
+
+bool PlanModel::isMissing(const PlanItem& item) const
+{
+    const auto known = std::ranges::find(m_labs, item.lab, &LabInfo::id);
+    return !item.isBreak() && (known == m_labs.end() || !known->isExercise());
 }
 
 int PlanModel::rowCount(const QModelIndex& parent) const { return parent.isValid() ? 0 : int(m_plan.items().size()); }
@@ -54,6 +62,8 @@ QVariant PlanModel::data(const QModelIndex& index, int role) const
     if (!index.isValid())
         return {};
     const bool hasBegun = index.row() < m_plan.next();
+    if (role == Qt::ForegroundRole && !hasBegun && isMissing(m_plan.items()[index.row()]))
+        return Theme::instance().colors().alert;
     switch (role) {
     case Qt::DisplayRole:
         return textOf(index.row(), index.column());

@@ -21,6 +21,9 @@ public:
     const DayPlan& plan() const { return m_plan; }
     void change(const std::function<void(DayPlan&)>& command);
 
+    /// Its lab has gone, or cannot be played any more.
+    bool isMissing(const PlanItem& item) const;
+
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;

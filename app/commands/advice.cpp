@@ -1,57 +1,108 @@
 // halab lint LAB…: reads labs in each of their timings, and says what experience has against their values.
 
-#include "lab/loading/advice.h"
+#include "commands/advice.h"
 
 #include "base/flags.h"
+#include "base/text.h"
+#include "base/visible.h"
+#include "base/yaml.h"
 #include "commands/commands.h"
 #include "commands/lab_play.h"
 #include "commands/translation_advice.h"
+#include "deploy/paths.h"
+#include "deploy/rules/linter.h"
+#include "deploy/sources/lab.h"
 #include "host/world.h"
+#include "lab/exercise/lab_files.h"
+#include "lab/loading/advice.h"
 #include "lab/loading/loader.h"
 #include "program/data_folder.h"
 #include "program/lab_names.h"
 #include "program/terminal.h"
 
+#include <algorithm>
 #include <set>
+#include <utility>
 
 namespace halab::app {
 
 namespace advice_command_detail {
 
-/// Prints what there is to say about one lab; false where it cannot be read.
-bool adviseOn(const Disk& disk, const std::string& folder)
+/// As lab.yaml lists them, also where it has mistakes. One empty name stands for the first, whatever it is.
+std::vector<std::string> timingsOf(const Disk& disk, const std::string& folder)
 {
-    const auto first = lab::loadExercise(disk, folder);
-    if (!first) {
-        terminal::line(first.error().toString());
-        return false;
-    }
-    if (first->isCluster())
-        terminal::line(first->file + ": a cluster without steps; halab check finds high-availability problems in it");
-    bool isReadable = true;
-    std::set<std::string> said; // by several timings, once
-    const auto say = [&](const lab::Advice& one, const std::string& kind, const std::string& where) {
-        const auto text = first->file + ":" + std::to_string(one.line) + ":" + std::to_string(one.column) + ": " +
-            kind + ": " + one.message + where + " [" + std::string(one.rule) + "]";
-        if (said.insert(text).second)
-            terminal::line(text);
-    };
-    for (const auto& timing : first->timings) {
-        const auto exercise = lab::loadExercise(disk, folder, timing);
-        if (!exercise) {
-            terminal::line(exercise.error().toString());
-            isReadable = false;
+    std::vector<std::string> names;
+    const auto root = yaml::load(lab::LabFiles(disk, folder).readExercise().value_or(""), folder);
+    if (const auto* timings = root ? root->find("timings") : nullptr)
+        for (const auto& member : timings->members)
+            names.push_back(member.key.scalar);
+    return names.empty() ? std::vector<std::string>(1) : names;
+}
+
+/// What keeps a node from starting with the lab, in its configuration files. False if there is any.
+bool adviseOnFiles(const Disk& disk, const std::string& folder)
+{
+    auto nodes = lab::loadNodes(disk, folder).value_or(std::vector<lab::NodeSpec>());
+    std::erase_if(nodes, [](const lab::NodeSpec& node) { return !node.start; });
+    deploy::Reading reading;
+    reading.deployment = deploy::deploymentOf(nodes, folder);
+    for (const auto& node : nodes)
+        for (const auto& [path, source] : node.sources)
+            reading.files[deploy::pathFrom(folder, source)] = node.originalFiles.at(path);
+    bool areTaken = true;
+    for (const auto& one : deploy::lint::check(reading)) {
+        if (!deploy::lint::isOfLoader(one) || one.severity != deploy::lint::Severity::Error)
             continue;
-        }
-        for (const auto& one : lab::adviceFor(*exercise))
-            say(one, "warning", " (timing " + timing + ")");
+        areTaken = false;
+        terminal::line(one.place.file + ":" + std::to_string(std::max(1, one.place.line)) + ":" +
+            std::to_string(std::max(1, one.place.column)) + ": error: " + one.message + " [" + one.rule + "]");
     }
-    for (const auto& one : lab::readingAdviceFor(*first))
-        say(one, "hint", "");
-    return adviseOnTranslations(disk, folder) && isReadable;
+    return areTaken;
 }
 
 } // namespace advice_command_detail
+
+std::string mistakeLines(Error error, const std::string& file)
+{
+    if (error.file.empty())
+        error.file = file;
+    const auto name = std::exchange(error.file, visibleLine(error.file));
+    replaceAll(error.message, name, error.file);
+    error.line = std::max(1, error.line);
+    error.column = std::max(1, error.column);
+    return error.toString();
+}
+
+bool lintLab(const Disk& disk, const std::string& folder)
+{
+    const auto file = folder + "/lab.yaml";
+    std::set<std::string> said; // by several timings, once
+    const auto say = [&](const std::string& text) {
+        if (said.insert(text).second)
+            terminal::line(text);
+    };
+    const auto advise = [&](const lab::Advice& one, const std::string& kind, const std::string& where) {
+        say(file + ":" + std::to_string(one.line) + ":" + std::to_string(one.column) + ": " + kind + ": " +
+            one.message + where + " [" + std::string(one.rule) + "]");
+    };
+    bool isReadable = true;
+    for (const auto& timing : advice_command_detail::timingsOf(disk, folder)) {
+        const auto exercise = lab::loadExercise(disk, folder, timing);
+        if (!exercise) {
+            std::ranges::for_each(splitAt(mistakeLines(exercise.error(), file), '\n'), say);
+            isReadable = false;
+            continue;
+        }
+        if (exercise->isCluster())
+            say(file + ": a cluster without steps; halab check finds high-availability problems in it");
+        for (const auto& one : lab::adviceFor(*exercise))
+            advise(one, "warning", " (timing " + exercise->timing + ")");
+        for (const auto& one : lab::readingAdviceFor(*exercise))
+            advise(one, "hint", "");
+    }
+    isReadable = advice_command_detail::adviseOnFiles(disk, folder) && isReadable;
+    return adviseOnTranslations(disk, folder) && isReadable;
+}
 
 int adviseOnLabs(const Arguments& arguments)
 {
@@ -96,7 +147,7 @@ int adviseOnLabs(const Arguments& arguments)
         }
         const bool isReadable = !missing.empty() ? printMissing(disk, *folder, missing)
             : isCourse                           ? adviseOnCourse(disk)
-                                                 : advice_command_detail::adviseOn(disk, *folder);
+                                                 : lintLab(disk, *folder);
         if (!isReadable && code == 0)
             code = 1;
     }

@@ -13,6 +13,7 @@ using Arguments = std::vector<std::string>;
 int openWindow(const Arguments& arguments);       ///< no subcommand, or a lab's name to open: becomes halab-window
 int runLab(const Arguments& arguments);           ///< run: plays a lab on the command line
 int gradeLabs(const Arguments& arguments);        ///< grade: 0 pass, 1 fail, 2 could not judge
+int newLab(const Arguments& arguments);           ///< new: 0 written, 1 not, 2 wrong use
 int adviseOnLabs(const Arguments& arguments);     ///< lint: 0 readable, 1 not, 2 not found
 int checkDeployment(const Arguments& arguments);  ///< check: 0 no errors, 1 errors, 2 nothing could be read
 int drillDeployment(const Arguments& arguments);  ///< drill: 0 nothing found, 1 a promise is broken, 2 not judged

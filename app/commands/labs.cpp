@@ -7,6 +7,7 @@
 #include "lab/loading/course.h"
 #include "program/data_folder.h"
 #include "program/lab_names.h"
+#include "program/own_labs.h"
 #include "program/terminal.h"
 
 #include <QCoreApplication>
@@ -36,6 +37,13 @@ lab::Course wholeCourse()
     for (auto& chapter : course.chapters)
         for (auto& one : chapter.exercises) // `halab run` knows a lab by its folder's name
             one.id = QFileInfo(QString::fromStdString(one.folder)).fileName().toStdString();
+    lab::Chapter own{.title = "Your own labs", .needs = {}, .exercises = {}};
+    for (const auto& folder : ownLabFolders()) {
+        own.exercises.push_back(lab::summarizeExercise(machine->host().disk(), folder.toStdString()));
+        own.exercises.back().id = ownLabName(folder).toStdString();
+    }
+    if (!own.exercises.empty())
+        course.chapters.push_back(std::move(own));
     return course;
 }
 

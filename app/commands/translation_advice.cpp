@@ -1,5 +1,6 @@
 #include "commands/translation_advice.h"
 
+#include "commands/advice.h"
 #include "lab/loading/translation_check.h"
 #include "program/data_folder.h"
 #include "program/terminal.h"
@@ -35,23 +36,22 @@ std::string languageOf(const std::string& entry, const std::string& stem)
 bool adviseOn(const Disk& disk, const std::string& name)
 {
     const auto source = sourceOf(disk, name);
-    if (!source.texts) {
-        terminal::line(source.texts.error().toString());
-        return false;
-    }
+    if (!source.texts && name == courseName) // those of a lab were said already
+        terminal::lines("", mistakeLines(source.texts.error(), source.file));
     const auto slash = source.file.rfind('/');
     const auto stem = source.file.substr(slash + 1, source.file.rfind('.') - slash - 1);
-    bool isReadable = true;
+    bool isReadable = source.texts.has_value();
     for (const auto& entry : disk.list(source.file.substr(0, slash))) {
         const auto language = languageOf(entry, stem);
         if (language.empty())
             continue;
         const auto translation = lab::loadTranslation(disk, source.file, language);
         if (!translation) {
-            terminal::line(translation.error().toString());
+            terminal::lines("", mistakeLines(translation.error(), lab::translationFile(source.file, language)));
             isReadable = false;
-            continue;
         }
+        if (!translation || !source.texts)
+            continue;
         const auto& file = (*translation)->file;
         const auto warn = [&](int line, const std::string& message, std::string_view rule) {
             terminal::line(

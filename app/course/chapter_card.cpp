@@ -31,7 +31,7 @@ ChapterCard::ChapterCard(const ChapterInfo& chapter, QWidget* parent)
         auto* row = new ExerciseRow(lab, chapter.needs, this);
         column->addWidget(row);
         m_rows << row;
-        m_exercises += int(!lab.isChallenge);
+        m_exercises += int(!lab.isChallenge && !lab.isCluster);
     }
     column->addStretch(1);
     connect(&Theme::instance(), &Theme::changed, this, &ChapterCard::dress);
@@ -54,7 +54,7 @@ void ChapterCard::showState()
 {
     int minutes = 0;
     for (const auto* row : std::as_const(m_rows))
-        minutes += row->isHidden() ? 0 : row->lab().minutes;
+        minutes += row->isHidden() || row->lab().isCluster ? 0 : row->lab().minutes;
     m_state->setText(m_done > 0 ? tr("%1 of %2 done").arg(m_done).arg(m_exercises) : tr("%1 min").arg(minutes));
 }
 

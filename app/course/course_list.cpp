@@ -8,6 +8,7 @@
 #include <QKeyEvent>
 
 #include <algorithm>
+#include <utility>
 
 namespace halab::app {
 
@@ -23,9 +24,13 @@ CourseList::CourseList(QWidget* parent)
 
 void CourseList::setChapters(const QList<ChapterInfo>& chapters)
 {
+    const auto focused = m_current != nullptr && m_current->hasFocus() ? m_current->lab().id : QString();
     m_current = nullptr;
-    qDeleteAll(m_cards);
-    m_cards.clear();
+    for (auto* card : std::exchange(m_cards, {})) { // later: a click on one of its rows may have led here
+        card->hide();
+        card->setParent(nullptr);
+        card->deleteLater();
+    }
     for (const auto& chapter : chapters) {
         auto* card = new ChapterCard(chapter, this);
         m_cards << card;
@@ -39,6 +44,9 @@ void CourseList::setChapters(const QList<ChapterInfo>& chapters)
     }
     arrange();
     setCurrent(rows().value(0));
+    for (auto* row : rows())
+        if (row->lab().id == focused)
+            row->setFocus(Qt::OtherFocusReason);
 }
 
 void CourseList::setProgress(const QList<LabProgress>& progress, int next)

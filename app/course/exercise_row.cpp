@@ -81,12 +81,12 @@ void ExerciseRow::setProgress(const LabProgress& progress, bool isNext)
 void ExerciseRow::tell()
 {
     QStringList parts{m_lab.mark(), m_lab.title};
-    if (!m_lab.error.isEmpty())
+    if (!m_lab.isExercise())
         parts << about();
     else if (m_progress.finished) {
         parts << tr("done") << tr("%1 of %2 points").arg(std::max(0, m_progress.score)).arg(LabInfo::pointsMax);
-        if (!m_progress.isPassed())
-            parts << tr("%1 points to pass").arg(LabInfo::pointsToPass);
+        if (!m_progress.isPassed(m_lab.passPoints))
+            parts << tr("%1 points to pass").arg(m_lab.passPoints);
     } else {
         parts << levelName(m_lab.level) << tr("%n minutes", nullptr, m_lab.minutes);
         if (m_progress.score > 0)
@@ -102,14 +102,21 @@ void ExerciseRow::tell()
 
 QString ExerciseRow::about() const
 {
+    constexpr int lettersMax = 160;
+    if (m_lab.isCluster)
+        return tr("A cluster without steps");
+    if (!m_lab.error.isEmpty() && !m_lab.isOfCourse()) { // its author reads this
+        const auto first = m_lab.error.section(u'\n', 0, 0).remove(m_lab.folder + u'/');
+        return first.size() > lettersMax ? first.left(lettersMax) + u'…' : first;
+    }
     return m_lab.error.isEmpty() ? tr("%1 · %2 min").arg(levelName(m_lab.level)).arg(m_lab.minutes)
                                  : tr("Its file has an error. Open the exercise to see where.");
 }
 
 QString ExerciseRow::state() const
 {
-    if (m_progress.finished && !m_progress.isPassed())
-        return tr("%1 of %2 to pass").arg(std::max(0, m_progress.score)).arg(LabInfo::pointsToPass);
+    if (m_progress.finished && !m_progress.isPassed(m_lab.passPoints))
+        return tr("%1 of %2 to pass").arg(std::max(0, m_progress.score)).arg(m_lab.passPoints);
     if (m_progress.finished || m_progress.score > 0)
         return tr("%1 points").arg(std::max(0, m_progress.score));
     return m_isNext ? tr("next") : QString();
@@ -150,7 +157,7 @@ void ExerciseRow::paintNumber(QPainter& painter, const QRectF& ring) const
 {
     const auto& colors = Theme::instance().colors();
     if (m_progress.finished) { // filled where it was passed
-        const bool isPassed = m_progress.isPassed();
+        const bool isPassed = m_progress.isPassed(m_lab.passPoints);
         painter.setPen(isPassed ? QPen(Qt::NoPen) : QPen(colors.accentText, 1.3));
         painter.setBrush(isPassed ? colors.ok : colors.panel);
         painter.drawEllipse(isPassed ? ring : ring.adjusted(1, 1, -1, -1));
@@ -195,7 +202,7 @@ void ExerciseRow::paintEvent(QPaintEvent*)
     painter.setPen(m_lab.error.isEmpty() ? colors.muted : colors.alert);
     painter.setFont(aboutFont());
     painter.drawText(at.about, Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap, about());
-    painter.setPen(m_progress.isPassed() ? theme.readable(colors.ok, colors.panel) : colors.accentText);
+    painter.setPen(m_progress.isPassed(m_lab.passPoints) ? theme.readable(colors.ok, colors.panel) : colors.accentText);
     painter.setFont(rowStateFont());
     painter.drawText(at.state, Qt::AlignRight | Qt::AlignVCenter, state());
 }

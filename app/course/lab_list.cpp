@@ -199,7 +199,7 @@ void LabList::publish()
 {
     m_shown = m_course;
     m_shown.trouble = m_trouble;
-    for (const auto origin : {LabInfo::Origin::Class, LabInfo::Origin::Own}) {
+    for (const auto origin : {LabInfo::Origin::Own, LabInfo::Origin::Class}) {
         ChapterInfo chapter{.title = origin == LabInfo::Origin::Own ? tr("Your own labs") : tr("From your class"),
             .needs = {},
             .labs = {}};
@@ -208,7 +208,7 @@ void LabList::publish()
                 chapter.labs << one.lab;
         numberLabs(chapter.labs);
         if (!chapter.labs.isEmpty())
-            m_shown.chapters << chapter;
+            m_shown.chapters.prepend(chapter); // they are few, and the course fills the screen
     }
     m_labs = m_shown.labs();
     Q_EMIT changed();

@@ -73,7 +73,7 @@ void WayChoice::refresh()
     const auto ids = chosen.labs();
     int own = 0, whole = 0, done = 0;
     for (const auto& lab : m_course.labs()) {
-        own += ids.isEmpty() || ids.contains(lab.id) ? lab.minutes : 0;
+        own += (ids.isEmpty() && lab.isOfCourse()) || ids.contains(lab.id) ? lab.minutes : 0;
         done += int(ids.contains(lab.id) && LabProgress::load(lab.id).finished);
     }
     for (const auto& day : chosen.days)

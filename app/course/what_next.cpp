@@ -6,12 +6,12 @@ namespace {
 
 bool isOfLevel(const LabInfo& lab, const QString& level) { return level.isEmpty() || lab.level == level; }
 
-/// The first at or after `from` that can be done and is not done yet; -1 if none.
+/// The first of the course at or after `from` that can be done and is not done yet; -1 if none.
 int firstOpen(int from, const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
     const QStringList& way)
 {
     const auto isChosen = [&](int i) {
-        return isOfLevel(labs[i], level) && (way.isEmpty() || way.contains(labs[i].id));
+        return labs[i].isOfCourse() && isOfLevel(labs[i], level) && (way.isEmpty() || way.contains(labs[i].id));
     };
     int passedOver = -1;
     for (int i = from; i < labs.size(); ++i) {
@@ -31,7 +31,7 @@ int fewestPoints(const QList<LabInfo>& labs, const QList<LabProgress>& progress,
 {
     int fewest = -1;
     for (int i = 0; i < labs.size(); ++i)
-        if (labs[i].error.isEmpty() && isOfLevel(labs[i], level))
+        if (labs[i].isOfCourse() && labs[i].error.isEmpty() && isOfLevel(labs[i], level))
             if (fewest < 0 || progress[i].score < progress[fewest].score)
                 fewest = i;
     return fewest;
@@ -45,7 +45,7 @@ WhatNext whatNext(const QList<LabInfo>& labs, const QList<LabProgress>& progress
     bool isNew = true;
     for (int i = 0; i < labs.size(); ++i) {
         const bool isBegun = progress[i].score > 0;
-        isNew = isNew && !isBegun && !progress[i].finished;
+        isNew = isNew && (!labs[i].isOfCourse() || (!isBegun && !progress[i].finished));
         if (isBegun && !progress[i].finished && !left.isEmpty() && labs[i].id == left && labs[i].error.isEmpty())
             return {WhatNext::Why::GoOn, i};
     }
@@ -61,6 +61,9 @@ WhatNext whatNext(const QList<LabInfo>& labs, const QList<LabProgress>& progress
 int nextAfter(int lab, const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
     const QStringList& way)
 {
+    for (int i = lab + 1; lab >= 0 && !labs[lab].isOfCourse() && i < labs.size(); ++i)
+        if (labs[i].origin == labs[lab].origin && labs[i].isExercise() && !progress[i].finished)
+            return i;
     for (const auto& [wanted, ids] : {std::pair(level, way), std::pair(QString(), QStringList())}) {
         if (const int next = firstOpen(lab + 1, labs, progress, wanted, ids); next >= 0)
             return next;

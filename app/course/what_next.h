@@ -24,12 +24,12 @@ struct WhatNext {
 
 /// `progress` has one entry a lab. `level` is that of the labs' files; empty: every level. `left` is the lab that was
 /// left in the middle, or empty. `way` has the ids of the chosen way; empty: the whole course. A challenge that the
-/// student has gone past comes after everything else.
+/// student has gone past comes after everything else. A lab that is not of the course is only ever gone on with.
 WhatNext whatNext(const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
     const QString& left, const QStringList& way = {});
 
 /// The exercise to open after `lab`: the next one of the level or way that is not done, then one from before it; -1
-/// if all are done.
+/// if all are done. Labs that are not of the course come only after one of their own chapter.
 int nextAfter(int lab, const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
     const QStringList& way = {});
 

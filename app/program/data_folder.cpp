@@ -1,6 +1,7 @@
 #include "program/data_folder.h"
 
 #include "base/unzip.h"
+#include "program/own_labs.h"
 #include "program/zipped_lab.h"
 
 #include <QDir>
@@ -52,7 +53,12 @@ Result<std::string> findLab(const std::string& name)
     const QString folder = QString::fromStdString(all) + QStringLiteral("/") + text;
     if (!all.empty() && !name.empty() && QFileInfo::exists(folder + QStringLiteral("/lab.yaml")))
         return folder.toStdString();
-    const auto names = QDir(QString::fromStdString(all)).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
+    auto names = QDir(QString::fromStdString(all)).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
+    for (const auto& own : ownLabFolders()) {
+        if (text == ownLabId(own) || text == QFileInfo(own).fileName())
+            return own.toStdString();
+        names << ownLabName(own);
+    }
     return fail(ErrorKind::NotFound,
         "there is no lab '" + name + "'; the labs are: " + names.join(QStringLiteral(", ")).toStdString());
 }

@@ -6,6 +6,7 @@
 #include "lab/loading/opening.h"
 #include "program/data_folder.h"
 #include "program/open_cluster.h"
+#include "program/own_labs.h"
 #include "program/terminal.h"
 
 #include <QFileInfo>
@@ -64,7 +65,8 @@ void announceOpening(const lab::SessionOptions& options)
     if (!exercise)
         return;
     const auto opening = lab::openingOf(*exercise);
-    const bool isOwn = isProgramsOwn(options.labFolder) || isWrittenCluster(options.labFolder);
+    const bool isOwn = isProgramsOwn(options.labFolder) || isWrittenCluster(options.labFolder) ||
+        isOwnLab(QString::fromStdString(options.labFolder));
     if (isOwn && opening.outside.empty())
         return;
     auto page = "The lab " + exercise->id +

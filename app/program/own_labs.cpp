@@ -10,6 +10,8 @@
 #include <QSettings>
 #include <QStandardPaths>
 
+#include <algorithm>
+
 namespace halab::app {
 
 namespace own_labs_detail {
@@ -67,6 +69,19 @@ QString ownLabId(const QString& labFolder)
     const auto name = QFileInfo(labFolder).fileName().toStdString();
     const auto plain = lab::idFor(name);
     return QString::fromStdString("own." + (plain == name ? name : plain + "--" + sha256Hex(name).substr(0, digits)));
+}
+
+QString ownLabName(const QString& labFolder)
+{
+    const auto name = QFileInfo(labFolder).fileName(), id = ownLabId(labFolder);
+    const bool isTaken = QFileInfo::exists(QString::fromStdString(labsFolder()) + u'/' + name);
+    return isTaken || id.section(u'.', 1) != name ? id : name;
+}
+
+bool isOwnLab(const QString& labFolder)
+{
+    const QFileInfo lab(labFolder);
+    return std::ranges::any_of(ownLabFolders(), [&](const QString& own) { return QFileInfo(own) == lab; });
 }
 
 } // namespace halab::app

@@ -25,5 +25,8 @@ QStringList ownLabFolders();
 /// "own.first-steps". It goes by the folder's name, so no change of lab.yaml changes it, and no other lab has it.
 /// Lowercase letters, digits, dashes and that one dot; 80 at most.
 QString ownLabId(const QString& labFolder);
+/// What the command line calls it: the name of its folder, or its id where that is unusual or one of the course.
+QString ownLabName(const QString& labFolder);
+bool isOwnLab(const QString& labFolder);
 
 } // namespace halab::app

@@ -43,7 +43,8 @@ Certificate ownCertificate(const QList<LabInfo>& labs, const KeptSeat& seat)
         certificate.to = std::max(certificate.to, day);
         if (day.isValid())
             certificate.from = certificate.from.isValid() ? std::min(certificate.from, day) : day;
-        certificate.exercises << Certificate::Exercise{.title = lab.title,
+        certificate.exercises << Certificate::Exercise{
+            .title = lab.origin == LabInfo::Origin::Own ? CourseDay::tr("%1 (own lab)").arg(lab.title) : lab.title,
             .points = progress.score,
             .isPassed = progress.isPassed(lab.passPoints),
             .outcomes = lab.outcomes};
@@ -96,6 +97,9 @@ void CourseDay::beginNext()
     if (lab == labs.end())
         return tell(
             m_pages.window(), tr("There is no exercise “%1”. Remove it from the plan.").arg(shownLine(item.lab)));
+    if (!lab->isExercise())
+        return tell(m_pages.window(),
+            (tr("“%1” cannot be played as it is now.").arg(lab->title) + QStringLiteral("\n\n") + lab->error).trimmed());
     m_teaching.beginExercise(*lab);
 }
 

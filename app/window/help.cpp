@@ -49,13 +49,14 @@ Here hereOutside(const QWidget* page, const QList<LabInfo>& labs)
             .canDo = WindowHelp::tr("Choose how many servers of each kind you want, or open your configuration files."),
             .now = WindowHelp::tr("Nothing is running yet."),
             .next = WindowHelp::tr("Press Start. Alt+Left goes back to the exercises.")};
-    int done = 0, challenges = 0;
+    int done = 0, exercises = 0, challenges = 0;
     for (const auto& lab : labs) {
-        done += int(LabProgress::load(lab.id).finished);
+        done += int(lab.isOfCourse() && LabProgress::load(lab.id).finished);
+        exercises += int(lab.isOfCourse() && !lab.isChallenge);
         challenges += int(lab.isChallenge);
     }
     return {.what = WindowHelp::tr("The course has %1 exercises and %2 challenges. You have finished %3 of them.")
-                        .arg(labs.size() - challenges)
+                        .arg(exercises)
                         .arg(challenges)
                         .arg(done),
         .canDo = WindowHelp::tr("Open an exercise or your own cluster. Ctrl+F searches the exercises."),

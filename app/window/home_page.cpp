@@ -58,9 +58,11 @@ void HomePage::setCourse(const CourseInfo& course)
 {
     m_course = course;
     m_labs = course.labs();
-    m_mistake->setText(tr("The exercises are not sorted into chapters, because the course file has an error:\n%1")
-                           .arg(course.mistake));
-    m_mistake->parentWidget()->setVisible(!course.mistake.isEmpty());
+    const auto mistake = course.mistake.isEmpty()
+        ? QString()
+        : tr("The exercises are not sorted into chapters, because the course file has an error:\n%1").arg(course.mistake);
+    m_mistake->setText((mistake + u'\n' + course.trouble).trimmed());
+    m_mistake->parentWidget()->setVisible(!m_mistake->text().isEmpty());
     m_ways->setCourse(course); // first, because Tab follows the order in which widgets are made
     m_list->setChapters(course.chapters);
     fillTimings();
@@ -80,7 +82,8 @@ void HomePage::fillTimings()
         : QSettings().value(QStringLiteral("timing"), QStringLiteral("classroom")).toString();
     QStringList timings;
     for (const auto& lab : m_labs)
-        timings << lab.timings;
+        if (lab.isOfCourse() || lab.timings.size() > 1) // else there is nothing to choose
+            timings << lab.timings;
     timings.removeDuplicates();
     const QSignalBlocker quiet(m_timing);
     m_timing->clear();
@@ -115,9 +118,11 @@ void HomePage::showNext()
 void HomePage::showProgress()
 {
     // Challenges are extras: they take nothing away from a student who has done all exercises.
-    const auto challenges = std::ranges::count_if(m_labs, &LabInfo::isChallenge), exercises = m_labs.size() - challenges;
-    int done = 0, solved = 0, points = 0;
+    int exercises = 0, challenges = 0, done = 0, solved = 0, points = 0;
     for (int i = 0; i < m_labs.size(); ++i) {
+        if (!m_labs[i].isOfCourse())
+            continue;
+        ++(m_labs[i].isChallenge ? challenges : exercises);
         (m_labs[i].isChallenge ? solved : done) += int(m_progress[i].finished);
         points += m_labs[i].isChallenge ? 0 : std::max(0, m_progress[i].score);
     }
@@ -137,8 +142,9 @@ void HomePage::search()
 {
     const CourseSearch search(m_labs, m_search->text(), level());
     const auto ids = m_search->text().trimmed().isEmpty() ? way() : QStringList(); // a search looks everywhere
-    const int shown =
-        m_list->showOnly([&](const LabInfo& lab) { return search.finds(lab) && (ids.isEmpty() || ids.contains(lab.id)); });
+    const int shown = m_list->showOnly([&](const LabInfo& lab) {
+        return search.finds(lab) && (ids.isEmpty() || ids.contains(lab.id) || !lab.isOfCourse());
+    });
     m_found->setText(search.remark());
     m_found->setVisible(shown > 0 && !m_found->text().isEmpty());
     m_nothingText->setText(m_labs.isEmpty() ? tr("HA Lab found no exercises. Install it again.") : search.nothing());

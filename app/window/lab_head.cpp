@@ -281,6 +281,7 @@ void LabHead::showPlace()
     constexpr double wordsFrom = 96; // letters
     const bool hasWords = m_isSmall || parentWidget()->width() / double(Theme::letter()) >= wordsFrom;
     const auto place = !m_place.cluster.isEmpty() ? m_place.cluster
+        : !m_place.chapter.isEmpty()              ? m_place.chapter
         : m_place.number <= 0                     ? tr("External lab")
         : m_place.isChallenge                     ? tr("Challenge %1 of %2").arg(m_place.number).arg(m_place.count)
         : hasWords                                ? tr("Exercise %1 of %2").arg(m_place.number).arg(m_place.count)

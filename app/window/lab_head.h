@@ -29,6 +29,7 @@ public:
         int number = 0, count = 0;
         bool isChallenge = false; ///< then it is counted among those
         QString cluster = {}; ///< what one of one's own was made from
+        QString chapter = {}; ///< said in place of the number of a lab that is not of the course
     };
     void begin(const QString& name, const Place& place);
     /// Another run of the same lab.

@@ -62,7 +62,8 @@ const QList<LabInfo>& LabOpener::labs() const { return m_list.labs(); }
 
 void LabOpener::open(const QString& labId, const How& how)
 {
-    m_list.refresh();
+    if (!m_list.find(labId))
+        m_list.refresh();
     if (const auto lab = m_list.find(labId))
         return openLab(*lab, how);
     tell(m_pages.window(), tr("There is no lab named %1.").arg(shownLine(labId)));
@@ -70,7 +71,8 @@ void LabOpener::open(const QString& labId, const How& how)
 
 void LabOpener::openFolder(const QString& folder, const How& how)
 {
-    m_list.refresh();
+    if (!m_list.inFolder(folder))
+        m_list.refresh();
     const auto listed = m_list.inFolder(folder);
     openLab(listed ? *listed : readLab(folder), how);
 }

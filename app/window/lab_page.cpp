@@ -226,6 +226,8 @@ void LabPage::begin(const LabInfo& lab, int count)
 {
     m_lab = lab;
     m_place = {.number = lab.number, .count = count, .isChallenge = lab.isChallenge};
+    if (lab.origin == LabInfo::Origin::Own || lab.origin == LabInfo::Origin::Class)
+        m_place.chapter = lab.origin == LabInfo::Origin::Own ? tr("Your own lab") : tr("From your class");
     m_hasStartedOver = m_isPresented = false;
     m_cluster->leave();
     showDetails(wantsDetails()); // somebody may have looked at a page of them meanwhile

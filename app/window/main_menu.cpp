@@ -29,6 +29,7 @@
 #include "window/language_menu.h"
 #include "window/links.h"
 #include "window/main_window.h"
+#include "window/own_labs_menu.h"
 #include "window/progress_file.h"
 #include "window/run_files.h"
 #include "window/running_clusters.h"
@@ -84,6 +85,7 @@ void MainMenu::fillFileMenu(QMenu& menu)
         tr("Open a &folder…"), keysHere(Qt::CTRL | Qt::SHIFT | Qt::Key_O), &files, &FileOpener::chooseFolder);
     menu.addAction(tr("Open a runnin&g cluster…"), &m_window.running(), &RunningClusters::choose)
         ->setVisible(can(Ability::Sockets));
+    menu.addActions({(new OwnLabsMenu(m_window.controller(), labs, &m_window))->menuAction()});
     menu.addSeparator();
     auto* save =
         menu.addAction(tr("&Save as a lab folder…"), keysHere(Qt::CTRL | Qt::Key_S), &labs, &LabOpener::saveCluster);

@@ -39,7 +39,7 @@ QString titleOf(const LabController& controller)
 /// Whether a lab of the program is still the one that was recorded.
 bool isLabOf(const LabInfo& lab, const lab::RecordedLab& recorded)
 {
-    if (lab.id != QString::fromStdString(recorded.id))
+    if (lab.isOfCourse() && lab.id != QString::fromStdString(recorded.id)) // the others are not known by that id
         return false;
     const auto machine = makeMachineHost();
     const auto exercise = lab::loadExercise(machine->host().disk(), lab.folder.toStdString(), recorded.timing);

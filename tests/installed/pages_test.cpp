@@ -42,7 +42,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QStringList>("command");
         for (const char* command :
-            {"run", "grade", "replay", "report", "lint", "check", "drill", "export", "draw", "labs", "explain",
+            {"run", "grade", "replay", "report", "new", "lint", "check", "drill", "export", "draw", "labs", "explain",
                 "prometheus", "alertmanager", "receiver", "serve", "pack", "test rules", "test notifications"})
             QTest::newRow(command) << QString(command).split(' ');
     }

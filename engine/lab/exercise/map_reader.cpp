@@ -44,6 +44,10 @@ Error Reading::asError() const
     std::stable_sort(all.begin(), all.end(),
         [](const Error& a, const Error& b) { return std::pair(a.line, a.column) < std::pair(b.line, b.column); });
     all.erase(std::unique(all.begin(), all.end()), all.end());
+    for (auto& one : all) { // a new line begins the next complaint, and nothing else
+        replaceAll(one.message, "\n  ", " "); // as a server's own message goes on
+        replaceAll(one.message, "\n", "\\n");
+    }
     Error out = all.front();
     for (std::size_t i = 1; i < all.size(); ++i)
         out.message += "\n" + all[i].toString();

@@ -237,6 +237,20 @@ void flaws(const Desk& desk)
     }
 }
 
+/// The loader takes these for empty lists.
+void ignoredValues(const Desk& desk)
+{
+    const auto look = [&](const yaml::Node& map, const std::string& key) {
+        const auto* value = map.find(key);
+        if (value && (value->kind == yaml::Node::Kind::Scalar || value->kind == yaml::Node::Kind::Map))
+            desk.say("not-a-list", value, "“" + key + "” has no effect, because it is not a list. Begin each entry with a dash");
+    };
+    look(desk.root, "setup");
+    look(desk.root, "narration");
+    for (std::size_t i = 0; i < desk.exercise.steps.size(); ++i)
+        look(*desk.step(i), "hints");
+}
+
 /// Where a text goes on behind this many words: line and column. The file may break its lines elsewhere.
 std::pair<int, int> placeOfWord(std::string_view file, const SourceText& text, std::size_t words)
 {
@@ -287,7 +301,8 @@ std::vector<Advice> adviceFor(const Exercise& exercise)
     if (exercise.isCluster()) // no lesson can break in it
         return out;
     for (const auto rule : {detail::shortGroupInterval, detail::reminderByTurns, detail::loneRestart,
-             detail::sleepNeedsResend, detail::shortReady, detail::narrowWindow, detail::flaws})
+             detail::sleepNeedsResend, detail::shortReady, detail::narrowWindow, detail::flaws,
+             detail::ignoredValues})
         rule(desk);
     std::erase_if(out, [&](const Advice& one) { return detail::isAllowed(exercise, one.rule); });
     return out;

@@ -35,8 +35,11 @@ void reference(const std::string& name, const yaml::Node& where, const Exercise&
 
 void predicate(const PredicatePtr& predicate, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
+    if (!predicate) // it was complained about
+        return;
     for (const auto& name : predicate->names())
-        reference(name, where, exercise, reading);
+        if (!name.empty())
+            reference(name, where, exercise, reading);
 }
 
 /// Not all of the window's range need be there for a check that only may come true.
@@ -74,7 +77,7 @@ void condition(const Action& action, const yaml::Node& where, Reading& reading)
 void faultTarget(const LabCommand& command, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     const auto* fault = faultNamed(command.fault);
-    if (fault && fault->isOfPlace())
+    if (fault && fault->isOfPlace() && !command.place.empty())
         if (const auto known = exercise.site.has(fault->target == Fault::Target::Zone, command.place); !known)
             reading.complain(where, known.error().message);
     if (const auto* node = exercise.node(command.node); fault && node)
@@ -92,14 +95,16 @@ void action(const Action& action, const yaml::Node& where, const Exercise& exerc
         if (!name->empty())
             reference(*name, where, exercise, reading);
     }
+    if (action.id.empty() && !reading.complaints.empty()) // its key is missing
+        return;
     if (action.kind == Action::Kind::RunUntil && !exercise.check(action.id))
         reading.complain(where, "“run_until” waits for the check “" + action.id + "”, which does not exist");
     if (action.kind != Action::Kind::Answer)
         return;
     for (const auto& step : exercise.steps) {
         for (const auto& check : step.checks) {
-            const auto* question = check.predicate->question();
-            if (question && question->id == action.id)
+            const auto* question = check.predicate ? check.predicate->question() : nullptr;
+            if (!check.predicate || (question && question->id == action.id))
                 return;
         }
     }
@@ -203,12 +208,11 @@ void presses(const Step& step, const yaml::Node& where, Reading& reading)
         reading.complain(where, "the action “play” belongs into the “solve” of a step that has a button");
 }
 
-void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
+/// Names and points. The steps may have parts that could not be read.
+void namesInSteps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
 {
     std::set<std::string> stepIds, checkIds;
     int points = 0;
-    // Then the first configuration says nothing about the times any more.
-    bool isChanged = changeTheory(exercise.setup);
     for (std::size_t i = 0; i < exercise.steps.size(); ++i) {
         const auto& step = exercise.steps[i];
         const auto& where = list.items[i];
@@ -225,10 +229,8 @@ void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
             if (step.pauses[k].when)
                 predicate(step.pauses[k].when, place, exercise, reading);
         }
-        const auto* checkList = where.find("checks");
-        isChanged = isChanged || changeTheory(step.solve);
         for (const auto& check : step.checks) {
-            const auto& place = byId(*checkList, check.id);
+            const auto& place = byId(*where.find("checks"), check.id);
             if (!checkIds.insert(check.id).second)
                 reading.complain(place, "two checks are called “" + check.id + "”");
             points += check.points;
@@ -237,14 +239,31 @@ void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
                 if (entry.when)
                     predicate(entry.when, place, exercise, reading);
             }
-            if (!isChanged)
-                window(step, check, place, exercise, reading);
-            truth(check, i, place, exercise, reading);
-            places(check, place, exercise, reading);
         }
         for (const auto* actions : {&step.solve, &step.play}) {
             for (const auto& one : *actions)
                 action(one, where, exercise, reading);
+        }
+    }
+    if (points != 100)
+        reading.complain(
+            list, "the points of all checks add up to " + std::to_string(points) + "; they must add up to 100");
+}
+
+void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
+{
+    // Then the first configuration says nothing about the times any more.
+    bool isChanged = changeTheory(exercise.setup);
+    for (std::size_t i = 0; i < exercise.steps.size(); ++i) {
+        const auto& step = exercise.steps[i];
+        const auto& where = list.items[i];
+        isChanged = isChanged || changeTheory(step.solve);
+        for (const auto& check : step.checks) {
+            const auto& place = byId(*where.find("checks"), check.id);
+            if (!isChanged)
+                window(step, check, place, exercise, reading);
+            truth(check, i, place, exercise, reading);
+            places(check, place, exercise, reading);
         }
         presses(step, where, reading);
         if (step.challenge)
@@ -253,9 +272,6 @@ void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
         if (step.slider)
             fork(step.slider->fork, *where.find("slider"), exercise, reading);
     }
-    if (points != 100)
-        reading.complain(
-            list, "the points of all checks add up to " + std::to_string(points) + "; they must add up to 100");
 }
 
 /// What a lab may have wrong on purpose, under the names that `halab check` has for it. These flaws break any lesson, so
@@ -300,6 +316,7 @@ void ports(const yaml::Node& nodes, const Exercise& exercise, Reading& reading)
 
 void checkReferences(const yaml::Node& root, const Exercise& exercise, Reading& reading)
 {
+    const bool isWhole = reading.complaints.empty();
     const auto& nodes = *root.find("topology")->find("nodes");
     if (const auto* setup = root.find("setup"))
         cross_references_detail::setup(*setup, exercise, reading);
@@ -312,6 +329,10 @@ void checkReferences(const yaml::Node& root, const Exercise& exercise, Reading& 
     cross_references_detail::ports(nodes, exercise, reading);
     const auto* steps = root.find("steps");
     if (!steps) // who tells whom is up to the cluster's owner: `halab check` has an opinion
+        return;
+    if (!exercise.steps.empty())
+        cross_references_detail::namesInSteps(*steps, exercise, reading);
+    if (!isWhole)
         return;
     cross_references_detail::flaws(root, nodes, exercise, reading);
     cross_references_detail::steps(*steps, exercise, reading);

@@ -279,7 +279,7 @@ Result<Exercise> loadExercise(const Disk& disk, const std::string& folder, const
         if (auto& slider = out.steps[i].slider)
             loading::settleSlider(*root->find("steps")->items[i].find("slider"), *slider, out, reading);
     }
-    if (reading.complaints.empty())
+    if (!out.nodes.empty() || reading.complaints.empty())
         loading::checkReferences(*root, out, reading);
     if (!reading.complaints.empty())
         return tl::unexpected(reading.asError());

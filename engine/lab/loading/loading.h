@@ -43,7 +43,8 @@ void challenge(MapReader& fields, Step& out, Reading& reading);
 std::optional<PictureParts> picture(MapReader& fields, Reading& reading);
 void narration(const yaml::Node& list, std::vector<Narration>& out, Reading& reading);
 
-// cross_references.cpp: what only shows when all has been read.
+// cross_references.cpp: what only shows when all has been read. After other complaints it looks at names and points
+// alone.
 void checkReferences(const yaml::Node& root, const Exercise& exercise, Reading& reading);
 
 /// The node of a named element of a list of maps (key "id"), for positions; the list itself if there is none. Checks of
