@@ -322,6 +322,7 @@ private Q_SLOTS:
         for (const QChar mark : marks) {
             LabInfo lab;
             lab.id = QString::number(labs.size());
+            lab.origin = LabInfo::Origin::Course;
             lab.level = levels[labs.size()];
             lab.isChallenge = mark == u'c';
             if (mark == u'B')

@@ -1,0 +1,225 @@
+// A teacher on the command line: halab new, halab lint, and the examples of docs/labs.md.
+
+#include "app/waiting.h"
+#include "support/real_time.h"
+
+#include <QDir>
+#include <QProcess>
+#include <QRegularExpression>
+#include <QTemporaryDir>
+#include <QTest>
+#include <QUrl>
+
+#include <memory>
+
+class NewLabTest : public QObject {
+    Q_OBJECT
+
+    struct Ran {
+        int code = -1;
+        QString out, err;
+        QByteArray all;
+    };
+
+    Ran halab(const QStringList& arguments) const
+    {
+        auto environment = QProcessEnvironment::systemEnvironment();
+        environment.remove("HALAB_OWN_LABS");
+        environment.insert("XDG_DATA_HOME", m_folder->filePath("data"));
+        environment.insert("XDG_CONFIG_HOME", m_folder->filePath("config"));
+        QProcess program;
+        program.setProcessEnvironment(environment);
+        program.setWorkingDirectory(m_folder->path());
+        program.start(qEnvironmentVariable("HALAB_BIN_DIR") + "/halab", arguments);
+        program.waitForFinished(halab::test::patience);
+        const auto out = program.readAllStandardOutput(), err = program.readAllStandardError();
+        return {program.exitStatus() == QProcess::NormalExit ? program.exitCode() : -1, QString::fromUtf8(out),
+            QString::fromUtf8(err), out + err};
+    }
+
+    static QString read(const QString& path)
+    {
+        QFile file(path);
+        return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+    }
+    static QString source(const QString& path) { return read(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/" + path); }
+
+    void write(const QString& name, const QString& text) const
+    {
+        QFile file(m_folder->filePath(name));
+        QVERIFY(QDir().mkpath(QFileInfo(file).path()) && file.open(QIODevice::WriteOnly));
+        file.write(text.toUtf8());
+    }
+
+    void change(const QString& name, const QString& what, const QString& with) const
+    {
+        auto text = read(m_folder->filePath(name));
+        QVERIFY2(text.contains(what), qPrintable(what));
+        write(name, text.replace(text.indexOf(what), what.size(), with));
+    }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+
+private Q_SLOTS:
+    void init() { m_folder = std::make_unique<QTemporaryDir>(); }
+
+    void aNewLabWorksAndIsFoundByItsName()
+    {
+        const auto made = halab({"new", "first-steps"});
+        QVERIFY2(made.code == 0, made.all.constData());
+        const auto folder = m_folder->filePath("data/halab/own-labs/first-steps");
+        QVERIFY2(made.out.contains(folder) && made.out.contains("halab lint first-steps"), made.all.constData());
+        const auto schema = read(folder + "/lab.yaml").section('\n', 0, 0).section("$schema=", 1);
+        QCOMPARE(read(QUrl(schema).toLocalFile()), source("resources/halab-lab.schema.json"));
+
+        const auto linted = halab({"lint", "first-steps"});
+        QVERIFY2(linted.code == 0 && linted.all.isEmpty(), linted.all.constData());
+        const auto graded = halab({"grade", "first-steps", "--speed=10"});
+        QVERIFY2(graded.code == 0 && graded.out.count("100 of 100 points") == 2 && graded.err.isEmpty(), graded.all.constData());
+        QCOMPARE(halab({"run", "own.first-steps", "--runtime=simulated", "--solve"}).code, 0);
+        QVERIFY(halab({"labs"}).out.contains(QRegularExpression("\nfirst-steps +First steps\n")));
+        QCOMPARE(halab({"--complete", "grade", "first-"}).out, "first-steps\tFirst steps\n");
+
+        write("data/halab/own-labs/first-steps/lab.yaml", "mine");
+        const auto again = halab({"new", "first-steps"});
+        QVERIFY2(again.code == 1 && again.err.contains("already contains files"), again.all.constData());
+        QCOMPARE(read(folder + "/lab.yaml"), "mine");
+        QVERIFY(halab({"labs"}).out.contains(QRegularExpression("\nfirst-steps +cannot be read: ")));
+    }
+
+    void theWindowsSettingChoosesTheFolder()
+    {
+        write("config/halab/halab.conf", "[General]\nownLabsFolder=" + m_folder->filePath("chosen") + "\n");
+        QCOMPARE(halab({"new", "mine"}).code, 0);
+        QVERIFY(QDir(m_folder->filePath("chosen")).rename("mine", "ghost")); // as one of the course is called
+        QVERIFY(halab({"labs"}).out.contains(QRegularExpression("\nown.ghost +Mine\n")));
+        QVERIFY(halab({"grade", "own.ghost", "--runtime=simulated"}).out.contains(" mine (simulated"));
+    }
+
+    void names_data()
+    {
+        QTest::addColumn<QStringList>("words");
+        QTest::addColumn<int>("code");
+        QTest::addColumn<QString>("says");
+        QTest::newRow("a path") << QStringList{"./My lab's/"} << 0 << "halab lint './My lab'\\''s/'";
+        QTest::newRow("digits") << QStringList{"2024"} << 0 << "halab lint 2024";
+        QTest::newRow("nothing") << QStringList{} << 2 << "give one name";
+        QTest::newRow("two") << QStringList{"my", "lab"} << 2 << "give one name";
+        for (const auto& name : QStringList{"", "..", "My Lab", "übung", "a_b", "a-", QString(61, 'a')})
+            QTest::addRow("name '%s'", qPrintable(name)) << QStringList{name} << 2 << "is not a name for a lab";
+        QTest::newRow("one of ours") << QStringList{"ghost"} << 2 << "uses the name";
+        QTest::newRow("the chapters") << QStringList{"course"} << 2 << "uses the name";
+        QTest::newRow("a file") << QStringList{"./file"} << 1 << "is a file";
+        QTest::newRow("below a file") << QStringList{"file/lab"} << 1 << "was not written";
+        QTest::newRow("a folder with files") << QStringList{"."} << 1 << "already contains files";
+    }
+    void names()
+    {
+        QFETCH(QStringList, words);
+        QFETCH(int, code);
+        QFETCH(QString, says);
+        write("file", "kept");
+        const auto made = halab(QStringList{"new"} + words);
+        QVERIFY2(made.code == code && (code == 0 ? made.out : made.err).contains(says), made.all.constData());
+        if (code == 0)
+            QCOMPARE(halab(QStringList{"lint"} + words).code, 0);
+        else
+            QCOMPARE(QDir(m_folder->path()).entryList(QDir::AllEntries | QDir::NoDotAndDotDot), QStringList{"file"});
+    }
+
+    void lintPrintsEachMistakeOnALineOfItsOwn()
+    {
+        QCOMPARE(halab({"new", "./a"}).code, 0);
+        change("a/lab.yaml", "timings: {classroom: {}}", "timings: {classroom: {}, slow: {files: {/none: {a: b}}}}");
+        change("a/lab.yaml", "kind: quiz", "kind: \"question\\nlab.yaml:1:1: forged\\e[2J\"");
+        change("a/lab.yaml", "{answer: {id: reason, value: log}}", "{answer: {why: log}}");
+        change("a/lab.yaml", "{stop: {node: app}}", "{stop: {node: ap}}");
+        change("a/lab.yaml", "points: 40", "points: 41");
+        change("a/prometheus.yml", "scrape_timeout", "scrape_timeot");
+        write("a/lab.de.yaml", "language: fr\nmade_by: me\ntexts: []\n");
+        const auto linted = halab({"lint", "a"});
+        QCOMPARE(linted.code, 1);
+        auto lines = linted.out.split('\n', Qt::SkipEmptyParts);
+        const QRegularExpression place("^" + QRegularExpression::escape(m_folder->path()) + "/a/[\\w.]+:\\d+:\\d+: ");
+        QCOMPARE(lines.filter(place), lines);
+        QCOMPARE(lines.removeDuplicates(), 0);
+        for (const char* piece : {"question\\nlab.yaml:1:1: forged", "unknown key “why”", "no node “ap”", "up to 101",
+                 "“/none”", "prometheus.yml:4:3: error", "lab.de.yaml:1:", "lab.de.yaml:2:"})
+            QVERIFY2(lines.filter(QString::fromUtf8(piece)).size() == 1, (linted.all + piece).constData());
+        QCOMPARE(linted.out.count("\\n"), 1);
+        QVERIFY(!linted.out.contains(QChar(0x1b)));
+        for (const auto* command : {"run", "grade", "check", "draw"}) {
+            const auto other = halab({command, "a"});
+            for (const auto& line : (other.out + other.err).split('\n'))
+                QVERIFY2(line.count("/a/lab.yaml:") <= 1 && !line.trimmed().startsWith("lab.yaml"), other.all.constData());
+        }
+    }
+
+    void lintNamesAPlace_data()
+    {
+        QTest::addColumn<QString>("what");
+        QTest::addColumn<QString>("with");
+        QTest::addColumn<int>("code");
+        QTest::addColumn<QString>("says");
+        QTest::newRow("no YAML") << "minutes: 5" << "minutes: [5" << 1 << "lab.yaml:\\d+:\\d+: ";
+        QTest::newRow("a file is missing") << ": rules.yml" << ": rule.yml" << 1 << "lab.yaml:\\d+:\\d+: the file";
+        QTest::newRow("a hint without its dash")
+            << "- {after: 30s" << "{after: 30s" << 0 << "lab.yaml:\\d+:7: warning: .*\\[not-a-list\\]";
+    }
+    void lintNamesAPlace()
+    {
+        QFETCH(QString, what);
+        QFETCH(QString, with);
+        QFETCH(int, code);
+        QFETCH(QString, says);
+        QCOMPARE(halab({"new", "./a"}).code, 0);
+        change("a/lab.yaml", what, with);
+        const auto linted = halab({"lint", "a"});
+        QVERIFY2(linted.code == code && linted.out.count('\n') == 1 && linted.out.contains(QRegularExpression(says)),
+            linted.all.constData());
+    }
+
+    void theExamplesOfTheManualWork()
+    {
+        QStringList labs;
+        QMap<QString, QString> files;
+        const QRegularExpression block("```yaml\n(.*?)```", QRegularExpression::DotMatchesEverythingOption);
+        for (const auto& match : block.globalMatch(source("docs/labs.md"))) {
+            const auto text = match.captured(1), first = text.section('\n', 0, 0);
+            if (text.contains("halab: 2\n"))
+                labs << text;
+            else if (first.startsWith("# ") && first.endsWith(".yml"))
+                files[first.mid(2)] = text;
+        }
+        QVERIFY(labs.size() >= 3 && !labs.filter("kind: prometheus").isEmpty());
+        for (auto file = files.cbegin(); file != files.cend(); ++file)
+            write("example/" + file.key(), file.value());
+        for (const auto& lab : labs) {
+            write("example/lab.yaml", lab);
+            const auto linted = halab({"lint", "example"});
+            QVERIFY2(linted.code == 0, linted.all.constData());
+            if (!lab.contains("\nsteps:"))
+                continue;
+            QVERIFY2(linted.all.isEmpty(), linted.all.constData());
+            const auto graded = halab({"grade", "example", "--runtime=simulated"});
+            QVERIFY2(graded.code == 0 && graded.out.contains("100 of 100 points"), graded.all.constData());
+        }
+    }
+
+    /// The loader says which there are.
+    void theManualNamesEachKindOfStep()
+    {
+        QCOMPARE(halab({"new", "./a"}).code, 0);
+        change("a/lab.yaml", "kind: quiz", "kind: none");
+        const auto linted = halab({"lint", "a"});
+        const auto kinds = QRegularExpression("do(, \\w+)+").match(linted.out).captured().split(", ");
+        QVERIFY2(kinds.size() >= 8, linted.all.constData());
+        const auto table = source("docs/labs.md").section("| `kind` | the student |", 1).section("\n\n", 0, 0);
+        for (const auto& kind : kinds)
+            QVERIFY2(table.contains("`" + kind + "`"), qPrintable(kind));
+    }
+};
+
+HALAB_REAL_TIME_TEST(NewLabTest, "new_lab")
+
+#include "new_lab_test.moc"

@@ -1,0 +1,179 @@
+// A lab as a set of files that is passed on: what it takes from a folder, and what it refuses from outside.
+
+#include "lab/loading/lab_bundle.h"
+
+#include "base/compression.h"
+#include "base/text.h"
+#include "support.h"
+#include "support/registry.h"
+
+#include <QRandomGenerator>
+
+class LabBundleTest : public QObject {
+    Q_OBJECT
+
+    using LabBundle = halab::lab::LabBundle;
+
+    /// The small lab, whose node `spare` is given these files.
+    static std::string labWith(const std::string& files)
+    {
+        auto text = halab::test::lab::smallLab();
+        halab::replaceAll(text, "spare: {kind: receiver}", "spare: {kind: receiver, files: {" + files + "}}");
+        return text;
+    }
+
+    static std::string names(const LabBundle& lab)
+    {
+        return halab::joined(lab.files(), " ", &LabBundle::Files::value_type::first);
+    }
+
+    std::string at(const std::string& path) const { return m_folder->path().toStdString() + "/" + path; }
+    halab::Disk& disk() const { return m_machine->host().disk(); }
+    void write(const LabBundle::Files& files) const
+    {
+        for (const auto& [path, text] : files)
+            QVERIFY(disk().replace(at(path), text));
+    }
+
+    std::unique_ptr<halab::MachineHost> m_machine = halab::makeMachineHost();
+    std::unique_ptr<QTemporaryDir> m_folder;
+
+private Q_SLOTS:
+    void init() { m_folder = std::make_unique<QTemporaryDir>(); }
+
+    void takesWhatTheLabUsesAndNothingElse()
+    {
+        write({{"labs/a/lab.yaml", labWith("/a: ./conf/x.yml, /b: ../../conf/x.yml, /c: ../../conf/deep/y.yml")},
+            {"labs/a/conf/x.yml", "own"}, {"conf/x.yml", "shared"}, {"conf/deep/y.yml", std::string("\0\xff\n", 3)},
+            {"conf/unused.yml", ""}, {"labs/a/lab.de.yaml", "de"}, {"labs/a/notes.md", "notes"}, {"labs/a/.env", ""},
+            {"labs/a/lab.yaml~", ""}, {"labs/a/lab.backup.yaml", ""}, {"labs/a/grades.csv", ""}});
+        const auto lab = LabBundle::read(disk(), at("labs/a"));
+        QVERIFY2(lab, lab ? "" : lab.error().toString().c_str());
+        QCOMPARE(names(*lab), "conf/deep/y.yml conf/x.yml lab.de.yaml lab.yaml notes.md shared/conf/x.yml");
+        QVERIFY(!lab->withoutNotes().files().contains("notes.md"));
+        QVERIFY(lab->withoutNotes().digest() != lab->digest());
+
+        const auto sent = LabBundle::fromBytes(lab->bytes());
+        QVERIFY(sent && sent->digest() == lab->digest() && sent->layOut(disk(), at("elsewhere")));
+        const auto before = halab::lab::loadExercise(disk(), at("labs/a"));
+        const auto after = halab::lab::loadExercise(disk(), at("elsewhere"));
+        QVERIFY(after);
+        QVERIFY(after->node("spare")->files == before->node("spare")->files);
+        QVERIFY2(!sent->layOut(disk(), at("conf")), "it wrote into a folder that has files");
+    }
+
+    void everyLabOfTheCourseCanBePassedOn()
+    {
+        const auto labs = qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/labs/";
+        int count = 0;
+        for (const auto& name : disk().list(labs)) {
+            if (!name.ends_with('/'))
+                continue;
+            const auto lab = LabBundle::read(disk(), labs + name.substr(0, name.size() - 1));
+            QVERIFY2(lab, lab ? "" : lab.error().toString().c_str());
+            ++count;
+        }
+        QVERIFY(count > 0);
+    }
+
+    void followsNoLinkOutOfTheFolder_data()
+    {
+        QTest::addColumn<QString>("name");
+        for (const char* name : {"lab.yaml", "notes.md", "lab.fr.yaml", "x.yml"})
+            QTest::newRow(name) << name;
+    }
+    void followsNoLinkOutOfTheFolder()
+    {
+        QFETCH(QString, name);
+        write({{"a/lab.yaml", labWith("/a: x.yml")}, {"a/x.yml", ""}, {"private", labWith("/a: x.yml")}});
+        QFile::remove(m_folder->filePath("a/" + name));
+        QVERIFY(QFile::link(m_folder->filePath("private"), m_folder->filePath("a/" + name)));
+        const auto lab = LabBundle::read(disk(), at("a"));
+        QVERIFY(!lab);
+        QVERIFY2(lab.error().message.find("outside the lab") != std::string::npos, lab.error().message.c_str());
+    }
+
+    void refusesFiles_data()
+    {
+        QTest::addColumn<QByteArray>("path");
+        QTest::addColumn<int>("bytes");
+        QTest::addColumn<QString>("says");
+        for (const char* path : {"../x", "/x", "a/../../x", ".env", "a/.git/config", "a//b", "a/", "", "a\\b", "a\nb"})
+            QTest::addRow("path %s", QByteArray(path).toPercentEncoding().constData())
+                << QByteArray(path) << 1 << "cannot be passed on";
+        QTest::newRow("long") << QByteArray(LabBundle::pathBytesMax + 1, 'a') << 1 << "cannot be passed on";
+        QTest::newRow("below a file") << QByteArray("lab.yaml/x") << 1 << "both a file and a folder";
+        QTest::newRow("large") << QByteArray("x") << int(LabBundle::bytesMax) << "larger than 4 MiB";
+        QTest::newRow("no lab") << QByteArray("lab.yaml") << 1 << "lab.yaml:1:1";
+    }
+    void refusesFiles()
+    {
+        QFETCH(QByteArray, path);
+        QFETCH(int, bytes);
+        QFETCH(QString, says);
+        LabBundle::Files files{{"lab.yaml", labWith("")}};
+        files[path.toStdString()] = std::string(std::size_t(bytes), 'x');
+        const auto lab = LabBundle::of(files);
+        QVERIFY(!lab);
+        QVERIFY2(QString::fromStdString(lab.error().toString()).contains(says), lab.error().toString().c_str());
+    }
+
+    void refusesWhatReachesOutOrIsTooMuch()
+    {
+        QVERIFY(!LabBundle::of({{"lab.yaml", labWith("/a: ../lab/x")}, {"x", ""}}));
+        LabBundle::Files files{{"lab.yaml", labWith("")}};
+        while (files.size() < LabBundle::filesMax)
+            files[std::to_string(files.size())] = "";
+        QVERIFY(LabBundle::of(files));
+        files["one more"] = "";
+        QVERIFY(!LabBundle::of(files));
+        const auto swollen = LabBundle::fromBytes(halab::gzip(std::string(LabBundle::packedBytesMax + 1, ' ')));
+        QVERIFY(!swollen && swollen.error().kind == halab::ErrorKind::Limit);
+    }
+
+    /// Whatever is taken of changed bytes has exactly those bytes, and what is cut short is refused.
+    void changedBytesAreRefusedOrWhole()
+    {
+        const auto lab = LabBundle::of({{"a.yml", "a: 1"}, {"lab.yaml", labWith("/a: a.yml")}});
+        const auto plain = *halab::gunzip(lab->bytes(), LabBundle::packedBytesMax);
+        QRandomGenerator random(1);
+        for (int i = 0; i < 400; ++i) {
+            const auto place = random.bounded(quint32(i % 2 == 0 ? 40 : plain.size()));
+            QVERIFY(!LabBundle::fromBytes(halab::gzip(plain.substr(0, place))));
+            auto changed = plain;
+            changed[place] = " \n-9:{x/"[random.bounded(8)];
+            if (const auto taken = LabBundle::fromBytes(halab::gzip(changed)))
+                QCOMPARE(*halab::gunzip(taken->bytes(), LabBundle::packedBytesMax), changed);
+        }
+    }
+
+    /// Names and points are looked at beside other mistakes, in steps that may lack any part.
+    void aLabWithoutAnyOneLineHasMistakesWithPlaces_data()
+    {
+        QTest::addColumn<QString>("name");
+        for (const char* name : {"build-a-pair", "page-twice"})
+            QTest::newRow(name) << name;
+    }
+    void aLabWithoutAnyOneLineHasMistakesWithPlaces()
+    {
+        QFETCH(QString, name);
+        const auto folder = qEnvironmentVariable("HALAB_SOURCE_DIR") + "/labs/" + name;
+        const auto whole = LabBundle::read(disk(), folder.toStdString())->files();
+        const auto lines = halab::splitAt(whole.at("lab.yaml"), '\n');
+        for (std::size_t i = 0; i < lines.size(); ++i) {
+            const auto colon = lines[i].find(": ");
+            auto changed = lines;
+            changed[i] = colon == std::string::npos || i % 2 == 0 ? "" : lines[i].substr(0, colon) + ": [x]";
+            auto files = whole;
+            files["lab.yaml"] = halab::joined(changed, "\n") + "unknown: 1\n";
+            const auto lab = LabBundle::of(files);
+            QVERIFY(!lab);
+            for (const auto& line : halab::splitAt(lab.error().toString(), '\n'))
+                QVERIFY2(line.starts_with("lab/lab.yaml:"), line.c_str());
+        }
+    }
+};
+
+HALAB_TEST(LabBundleTest, "lab_bundle")
+
+#include "lab_bundle_test.moc"
