@@ -99,7 +99,8 @@ void CourseDay::beginNext()
             m_pages.window(), tr("There is no exercise “%1”. Remove it from the plan.").arg(shownLine(item.lab)));
     if (!lab->isExercise())
         return tell(m_pages.window(),
-            (tr("“%1” cannot be played as it is now.").arg(lab->title) + QStringLiteral("\n\n") + lab->error).trimmed());
+            (tr("“%1” cannot be played as it is now.").arg(lab->title) + QStringLiteral("\n\n") + lab->error)
+                .trimmed());
     m_teaching.beginExercise(*lab);
 }
 

@@ -99,7 +99,8 @@ void OwnLabsMenu::write(const QString& name)
         return tell(m_window, tr("The lab was not written: %1").arg(shownText(written.error().toString())));
     m_labs.list().refresh();
     tell(m_window,
-        tr("The new lab is on the start page. To change it, edit this file:\n%1").arg(shownLine(*folder + "/lab.yaml")));
+        tr("The new lab is on the start page. To change it, edit this file:\n%1")
+            .arg(shownLine(*folder + "/lab.yaml")));
 }
 
 void OwnLabsMenu::addOpenLab()

@@ -75,7 +75,8 @@ private Q_SLOTS:
         const auto linted = halab({"lint", "first-steps"});
         QVERIFY2(linted.code == 0 && linted.all.isEmpty(), linted.all.constData());
         const auto graded = halab({"grade", "first-steps", "--speed=10"});
-        QVERIFY2(graded.code == 0 && graded.out.count("100 of 100 points") == 2 && graded.err.isEmpty(), graded.all.constData());
+        QVERIFY2(graded.code == 0 && graded.out.count("100 of 100 points") == 2 && graded.err.isEmpty(),
+            graded.all.constData());
         QCOMPARE(halab({"run", "own.first-steps", "--runtime=simulated", "--solve"}).code, 0);
         QVERIFY(halab({"labs"}).out.contains(QRegularExpression("\nfirst-steps +First steps\n")));
         QCOMPARE(halab({"--complete", "grade", "first-"}).out, "first-steps\tFirst steps\n");
@@ -151,7 +152,8 @@ private Q_SLOTS:
         for (const auto* command : {"run", "grade", "check", "draw"}) {
             const auto other = halab({command, "a"});
             for (const auto& line : (other.out + other.err).split('\n'))
-                QVERIFY2(line.count("/a/lab.yaml:") <= 1 && !line.trimmed().startsWith("lab.yaml"), other.all.constData());
+                QVERIFY2(
+                    line.count("/a/lab.yaml:") <= 1 && !line.trimmed().startsWith("lab.yaml"), other.all.constData());
         }
     }
 
@@ -161,10 +163,13 @@ private Q_SLOTS:
         QTest::addColumn<QString>("with");
         QTest::addColumn<int>("code");
         QTest::addColumn<QString>("says");
-        QTest::newRow("no YAML") << "minutes: 5" << "minutes: [5" << 1 << "lab.yaml:\\d+:\\d+: ";
-        QTest::newRow("a file is missing") << ": rules.yml" << ": rule.yml" << 1 << "lab.yaml:\\d+:\\d+: the file";
+        QTest::newRow("no YAML") << "minutes: 5"
+                                 << "minutes: [5" << 1 << "lab.yaml:\\d+:\\d+: ";
+        QTest::newRow("a file is missing") << ": rules.yml"
+                                           << ": rule.yml" << 1 << "lab.yaml:\\d+:\\d+: the file";
         QTest::newRow("a hint without its dash")
-            << "- {after: 30s" << "{after: 30s" << 0 << "lab.yaml:\\d+:7: warning: .*\\[not-a-list\\]";
+            << "- {after: 30s"
+            << "{after: 30s" << 0 << "lab.yaml:\\d+:7: warning: .*\\[not-a-list\\]";
     }
     void lintNamesAPlace()
     {

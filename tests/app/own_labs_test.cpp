@@ -189,7 +189,8 @@ private Q_SLOTS:
             writeLab(own(name));
         QVERIFY(QFile::rename(own("misnamed/lab.yaml"), own("misnamed/lab.yml")) && QDir().mkpath(own("pictures")));
         LabList list(m_course->path());
-        const QRegularExpression wanted("^own.a--\\w{8} own.a own.misnamed own.my-lab--\\w{8} own.my-lab silence-sync ");
+        const QRegularExpression wanted(
+            "^own.a--\\w{8} own.a own.misnamed own.my-lab--\\w{8} own.my-lab silence-sync ");
         QVERIFY2(ids(list).contains(wanted), qPrintable(ids(list)));
         QVERIFY(list.find("misnamed")->error.contains("lab.yaml"));
         const QSignalSpy changed(&list, &LabList::changed);

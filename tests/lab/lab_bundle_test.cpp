@@ -1,9 +1,8 @@
 // A lab as a set of files that is passed on: what it takes from a folder, and what it refuses from outside.
 
-#include "lab/loading/lab_bundle.h"
-
 #include "base/compression.h"
 #include "base/text.h"
+#include "lab/loading/lab_bundle.h"
 #include "support.h"
 #include "support/registry.h"
 

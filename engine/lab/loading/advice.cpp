@@ -243,7 +243,8 @@ void ignoredValues(const Desk& desk)
     const auto look = [&](const yaml::Node& map, const std::string& key) {
         const auto* value = map.find(key);
         if (value && (value->kind == yaml::Node::Kind::Scalar || value->kind == yaml::Node::Kind::Map))
-            desk.say("not-a-list", value, "“" + key + "” has no effect, because it is not a list. Begin each entry with a dash");
+            desk.say("not-a-list", value,
+                "“" + key + "” has no effect, because it is not a list. Begin each entry with a dash");
     };
     look(desk.root, "setup");
     look(desk.root, "narration");
@@ -301,8 +302,7 @@ std::vector<Advice> adviceFor(const Exercise& exercise)
     if (exercise.isCluster()) // no lesson can break in it
         return out;
     for (const auto rule : {detail::shortGroupInterval, detail::reminderByTurns, detail::loneRestart,
-             detail::sleepNeedsResend, detail::shortReady, detail::narrowWindow, detail::flaws,
-             detail::ignoredValues})
+             detail::sleepNeedsResend, detail::shortReady, detail::narrowWindow, detail::flaws, detail::ignoredValues})
         rule(desk);
     std::erase_if(out, [&](const Advice& one) { return detail::isAllowed(exercise, one.rule); });
     return out;

@@ -211,6 +211,10 @@ void presses(const Step& step, const yaml::Node& where, Reading& reading)
 /// Names and points. The steps may have parts that could not be read.
 void namesInSteps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
 {
+    const auto lacksPoints = [](const Step& step) {
+        return step.checks.empty() || std::ranges::count(step.checks, 0, &Check::points) > 0;
+    };
+    const bool isSumKnown = reading.complaints.empty() || std::ranges::none_of(exercise.steps, lacksPoints);
     std::set<std::string> stepIds, checkIds;
     int points = 0;
     for (std::size_t i = 0; i < exercise.steps.size(); ++i) {
@@ -245,7 +249,7 @@ void namesInSteps(const yaml::Node& list, const Exercise& exercise, Reading& rea
                 action(one, where, exercise, reading);
         }
     }
-    if (points != 100)
+    if (points != 100 && isSumKnown)
         reading.complain(
             list, "the points of all checks add up to " + std::to_string(points) + "; they must add up to 100");
 }
