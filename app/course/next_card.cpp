@@ -119,10 +119,11 @@ void NextCard::arrange()
 }
 
 /// Not setMinimumHeight(), which layouts take for all that the card needs: on a phone its texts need more.
+/// It asks for no width, or it would never get narrow enough to put its picture away.
 QSize NextCard::minimumSizeHint() const
 {
     constexpr int lowest = 136;
-    return QFrame::minimumSizeHint().expandedTo({0, atTextSize(lowest)});
+    return {1, std::max(QFrame::minimumSizeHint().height(), atTextSize(lowest))};
 }
 
 void NextCard::resizeEvent(QResizeEvent* event)

@@ -4,6 +4,7 @@
 #include "platform/keys.h"
 #include "theme/shapes.h"
 #include "theme/theme.h"
+#include "widgets/flow_layout.h"
 #include "widgets/wrap_label.h"
 
 #include <QHBoxLayout>
@@ -35,17 +36,15 @@ OwnClusterCard::OwnClusterCard(QWidget* parent)
     running->setObjectName(QStringLiteral("openRunning"));
     running->setToolTip(tr("Watch servers that are running. HA Lab only reads from them."));
     running->setVisible(can(Ability::Sockets));
-    auto* buttons = new QHBoxLayout;
-    buttons->setSpacing(8);
-    buttons->addWidget(m_build);
-    buttons->addWidget(m_open);
-    buttons->addStretch(1);
+    auto* buttons = new QWidget(this);
+    auto* flow = new FlowLayout(buttons, 8, 4);
+    for (auto* button : {m_build, m_open, running})
+        flow->addWidget(button);
     column->addStretch(1);
     column->addWidget(m_title);
     column->addWidget(about);
     column->addSpacing(8);
-    column->addLayout(buttons);
-    column->addWidget(running, 0, Qt::AlignLeft);
+    column->addWidget(buttons);
     column->addStretch(1);
     connect(m_build, &QPushButton::clicked, this, &OwnClusterCard::buildWanted);
     connect(m_open, &QPushButton::clicked, this, &OwnClusterCard::openWanted);

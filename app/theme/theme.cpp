@@ -305,6 +305,7 @@ QFrame#hairline { background: @line; }
 QFrame#canvasBar, QWidget#canvasPage { background: @canvas; }
 QMenuBar { background: @panel; color: @muted; border: none; padding: 2px 6px; }
 QMenuBar::item { background: transparent; padding: 3px 8px; border-radius: 5px; }
+QToolButton#qt_menubar_ext_button { border: none; padding: 0; min-height: 0; min-width: 0; }
 QMenuBar::item:selected { background: @soft; color: @text; }
 QFrame[card="true"] { background: @panel; border: 1px solid @line; border-radius: 12px; }
 QFrame[card="current"] { background: @panel; border: 2px solid @accent; border-radius: 12px; }

@@ -196,6 +196,9 @@ void HomePage::arrange()
     margins.setRight(margins.left());
     m_scroll->widget()->layout()->setContentsMargins(margins);
     const int room = width() - margins.left() - margins.right() - m_scroll->verticalScrollBar()->sizeHint().width();
+    for (auto* tabs : findChildren<TabStrip*>())
+        tabs->setRoom(room);
+    m_bar->setVisible(width() >= atTextSize(phone));
     m_about->setVisible(width() >= atTextSize(twoColumns));
     m_challenges->setVisible(width() >= atTextSize(twoColumns) && !m_challenges->text().isEmpty());
     const int tools = m_levels->sizeHint().width() + m_tools->spacing() + m_search->minimumSizeHint().width();

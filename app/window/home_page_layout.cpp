@@ -207,12 +207,8 @@ QFrame* HomePage::makeStatusBar()
     auto* version = new QLabel(tr("HA Lab %1").arg(QStringLiteral(HALAB_VERSION)), status);
     version->setProperty("role", "muted");
     row->addWidget(where, 1);
-    if (Words::language() != "en") {
-        auto* translation = new QLabel(tr("Translated by a language model"), status);
-        translation->setProperty("role", "muted");
-        row->addWidget(translation);
-        row->addSpacing(16);
-    }
+    if (Words::language() != "en")
+        where->setText(where->text() + QStringLiteral(" · ") + tr("Translated by a language model"));
     row->addWidget(version);
     return status;
 }

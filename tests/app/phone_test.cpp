@@ -159,6 +159,8 @@ private Q_SLOTS:
             editor->text().replace(QStringLiteral("alerting:\n"), QStringLiteral("alerting:\n  alert_rel\n")));
         QVERIFY(m_student->waitFor([&] { return !editor->findings().isEmpty(); }));
         m_student->click(m_student->find(QStringLiteral("configurationReload")));
+        const auto* state = m_student->find(QStringLiteral("configurationState"));
+        QVERIFY(m_student->waitFor([&] { return state->property("role") == "error"; }));
         picture(QStringLiteral("refused"));
         QVERIFY(isInSight(m_student->find(QStringLiteral("configurationReload"))));
         QVERIFY2(editor->viewport()->height() >= 5 * editor->fontMetrics().height(), "fewer than five lines");
@@ -192,10 +194,12 @@ private Q_SLOTS:
     {
         for (const char* language : {"en", "de", "fr"}) {
             cleanup();
+            LabProgress{.score = 10, .finished = false, .step = "Predict"}.save("lose-one-prometheus");
             show({390, 844}, QString::fromLatin1(language), false);
-            picture(QStringLiteral("home-") + language);
             const auto* area = m_lab->window().findChild<HomePage*>()->findChild<QScrollArea*>();
-            QCOMPARE(area->widget()->width(), area->viewport()->width());
+            QTRY_COMPARE(area->widget()->width(), area->viewport()->width());
+            picture(QStringLiteral("home-") + language);
+            QCOMPARE(test::clipped(m_lab->window()), QStringList());
         }
     }
 

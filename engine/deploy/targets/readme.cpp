@@ -23,13 +23,22 @@ std::string listOf(const std::vector<std::string>& items)
     return out;
 }
 
+/// For a line that is too long to quote. In a manifest it stands further to the right.
+std::string whereChanged(const Line& line, const Export& written)
+{
+    const auto isIt = [&](const Line& one) { return one.text.ends_with(line.text); };
+    for (const WrittenFile& file : written.files)
+        if (const auto found = std::ranges::find_if(file.lines, isIt); found != file.lines.end())
+            return "Line " + std::to_string(found - file.lines.begin() + 1) + " of `" + file.path + "` has changed";
+    return "A long line has changed";
+}
+
 /// Lines of the user's files that say something else now, by the reason. A lab's values are nobody's.
-void addChanges(const Plan& plan, std::vector<std::string>& sentences)
+void addChanges(const Plan& plan, Export& written)
 {
     constexpr std::size_t shownMost = 3, longest = 100;
     std::vector<std::pair<std::string_view, std::vector<std::string>>> changes;
-    const auto add = [&](const WrittenFile& file, std::size_t index) {
-        const Line& line = file.lines[index];
+    const auto add = [&](const Line& line) {
         const auto trimmed = [](const std::string& text) { return text.substr(std::min(indentOf(text), text.size())); };
         const auto may = [](const std::string& text) {
             return text.size() <= longest && text.find('`') == std::string::npos;
@@ -42,9 +51,8 @@ void addChanges(const Plan& plan, std::vector<std::string>& sentences)
         if (reason == changes.end())
             reason = changes.emplace(changes.end(), line.reason.says, std::vector<std::string>{});
         const std::string before = trimmed(line.before), now = trimmed(line.text);
-        const std::string text = may(before) && may(now)
-            ? "`" + before + "` is now `" + now + "`"
-            : "Line " + std::to_string(index + 1) + " of `" + file.path + "` has changed";
+        const std::string text =
+            may(before) && may(now) ? "`" + before + "` is now `" + now + "`" : whereChanged(line, written);
         if (std::ranges::find(reason->second, text) == reason->second.end())
             reason->second.push_back(text);
     };
@@ -53,10 +61,9 @@ void addChanges(const Plan& plan, std::vector<std::string>& sentences)
     for (const Fleet* fleet : {isMade ? &plan.alertmanager : &plan.prometheus, &plan.alertmanager})
         for (const ConfigFiles& files : plan.isLab ? std::vector<ConfigFiles>{} : fleet->files)
             for (const WrittenFile& file : files)
-                for (std::size_t i = 0; i < file.lines.size(); ++i)
-                    add(file, i);
+                std::ranges::for_each(file.lines, add);
     for (const auto& [reason, texts] : changes) {
-        std::string& out = sentences.emplace_back();
+        std::string& out = written.changed.emplace_back();
         for (std::size_t i = 0; i < std::min(texts.size(), shownMost); ++i)
             out += (i == 0 ? "" : ", ") + texts[i];
         out += (texts.size() > shownMost ? ", and " + std::to_string(texts.size() - shownMost) + " more" : "") + ". " +
@@ -157,7 +164,7 @@ void addReadme(const Target& target, const Plan& plan, Export& out)
         text += "## What was left out\n\n" + detail::listOf(out.leftOut) + "\n";
     if (needsReceiver)
         text += "Or export again, and set the receivers with `--notifications=URL` and `--heartbeat=URL`.\n\n";
-    detail::addChanges(plan, out.changed);
+    detail::addChanges(plan, out);
     if (!out.changed.empty())
         text += "## What was changed\n\n" + detail::listOf(out.changed) + "\n";
     text += detail::findingsPart(out) + detail::secretsPart(plan, out);
