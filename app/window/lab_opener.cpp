@@ -196,11 +196,12 @@ std::optional<LabInfo> LabOpener::next() const
 
 void LabOpener::openNext()
 {
-    if (const auto lab = next())
-        open(
-            lab->id, {.timing = m_pages.isInLab() ? QString::fromStdString(m_controller.options().timing) : QString()});
-    else
-        goHome(); // which says that all are done
+    const auto lab = next();
+    if (!lab)
+        return goHome(); // which says that all are done
+    if (SavedRuns::load(lab->id))
+        return resume(lab->id);
+    open(lab->id, {.timing = m_pages.isInLab() ? QString::fromStdString(m_controller.options().timing) : QString()});
 }
 
 bool LabOpener::isLabOpen() const { return m_controller.isOpen(); }

@@ -205,6 +205,9 @@ private Q_SLOTS:
         QCOMPARE(toJson(SavedRuns::load("lose-one-prometheus").value_or(lab::SavedRun())), stored);
         QVERIFY(tab.student().getsStepSolved());
         QCOMPARE(tab.notice(), ""); // it was about step 2
+        tab.window().openLab("silence-sync", {});
+        tab.window().labs().openNext();
+        QCOMPARE(tab.window().controller().options().resume.steps.size(), 2U);
     }
 
     void whatIsTooLargeIsAskedFor()

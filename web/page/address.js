@@ -54,7 +54,12 @@ var addressBar = (() => {
     };
     for (const type of ['pointerup', 'click', 'keydown', 'drop'])
       addEventListener(type, use, true);
-    // Qt would swallow the mouse's buttons for Back and Forward.
+    // Qt would swallow the mouse's buttons for Back and Forward, and Alt+Left where its own way back ends.
+    addEventListener('keydown', (event) => {
+      const isAtStart = !isFramed && !location.hash && !/[?&](lab|page)=/.test(location.search);
+      if (isAtStart && event.altKey && event.key === 'ArrowLeft' && !navigator.platform.startsWith('Mac'))
+        event.stopPropagation();
+    }, true);
     for (const type of ['pointerdown', 'pointerup'])
       addEventListener(type, (event) => event.button > 2 && event.stopPropagation(), true);
   }
