@@ -89,6 +89,8 @@ int LabList::countBeside(const LabInfo& lab) const
 
 Result<LabInfo> LabList::addOwn(const QString& name, const lab::LabBundle& lab)
 {
+    if (m_isChosen)
+        return fail(ErrorKind::Unsupported, tr("this page shows only the exercises of its course").toStdString());
     const auto folder = ownLabsFolder() + u'/' + name;
     const auto machine = makeMachineHost();
     HALAB_TRY(lab.writeOver(machine->host().disk(), folder.toStdString()));
@@ -185,10 +187,12 @@ bool LabList::readFolders()
         take(folder, ownLabId(folder), LabInfo::Origin::Own);
     for (const auto& folder : labFoldersIn(sentLabsFolder()).mid(0, sentMax))
         take(folder, sentId(QFileInfo(folder).fileName()), LabInfo::Origin::Class);
-    const auto trouble = own.size() > labsInFolderMax
-        ? tr("%1 has more than %2 labs. Only the first %2 are shown.")
-              .arg(shownLine(ownLabsFolder()), QString::number(labsInFolderMax))
-        : QString();
+    QString trouble;
+    if (own.size() > labsInFolderMax)
+        trouble = tr("%1 has more than %2 labs. Only the first %2 are shown.")
+                      .arg(shownLine(ownLabsFolder()), QString::number(labsInFolderMax));
+    else if (isOwnLabsFolderLost())
+        trouble = tr("The folder of your own labs is not there: %1").arg(shownLine(ownLabsFolder()));
     isChanged = isChanged || read.size() != m_read.size() || trouble != m_trouble;
     m_read = std::move(read);
     m_trouble = trouble;

@@ -28,7 +28,7 @@ public:
 
     const CourseInfo& course() const { return m_shown; }
     const QList<LabInfo>& labs() const { return m_labs; } ///< those of a class, one's own, the course
-    /// By its id, or else by the name of its folder; the course comes first.
+    /// By its id, or else by the name of its folder.
     std::optional<LabInfo> find(const QString& name) const;
     /// Which of them runs, for instance. What lab.yaml calls `id` does not tell.
     std::optional<LabInfo> inFolder(const QString& folder) const;

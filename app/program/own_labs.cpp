@@ -38,6 +38,12 @@ QString ownLabsFolder()
     return QDir(folder).absolutePath();
 }
 
+bool isOwnLabsFolderLost()
+{
+    const auto chosen = own_labs_detail::settings().value(QLatin1String(own_labs_detail::settingsKey)).toString();
+    return !chosen.isEmpty() && qEnvironmentVariableIsEmpty(ownLabsVariable) && !QFileInfo(chosen).isDir();
+}
+
 void keepOwnLabsFolder(const QString& folder)
 {
     own_labs_detail::settings().setValue(QLatin1String(own_labs_detail::settingsKey), folder);

@@ -13,6 +13,8 @@ inline constexpr qsizetype labsInFolderMax = 200;
 /// What the variable names, or else what was chosen in the window, or else a place in the user's data folder. It need
 /// not exist.
 QString ownLabsFolder();
+/// It was chosen in the window, and is not there now.
+bool isOwnLabsFolderLost();
 /// Empty: the default again.
 void keepOwnLabsFolder(const QString& folder);
 

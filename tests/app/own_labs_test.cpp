@@ -201,10 +201,14 @@ private Q_SLOTS:
         writeLab(m_data->filePath("chosen/b"));
         list.refresh();
         QCOMPARE(ids(list), "own.b silence-sync lose-one-prometheus");
-        qputenv(ownLabsVariable, m_data->filePath("nowhere").toLocal8Bit());
+        QVERIFY(QDir(m_data->filePath("chosen")).removeRecursively());
+        list.refresh();
+        QVERIFY2(list.course().trouble.contains("is not there"), qPrintable(list.course().trouble));
+        qputenv(ownLabsVariable, own("..").toLocal8Bit());
         list.refresh();
         QCOMPARE(ids(list), "silence-sync lose-one-prometheus");
-        QCOMPARE(changed.size(), 2);
+        QCOMPARE(list.course().trouble, QString());
+        QCOMPARE(changed.size(), 3);
     }
 
     void aClassAndAPackageChangeTheList()
