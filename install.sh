@@ -44,6 +44,7 @@ fi
 if [ -n "$prefix" ]; then
     (require_supported_system && install_packages "${build_packages[@]}") || echo "Trying with the packages that are there." >&2
     build_preset release product
+    [ ! -e build/web/page/index.html ] || rm -f "$prefix"/share/halab/web/{halab.*,qtloader.js} # of an earlier page
     cmake --install build/release --strip --prefix "$prefix" >/dev/null
     echo "Installed: $prefix/bin/halab"
     exit
