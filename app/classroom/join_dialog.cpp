@@ -68,12 +68,14 @@ QString JoinDialog::name() const { return m_name->text().trimmed(); }
 void JoinDialog::accept()
 {
     const auto place = classroom::placeOf(m_place->text().toStdString());
-    if (place && !name().isEmpty()) {
+    const bool isLong = name().toStdString().size() > classroom::nameBytesMax; // the class would cut it
+    if (place && !name().isEmpty() && !isLong) {
         m_where = *place;
         return QDialog::accept();
     }
-    m_fault->setText(
-        place ? tr("Enter your name, so that your teacher knows who you are.") : shownText(place.error().message));
+    m_fault->setText(!place ? shownText(place.error().message)
+            : isLong        ? tr("This name is too long for a class. Shorten it.")
+                            : tr("Enter your name, so that your teacher knows who you are."));
     m_fault->show();
     (place ? m_name : m_place)->setFocus();
 }

@@ -130,6 +130,17 @@ private Q_SLOTS:
             QCOMPARE(dialog.name(), typed);
         }
     }
+
+    /// Such letters have three bytes.
+    void noNameIsCutWithoutAWord()
+    {
+        JoinDialog dialog(QStringLiteral("127.0.0.1:7410"));
+        for (const int letters : {27, 26}) {
+            dialog.findChild<QLineEdit*>("classNameOfMine")->setText(QString(letters, u'ส'));
+            dialog.accept();
+            QCOMPARE(dialog.result() == QDialog::Accepted, letters == 26);
+        }
+    }
 };
 
 HALAB_TEST(ScriptsOnPaperTest, "scripts_on_paper")
