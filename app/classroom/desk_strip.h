@@ -1,17 +1,12 @@
 #pragma once
 
 #include "classroom/kept_class.h"
-
-#include <QFrame>
-
-class QPushButton;
+#include "widgets/strip.h"
 
 namespace halab::app {
 
-class WrapLabel;
-
 /// At the window's upper edge: the teacher's way back to a class that is open, or that was interrupted.
-class DeskStrip : public QFrame {
+class DeskStrip : public Strip {
     Q_OBJECT
 
 public:
@@ -25,7 +20,6 @@ Q_SIGNALS:
     void discardWanted(); ///< the interrupted one
 
 private:
-    WrapLabel* m_text;
     QPushButton* m_back;
     QPushButton* m_discard;
 };

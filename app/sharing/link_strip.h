@@ -1,15 +1,11 @@
 #pragma once
 
-#include <QFrame>
-
-class QPushButton;
+#include "widgets/strip.h"
 
 namespace halab::app {
 
-class WrapLabel;
-
 /// Above the pages: how far a link has been opened, and then that what is shown came from one.
-class LinkStrip : public QFrame {
+class LinkStrip : public Strip {
     Q_OBJECT
 
 public:
@@ -24,7 +20,6 @@ Q_SIGNALS:
     void dismissed();
 
 private:
-    WrapLabel* m_text;
     QPushButton* m_cancel;
     QPushButton* m_dismiss;
 };

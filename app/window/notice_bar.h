@@ -1,31 +1,25 @@
 #pragma once
 
-#include <QFrame>
+#include "widgets/strip.h"
 
 #include <functional>
 
-class QPushButton;
-
 namespace halab::app {
 
-class WrapLabel;
-
 /// Above every page: sentences that stay until they are dismissed, and that keep nobody from working.
-class NoticeBar : public QFrame {
+class NoticeBar : public Strip {
     Q_OBJECT
 
 public:
     explicit NoticeBar(QWidget* parent);
 
     /// Below those that are there.
-    void say(const QString& text);
+    void say(const QString& sentence);
     /// The same with a button.
-    void offer(const QString& text, const QString& button, const std::function<void()>& then);
+    void offer(const QString& sentence, const QString& button, const std::function<void()>& then);
     void clear();
-    QString text() const; ///< empty while nothing is shown
 
 private:
-    WrapLabel* m_text;
     QPushButton* m_offer;
     std::function<void()> m_then;
 };

@@ -1,17 +1,12 @@
 #pragma once
 
 #include "platform/storage.h"
-
-#include <QFrame>
-
-class QBoxLayout;
+#include "widgets/strip.h"
 
 namespace halab::app {
 
-class WrapLabel;
-
 /// At the window's upper edge, once a browser has refused to keep something. It never takes the keyboard.
-class StorageStrip : public QFrame {
+class StorageStrip : public Strip {
     Q_OBJECT
 
 public:
@@ -21,13 +16,6 @@ public:
 
 Q_SIGNALS:
     void saveWanted();
-
-protected:
-    void resizeEvent(QResizeEvent* event) override;
-
-private:
-    QBoxLayout* m_parts;
-    WrapLabel* m_text;
 };
 
 } // namespace halab::app
