@@ -22,7 +22,7 @@ struct Target {
     QWidget* widget = nullptr; ///< that is the thing, or paints it
     int row = -1, column = 0;
 
-    QAction* entry() const { return widget->actions().value(row); }
+    QAction* entry() const { return cell().isValid() ? nullptr : widget->actions().value(row); }
     QModelIndex cell() const
     {
         const auto* view = qobject_cast<QAbstractItemView*>(widget);

@@ -250,7 +250,8 @@ private:
             if (child->objectName() != "qt_spinbox_lineedit")
                 add(*child, inside);
         tidyNeighbours(inside);
-        if (element.role.isEmpty() && widget.isWindow() && widget.windowType() != Qt::Popup)
+        if (element.role.isEmpty() && widget.isWindow() && widget.windowType() != Qt::Popup &&
+            widget.windowType() != Qt::ToolTip)
             element.role = widget.windowType() == Qt::Window && out.empty() ? "main" : "dialog";
         const bool isKept =
             placeElement(std::move(element), std::move(inside), widget.focusPolicy() & Qt::TabFocus, out);
