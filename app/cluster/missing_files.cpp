@@ -18,7 +18,7 @@ QString fileIn(const QString& text)
     return file.match(text).captured(1);
 }
 
-QString lastPartOf(std::string_view path) { return QString::fromStdString(std::string(fileNameOf(path))); }
+QString lastPartOf(std::string_view path) { return QString::fromStdString(std::string(halab::fileNameOf(path))); }
 
 /// As the user's line calls it, which comes before the server's name for it. Empty for a folder.
 QString nameOf(const deploy::Reading& reading, const deploy::File& file)
