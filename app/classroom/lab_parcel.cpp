@@ -1,15 +1,13 @@
 #include "classroom/lab_parcel.h"
 
-#include "base/url.h"
 #include "classroom/messages.h"
-#include "deploy/targets/secret_words.h"
 #include "host/world.h"
 #include "lab/loading/lab_bundle.h"
 #include "lab/loading/loader.h"
+#include "program/likely_secrets.h"
 #include "widgets/shown_text.h"
 
 #include <QCoreApplication>
-#include <QRegularExpression>
 #include <QStringList>
 
 #include <utility>
@@ -22,36 +20,15 @@ struct ParcelText {
     Q_DECLARE_TR_FUNCTIONS(LabParcel)
 };
 
-/// The nodes of a lab have names without dots, and no secret path.
-bool lineHoldsSecret(const QString& line)
-{
-    static const QRegularExpression made(QStringLiteral("PRIVATE KEY-----|\\$2[aby]\\$\\d\\d\\$|Bearer [\\w.~+/-]{8}"));
-    static const QRegularExpression address(QStringLiteral("https?://[^\\s\"'<>]+"));
-    static const QRegularExpression field(
-        QStringLiteral("\\b(\\w++)[\"']?\\s*+[:=]\\s*+[\"']?+(?!https?:)[^\\s\"',{}#]"));
-    for (const auto& found : address.globalMatch(line)) {
-        const auto url = parseUrl(found.captured().toStdString());
-        if (url &&
-            (url->host.find('.') == std::string::npos ? deploy::hasSecretPart(*url) : deploy::isSecretAddress(*url)))
-            return true;
-    }
-    for (const auto& found : field.globalMatch(line))
-        if (deploy::isSecretField(found.captured(1).toLower().toStdString()))
-            return true;
-    return line.contains(made);
-}
-
 /// "alertmanager.yml:12"; never what stands there.
 QStringList placesOfSecrets(const lab::LabBundle& bundle)
 {
     constexpr int placesMax = 5;
     QStringList places;
-    for (const auto& [path, text] : bundle.files()) {
-        const auto lines = QString::fromStdString(text).split(u'\n');
-        for (int i = 0; i < lines.size() && places.size() < placesMax; ++i)
-            if (lineHoldsSecret(lines[i]))
-                places << shownLine(path) + u':' + QString::number(i + 1);
-    }
+    for (const auto& [path, text] : bundle.files())
+        for (const int line : linesWithSecrets(text))
+            if (places.size() < placesMax)
+                places << shownLine(path) + u':' + QString::number(line);
     return places;
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/flags.h"
 #include "base/visible.h"
+#include "commands/advice.h"
 #include "commands/commands.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
@@ -59,7 +60,7 @@ Result<CoursePack::Lab> readForPack(const Disk& disk, const std::string& name)
     const auto path = QDir::cleanPath(QString::fromStdString(*folder));
     if (isProgramsOwn(*folder))
         return CoursePack::Lab{.name = QFileInfo(path).fileName().toStdString()};
-    if (adviseOnLabs({*folder}) != 0)
+    if (!lintLab(disk, *folder))
         return fail(ErrorKind::InvalidInput, name + " has errors, so nothing was written");
     if (lab::summarizeExercise(disk, *folder).isCluster)
         return fail(ErrorKind::InvalidInput, name + " is a cluster without steps. Only exercises can be packed");

@@ -195,10 +195,13 @@ private Q_SLOTS:
         QTest::addColumn<bool>("isSecret");
         for (const char* line : {"smtp_auth_password: hunter22", "- {routing_key: 'abc123', x: y}", R"("token":"abc")",
                  "url: https://hooks.slack.com/services/T0/B0/x", "--url=http://me:pw@example.org/",
-                 "Authorization: Bearer abc", "-----BEGIN RSA PRIVATE KEY-----", "basic_auth: {password: x1}"})
+                 "Authorization: Bearer abc", "-----BEGIN RSA PRIVATE KEY-----", "basic_auth: {password: x1}",
+                 "alice: $2y$10$abcdefgh", "text: curl -H 'X: Bearer abcdefgh'", "url: http://webhook:8080/?token=abc",
+                 "password: changeme"})
             QTest::newRow(line) << true;
         for (const char* line : {"password_file: /run/password", "password: ${PASSWORD}",
-                 "authorization:", "url: http://webhook:8080/", "webhook_url: http://webhook:8080/chat", "key: app"})
+                 "authorization:", "url: http://webhook:8080/", "webhook_url: http://webhook:8080/chat", "key: app",
+                 "url: http://webhook:8080/hooks/pager", "{password: ''}"})
             QTest::newRow(line) << false;
     }
     void whatLooksLikeASecret()
