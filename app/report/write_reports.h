@@ -3,6 +3,8 @@
 #include "base/result.h"
 #include "commands/commands.h"
 
+#include <QString>
+
 #include <string>
 
 namespace halab::app {
