@@ -11,6 +11,9 @@ foreach(weight Regular SemiBold)
 endforeach()
 list(TRANSFORM files PREPEND "SHELL:--preload-file ")
 target_link_options(halab PRIVATE ${files} ${HALAB_PAGE_LINK}) # -Os, or -O1 by --quick
+if(HALAB_PAGE_LINK STREQUAL -O1) # what -Os does anyway, in no time
+    target_link_options(halab PRIVATE -Wl,--compress-relocations -Wl,--strip-debug)
+endif()
 set_target_properties(halab PROPERTIES QT_WASM_EXTRA_EXPORTED_METHODS "addRunDependency,removeRunDependency")
 file(GLOB_RECURSE contents CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/labs/* ${CMAKE_SOURCE_DIR}/conf/*)
 set_target_properties(halab PROPERTIES LINK_DEPENDS "${contents}")
