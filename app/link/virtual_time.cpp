@@ -13,7 +13,14 @@ constexpr auto stretch = std::chrono::milliseconds{100}; ///< of the lab's time,
 constexpr auto waitsMax = std::chrono::minutes{30};
 constexpr auto answerMax = std::chrono::milliseconds{20};
 
-constexpr auto never = [] { return false; };
+/// World::runUntil(), which may end early: timers of a nanosecond would keep the thread for ever.
+void runAWhile(World& world, Duration limit, const std::function<bool()>& isDone = {})
+{
+    constexpr qint64 atOnceMaxMs = 500;
+    QElapsedTimer work;
+    work.start();
+    world.runUntil([&] { return (isDone && isDone()) || work.elapsed() > atOnceMaxMs; }, limit);
+}
 
 } // namespace
 
@@ -61,7 +68,7 @@ void VirtualTime::pass()
     if (m_isWaiting || m_isHurrying)
         return hurry();
     const auto passed = std::chrono::duration<double, std::milli>(double(gap) * world.speed());
-    world.runUntil(never, std::chrono::duration_cast<Duration>(passed));
+    runAWhile(world, std::chrono::duration_cast<Duration>(passed));
 }
 
 void VirtualTime::hurry()
@@ -70,7 +77,7 @@ void VirtualTime::hurry()
     QElapsedTimer work;
     work.start();
     while (work.elapsed() < workMs && world.speed() > 0)
-        world.runUntil(never, stretch);
+        runAWhile(world, stretch);
     if (world.speed() <= 0)
         m_isWaiting = false; // there it is
     else if (m_isWaiting && world.now() - m_waitsSince > waitsMax) {
@@ -86,7 +93,7 @@ void VirtualTime::letAnswer(const std::function<bool()>& isAnswered)
         return;
     auto& world = m_session->world();
     world.setSpeed(1);
-    world.runUntil(isAnswered, answerMax);
+    runAWhile(world, answerMax, isAnswered);
     world.setSpeed(0);
 }
 

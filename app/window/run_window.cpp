@@ -54,7 +54,7 @@ int runWindow(const Arguments& arguments)
     opening.bindTo(flags);
     flags.arguments("LAB", labs,
         "The lab to open: its name, such as silence-sync, or its folder. You can also give your own files (a compose.yaml, an "
-        "alertmanager.yml, a folder with configurations). Then their cluster starts.");
+        "alertmanager.yml, a folder with configurations). Then their cluster starts. Or a link from Copy a link, or its file.");
     offerLabs(flags, labs);
     if (const auto parsed = flags.parse(arguments); !parsed) {
         terminal::error("halab", parsed.error().toString() + ", try --help");

@@ -5,7 +5,11 @@
 #include <zstd.h>
 
 #include <algorithm>
+#include <array>
+#include <bit>
+#include <cstring>
 #include <memory>
+#include <utility>
 
 namespace halab {
 
@@ -89,13 +93,81 @@ Result<std::string> gunzip(std::string_view bytes, std::size_t bytesMax)
     return out;
 }
 
+// Each version of the library packs into other bytes. Their number shows in a Prometheus' metrics, and decides what a
+// kill leaves of its log. A simulated run has to be the same on every machine, so this packs by itself.
+namespace snappy_detail {
+
+constexpr std::size_t blockBytes = 65'536, copyMin = 4, copyMax = 64;
+
+/// The lowest byte first.
+char* put(char* to, std::size_t value, int bytes)
+{
+    for (; bytes > 0; --bytes, value >>= 8U)
+        *to++ = static_cast<char>(value);
+    return to;
+}
+
+char* putLiteral(char* to, std::string_view bytes)
+{
+    constexpr std::size_t inTagMax = 60, twoBytesFollow = 61;
+    if (bytes.empty())
+        return to;
+    const auto last = bytes.size() - 1;
+    to = last < inTagMax ? put(to, last << 2U, 1) : put(to, twoBytesFollow << 2U | last << 8U, 3);
+    return std::copy(bytes.begin(), bytes.end(), to);
+}
+
+char* putCopy(char* to, std::size_t distance, std::size_t length)
+{
+    if (length < copyMin + 8 && distance < 2048)
+        return put(to, 1U | (length - copyMin) << 2U | (distance >> 8U) << 5U | (distance & 0xFFU) << 8U, 2);
+    for (; length > 0; length -= std::min(length, copyMax))
+        to = put(to, 2U | (std::min(length, copyMax) - 1) << 2U | distance << 8U, 3);
+    return to;
+}
+
+char* putBlock(char* to, std::string_view block)
+{
+    constexpr unsigned bitsMax = 14;
+    const auto wordAt = [&](std::size_t at) {
+        std::uint32_t word = 0;
+        std::memcpy(&word, block.data() + at, sizeof word);
+        return word;
+    };
+    const auto bits = std::clamp(static_cast<unsigned>(std::bit_width(block.size())), 8U, bitsMax);
+    std::array<std::uint16_t, 1U << bitsMax> seen; // where a word with this hash was last
+    std::fill_n(seen.begin(), 1U << bits, 0);
+    std::size_t done = 0;
+    for (std::size_t at = 1; at + copyMin <= block.size();) {
+        const auto hash = wordAt(at) * 0x1e35a7bdU >> (32 - bits);
+        const std::size_t from = std::exchange(seen[hash], static_cast<std::uint16_t>(at));
+        if (wordAt(from) != wordAt(at)) {
+            at += 1 + (at - done) / 32; // faster through what does not repeat
+            continue;
+        }
+        auto length = copyMin;
+        while (at + length < block.size() && block[from + length] == block[at + length])
+            ++length;
+        to = putCopy(putLiteral(to, block.substr(done, at - done)), at - from, length);
+        done = at += length;
+    }
+    return putLiteral(to, block.substr(done));
+}
+
+} // namespace snappy_detail
+
 void appendSnappy(std::string& out, std::string_view bytes)
 {
     const auto had = out.size();
     out.resize(had + ::snappy::MaxCompressedLength(bytes.size()));
-    std::size_t length = 0;
-    ::snappy::RawCompress(bytes.data(), bytes.size(), out.data() + had, &length);
-    out.resize(had + length);
+    char* to = out.data() + had;
+    auto length = bytes.size();
+    for (; length >= 0x80; length >>= 7U)
+        *to++ = static_cast<char>(length | 0x80U);
+    *to++ = static_cast<char>(length);
+    for (std::size_t at = 0; at < bytes.size(); at += snappy_detail::blockBytes)
+        to = snappy_detail::putBlock(to, bytes.substr(at, snappy_detail::blockBytes));
+    out.resize(static_cast<std::size_t>(to - out.data()));
 }
 
 std::string snappy(std::string_view bytes)

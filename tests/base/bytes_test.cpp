@@ -63,6 +63,28 @@ private Q_SLOTS:
         QCOMPARE(*gunzip(gzip("one, ") + gzip("two"), 8), "one, two");
     }
 
+    /// The library unpacks what we pack. The bytes are part of each simulated run, so no machine may have others.
+    void snappyPacksTheSameEverywhere()
+    {
+        std::uint64_t state = 1, all = fnv1aOffset;
+        const auto below = [&](std::size_t end) { return static_cast<std::size_t>((state = fnv1a("next", state)) >> 33U) % end; };
+        for (int round = 0; round < 200; ++round) {
+            const auto length = below(round % 20 == 0 ? 200'000 : 3000), letters = 1 + below(255);
+            std::string text = "a";
+            while (text.size() < length) {
+                for (auto left = below(round % 2 == 0 ? 5 : 400); left > 0; --left)
+                    text += static_cast<char>(below(letters));
+                const auto distance = 1 + below(text.size());
+                for (auto left = below(150); left > 0; --left)
+                    text += text[text.size() - distance];
+            }
+            const auto packed = snappy(text);
+            QVERIFY2(unsnappy(packed, text.size()) == text, std::to_string(round).c_str());
+            all = fnv1a(packed, all);
+        }
+        QCOMPARE(all, 0ULL);
+    }
+
     void snappyIsUndoneBoundedAndChecked()
     {
         const std::string text = "halab halab halab halab " + std::string(1000, 'x');

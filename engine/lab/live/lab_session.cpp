@@ -25,6 +25,7 @@ constexpr auto lookEvery = std::chrono::milliseconds{100};
 constexpr auto lookAfterEvent = std::chrono::milliseconds{10};
 constexpr Duration startDistance = std::chrono::milliseconds{2};
 constexpr Duration programStartDistance = std::chrono::milliseconds{300}; ///< a process takes its time to begin
+constexpr int startStepsMax = 200'000; ///< of a simulated world, while its nodes start: nobody can interrupt that
 constexpr char studentName[] = "student";
 
 /// Events after which neither checks nor answers can have changed.
@@ -170,15 +171,18 @@ LabSession::~LabSession()
 Status LabSession::begin()
 {
     HALAB_TRY(m_autopilot->setup().layOut());
+    int stepsLeft = session_detail::startStepsMax;
+    const auto isEndless = [&] { return isVirtual() && --stepsLeft < 0; };
     for (const auto& node : m_exercise.nodes) {
         if (!node.start)
             continue;
         HALAB_TRY(m_fleet->start(node.name, Actor::Lab));
         // Members are ranked by names that begin with the millisecond of their start: who is
         // named first in the lab starts first, as in the chapter.
-        if (node.kind == NodeKind::Alertmanager)
-            m_world->runUntil([] { return false; },
-                m_world->programs() != nullptr ? session_detail::programStartDistance : session_detail::startDistance);
+        const auto distance =
+            m_world->programs() != nullptr ? session_detail::programStartDistance : session_detail::startDistance;
+        if (node.kind == NodeKind::Alertmanager && m_world->runUntil(isEndless, distance))
+            return fail(ErrorKind::Limit, "the nodes never rest; check their flags for an interval of less than 1 ms");
     }
     m_controller->wake();
     armTick();
