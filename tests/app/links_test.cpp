@@ -85,7 +85,8 @@ class WindowLinksTest : public QObject {
     }
     bool hasArrived()
     {
-        return m_student->waitFor([&] { return m_student->snapshot() && !m_student->snapshot()->guide.isCatchingUp(); });
+        return m_student->waitFor(
+            [&] { return m_student->snapshot() && !m_student->snapshot()->guide.isCatchingUp(); });
     }
     std::pair<lab::journal::Journal, lab::journal::Place> run()
     {
@@ -112,7 +113,8 @@ class WindowLinksTest : public QObject {
     }
     static QString stepLink(const char* step)
     {
-        return QString::fromStdString(test::madeLink(links::stepDraft(test::courseLab("silence-sync"), 0, step)).fragment);
+        return QString::fromStdString(
+            test::madeLink(links::stepDraft(test::courseLab("silence-sync"), 0, step)).fragment);
     }
 
     test::OwnFolder m_files;
@@ -152,7 +154,8 @@ private Q_SLOTS:
         QVERIFY(isMade() && find<QPlainTextEdit>("linkText")->toPlainText().contains("stop  node=alertmanager-1"));
         picture("link-moment");
         m_student->click(find("linkFrame"));
-        QVERIFY(QGuiApplication::clipboard()->text().startsWith("<iframe src=\"https://lab.example/a&quot;b/?embed#halab1-"));
+        QVERIFY(QGuiApplication::clipboard()->text().startsWith(
+            "<iframe src=\"https://lab.example/a&quot;b/?embed#halab1-"));
         const auto link = copied();
         QVERIFY(link.startsWith("https://lab.example/a\"b/#halab1-"));
         QCOMPARE(QSettings().value("links/page").toString(), "https://lab.example/a\"b/");
@@ -177,7 +180,8 @@ private Q_SLOTS:
             test::labsOfLinks() + "/silence-sync"));
         window().teaching().seat()->join(*classroom::placeOf(desk.address().toString()), "Anna");
         const auto progress = [&] {
-            return desk.roster().seats().empty() ? classroom::Progress() : desk.roster().seats().begin()->second.progress;
+            return desk.roster().seats().empty() ? classroom::Progress()
+                                                 : desk.roster().seats().begin()->second.progress;
         };
         QVERIFY(m_student->hurryUntil([&] { return progress().lab == "silence-sync" && progress().step == 0; }));
         m_lab->useLoopback();
@@ -225,7 +229,8 @@ private Q_SLOTS:
     {
         std::string rules;
         for (int i = 0; i < 4000; ++i)
-            rules += "      a" + std::to_string(i) + ": n" + std::to_string(qHash(QString::number(i), 1)).substr(0, 15) + "\n";
+            rules += "      a" + std::to_string(i) + ": n" +
+                std::to_string(qHash(QString::number(i), 1)).substr(0, 15) + "\n";
         openPair("    annotations:\n" + rules);
         window().links().copy();
         QVERIFY(isMade() && textOf("linkSays").contains("too many for a link"));

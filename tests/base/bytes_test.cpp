@@ -82,7 +82,7 @@ private Q_SLOTS:
             QVERIFY2(unsnappy(packed, text.size()) == text, std::to_string(round).c_str());
             all = fnv1a(packed, all);
         }
-        QCOMPARE(all, 0ULL);
+        QCOMPARE(all, std::uint64_t{7392869867411307034U});
     }
 
     void snappyIsUndoneBoundedAndChecked()

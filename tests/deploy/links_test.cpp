@@ -176,8 +176,10 @@ private Q_SLOTS:
             "after the end", [](auto& link) { link.journal.entries.push_back(changeOfFile(1h, "")); }, "not in order");
         row(
             "actions", [](auto& link) { link.journal.entries.resize(links::entriesMax + 1); }, "50000 actions");
-        raw("a timer of 1 ns", links::fragmentOf(oneNode("    b: {kind: alertmanager, files: {/am.yml: am.yml}, "
-            "args: {config.file: /am.yml, cluster.gossip-interval: 1ns}}\n")), "never rest");
+        raw("a timer of 1 ns",
+            links::fragmentOf(oneNode("    b: {kind: alertmanager, files: {/am.yml: am.yml}, "
+                                      "args: {config.file: /am.yml, cluster.gossip-interval: 1ns}}\n")),
+            "never rest");
         auto many = oneNode();
         for (std::size_t i = 0; i < links::filesMax; ++i) {
             many.files["f" + std::to_string(i)] = "";
