@@ -68,7 +68,7 @@ QList<KeptSeat> all()
     settings.sync();
     settings.beginGroup(QStringLiteral("class/seats"));
     QList<KeptSeat> seats;
-    for (const auto& key : settings.childGroups() << QString()) {
+    for (const auto& key : settings.childGroups() + QStringList{QString()}) {
         if (const auto seat = read(key); isOfTheDay(seat, QDateTime::currentDateTime()))
             seats << seat;
         else if (!key.isEmpty() && seat.since.isValid()) // else another tab is just writing it
