@@ -87,6 +87,7 @@ private Q_SLOTS:
     {
         m_folder = std::make_unique<QTemporaryDir>();
         QVERIFY(test::writeTeachersLab(pager()));
+        QCOMPARE(readLab(pager()).error, QString());
     }
     void cleanup() { QSettings().clear(); }
 

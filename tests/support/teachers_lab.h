@@ -20,11 +20,13 @@ inline QByteArray teachersLab()
            "  - id: who\n    title: Who is paged\n    text: Read the route.\n    kind: explain\n"
            "    solve: [{answer: {id: who, value: team}}]\n    checks:\n"
            "      - id: c1\n        title: Who\n        points: 40\n        pass: The route says so.\n"
-           "        answer: {id: who, ask: 'Who is paged?', choices: {team: Our team, none: Nobody}, is: team}\n"
+           "        answer: {id: who, ask: 'Who is paged?', choices: {team: Our team, none: Nobody}, is: team,"
+           " wrong: {none: The route has a receiver.}}\n"
            "  - id: when\n    title: When it happens\n    text: Think of the night.\n    kind: explain\n"
            "    solve: [{answer: {id: when, value: always}}]\n    checks:\n"
            "      - id: c2\n        title: When\n        points: 60\n        pass: Nothing mutes it.\n"
-           "        answer: {id: when, ask: 'At which time?', choices: {always: Always, day: By day}, is: always}\n"
+           "        answer: {id: when, ask: 'At which time?', choices: {always: Always, day: By day}, is: always,"
+           " wrong: {day: The route has no times.}}\n"
            "finish: {text: That was all.}\ngrading: {pass: 70}\n";
 }
 
