@@ -36,7 +36,7 @@ class WebStorageTest : public QObject {
         return eventually([&] { return !contentOf(m_downloads.filePath(name)).isEmpty(); });
     }
 
-    /// Builds a cluster and saves it, from the page of clusters.
+    /// Builds a cluster and saves it, from the page of clusters and back.
     static void saveCluster(OpenPage& tab)
     {
         tab.play({"Start"});
@@ -45,6 +45,8 @@ class WebStorageTest : public QObject {
             tab.call("Input.dispatchKeyEvent",
                 {{"type", type}, {"key", "s"}, {"code", "KeyS"}, {"windowsVirtualKeyCode", 83}, {"modifiers", 2}});
         tab.play({"OK"});
+        tab.evaluate("history.back()");
+        QVERIFY(tab.sees("Recent clusters"));
     }
 
     /// The names of the saved clusters in the database, once the tab has written all that it wanted to.
@@ -100,9 +102,9 @@ private Q_SLOTS:
 
         QVERIFY(isDownloaded("cluster-2.zip")); // which the page opens again
         first.drop({m_downloads.filePath("cluster-2.zip")}, 600, 400);
-        QVERIFY(first.sees("Open the files in cluster-2.zip?"));
-        first.play({"Open"});
-        QVERIFY(first.sees("cluster-2"));
+        QVERIFY(first.sees("Add a node"));
+        first.evaluate("history.back()");
+        QVERIFY(first.sees("cluster-2, a saved cluster"));
 
         second.evaluate("IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError'); };"
                         "halab.FS.writeFile('/home/web_user/large', 'x'); halab.storage.sync()");
