@@ -42,10 +42,22 @@ std::optional<Target> targetOf(const QString& id)
     return Target{thing, widget, parts.value(1, "-1").toInt(), parts.value(2).toInt()};
 }
 
-void sendKey(QWidget& widget, Qt::Key key)
+void sendKey(QWidget& widget, int key, const QString& text = {})
 {
-    QKeyEvent press(QEvent::KeyPress, key, Qt::NoModifier);
+    QKeyEvent press(QEvent::KeyPress, key, Qt::NoModifier, text);
     QCoreApplication::sendEvent(&widget, &press);
+}
+
+/// In place of what is selected. One letter comes as a key, since editors complete after keys.
+void typeInto(QWidget& field, const QString& text)
+{
+    if (text.isEmpty())
+        return sendKey(field, Qt::Key_Delete);
+    if (text.size() == 1 && text.front().isPrint())
+        return sendKey(field, text.front().toUpper().unicode(), text);
+    QInputMethodEvent typed;
+    typed.setCommitString(text);
+    QCoreApplication::sendEvent(&field, &typed);
 }
 
 void clickCell(QAbstractItemView& view, const QModelIndex& cell)
@@ -161,12 +173,7 @@ void writeInElement(const QString& id, const QString& text, int caret)
     tail -= tail > 0 && old.rbegin()[tail - 1].isLowSurrogate() ? 1 : 0;
     focusElement(id);
     selectInElement(id, head, int(old.size()) - tail);
-    QInputMethodEvent typed;
-    typed.setCommitString(text.mid(head, text.size() - tail - head));
-    if (typed.commitString().isEmpty())
-        page_actions_detail::sendKey(*target->widget, Qt::Key_Delete);
-    else
-        QCoreApplication::sendEvent(target->widget, &typed);
+    page_actions_detail::typeInto(*target->widget, text.mid(head, text.size() - tail - head));
 }
 
 } // namespace halab::app
