@@ -48,6 +48,7 @@ private Q_SLOTS:
         m_page->press("Backspace", 8);
         m_page->type(" <i>alone</i>");
         press("button", "Create");
+        QVERIFY(hears("alertmanager-2 gets a new silence"));
         QVERIFY(hears("The exercise pauses here"));
         press("button", "Continue");
         press("button", "Next step");
@@ -61,7 +62,6 @@ private Q_SLOTS:
         for (const char* name : {"Next step", "Expire silence", "Next step", "Send a test alert", "Show the result"})
             press("button", name);
         QVERIFY(finds("StaticText", "Passed: 100 of 100 points"));
-        QVERIFY(hears("alertmanager-1 receives a silence by gossip"));
         QVERIFY(hears("Finished: 100 of 100 points"));
     }
 
