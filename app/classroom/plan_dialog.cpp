@@ -150,8 +150,9 @@ QWidget* PlanDialog::makeChoice(const CourseInfo& course)
         column->addWidget(planHeading(chapter.title, page));
         for (const auto& lab : chapter.labs) {
             if (!lab.isExercise()) {
-                auto* broken = new CheckBox(shownName(planTitle({.lab = lab.id}, chapter.labs)), page);
-                broken->setEnabled(false);
+                auto* broken = new WrapLabel(page);
+                broken->setText(planTitle({.lab = lab.id}, chapter.labs));
+                broken->setProperty("role", "error");
                 broken->setToolTip(lab.error);
                 column->addWidget(broken);
                 continue;

@@ -87,7 +87,7 @@ OpeningDialog::OpeningDialog(const LabInfo& lab, const lab::Opening& opening, QW
         m_keeps = new CheckBox(tr("Add a copy to &my own labs"), this);
         m_keeps->setObjectName(QStringLiteral("keeps"));
         column->addSpacing(10);
-        column->addWidget(m_keeps);
+        column->addWidget(m_keeps, 0, Qt::AlignLeft);
     }
     column->addSpacing(14);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
@@ -96,6 +96,8 @@ OpeningDialog::OpeningDialog(const LabInfo& lab, const lab::Opening& opening, QW
     setLook(open, "kind", QStringLiteral("primary"));
     open->setDefault(true);
     column->addWidget(buttons);
+    if (!m_leaves)
+        open->setFocus();
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 }

@@ -35,6 +35,7 @@ private Q_SLOTS:
         QVERIFY(page.sees("Add a copy to my own labs"));
         const auto box = page.find("Add a copy to my own labs");
         page.clickAt(box["x"].toDouble(), box["y"].toDouble());
+        QVERIFY(eventually([&] { return page.find("Add a copy to my own labs")["checked"].toBool(); }));
         page.play({"Open the lab"});
         QVERIFY(page.sees("STEP 1"));
         page.play({"app", "Stop app", "Next step", "Why does the other Alertmanager not send a notification? Its",
