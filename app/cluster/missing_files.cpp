@@ -1,6 +1,7 @@
 #include "cluster/missing_files.h"
 
 #include "base/text.h"
+#include "deploy/paths.h"
 
 #include <QRegularExpression>
 
@@ -45,7 +46,12 @@ QStringList of(const deploy::Reading& reading, const deploy::Server& server)
         if (path.known && !name.contains(u'*') && std::ranges::none_of(server.files, isIt))
             out << name;
     };
-    if (const auto* given = server.flag("config.file"); given != nullptr && !server.prometheus && !server.alertmanager)
+    const auto* given = server.flag("config.file");
+    const auto mayHoldIt = [&](const deploy::File& mounted) {
+        return !mounted.document.known && !deploy::below(deploy::tidyPath(mounted.path), given->value).empty();
+    };
+    if (given != nullptr && !server.prometheus && !server.alertmanager &&
+        (server.image.empty() || std::ranges::any_of(server.files, mayHoldIt))) // else it is the image's own
         addUnlessMounted(*given);
     if (server.prometheus && !server.prometheus->areRulesKnown)
         std::ranges::for_each(server.prometheus->ruleFiles, addUnlessMounted);

@@ -55,7 +55,7 @@ private Q_SLOTS:
         QVERIFY(plain && !plain->findings().empty());
         for (const char* top : {"", "monitoring/"}) {
             const auto zipped = OwnFiles::read({downloads.write("Mine.ZIP", zipOfFolder(folder.path(), top))});
-            QVERIFY2(zipped, zipped.error().toString().c_str());
+            QVERIFY2(zipped, zipped ? "" : zipped.error().toString().c_str());
             QCOMPARE(findingsOf(*zipped), findingsOf(*plain));
             QVERIFY(zipped->texts().contains("Mine.ZIP/conf/rules.yml"));
             QCOMPARE(zipped->texts().size(), plain->texts().size());
@@ -124,6 +124,8 @@ private Q_SLOTS:
                                           << "prometheus.yml";
         QTest::newRow("only data") << "compose.yaml" << service + "    - ./data:/prometheus\n"
                                    << "";
+        QTest::newRow("the image's own") << "compose.yaml" << QByteArray("services: {a: {image: prom/alertmanager}}")
+                                         << "";
         QTest::newRow("rules") << "prometheus.yml" << QByteArray("rule_files: [alerts.yml]\nscrape_configs: []\n")
                                << "alerts.yml";
         QTest::newRow("a unit") << "alertmanager.service"
@@ -136,7 +138,7 @@ private Q_SLOTS:
         QFETCH(const QByteArray, text);
         const OwnFolder folder;
         const auto files = OwnFiles::read({folder.write(name, text)});
-        QVERIFY2(files, files.error().toString().c_str());
+        QVERIFY2(files, files ? "" : files.error().toString().c_str());
         QTEST(missingFiles(files->reading()).join(u' '), "missing");
     }
 

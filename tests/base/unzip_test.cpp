@@ -46,7 +46,7 @@ private Q_SLOTS:
     {
         QFETCH(const QByteArray, zip);
         const auto read = unzip(zip.toStdString());
-        QVERIFY2(read, read.error().message.c_str());
+        QVERIFY2(read, read ? "" : read.error().message.c_str());
         auto text = read->top + ":";
         for (const auto& [path, bytes] : read->files)
             text += " " + path;
