@@ -1,6 +1,7 @@
 #include "widgets/strip.h"
 
 #include "theme/theme.h"
+#include "widgets/shown_text.h"
 #include "widgets/wrap_label.h"
 
 #include <QAccessible>
@@ -29,7 +30,7 @@ QString Strip::text() const { return m_text->text(); }
 
 QPushButton* Strip::addButton(const QString& name, const QString& text)
 {
-    auto* button = new QPushButton(text, this);
+    auto* button = new QPushButton(shownName(text), this);
     button->setObjectName(name);
     m_buttons->addWidget(button);
     return button;

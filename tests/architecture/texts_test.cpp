@@ -18,7 +18,7 @@ private Q_SLOTS:
             QSKIP("HALAB_SOURCE_DIR is not set");
         int files = 0, scripts = 0;
         QStringList broken;
-        for (const auto* folder : {"/engine", "/app"}) {
+        for (const auto* folder : {"/engine", "/app", "/web"}) {
             QDirIterator walk(root + folder, {"*.h", "*.cpp", "*.js"}, QDir::Files, QDirIterator::Subdirectories);
             while (walk.hasNext()) {
                 QFile file(walk.next());
