@@ -151,6 +151,8 @@ QStringList LabList::showOnly(const QStringList& names, const QString& packedFol
         else if (std::ranges::count(chapter.labs, lab->id, &LabInfo::id) == 0)
             chapter.labs << *lab;
     }
+    for (auto& lab : chapter.labs)
+        lab.isChallenge = false; // what was chosen is no extra
     numberLabs(chapter.labs);
     m_course = {};
     if (!chapter.labs.isEmpty())

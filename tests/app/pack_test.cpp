@@ -94,7 +94,8 @@ private Q_SLOTS:
         const auto& labs = chapters.first().labs;
         QCOMPARE(labs.size(), 3);
         QCOMPARE(labs[0].id + " " + labs[2].id, "ghost page-twice");
-        lab.pictures("pack-start");
+        QCOMPARE(labs[2].mark(), "3"); // a challenge counts like the others
+        lab.picture("pack-start");
         lab.open(QFileInfo(labs[1].folder).fileName()); // without a question
         QCOMPARE(test::Student(lab.window()).step(), "stop");
     }

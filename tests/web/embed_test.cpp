@@ -21,7 +21,7 @@ private Q_SLOTS:
             QSKIP(lack);
         for (const auto& file : QDir(builtForBrowsers("page")).entryInfoList(QDir::Files))
             QVERIFY(QFile::link(file.filePath(), m_folder.filePath(file.fileName())));
-        writeFile(m_folder.filePath("blog.html"), FramedPage::html("<input id=before autofocus>", "<input id=after>"));
+        writeFile(m_folder.filePath("blog.html"), FramedPage::html("<input id=before>", "<input id=after><script>before.focus({preventScroll: true})</script>"));
         m_server = std::make_unique<PageServer>(m_folder.path());
     }
     void init() { m_blog = std::make_unique<FramedPage>(m_server->address() + "blog.html"); }
@@ -36,6 +36,7 @@ private Q_SLOTS:
         m_blog->keepPicture("web_embed");
         QCOMPARE(focused(), "before");
 
+        QCOMPARE(m_blog->evaluate("scrollY").toInt(-1), 0);
         turnWheel();
         QVERIFY(m_blog->becomes("scrollY > 0"));
         m_blog->evaluate("scrollTo(0, 0)");

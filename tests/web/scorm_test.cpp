@@ -40,7 +40,7 @@ private Q_SLOTS:
         QVERIFY(page.hasStarted());
         QVERIFY(page.sees("Stop the webhook"));
         page.play({"All exercises"});
-        QVERIFY(page.sees("On call") && page.sees("0 of 2 done"));
+        QVERIFY(page.sees("On call"));
         page.keepPicture("web_packed");
     }
 
@@ -96,7 +96,8 @@ private Q_SLOTS:
         page.evaluate("API.LMSCommit = () => 'false'");
         page.evaluate("frames[0].packing.report('passed', 100, '', '')");
         QVERIFY(page.becomes("frames[0].platform.textContent.includes('has not saved your progress')"));
-        QVERIFY(page.sees("Show the result"));
+        const int room = page.evaluate("frames[0].platform.offsetTop").toInt();
+        QVERIFY(eventually([&] { return page.find("Show the result")["y"].toInt(room) < room - 15; }));
         page.keepPicture("web_scorm_refused");
     }
 

@@ -24,14 +24,14 @@ var packing = (() => {
     },
   };
 
-  /** A line above the program, which gets the rest of the height. @returns {(what: string, why?: string) => void} */
+  /** A line below the program: Qt wants to begin at the top. @returns {(what: string, why?: string) => void} */
   function makeNotice() {
     const line = Object.assign(document.createElement('div'), {id: 'platform'});
     line.setAttribute('role', 'alert');
     line.style.cssText = 'position: relative; z-index: 1; background: #fde68a; color: #1f2937; font-size: 14px';
     document.body.style.cssText += 'display: flex; flex-direction: column';
     document.getElementById('screen').style.minHeight = '0';
-    document.body.prepend(line);
+    document.getElementById('screen').after(line);
     return (what, why) => {
       line.textContent = what && notices[language][what] + (why ? ` (${why.slice(0, 200)})` : '');
       line.style.padding = what && '6px 16px';
