@@ -21,7 +21,9 @@ private Q_SLOTS:
             QSKIP(lack);
         for (const auto& file : QDir(builtForBrowsers("page")).entryInfoList(QDir::Files))
             QVERIFY(QFile::link(file.filePath(), m_folder.filePath(file.fileName())));
-        writeFile(m_folder.filePath("blog.html"), FramedPage::html("<input id=before>", "<input id=after><script>before.focus({preventScroll: true})</script>"));
+        writeFile(m_folder.filePath("blog.html"),
+            FramedPage::html(
+                "<input id=before>", "<input id=after><script>before.focus({preventScroll: true})</script>"));
         m_server = std::make_unique<PageServer>(m_folder.path());
     }
     void init() { m_blog = std::make_unique<FramedPage>(m_server->address() + "blog.html"); }
