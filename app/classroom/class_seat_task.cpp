@@ -24,7 +24,7 @@ void ClassSeat::take(const classroom::Task& task, Cause cause)
     if (task.digest.empty())
         return hinder(classroom::Hindrance::Missing,
             tr("Your class is working on “%1”. You do not have this exercise. Ask your teacher for it.")
-                .arg(shownLine(task.lab)));
+                .arg(shownLine(task.lab).section(u'.', -1)));
     hinder(classroom::Hindrance::Fetching, tr("Loading the exercise…"));
     m_line->attendance->fetch(task, [this, cause, digest = task.digest](const Result<std::string>& bytes) {
         later([=, this] {

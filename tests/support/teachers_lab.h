@@ -14,7 +14,7 @@ inline QByteArray teachersLab()
            "timings: {classroom: {}}\n"
            "topology:\n  nodes:\n    webhook: {kind: receiver}\n"
            "    alertmanager-1:\n      kind: alertmanager\n      files: {/etc/am.yml: am.yml}\n"
-           "      args: {config.file: /etc/am.yml}\n"
+           "      args: {config.file: /etc/am.yml, cluster.listen-address: ''}\n"
            "ready:\n  - {id: up, title: up, node: {name: webhook, state: running}, eventually: {within: 10s}}\n"
            "steps:\n"
            "  - id: who\n    title: Who is paged\n    text: Read the route.\n    kind: explain\n"

@@ -114,7 +114,7 @@ private Q_SLOTS:
         QVERIFY(first.hasStarted());
         join(first, "A");
         QVERIFY2(reaches(1, 0, 0), first.log().constData());
-        first.play({"Our team", "Answer"});
+        first.play({"Who is paged? Our team"});
         QVERIFY(reaches(1, 1, 40));
         {
             // The second tab has the first one's address, with its exercise.
@@ -134,7 +134,7 @@ private Q_SLOTS:
             second.evaluate("location.href = 'about:blank'");
         }
         QVERIFY(first.reload() && first.sees("Seat 1, A"));
-        first.play({"Always", "Answer"});
+        first.play({"At which time? Always"});
         QVERIFY(reaches(1, 2, 100));
         first.keepPicture("web_class_own_lab");
         QCOMPARE(seats.size(), std::size_t{2});
