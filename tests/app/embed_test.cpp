@@ -4,10 +4,12 @@
 #include "app/lab_window.h"
 #include "guide/guide_panel.h"
 #include "panes/lab_panes.h"
+#include "panes/run_head.h"
 #include "platform/frame.h"
 #include "support/registry.h"
 #include "widgets/tab_ends.h"
 #include "widgets/tab_strip.h"
+#include "window/links.h"
 
 #include <QMenuBar>
 
@@ -70,6 +72,35 @@ private Q_SLOTS:
         lab.picture(name + "-dark");
         QCOMPARE(test::clipped(lab.window()), QStringList());
         Theme::instance().apply(Theme::Mode::Light);
+    }
+
+    void aLinkShowsItsPicture_data()
+    {
+        QTest::addColumn<QSize>("size");
+        QTest::addColumn<bool>("hasSteps");
+        QTest::newRow("step") << QSize(360, 480) << true;
+        QTest::newRow("cluster") << QSize(900, 560) << false;
+        QTest::newRow("moment") << QSize(640, 520) << true;
+        QTest::newRow("finding") << QSize(360, 480) << true;
+    }
+    void aLinkShowsItsPicture()
+    {
+        QFETCH(const QSize, size);
+        const QString kind = QTest::currentDataTag();
+        QFile file(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests/files/links/" + kind + "-1.halablink");
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        LabWindow lab(size);
+        lab.window().setFixedSize(size);
+        lab.window().links().open(QString::fromUtf8(file.readAll()));
+        auto& pages = lab.window().pages();
+        QVERIFY(test::waitFor([&] { return pages.isFront() || lab.page().snapshot(); }));
+        lab.picture("embed-link-" + kind);
+        Student(lab.window()).key(Qt::Key_Escape); // leads nowhere
+        const auto* panes = pages.currentWidget()->findChild<LabPanes*>();
+        QVERIFY(panes && panes->isVisible() && panes->showsPicture());
+        QTEST(panes->showsGuide(), "hasSteps");
+        QVERIFY(!pages.currentWidget()->findChild<RunHead*>()->isVisible());
+        QCOMPARE(test::clipped(lab.window()), QStringList());
     }
 
     /// Between its ends Tab comes to every stop, in both directions.
