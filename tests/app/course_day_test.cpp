@@ -21,6 +21,7 @@
 #include <QFile>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QProcess>
 #include <QPushButton>
 #include <QStandardPaths>
@@ -215,6 +216,13 @@ private Q_SLOTS:
         teacher.click(teacher.find(QStringLiteral("planNext")));
         QCOMPARE(desk->roster().task().lab, std::string(course_day::labs[2]));
         QVERIFY(!teacher.find(QStringLiteral("planNext")));
+
+        // No font has this name. Its student has done nothing, and still stands in the report.
+        QVERIFY(desk->roster().join({.name = "\U00050000", .ticket = {}}, desk->now()));
+        teaching.day().savePapers();
+        auto* warning = teacher.find<QMessageBox>(QStringLiteral("question"));
+        QVERIFY(warning && warning->informativeText().startsWith(u"Seat 1, \U00050000: U+50000"));
+        teacher.click(teacher.find(QStringLiteral("no"), warning));
     }
 
     /// The wall tells how to join and what to do, and of nobody.
