@@ -32,7 +32,7 @@ void scroll(QWidget& dialog)
 }
 
 /// Texts that wrap know their height only once they have their width.
-void shrink(QWidget& dialog, const QSize& room)
+void reshape(QWidget& dialog, const QSize& room)
 {
     if (dialog.width() > room.width())
         for (auto* form : dialog.findChildren<QFormLayout*>())
@@ -65,8 +65,8 @@ void fitInto(QWidget& dialog, const QRect& room)
     const bool sizesItself = qobject_cast<QMessageBox*>(&dialog) || !dialog.layout();
     if (const auto* area = dialog.findChild<QScrollArea*>(dialog_room_detail::scrolled)) // there may be more room now
         dialog.resize(QSize(dialog.width(), area->widget()->minimumSizeHint().height()).boundedTo(room.size()));
-    else if (!sizesItself && dialog.size().boundedTo(room.size()) != dialog.size())
-        dialog_room_detail::shrink(dialog, room.size());
+    else if (!sizesItself && (dialog.size().boundedTo(room.size()) != dialog.size() || dialog.layout()->totalMinimumSize().height() > dialog.height()))
+        dialog_room_detail::reshape(dialog, room.size());
     if (auto place = dialog.geometry(); !room.contains(place)) {
         place.moveCenter(room.center());
         dialog.setGeometry(place);

@@ -213,6 +213,11 @@ private Q_SLOTS:
         dialog.show();
         for (const auto* label : dialog.findChildren<QLabel*>())
             QVERIFY(label->isHidden() || label->text() != dialog.windowTitle());
+        fitInto(dialog, {4, 40, 382, 800});
+        const int before = dialog.height();
+        dialog.accept(); // which says what is missing
+        fitInto(dialog, {4, 40, 382, 800});
+        QVERIFY(dialog.height() > before);
         const auto* buttons = dialog.findChild<QDialogButtonBox*>();
         for (const QRect room : {QRect(4, 40, 382, 800), QRect(4, 40, 836, 120), QRect(4, 40, 382, 800)}) {
             fitInto(dialog, room);

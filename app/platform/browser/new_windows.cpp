@@ -15,18 +15,26 @@ namespace halab::app {
 
 namespace new_windows_detail {
 
-void fitTheScreen(QWidget& window)
+bool isDialog(const QWidget& window) { return window.windowType() == Qt::Dialog || window.windowType() == Qt::Sheet; }
+
+void fitTheScreen(QWidget& dialog)
 {
-    if (window.windowType() != Qt::Dialog && window.windowType() != Qt::Sheet)
-        return;
-    const auto fit = [&window] {
-        if (window.isVisible())
-            fitInto(window, window.screen()->availableGeometry() - window.windowHandle()->frameMargins());
-    };
+    if (dialog.isVisible())
+        fitInto(dialog, dialog.screen()->availableGeometry() - dialog.windowHandle()->frameMargins());
+}
+
+/// After Qt has given it a size and a place.
+void fitSoon(QWidget& dialog)
+{
+    QMetaObject::invokeMethod(&dialog, [&dialog] { fitTheScreen(dialog); }, Qt::QueuedConnection);
+}
+
+void receive(QWidget& dialog)
+{
     dressFrames();
-    fit();
-    QMetaObject::invokeMethod(&window, fit, Qt::QueuedConnection); // it finds its place when it is shown
-    QObject::connect(window.screen(), &QScreen::availableGeometryChanged, &window, fit); // the phone is turned
+    fitTheScreen(dialog);
+    fitSoon(dialog);
+    QObject::connect(dialog.screen(), &QScreen::availableGeometryChanged, &dialog, [&dialog] { fitTheScreen(dialog); });
 }
 
 } // namespace new_windows_detail
@@ -34,21 +42,25 @@ void fitTheScreen(QWidget& window)
 bool NewWindows::eventFilter(QObject* watched, QEvent* event)
 {
     const auto type = event->type();
-    if ((type != QEvent::WindowActivate && type != QEvent::Show && type != QEvent::Polish) || !watched->isWidgetType())
+    if ((type != QEvent::WindowActivate && type != QEvent::Show && type != QEvent::Polish && type != QEvent::LayoutRequest) || !watched->isWidgetType())
         return false;
     auto& window = *static_cast<QWidget*>(watched);
     if (!window.isWindow())
         return false;
-    if (type == QEvent::Polish) {
+    const bool isDialog = new_windows_detail::isDialog(window);
+    if (isDialog && type == QEvent::Polish)
         sayTitleOnce(window);
+    if (isDialog && type == QEvent::LayoutRequest)
+        new_windows_detail::fitSoon(window);
+    if (type == QEvent::Polish || type == QEvent::LayoutRequest)
         return false;
-    }
     if (type == QEvent::WindowActivate) {
         if (!window.isVisible())
             m_chosen = window.focusWidget();
         return false;
     }
-    new_windows_detail::fitTheScreen(window);
+    if (isDialog)
+        new_windows_detail::receive(window);
     if (m_chosen && m_chosen->window() == &window)
         std::exchange(m_chosen, nullptr)->setFocus(Qt::ActiveWindowFocusReason);
     // The window's picture takes the browser's focus when it appears; a field for text has an element of its own.
