@@ -65,7 +65,9 @@ void fitInto(QWidget& dialog, const QRect& room)
     const bool sizesItself = qobject_cast<QMessageBox*>(&dialog) || !dialog.layout();
     if (const auto* area = dialog.findChild<QScrollArea*>(dialog_room_detail::scrolled)) // there may be more room now
         dialog.resize(QSize(dialog.width(), area->widget()->minimumSizeHint().height()).boundedTo(room.size()));
-    else if (!sizesItself && (dialog.size().boundedTo(room.size()) != dialog.size() || dialog.layout()->totalMinimumSize().height() > dialog.height()))
+    else if (!sizesItself &&
+        (dialog.size().boundedTo(room.size()) != dialog.size() ||
+            dialog.layout()->totalMinimumSize().height() > dialog.height()))
         dialog_room_detail::reshape(dialog, room.size());
     if (auto place = dialog.geometry(); !room.contains(place)) {
         place.moveCenter(room.center());

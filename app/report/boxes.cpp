@@ -4,7 +4,6 @@
 #include "report/paper.h"
 #include "widgets/message.h"
 #include "widgets/shown_text.h"
-#include "widgets/user_file.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -14,7 +13,6 @@ namespace halab::app {
 namespace boxes_detail {
 
 constexpr qsizetype linesMax = 8;
-constexpr std::uint64_t fontBytesMax = 64ULL * 1024 * 1024;
 
 struct BoxesText {
     Q_DECLARE_TR_FUNCTIONS(Boxes)
@@ -24,11 +22,9 @@ struct BoxesText {
 void addFont(QWidget* parent, const QList<Certificate>& certificates, const std::function<void()>& save)
 {
     const auto take = [=](const QString& path) {
-        const auto bytes = readUserFile(path, fontBytesMax);
-        if (bytes && addPaperFont(QByteArray::fromStdString(*bytes)))
+        const auto why = shownText(addPaperFont(path));
+        if (why.isEmpty())
             return askAboutBoxes(parent, certificates, save);
-        const auto why =
-            bytes ? BoxesText::tr("it is not a TrueType or OpenType font") : shownText(bytes.error().message);
         tell(parent, BoxesText::tr("Could not read %1: %2.").arg(shownLine(QFileInfo(path).fileName()), why));
     };
     chooseFile(

@@ -2,7 +2,9 @@
 
 #include "theme/theme.h"
 #include "widgets/missing_letters.h"
+#include "widgets/user_file.h"
 
+#include <QCoreApplication>
 #include <QFontDatabase>
 #include <QPdfWriter>
 
@@ -50,11 +52,17 @@ QString boxesOnPaper(const QString& text)
     return codesOf(missingLetters(text, font, DrawnOn::Paper));
 }
 
-bool addPaperFont(const QByteArray& file)
+QString addPaperFont(const QString& path)
 {
-    const auto families = QFontDatabase::applicationFontFamilies(QFontDatabase::addApplicationFontFromData(file));
+    constexpr std::size_t fontBytesMax = 64 * 1024 * 1024;
+    const auto bytes = readUserBytes(path, fontBytesMax);
+    if (!bytes)
+        return QString::fromStdString(bytes.error().message);
+    const auto families = QFontDatabase::applicationFontFamilies(
+        QFontDatabase::addApplicationFontFromData(QByteArray::fromStdString(*bytes)));
     addedFamilies() += families;
-    return !families.isEmpty();
+    return families.isEmpty() ? QCoreApplication::translate("Boxes", "it is not a TrueType or OpenType font")
+                              : QString();
 }
 
 void beginPaper(QPdfWriter& writer, const QString& title)

@@ -24,8 +24,8 @@ QString inOwnDirection(const QString& name);
 
 /// The characters of a text that no font can print, as codes. Empty: there are none.
 QString boxesOnPaper(const QString& text);
-/// For characters that the others lack, until the program ends. False: these bytes are no font.
-bool addPaperFont(const QByteArray& file);
+/// For characters that the others lack, until the program ends. Returns why not, or nothing.
+QString addPaperFont(const QString& path);
 
 /// A4, sharp, and with its title where programs show it.
 void beginPaper(QPdfWriter& writer, const QString& title);

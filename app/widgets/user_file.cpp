@@ -7,7 +7,7 @@
 
 namespace halab::app {
 
-Result<std::string> readUserFile(const QString& path, std::uint64_t bytesMax)
+Result<std::string> readUserBytes(const QString& path, std::uint64_t bytesMax)
 {
     const auto machine = makeMachineHost();
     const auto& disk = machine->host().disk();
@@ -19,7 +19,12 @@ Result<std::string> readUserFile(const QString& path, std::uint64_t bytesMax)
         return fail(ErrorKind::Limit,
             bytesMax >> 20 > 0 ? filled(Words::tr("the file is larger than %1 MiB"), {std::to_string(bytesMax >> 20)})
                                : filled(Words::tr("the file is larger than %1 kB"), {std::to_string(bytesMax / 1000)}));
-    auto text = disk.read(file->path);
+    return disk.read(file->path);
+}
+
+Result<std::string> readUserFile(const QString& path, std::uint64_t bytesMax)
+{
+    auto text = readUserBytes(path, bytesMax);
     HALAB_TRY(text);
     QStringDecoder utf8(QStringDecoder::Utf8);
     const QString decoded = utf8(QByteArrayView(text->data(), qsizetype(text->size())));

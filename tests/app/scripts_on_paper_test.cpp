@@ -87,7 +87,14 @@ private Q_SLOTS:
         QCOMPARE(boxesOn({certificateOf("Ada", 1), odd, certificateOf(unknown(), 3)}),
             (QStringList{
                 "Seat 3, " + unknown() + ": U+50000", "The name of the course: U+50001", "The exercises: U+50002"}));
-        QVERIFY(!addPaperFont("no font"));
+    }
+
+    void aFontComesFromAFile()
+    {
+        QVERIFY(addPaperFont(test::LabWindow::labs() + "/course.yaml").contains(u"not a TrueType"));
+        QVERIFY(!addPaperFont(test::LabWindow::labs() + "/missing.ttf").isEmpty());
+        QCOMPARE(addPaperFont("/usr/share/fonts/truetype/dejavu/DejaVuSansMono.ttf"), QString());
+        QCOMPARE(paperFont(10).families().last(), "DejaVu Sans Mono");
     }
 
     /// Whichever fonts this machine has.

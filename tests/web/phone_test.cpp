@@ -54,9 +54,10 @@ private Q_SLOTS:
         m_page->call("Emulation.setTouchEmulationEnabled", {{"enabled", true}});
         // The program hears of a finger when it is lifted: on a busy machine a tap would be long enough for a menu.
         m_page->evaluate("let down; addEventListener('pointerdown', (event) => { if (!event.isTrusted) return;"
-"  down = [event.composedPath()[0], new PointerEvent('pointerdown', event)]; event.stopImmediatePropagation();"
-"  event.preventDefault(); }, true);"
-"addEventListener('pointerup', () => down[0].dispatchEvent(down[1]), true)");
+                         "  down = [event.composedPath()[0], new PointerEvent('pointerdown', event)]; "
+                         "event.stopImmediatePropagation();"
+                         "  event.preventDefault(); }, true);"
+                         "addEventListener('pointerup', () => down[0].dispatchEvent(down[1]), true)");
         QVERIFY(m_page->sees("STEP 1"));
     }
     void cleanupTestCase() { m_page.reset(); }

@@ -26,7 +26,8 @@ void fitTheScreen(QWidget& dialog)
 /// After Qt has given it a size and a place.
 void fitSoon(QWidget& dialog)
 {
-    QMetaObject::invokeMethod(&dialog, [&dialog] { fitTheScreen(dialog); }, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(
+        &dialog, [&dialog] { fitTheScreen(dialog); }, Qt::QueuedConnection);
 }
 
 void receive(QWidget& dialog)
@@ -42,7 +43,9 @@ void receive(QWidget& dialog)
 bool NewWindows::eventFilter(QObject* watched, QEvent* event)
 {
     const auto type = event->type();
-    if ((type != QEvent::WindowActivate && type != QEvent::Show && type != QEvent::Polish && type != QEvent::LayoutRequest) || !watched->isWidgetType())
+    if ((type != QEvent::WindowActivate && type != QEvent::Show && type != QEvent::Polish &&
+            type != QEvent::LayoutRequest) ||
+        !watched->isWidgetType())
         return false;
     auto& window = *static_cast<QWidget*>(watched);
     if (!window.isWindow())
