@@ -56,6 +56,7 @@ MainMenu::MainMenu(MainWindow& window)
     fillClassMenu(*m_bar.addMenu(tr("C&lass")));
     fillHelpMenu(*m_bar.addMenu(tr("&Help")));
     auto* all = new QMenu(&window); // the same behind one button, for a small window
+    all->addAction(tr("Copy a link…"), &window.links(), &Links::copy);
     all->addActions(m_bar.actions());
     giveMenu(*m_pages.lab()->head()->menuButton(), all);
     for (const auto* menu : m_bar.actions())

@@ -10,6 +10,7 @@
 #include "cluster/cluster_start.h"
 #include "deploy/links/link_text.h"
 #include "drill/drill_page.h"
+#include "lab/journal/repeat.h"
 #include "panes/rewind.h"
 #include "recordings/recording_page.h"
 #include "sharing/link_dialog.h"
@@ -142,7 +143,7 @@ private Q_SLOTS:
         window().controller().perform({.fault = "stop", .node = "alertmanager-1", .other = {}});
         window().controller().setPaused(true);
         m_student->rest();
-        const auto there = run().second;
+        const auto [journal, there] = run();
         window().links().copy();
         QVERIFY(isMade());
         QVERIFY(find<QComboBox>("linkKinds")->currentText().startsWith("Step 2"));
@@ -160,13 +161,15 @@ private Q_SLOTS:
         QVERIFY(link.startsWith("https://lab.example/a\"b/#halab1-"));
         QCOMPARE(QSettings().value("links/page").toString(), "https://lab.example/a\"b/");
 
+        const auto again = repeat(journal, there, {.labFolder = test::labsOfLinks() + "/silence-sync"});
+        QCOMPARE(links::readLink(link.toStdString()).value().digest, again.value()->world().trace().digest());
+
         QVERIFY(opens(link) && window().controller().isPaused());
         QCOMPARE(m_student->snapshot()->now - m_student->snapshot()->startedAt, there.at);
-        QCOMPARE(run().second.event, there.event);
         QCOMPARE(m_student->step(), "look");
         m_lab->pictures("link-opened");
         window().controller().setPaused(false);
-        QVERIFY(m_student->waitFor([&] { return run().second.event > there.event; }));
+        QVERIFY(m_student->waitFor([&, at = there.at] { return run().second.at > at; }));
         m_student->click(find("linkDismiss"));
         QCOMPARE(textOf("linkState"), "Opened from a link. Nothing here is saved or counted.");
         window().goHome();

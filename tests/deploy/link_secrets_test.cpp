@@ -41,6 +41,9 @@ private Q_SLOTS:
         row("old line ends", "a: b\rpassword: hush\r", "a: b");
         row("JSON", R"([{"targets":["a:1"],"labels":{"token":"hush"}}])", "a:1", "t.json");
         row("headers", "headers: {Authorization: Bearer hush, X-Scope-OrgID: team}\n", "team");
+        row("any header", "headers: {X-License: hush, Subject: Fire}\n", "Fire");
+        row("a parameter as a label", "labels: {__param_auth: hush, team: a}\n", "team: a");
+        row("a webhook nearby", "webhook_configs: [{url: 'http://a/hush1'}, {url: 'http://a/team-1'}]\n", "/team-1");
         row("http_headers", "http_headers: {X-Key: {values: [hush]}, X-B: {secrets: [hush], files: [f]}}\n", "[f]");
         row("a proxy", "proxy_connect_header: {Who: [hush]}\nproxy_url: http://a:hush@proxy:3128\n", "proxy:3128");
         row("parameters", "params: {apikey: [hush], module: [http_2xx]}\n", "http_2xx");

@@ -22,6 +22,7 @@ namespace cleaner_detail {
 constexpr auto none = std::string::npos;
 /// Of the password `removedWord`, so that who had the right one still gets in.
 constexpr char removedHash[] = "$2b$04$removedremovedremoved.pjzF0GCM2khxAYLPd5BqUBhJ7O8rbHS";
+constexpr char harmlessHeaders[] = " accept content-type host user-agent x-scope-orgid subject to cc from reply-to ";
 
 bool isOneOf(std::string_view words, const std::string& word) { return words.find(" " + word + " ") != none; }
 bool has(std::string_view text, std::string_view part) { return text.find(part) != none; }
@@ -68,7 +69,7 @@ std::pair<std::size_t, std::size_t> spanOf(const std::string& text, std::size_t 
 
 /// What a value is, by the keys above it.
 struct Cleaner::Setting {
-    enum class Below { Settings, Names, Secrets };
+    enum class Below { Settings, Parameters, Headers, Secrets };
 
     std::string key = {};
     std::string receiver = {}; ///< "webhook_configs"
@@ -78,15 +79,23 @@ struct Cleaner::Setting {
     Setting member(const std::string& name) const
     {
         using cleaner_detail::isOneOf;
-        const bool isNamed = below == Below::Names && (deploy::soundsSecret(name) || isSecretName("_" + name));
-        const bool isAll = (below == Below::Secrets && name != "files") || isNamed ||
+        const auto small = lowerAscii(name);
+        const bool isParameter = below == Below::Parameters || name.starts_with("__param_");
+        const bool isAll = (below == Below::Secrets && name != "files") ||
+            (below == Below::Headers && !isOneOf(cleaner_detail::harmlessHeaders, small)) ||
+            (isParameter &&
+                (deploy::soundsSecret(name) || isSecretName("_" + name) || isOneOf(" community code sig ", small))) ||
             isOneOf(" proxy_connect_header basic_auth_users stringData ", name);
-        const bool hasNames = isOneOf(" headers http_headers params endpoint_params environment ", name);
-        const auto others = hasNames ? Below::Names : Below::Settings;
-        return {.key = name,
+        Setting out{.key = name,
             .receiver = name.ends_with("_configs") ? name : receiver,
-            .below = isAll ? Below::Secrets : others,
             .isSecret = isAll || isSecretName(name)};
+        if (isAll)
+            out.below = Below::Secrets;
+        else if (isOneOf(" headers http_headers ", name))
+            out.below = Below::Headers;
+        else if (isOneOf(" params endpoint_params environment ", name))
+            out.below = Below::Parameters;
+        return out;
     }
     /// Alertmanager itself hides these.
     bool isSecretAddress() const
@@ -155,7 +164,7 @@ private:
     {
         for (std::size_t i = 0; i + 1 < map.children.size(); i += 2)
             if (cleaner_detail::isOneOf(" name target_label ", m_tree[map.children[i]].text))
-                return isSecretName(m_tree[map.children[i + 1]].text);
+                return Setting().member(m_tree[map.children[i + 1]].text).isSecret;
         return false;
     }
 

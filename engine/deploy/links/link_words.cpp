@@ -12,7 +12,13 @@ namespace halab::links {
 
 namespace link_words_detail {
 
-std::string timeText(Duration at) { return formatDuration(std::chrono::floor<std::chrono::milliseconds>(at)); }
+/// As the window's clock: "01:48.0".
+std::string timeText(Duration at)
+{
+    const auto tenths = at / std::chrono::milliseconds{100};
+    const auto twoDigits = [](auto number) { return (number < 10 ? "0" : "") + std::to_string(number); };
+    return twoDigits(tenths / 600) + ":" + twoDigits(tenths / 10 % 60) + "." + std::to_string(tenths % 10);
+}
 
 /// A member of a journal in a few words. A text of several lines stands below.
 std::string valueText(const json::Value& value)
@@ -27,16 +33,14 @@ std::string valueText(const json::Value& value)
     return value.number() ? json::Writer().number(*value.number()).take() : "true";
 }
 
-/// As the journal names it, so that nothing of it is hidden: "12s  stop  node=alertmanager-1".
+/// As the journal names it, so that nothing of it is hidden: "00:12.0  stop  node=alertmanager-1".
 std::string lineOf(const json::Value& entry)
 {
-    const auto span = [](const json::Value& value) {
-        return timeText(Duration{static_cast<Duration::rep>(value.numberOr(0))});
-    };
-    auto out = span(entry["at"]) + "  " + entry["fault"].text(entry["method"].text(entry["do"].text()));
+    const auto span = [](const json::Value& value) { return Duration{static_cast<Duration::rep>(value.numberOr(0))}; };
+    auto out = timeText(span(entry["at"])) + "  " + entry["fault"].text(entry["method"].text(entry["do"].text()));
     for (const auto& [name, value] : *entry.object()) {
         if (name == "skew" || name == "since" || name == "lasts" || name == "every")
-            out += "  " + name + "=" + span(value);
+            out += "  " + name + "=" + formatDuration(span(value));
         else if (std::string_view(" at step event do fault method timeout ").find(" " + name + " ") ==
             std::string::npos)
             out += "  " + name + "=" + valueText(value);

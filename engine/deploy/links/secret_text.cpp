@@ -15,6 +15,7 @@ namespace secret_text_detail {
 
 constexpr auto none = std::string_view::npos;
 constexpr std::size_t madeWordMin = 20, madePartMin = 10; ///< letters and digits in a row; of a part of an address
+constexpr std::size_t plainPartMax = 3; ///< of the same in a path that people write: "v2"
 
 bool isDigit(char c) { return c >= '0' && c <= '9'; }
 bool isAlphanumeric(char c) { return isDigit(c) || (lowerAscii(c) >= 'a' && lowerAscii(c) <= 'z'); }
@@ -174,9 +175,11 @@ std::string SecretText::address(std::string_view url, bool isSecret)
     Url place;
     place.host = url.substr(0, pathAt);
     place.path = url.substr(pathAt, queryAt - pathAt);
-    const bool isPublic = place.host.find('.') != detail::none && place.path != "/api/chat.postMessage";
-    const bool pathGoes = (isSecret && isPublic) || deploy::isSecretAddress(place) ||
-        detail::looksMade(place.path, detail::madePartMin) || place.path.find('@') != detail::none;
+    const bool isPlain = place.host.find('.') == detail::none && place.path == lowerAscii(place.path) &&
+        !detail::looksMade(place.path, detail::plainPartMax + 1); // "http://webhook:8080/team-1" of a lab
+    const bool pathGoes = (isSecret && !isPlain && place.path != "/api/chat.postMessage") ||
+        deploy::isSecretAddress(place) || detail::looksMade(place.path, detail::madePartMin) ||
+        place.path.find('@') != detail::none;
     if (const auto gone = "/" + std::string(removedWord) + "-";
         pathGoes && place.path.size() > 1 && !place.path.starts_with(gone))
         place.path = gone + std::to_string(m_paths.emplace(place.path, m_paths.size() + 1).first->second);
