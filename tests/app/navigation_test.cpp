@@ -141,7 +141,15 @@ private Q_SLOTS:
     {
         BrowserTab tab("lab=lose-one-prometheus");
         tab.use();
-        QVERIFY(tab.student().getsStepSolved());
+        QVERIFY(tab.student().hurriesTo("predict"));
+        const auto first = tab.student().snapshot();
+        for (const auto& check : first->guide.steps.front().checks)
+            for (const auto& question : check.questions)
+                tab.window().controller().answer(QString::fromStdString(question.id),
+                    question.choices.empty() ? "1" : QString::fromStdString(question.choices.front()));
+        QVERIFY(tab.student().waitFor([&] { return tab.student().step() != "predict"; }));
+        const int score = tab.student().snapshot()->guide.score;
+        QVERIFY(score > 0);
         const auto step = tab.student().step();
         const auto seed = tab.student().snapshot()->seed;
         append(tab, "alertmanager-1", "# loaded\n");
@@ -162,6 +170,7 @@ private Q_SLOTS:
                     tab.notice().contains("alertmanager-2 are back under"),
                 qPrintable(tab.notice()));
             QCOMPARE(tab.student().step(), step);
+            QCOMPARE(tab.student().snapshot()->guide.score, score);
             QCOMPARE(tab.student().snapshot()->seed, seed);
             const auto unsent = configuration(tab)->unsent();
             QCOMPARE(unsent.size(), 2U);

@@ -31,7 +31,7 @@ private Q_SLOTS:
         const auto title = page.evaluate("document.title").toString();
         QVERIFY2(title.endsWith(" — HA Lab"), qPrintable(title));
         const int entries = page.evaluate("history.length").toInt();
-        page.play({"One more", "Answer", "Next step", "alertmanager-1", "Configuration"});
+        page.play({"One more", "Answer", "Next step", "alertmanager-1", "Make this pane wider", "Configuration"});
         QCOMPARE(page.evaluate("history.length").toInt(), entries + 1); // the start page, and no step
         QVERIFY(page.sees("config.yml of alertmanager-1"));
         const auto editor = page.find("config.yml of alertmanager-1");
@@ -48,22 +48,29 @@ private Q_SLOTS:
 
         QVERIFY(page.reload());
         QVERIFY(page.sees("You are back at step 2"));
-        page.play({"alertmanager-1", "Configuration"});
-        QVERIFY(page.sees("config.yml, changed"));
+        QVERIFY(page.find("You are back")["name"].toString().contains("Your changes to alertmanager-1 are back"));
         page.keepPicture("web_address_reloaded");
         page.play({"All exercises"});
         QVERIFY(isAt(page, "/below/a/path/?speed=5"));
         QCOMPARE(page.evaluate("history.length").toInt(), entries + 1);
+
+        QFile link(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests/files/links/cluster-1.halablink");
+        QVERIFY(link.open(QIODevice::ReadOnly));
+        const auto fragment = QString::fromUtf8(link.readAll()).trimmed();
+        page.evaluate("location.hash = " + Browser::quoted(fragment));
+        QVERIFY(page.becomes("document.title !== 'HA Lab'") && isAt(page, "/below/a/path/?speed=5#" + fragment));
+        page.evaluate("history.back()");
+        QVERIFY(page.sees("The course") && isAt(page, "/below/a/path/?speed=5"));
     }
 
     /// In a browser that also refuses further entries of the history.
-    void mistakesAreNamedInTheReadersLanguage()
+    void mistakesAreNamedAndTheRestCounts()
     {
         OpenPage page(m_server->address() + "?language=de-DE&theme=Dark&speed=100&lab=nope&class=junk&fbclid=1");
         QVERIFY2(page.hasStarted(), page.log().constData());
         QVERIFY(isAt(page, "/?language=de&theme=dark"));
         QCOMPARE(page.evaluate("document.documentElement.lang").toString(), "de");
-        QVERIFY(page.sees("„lab=nope“ in der Adresse wurde ignoriert"));
+        QVERIFY(page.becomes("/lab=nope.*speed=100.*class=junk/.test(halab.places())"));
         page.keepPicture("web_address_mistakes");
         page.evaluate("history.pushState = () => { throw new DOMException('refused', 'SecurityError'); }");
         const int entries = page.evaluate("history.length").toInt();
