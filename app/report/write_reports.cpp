@@ -56,9 +56,9 @@ Status report(const std::string& path, const ReportOptions& options)
     const auto name = withoutEnding(path);
     const auto pictures = picturesOf(*recording, *account, isWeb);
     if (const auto boxes = isPdf ? boxesInPdfOf(*account) : QString(); !boxes.isEmpty())
-        terminal::error("halab report",
-            path + ": no font can print " + boxes.toStdString() +
-                ", so the PDF has boxes or gaps; install a font that has them, or use --format=html");
+        terminal::errorPage("halab report: warning: " + shownLine(path).toStdString() + ": no font can print " +
+            boxes.toStdString() +
+            ", so the PDF has boxes or gaps; install a font that has them, or use --format=html\n");
     if (isPdf)
         HALAB_TRY(write(isNamed ? options.output : name + ".pdf", pdfPagesOf(*account, pictures)));
     if (isWeb)
