@@ -32,6 +32,7 @@ var packing = (() => {
     document.body.style.cssText += 'display: flex; flex-direction: column';
     document.getElementById('screen').style.minHeight = '0';
     document.getElementById('screen').after(line);
+    new ResizeObserver(() => dispatchEvent(new Event('resize'))).observe(line); // Qt measures only then
     return (what, why) => {
       line.textContent = what && notices[language][what] + (why ? ` (${why.slice(0, 200)})` : '');
       line.style.padding = what && '6px 16px';
