@@ -88,7 +88,8 @@ Status Roster::claim(Post& post, const std::string& attempt, Time now)
     if (post.isHeldAgainst(attempt) && seat.isHere && now - seat.heardAt < freeAfter) {
         if (std::exchange(post.claimant, attempt) != attempt)
             post.claimedAt = now;
-        if (seat.heardAt > post.claimedAt)
+        constexpr std::chrono::milliseconds onItsWay{500}; // the last report of a window that is gone
+        if (seat.heardAt > post.claimedAt + onItsWay)
             return fail(ErrorKind::Unsupported, roster_detail::inUse);
         return fail(ErrorKind::Timeout, "this seat was in use a moment ago");
     }

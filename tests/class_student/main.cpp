@@ -2,7 +2,7 @@
 //
 //     class_student ADDRESS NAME SEED
 //
-// On standard input: "points N" is told to the teacher at once, "lose" drops the connection and comes back. It ends
+// On standard input: "points N" finishes with these points, "lose" drops the connection and comes back. It ends
 // when the input does.
 
 #include "classroom/attendance.h"
@@ -49,6 +49,7 @@ public:
             return;
         m_work.stop(); // the teacher looks now
         std::from_chars(line.data() + points.size(), line.data() + line.size(), m_progress.points);
+        m_progress.step = m_progress.steps; // else a run that it has finished by chance would count
         m_attendance->tell(m_progress);
     }
 
