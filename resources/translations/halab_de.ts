@@ -406,6 +406,116 @@
     </message>
 </context>
 <context>
+    <name>AskedAddress</name>
+    <message>
+        <source>Did you mean “%1”?</source>
+        <translation>Meintest du „%1“?</translation>
+    </message>
+    <message>
+        <source>Use one of these: %1.</source>
+        <translation>Nimm einen dieser Werte: %1.</translation>
+    </message>
+    <message>
+        <source>Use a number from %1 to %2.</source>
+        <translation>Nimm eine Zahl von %1 bis %2.</translation>
+    </message>
+    <message>
+        <source>Use the code or the address that your teacher shows.</source>
+        <translation>Nimm den Code oder die Adresse, die deine Lehrkraft zeigt.</translation>
+    </message>
+    <message>
+        <source>The address also names an exercise.</source>
+        <translation>Die Adresse nennt auch eine Übung.</translation>
+    </message>
+    <message>
+        <source>There is no exercise with this name.</source>
+        <translation>Es gibt keine Übung mit diesem Namen.</translation>
+    </message>
+    <message>
+        <source>It is too long.</source>
+        <translation>Der Wert ist zu lang.</translation>
+    </message>
+    <message>
+        <source>It has no value.</source>
+        <translation>Der Wert fehlt.</translation>
+    </message>
+    <message>
+        <source>HA Lab has no such parameter.</source>
+        <translation>HA Lab hat keinen solchen Parameter.</translation>
+    </message>
+    <message>
+        <source>This parameter is there twice. The first one counts.</source>
+        <translation>Dieser Parameter kommt zweimal vor. Der erste gilt.</translation>
+    </message>
+    <message>
+        <source>“%1” in the address was ignored. %2</source>
+        <translation>„%1“ in der Adresse wurde ignoriert. %2</translation>
+    </message>
+    <message>
+        <source>Only the first %1 parameters of the address were read.</source>
+        <translation>Nur die ersten %1 Parameter der Adresse wurden gelesen.</translation>
+    </message>
+</context>
+<context>
+    <name>Boxes</name>
+    <message>
+        <source>Could not read %1: %2.</source>
+        <translation>%1 ließ sich nicht lesen: %2.</translation>
+    </message>
+    <message>
+        <source>Choose a font</source>
+        <translation>Schrift wählen</translation>
+    </message>
+    <message>
+        <source>Fonts (*.ttf *.otf *.ttc)</source>
+        <translation>Schriften (*.ttf *.otf *.ttc)</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Seat %1, %2</source>
+        <translation>Platz %1, %2</translation>
+    </message>
+    <message>
+        <source>The name of the course</source>
+        <translation>Der Name des Kurses</translation>
+    </message>
+    <message>
+        <source>The exercises</source>
+        <translation>Die Übungen</translation>
+    </message>
+    <message>
+        <source>And %1 more.</source>
+        <translation>Und %1 weitere.</translation>
+    </message>
+    <message>
+        <source>HA Lab has no font that can print them. Add a font file that has them, such as Noto Sans for this script, or Symbola for emoji. The names themselves are kept as they were typed.</source>
+        <translation>HA Lab hat keine Schrift, die sie drucken kann. Füge eine Schriftdatei hinzu, die sie enthält, etwa Noto Sans für dieses Schriftsystem oder Symbola für Emojis. Die Namen selbst bleiben so, wie sie eingegeben wurden.</translation>
+    </message>
+    <message>
+        <source>These characters would be boxes or gaps in the PDF</source>
+        <translation>Diese Zeichen wären im PDF Kästchen oder Lücken</translation>
+    </message>
+    <message>
+        <source>Add a font…</source>
+        <translation>Schrift hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Save anyway</source>
+        <translation>Trotzdem speichern</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>it is not a TrueType or OpenType font</source>
+        <translation>das ist keine TrueType- oder OpenType-Schrift</translation>
+    </message>
+</context>
+<context>
     <name>BrowserFiles</name>
     <message>
         <source>HA Lab</source>
@@ -414,6 +524,17 @@
     <message>
         <source>These files are too large for a browser. Choose at most %1 files with 256 MiB in all.</source>
         <translation>Diese Dateien sind für einen Browser zu groß. Wähle höchstens %1 Dateien mit zusammen 256 MiB.</translation>
+    </message>
+</context>
+<context>
+    <name>BrowserWords</name>
+    <message>
+        <source>your files</source>
+        <translation>deine Dateien</translation>
+    </message>
+    <message>
+        <source>This page has no commands. They come with HA Lab for Linux.</source>
+        <translation>Diese Seite hat keine Befehle. Sie gehören zu HA Lab für Linux.</translation>
     </message>
 </context>
 <context>
@@ -2310,6 +2431,21 @@
     </message>
 </context>
 <context>
+    <name>LabParcel</name>
+    <message>
+        <source>It needs real sockets or programs, and a browser has neither. To send it, add “simulated” to its runtimes.</source>
+        <translation>Es braucht echte Sockets oder Programme, und ein Browser hat beides nicht. Um es zu senden, ergänze „simulated“ in seinen runtimes.</translation>
+    </message>
+    <message>
+        <source>Its compressed files have %1 KiB. A class sends at most %2 KiB.</source>
+        <translation>Seine Dateien sind komprimiert %1 KiB groß. Eine Klasse sendet höchstens %2 KiB.</translation>
+    </message>
+    <message>
+        <source>It holds what looks like a secret: %1. Every student could read it, and it travels unencrypted.</source>
+        <translation>Es enthält etwas, das wie ein Geheimnis aussieht: %1. Alle Studierenden könnten es lesen, und es wird unverschlüsselt übertragen.</translation>
+    </message>
+</context>
+<context>
     <name>LanguageMenu</name>
     <message>
         <source>&amp;Language</source>
@@ -2349,6 +2485,10 @@
         <source>%1 cannot load this file. Correct the error first.</source>
         <translation>%1 kann diese Datei nicht laden. Behebe zuerst den Fehler.</translation>
     </message>
+    <message>
+        <source>%1 cannot start with these flags. Correct them first.</source>
+        <translation>%1 kann mit diesen Flags nicht starten. Korrigiere sie zuerst.</translation>
+    </message>
 </context>
 <context>
     <name>MessageAnimator</name>
@@ -2367,6 +2507,13 @@
     <message>
         <source>resolved</source>
         <translation>beendet</translation>
+    </message>
+</context>
+<context>
+    <name>MissingLetters</name>
+    <message>
+        <source>HA Lab has no font for some of these characters, so you see boxes. It keeps your name as you typed it.</source>
+        <translation>HA Lab hat für einige dieser Zeichen keine Schrift, deshalb siehst du Kästchen. Dein Name bleibt so, wie du ihn eingegeben hast.</translation>
     </message>
 </context>
 <context>
@@ -2461,6 +2608,40 @@
         <source>Open %1 and the files that it refers to</source>
         <translation>%1 und die Dateien öffnen, auf die es verweist</translation>
     </message>
+    <message>
+        <source>Open the files in %1</source>
+        <translation>Die Dateien in %1 öffnen</translation>
+    </message>
+</context>
+<context>
+    <name>PackedCourse</name>
+    <message>
+        <source>This course is damaged, and no points are reported. Ask its author to pack it again.</source>
+        <translation>Dieser Kurs ist beschädigt, und es werden keine Punkte gemeldet. Bitte die Person, die ihn erstellt hat, ihn neu zu packen.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot read the progress that the learning platform has kept. The exercises start again. Your score and status on the platform stay.</source>
+        <translation>HA Lab kann den Fortschritt nicht lesen, den die Lernplattform gespeichert hat. Die Übungen beginnen von vorn. Deine Punkte und dein Status auf der Plattform bleiben.</translation>
+    </message>
+</context>
+<context>
+    <name>PageFolder</name>
+    <message>
+        <source>%1 has no index.html.</source>
+        <translation>%1 enthält keine index.html.</translation>
+    </message>
+    <message>
+        <source>The page in %1 is not HA Lab.</source>
+        <translation>Die Seite in %1 ist nicht HA Lab.</translation>
+    </message>
+    <message>
+        <source>The page in %1 is incomplete: %2 is missing or damaged.</source>
+        <translation>Die Seite in %1 ist unvollständig: %2 fehlt oder ist beschädigt.</translation>
+    </message>
+    <message>
+        <source>This installation has no page for browsers. A release has it as an archive.</source>
+        <translation>Diese Installation hat keine Seite für Browser. Ein Release enthält sie als Archiv.</translation>
+    </message>
 </context>
 <context>
     <name>Pair</name>
@@ -2542,6 +2723,33 @@
     </message>
 </context>
 <context>
+    <name>PasteText</name>
+    <message>
+        <source>Open a link</source>
+        <translation>Link öffnen</translation>
+    </message>
+    <message>
+        <source>Paste a link of HA Lab. Line breaks in it do no harm.</source>
+        <translation>Füge einen Link von HA Lab ein. Zeilenumbrüche darin schaden nicht.</translation>
+    </message>
+    <message>
+        <source>Link</source>
+        <translation>Link</translation>
+    </message>
+    <message>
+        <source>Choose a &amp;file…</source>
+        <translation>&amp;Datei wählen…</translation>
+    </message>
+    <message>
+        <source>&amp;Open</source>
+        <translation>Ö&amp;ffnen</translation>
+    </message>
+    <message>
+        <source>Links (*.halablink);;All files (*)</source>
+        <translation>Links (*.halablink);;Alle Dateien (*)</translation>
+    </message>
+</context>
+<context>
     <name>PdfPages</name>
     <message>
         <source>%1 of %2</source>
@@ -2552,7 +2760,7 @@
     <name>PictureFile</name>
     <message>
         <source>The picture is too large for PNG. Save it as SVG.</source>
-        <translation>Das Bild ist zu groß für PNG. Speichern Sie es als SVG.</translation>
+        <translation>Das Bild ist zu groß für PNG. Speichere es als SVG.</translation>
     </message>
     <message>
         <source>There is no picture yet.</source>
@@ -2761,6 +2969,22 @@
     <message>
         <source>%1 is in your downloads.</source>
         <translation>%1 ist in deinen Downloads.</translation>
+    </message>
+    <message>
+        <source>These characters would be boxes or gaps in the PDF</source>
+        <translation>Diese Zeichen wären im PDF Kästchen oder Lücken</translation>
+    </message>
+    <message>
+        <source>%1
+
+HA Lab has no font that can print them. A report as a web page keeps them.</source>
+        <translation>%1
+
+HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält sie.</translation>
+    </message>
+    <message>
+        <source>Save anyway</source>
+        <translation>Trotzdem speichern</translation>
     </message>
 </context>
 <context>
@@ -3077,6 +3301,50 @@
     <message>
         <source>Used a hint</source>
         <translation>Hat einen Tipp genutzt</translation>
+    </message>
+    <message>
+        <source>done, offline</source>
+        <translation>fertig, offline</translation>
+    </message>
+    <message>
+        <source>has not opened it</source>
+        <translation>hat sie nicht geöffnet</translation>
+    </message>
+    <message>
+        <source>does not have this exercise</source>
+        <translation>hat diese Übung nicht</translation>
+    </message>
+    <message>
+        <source>could not load this exercise</source>
+        <translation>konnte die Übung nicht laden</translation>
+    </message>
+    <message>
+        <source>older HA Lab, cannot receive it</source>
+        <translation>älteres HA Lab, empfängt sie nicht</translation>
+    </message>
+    <message>
+        <source>has not agreed to open it</source>
+        <translation>hat dem Öffnen nicht zugestimmt</translation>
+    </message>
+    <message>
+        <source>is still loading it</source>
+        <translation>lädt sie noch</translation>
+    </message>
+    <message>
+        <source>no reason is known</source>
+        <translation>Grund unbekannt</translation>
+    </message>
+    <message>
+        <source>older HA Lab, may not have it</source>
+        <translation>älteres HA Lab, hat sie vielleicht nicht</translation>
+    </message>
+    <message>
+        <source>now: %1</source>
+        <translation>jetzt: %1</translation>
+    </message>
+    <message>
+        <source>You sent a hint: %1</source>
+        <translation>Du hast einen Tipp geschickt: %1</translation>
     </message>
 </context>
 <context>
@@ -10167,6 +10435,245 @@
         <source>An alert expires after four times the interval of its group, or of --rules.alert.resend-delay if that is longer. Keep both at a minute for the heartbeat.</source>
         <translation>Ein Alarm läuft nach dem Vierfachen des Intervalls seiner Gruppe ab, oder von --rules.alert.resend-delay, wenn das länger ist. Halte beide für den Heartbeat bei einer Minute.</translation>
     </message>
+    <message numerus="yes">
+        <source>%n file is missing: drop the whole folder.|%n files are missing: drop the whole folder.</source>
+        <translation>
+            <numerusform>%n Datei fehlt: Ziehe den ganzen Ordner hierher.</numerusform>
+            <numerusform>%n Dateien fehlen: Ziehe den ganzen Ordner hierher.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It is too large for a file of progress.</source>
+        <translation>Sie ist zu groß für eine Fortschrittsdatei.</translation>
+    </message>
+    <message>
+        <source>A newer HA Lab has saved it. Update HA Lab, and try again.</source>
+        <translation>Ein neueres HA Lab hat sie gespeichert. Aktualisiere HA Lab und versuche es noch einmal.</translation>
+    </message>
+    <message>
+        <source>It is no file of progress, or it is damaged.</source>
+        <translation>Sie ist keine Fortschrittsdatei, oder sie ist beschädigt.</translation>
+    </message>
+    <message>
+        <source>Its entry for %1 is damaged.</source>
+        <translation>Ihr Eintrag für %1 ist beschädigt.</translation>
+    </message>
+    <message>
+        <source>This zip has no lab.yaml.</source>
+        <translation>Diese Zip-Datei enthält keine lab.yaml.</translation>
+    </message>
+    <message>
+        <source>A zip with a lab may have %1 files with %2 MiB. Unpack it, and open the lab&apos;s folder.</source>
+        <translation>Eine Zip-Datei mit einem Lab darf %1 Dateien mit %2 MiB enthalten. Entpacke sie und öffne den Ordner des Labs.</translation>
+    </message>
+    <message>
+        <source>This zip has several labs. Unpack it, and open one of them.</source>
+        <translation>Diese Zip-Datei enthält mehrere Labs. Entpacke sie und öffne eines davon.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has your progress in %n exercise.|%1 has your progress in %n exercises.</source>
+        <translation>
+            <numerusform>%1 enthält deinen Fortschritt in %n Übung.</numerusform>
+            <numerusform>%1 enthält deinen Fortschritt in %n Übungen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The file has brought your progress in %n exercise.|The file has brought your progress in %n exercises.</source>
+        <translation>
+            <numerusform>Dein Fortschritt in %n Übung wurde aus der Datei übernommen.</numerusform>
+            <numerusform>Dein Fortschritt in %n Übungen wurde aus der Datei übernommen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n exercise is not on the start page here. Its progress is kept for later.|%n exercises are not on the start page here. Their progress is kept for later.</source>
+        <translation>
+            <numerusform>%n Übung steht hier nicht auf der Startseite. Der Fortschritt bleibt für später erhalten.</numerusform>
+            <numerusform>%n Übungen stehen hier nicht auf der Startseite. Der Fortschritt bleibt für später erhalten.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>In %n other exercise, your result here is at least as good.|In %n other exercises, your result here is at least as good.</source>
+        <translation>
+            <numerusform>In %n weiteren Übung ist dein Ergebnis hier mindestens so gut.</numerusform>
+            <numerusform>In %n weiteren Übungen ist dein Ergebnis hier mindestens so gut.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This is no zip, or it is damaged or incomplete.</source>
+        <translation>Das ist keine Zip-Datei, oder sie ist beschädigt oder unvollständig.</translation>
+    </message>
+    <message>
+        <source>Unpack it yourself, and open the folder.</source>
+        <translation>Entpacke sie selbst und öffne den Ordner.</translation>
+    </message>
+    <message>
+        <source>This zip has the format zip64, or several parts.</source>
+        <translation>Diese Zip-Datei hat das Format zip64 oder mehrere Teile.</translation>
+    </message>
+    <message>
+        <source>A name in this zip leads out of its folder, or has control characters.</source>
+        <translation>Ein Name in dieser Zip-Datei führt aus ihrem Ordner hinaus oder enthält Steuerzeichen.</translation>
+    </message>
+    <message>
+        <source>A path in this zip is too long.</source>
+        <translation>Ein Pfad in dieser Zip-Datei ist zu lang.</translation>
+    </message>
+    <message>
+        <source>This zip has more than %1 files.</source>
+        <translation>Diese Zip-Datei enthält mehr als %1 Dateien.</translation>
+    </message>
+    <message>
+        <source>This zip is encrypted.</source>
+        <translation>Diese Zip-Datei ist verschlüsselt.</translation>
+    </message>
+    <message>
+        <source>This zip is not compressed with deflate.</source>
+        <translation>Diese Zip-Datei ist nicht mit Deflate komprimiert.</translation>
+    </message>
+    <message>
+        <source>The files in this zip are larger than %1 MiB.</source>
+        <translation>Der Inhalt dieser Zip-Datei ist größer als %1 MiB.</translation>
+    </message>
+    <message>
+        <source>This zip has %1 twice.</source>
+        <translation>Diese Zip-Datei enthält %1 zweimal.</translation>
+    </message>
+    <message>
+        <source>%1, line %2</source>
+        <translation>%1, Zeile %2</translation>
+    </message>
+    <message>
+        <source>the whole file</source>
+        <translation>die ganze Datei</translation>
+    </message>
+    <message>
+        <source>whatever may be a secret, because the file has a mistake</source>
+        <translation>alles, was ein Geheimnis sein könnte, weil die Datei einen Fehler hat</translation>
+    </message>
+    <message>
+        <source>comments</source>
+        <translation>Kommentare</translation>
+    </message>
+    <message>
+        <source>a password, a token or a part of an address</source>
+        <translation>ein Passwort, ein Token oder ein Teil einer Adresse</translation>
+    </message>
+    <message>
+        <source>The link leads to the exercise %1, which this version of HA Lab does not have.</source>
+        <translation>Der Link führt zur Übung %1, die diese Version von HA Lab nicht hat.</translation>
+    </message>
+    <message>
+        <source>an alert</source>
+        <translation>ein Alarm</translation>
+    </message>
+    <message>
+        <source>the finding</source>
+        <translation>der Befund</translation>
+    </message>
+    <message>
+        <source>The lab of this link cannot run: %1</source>
+        <translation>Das Lab dieses Links kann nicht laufen: %1</translation>
+    </message>
+    <message>
+        <source>The run of this link takes too long to compute.</source>
+        <translation>Der Lauf dieses Links braucht zu viel Rechenzeit.</translation>
+    </message>
+    <message>
+        <source>it has more than %1 nodes</source>
+        <translation>es hat mehr als %1 Knoten</translation>
+    </message>
+    <message>
+        <source>The link is incomplete, or it was changed on its way. Copy all of it, or ask for it as a file.</source>
+        <translation>Der Link ist unvollständig oder wurde unterwegs verändert. Kopiere ihn ganz oder lass ihn dir als Datei geben.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot use the contents of this link: %1</source>
+        <translation>HA Lab kann den Inhalt dieses Links nicht verwenden: %1</translation>
+    </message>
+    <message>
+        <source>This is too much for a link: %1.</source>
+        <translation>Das ist zu viel für einen Link: %1.</translation>
+    </message>
+    <message>
+        <source>it does not name a lab</source>
+        <translation>er nennt kein Lab</translation>
+    </message>
+    <message>
+        <source>it asks for a world that is not simulated</source>
+        <translation>er verlangt eine Welt, die nicht simuliert ist</translation>
+    </message>
+    <message>
+        <source>more than %1 files</source>
+        <translation>mehr als %1 Dateien</translation>
+    </message>
+    <message>
+        <source>the file %1 is outside the lab</source>
+        <translation>die Datei %1 liegt außerhalb des Labs</translation>
+    </message>
+    <message>
+        <source>more than %1 actions</source>
+        <translation>mehr als %1 Aktionen</translation>
+    </message>
+    <message>
+        <source>more than %1 hours of lab time</source>
+        <translation>mehr als %1 Stunden Lab-Zeit</translation>
+    </message>
+    <message>
+        <source>its times are not in order</source>
+        <translation>seine Zeiten stimmen nicht</translation>
+    </message>
+    <message>
+        <source>its first line is not what a link has</source>
+        <translation>seine erste Zeile ist nicht die eines Links</translation>
+    </message>
+    <message>
+        <source>This is not a link of HA Lab. Such a link contains “halab1-”.</source>
+        <translation>Das ist kein Link von HA Lab. Ein solcher Link enthält „halab1-“.</translation>
+    </message>
+    <message>
+        <source>This link was made by a later version of HA Lab.</source>
+        <translation>Dieser Link stammt aus einer neueren Version von HA Lab.</translation>
+    </message>
+    <message>
+        <source>more than %1 characters</source>
+        <translation>mehr als %1 Zeichen</translation>
+    </message>
+    <message>
+        <source>more than %1 MiB of text</source>
+        <translation>mehr als %1 MiB Text</translation>
+    </message>
+    <message>
+        <source>The exercise %1 of HA Lab, by its name. Seed %2.</source>
+        <translation>Die Übung %1 von HA Lab, nur ihr Name. Seed %2.</translation>
+    </message>
+    <message>
+        <source>The lab %1, with its files. Seed %2.</source>
+        <translation>Das Lab %1 mit seinen Dateien. Seed %2.</translation>
+    </message>
+    <message>
+        <source>The lab plays itself up to the step %1.</source>
+        <translation>Das Lab spielt selbst bis zum Schritt %1.</translation>
+    </message>
+    <message>
+        <source>The lab runs until %1.</source>
+        <translation>Das Lab läuft bis %1.</translation>
+    </message>
+    <message>
+        <source>The link says: %1</source>
+        <translation>Der Link sagt: %1</translation>
+    </message>
+    <message>
+        <source>Steps that were done before: %1</source>
+        <translation>Schritte, die schon erledigt waren: %1</translation>
+    </message>
+    <message>
+        <source>The run is the same as where the link was made (trace %1).</source>
+        <translation>Der Lauf ist derselbe wie dort, wo der Link entstand (Trace %1).</translation>
+    </message>
+    <message>
+        <source>The run differs from the one in the link (trace %1). It was made with another version of the exercise or of HA Lab.</source>
+        <translation>Der Lauf weicht von dem im Link ab (Trace %1). Der Link stammt aus einer anderen Version der Übung oder von HA Lab.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>
@@ -10526,6 +11033,18 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <source>The servers have this much time after the step&apos;s event. You have as much time as you need.</source>
         <translation>So viel Zeit haben die Server nach dem Ereignis des Schritts. Du hast so viel Zeit, wie du brauchst.</translation>
     </message>
+    <message>
+        <source>failed</source>
+        <translation>gescheitert</translation>
+    </message>
+    <message>
+        <source>not yet</source>
+        <translation>noch nicht</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>bestanden</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ChoiceButton</name>
@@ -10676,28 +11195,56 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <source>Show address, code, exercise and time on the projector, without names and answers (F5)</source>
         <translation>Adresse, Code, Übung und Uhrzeit auf dem Beamer zeigen, ohne Namen und Antworten (F5)</translation>
     </message>
+    <message>
+        <source>exercise not opened: %1</source>
+        <translation>Übung nicht geöffnet: %1</translation>
+    </message>
+    <message>
+        <source>You changed the files of this exercise. The students still have the earlier version.</source>
+        <translation>Du hast die Dateien dieser Übung geändert. Die Studierenden haben noch die frühere Fassung.</translation>
+    </message>
+    <message>
+        <source>Send it again…</source>
+        <translation>Erneut senden…</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ClassSeat</name>
-    <message>
-        <source>joining…</source>
-        <translation>tritt bei…</translation>
-    </message>
     <message>
         <source>Seat %1, %2</source>
         <translation>Platz %1, %2</translation>
     </message>
     <message>
-        <source>%1. Your teacher has paused the lab</source>
-        <translation>%1. Deine Lehrkraft hat das Lab angehalten</translation>
+        <source>Joining the class…</source>
+        <translation>Beitritt zur Klasse…</translation>
     </message>
     <message>
-        <source>%1. Your teacher is looking at your lab</source>
-        <translation>%1. Deine Lehrkraft sieht sich dein Lab an</translation>
+        <source>The class at %1 does not answer, or is full. HA Lab keeps trying.</source>
+        <translation>Die Klasse unter %1 antwortet nicht oder ist voll. HA Lab versucht es weiter.</translation>
     </message>
     <message>
-        <source>no connection to the class: %1</source>
-        <translation>keine Verbindung zur Klasse: %1</translation>
+        <source>No connection to the class. Keep working: your points will arrive when it is back.</source>
+        <translation>Keine Verbindung zur Klasse. Arbeite weiter: Deine Punkte kommen an, sobald sie wieder da ist.</translation>
+    </message>
+    <message>
+        <source>Your teacher is looking at your lab.</source>
+        <translation>Deine Lehrkraft sieht sich dein Lab an.</translation>
+    </message>
+    <message>
+        <source>Your teacher has paused the lab.</source>
+        <translation>Deine Lehrkraft hat das Lab angehalten.</translation>
+    </message>
+    <message>
+        <source>Your class is working on “%1”. You do not have this exercise. Ask your teacher for it.</source>
+        <translation>Deine Klasse arbeitet an „%1“. Du hast diese Übung nicht. Bitte deine Lehrkraft darum.</translation>
+    </message>
+    <message>
+        <source>Loading the exercise…</source>
+        <translation>Die Übung wird geladen…</translation>
+    </message>
+    <message>
+        <source>The exercise of your class could not be loaded: %1</source>
+        <translation>Die Übung deiner Klasse konnte nicht geladen werden: %1</translation>
     </message>
 </context>
 <context>
@@ -10726,6 +11273,18 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <source>You were in a class as %1. Your seat and your points are still there.</source>
         <translation>Du warst als %1 in einer Klasse. Dein Platz und deine Punkte sind noch da.</translation>
     </message>
+    <message>
+        <source>Open the exercise</source>
+        <translation>Übung öffnen</translation>
+    </message>
+    <message>
+        <source>Join with another name…</source>
+        <translation>Mit anderem Namen beitreten…</translation>
+    </message>
+    <message>
+        <source>The seat of %1 is in use in another tab or window. Work here does not count for it.</source>
+        <translation>Der Platz von %1 wird in einem anderen Tab oder Fenster benutzt. Die Arbeit hier zählt nicht dafür.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ClusterPage</name>
@@ -10744,10 +11303,6 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>%1 cannot be opened</source>
         <translation>%1 lässt sich nicht öffnen</translation>
-    </message>
-    <message>
-        <source>Configurations (*.yml *.yaml *.sh *.service *.container *.json *.env);;All files (*)</source>
-        <translation>Konfigurationen (*.yml *.yaml *.sh *.service *.container *.json *.env);;Alle Dateien (*)</translation>
     </message>
     <message>
         <source>All nodes run inside HA Lab and use only addresses in 127.0.0.0/8</source>
@@ -10772,6 +11327,10 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>The nodes run inside this page and reach nothing outside it</source>
         <translation>Die Knoten laufen in dieser Seite und erreichen nichts außerhalb</translation>
+    </message>
+    <message>
+        <source>Configurations (*.yml *.yaml *.sh *.service *.container *.json *.env *.zip);;All files (*)</source>
+        <translation>Konfigurationen (*.yml *.yaml *.sh *.service *.container *.json *.env *.zip);;Alle Dateien (*)</translation>
     </message>
 </context>
 <context>
@@ -10883,6 +11442,10 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>Add or remove a machine or a zone. To move a node, drag it or use its menu.</source>
         <translation>Maschine oder Zone hinzufügen oder entfernen. Einen Knoten verschiebst du durch Ziehen oder mit seinem Menü.</translation>
+    </message>
+    <message>
+        <source>Without %1, this cluster does not behave like yours.</source>
+        <translation>Ohne %1 verhält sich dieser Cluster nicht wie deiner.</translation>
     </message>
 </context>
 <context>
@@ -11256,6 +11819,14 @@ ausgefallen für %2</translation>
         <source>Certificate</source>
         <translation>Zertifikat</translation>
     </message>
+    <message>
+        <source>%1 (own lab)</source>
+        <translation>%1 (eigenes Lab)</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be played as it is now.</source>
+        <translation>„%1“ lässt sich so nicht spielen.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::DecisionsPage</name>
@@ -11298,6 +11869,29 @@ ausgefallen für %2</translation>
     <message>
         <source>unknown</source>
         <translation>unbekannt</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::DeskStrip</name>
+    <message>
+        <source>Discard…</source>
+        <translation>Verwerfen…</translation>
+    </message>
+    <message>
+        <source>Your class is open: %1</source>
+        <translation>Deine Klasse ist geöffnet: %1</translation>
+    </message>
+    <message>
+        <source>Back to the class</source>
+        <translation>Zurück zur Klasse</translation>
+    </message>
+    <message>
+        <source>Your class of %1 was interrupted. Its seats and results are kept. Students: %2</source>
+        <translation>Deine Klasse von %1 wurde unterbrochen. Plätze und Ergebnisse sind erhalten. Studierende: %2</translation>
+    </message>
+    <message>
+        <source>Continue the class</source>
+        <translation>Klasse fortsetzen</translation>
     </message>
 </context>
 <context>
@@ -11438,6 +12032,10 @@ ausgefallen für %2</translation>
         <source>Table</source>
         <translation>Tabelle</translation>
     </message>
+    <message>
+        <source>Copy a link…</source>
+        <translation>Link kopieren…</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::DrillTable</name>
@@ -11519,6 +12117,33 @@ ausgefallen für %2</translation>
     <message>
         <source>Assumed</source>
         <translation>Angenommen</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::EmbeddedView</name>
+    <message>
+        <source>There is nothing to show here. The address needs an exercise, as in ?embed&amp;lab=silence-sync, or the part after the # of a link from HA Lab.</source>
+        <translation>Hier gibt es nichts zu zeigen. Die Adresse braucht eine Übung, wie in ?embed&amp;lab=silence-sync, oder den Teil nach dem # eines Links aus HA Lab.</translation>
+    </message>
+    <message>
+        <source>Pause or continue</source>
+        <translation>Anhalten oder fortsetzen</translation>
+    </message>
+    <message>
+        <source>Start over</source>
+        <translation>Von vorn</translation>
+    </message>
+    <message>
+        <source>Open in HA Lab</source>
+        <translation>In HA Lab öffnen</translation>
+    </message>
+    <message>
+        <source>Open the whole page in a new tab</source>
+        <translation>Die ganze Seite in einem neuen Tab öffnen</translation>
+    </message>
+    <message>
+        <source>Back to live</source>
+        <translation>Zurück zu live</translation>
     </message>
 </context>
 <context>
@@ -11667,6 +12292,10 @@ ausgefallen für %2</translation>
     <message>
         <source>Its file has an error. Open the exercise to see where.</source>
         <translation>Ihre Datei hat einen Fehler. Öffne die Übung, um zu sehen, wo.</translation>
+    </message>
+    <message>
+        <source>A cluster without steps</source>
+        <translation>Ein Cluster ohne Schritte</translation>
     </message>
 </context>
 <context>
@@ -12055,6 +12684,14 @@ ausgefallen für %2</translation>
     <message>
         <source>This closes the lab that is open now.</source>
         <translation>Das jetzt offene Lab wird dabei geschlossen.</translation>
+    </message>
+    <message>
+        <source>Load the progress in this file</source>
+        <translation>Den Fortschritt aus dieser Datei laden</translation>
+    </message>
+    <message>
+        <source>Open this link</source>
+        <translation>Diesen Link öffnen</translation>
     </message>
 </context>
 <context>
@@ -12830,6 +13467,10 @@ ausgefallen für %2</translation>
         <source>Enter your name, so that your teacher knows who you are.</source>
         <translation>Gib deinen Namen ein, damit deine Lehrkraft weiß, wer du bist.</translation>
     </message>
+    <message>
+        <source>This name is too long for a class. Shorten it.</source>
+        <translation>Dieser Name ist für eine Klasse zu lang. Kürze ihn.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabController</name>
@@ -13044,6 +13685,29 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::LabList</name>
+    <message>
+        <source>this page shows only the exercises of its course</source>
+        <translation>diese Seite zeigt nur die Übungen ihres Kurses</translation>
+    </message>
+    <message>
+        <source>%1 has more than %2 labs. Only the first %2 are shown.</source>
+        <translation>%1 enthält mehr als %2 Labs. Nur die ersten %2 werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>The folder of your own labs is not there: %1</source>
+        <translation>Der Ordner deiner eigenen Labs fehlt: %1</translation>
+    </message>
+    <message>
+        <source>Your own labs</source>
+        <translation>Deine eigenen Labs</translation>
+    </message>
+    <message>
+        <source>From your class</source>
+        <translation>Aus deiner Klasse</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::LabOpener</name>
     <message>
         <source>There is no lab named %1.</source>
@@ -13109,6 +13773,30 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
         <source>%1 cannot be opened. The current lab keeps running.</source>
         <translation>%1 lässt sich nicht öffnen. Das aktuelle Lab läuft weiter.</translation>
     </message>
+    <message>
+        <source>Replace the cluster that you left?</source>
+        <translation>Den Cluster ersetzen, den du verlassen hast?</translation>
+    </message>
+    <message>
+        <source>You changed it, and did not save it. This tab keeps only one cluster.</source>
+        <translation>Du hast ihn geändert und nicht gespeichert. Dieser Tab behält nur einen Cluster.</translation>
+    </message>
+    <message>
+        <source>Open the old one</source>
+        <translation>Den alten öffnen</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>Ersetzen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>You changed files or flags. Nothing of a link is kept when you leave.</source>
+        <translation>Du hast Dateien oder Flags geändert. Von einem Link bleibt nichts erhalten, wenn du ihn verlässt.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabPage</name>
@@ -13159,6 +13847,14 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
     <message>
         <source>Replay the steps</source>
         <translation>Schritte neu spielen</translation>
+    </message>
+    <message>
+        <source>Your own lab</source>
+        <translation>Dein eigenes Lab</translation>
+    </message>
+    <message>
+        <source>From your class</source>
+        <translation>Aus deiner Klasse</translation>
     </message>
 </context>
 <context>
@@ -13334,6 +14030,207 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Remove it</source>
         <translation>Entfernen</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::LinkDialog</name>
+    <message>
+        <source>Copy a link</source>
+        <translation>Link kopieren</translation>
+    </message>
+    <message>
+        <source>The link leads to</source>
+        <translation>Ziel des Links</translation>
+    </message>
+    <message>
+        <source>What it contains</source>
+        <translation>Was er enthält</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>where you have put the page for browsers</source>
+        <translation>wo deine Seite für Browser liegt</translation>
+    </message>
+    <message>
+        <source>Address of the page</source>
+        <translation>Adresse der Seite</translation>
+    </message>
+    <message>
+        <source>Link</source>
+        <translation>Link</translation>
+    </message>
+    <message>
+        <source>&amp;Copy the link</source>
+        <translation>Link &amp;kopieren</translation>
+    </message>
+    <message>
+        <source>Copy &amp;HTML</source>
+        <translation>&amp;HTML kopieren</translation>
+    </message>
+    <message>
+        <source>An iframe for a blog or a runbook</source>
+        <translation>Ein iframe für einen Blog oder ein Runbook</translation>
+    </message>
+    <message>
+        <source>&amp;Save as a file…</source>
+        <translation>Als Datei &amp;speichern…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Playing the link&apos;s run: %1 %</source>
+        <translation>Der Lauf des Links wird gespielt: %1 %</translation>
+    </message>
+    <message>
+        <source>This cannot become a link. %1</source>
+        <translation>Daraus kann kein Link werden. %1</translation>
+    </message>
+    <message>
+        <source>What was removed (%1)</source>
+        <translation>Was entfernt wurde (%1)</translation>
+    </message>
+    <message>
+        <source>Seed and actions (%1)</source>
+        <translation>Seed und Aktionen (%1)</translation>
+    </message>
+    <message>
+        <source>File %1</source>
+        <translation>Datei %1</translation>
+    </message>
+    <message>
+        <source>HA Lab found no secrets.</source>
+        <translation>HA Lab hat keine Geheimnisse gefunden.</translation>
+    </message>
+    <message>
+        <source>The link runs with the cleaned files, so its run can differ from yours.</source>
+        <translation>Der Link läuft mit den bereinigten Dateien. Sein Lauf kann daher von deinem abweichen.</translation>
+    </message>
+    <message>
+        <source>The link&apos;s run differs from yours. Open it, and check that it shows what you mean.</source>
+        <translation>Der Lauf des Links weicht von deinem ab. Öffne ihn und prüfe, ob er zeigt, was du meinst.</translation>
+    </message>
+    <message>
+        <source>Host names, user names, labels and the texts of alerts and silences remain. Secrets are recognised by their names and their form, so read the link before you pass it on.</source>
+        <translation>Hostnamen, Benutzernamen, Labels und die Texte von Alarmen und Silences bleiben erhalten. Geheimnisse werden an Name und Form erkannt. Lies den Link deshalb, bevor du ihn weitergibst.</translation>
+    </message>
+    <message>
+        <source>%1 characters are too many for a link. Save it as a file: it opens in the page and on a desktop.</source>
+        <translation>%1 Zeichen sind zu viele für einen Link. Speichere ihn als Datei: Sie lässt sich in der Seite und auf dem Desktop öffnen.</translation>
+    </message>
+    <message>
+        <source>%1 characters.</source>
+        <translation>%1 Zeichen.</translation>
+    </message>
+    <message>
+        <source>Some chat programs cut such a long link. A file is safer there.</source>
+        <translation>Manche Chatprogramme kürzen so lange Links. Dort ist eine Datei sicherer.</translation>
+    </message>
+    <message>
+        <source>No server gets what stands after the #.</source>
+        <translation>Kein Server erhält, was nach dem # steht.</translation>
+    </message>
+    <message>
+        <source>Without the address of a page, it opens on desktops and by File, Open a link.</source>
+        <translation>Ohne die Adresse einer Seite öffnet er sich auf Desktops und über Datei, Erhaltenen Link öffnen.</translation>
+    </message>
+    <message>
+        <source>The address is not used. It must begin with https:// or http://, and hold no password.</source>
+        <translation>Die Adresse wird nicht verwendet. Sie muss mit https:// oder http:// beginnen und darf kein Passwort enthalten.</translation>
+    </message>
+    <message>
+        <source>Copied.</source>
+        <translation>Kopiert.</translation>
+    </message>
+    <message>
+        <source>Could not save the file: %1</source>
+        <translation>Die Datei konnte nicht gespeichert werden: %1</translation>
+    </message>
+    <message>
+        <source>Saved. To open the file, drop it on HA Lab, in a browser or on a desktop.</source>
+        <translation>Gespeichert. Zum Öffnen ziehst du die Datei auf HA Lab, im Browser oder auf dem Desktop.</translation>
+    </message>
+    <message>
+        <source>Save the link as a file</source>
+        <translation>Link als Datei speichern</translation>
+    </message>
+    <message>
+        <source>Links (*.halablink)</source>
+        <translation>Links (*.halablink)</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::LinkStrip</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>Ausblenden</translation>
+    </message>
+    <message>
+        <source>Opening the link: %1 %</source>
+        <translation>Der Link wird geöffnet: %1 %</translation>
+    </message>
+    <message>
+        <source>Opened from a link. Nothing here is saved or counted.</source>
+        <translation>Aus einem Link geöffnet. Hier wird nichts gespeichert oder gezählt.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::Links</name>
+    <message>
+        <source>The link leads to this moment. Look around, or press “Continue”.</source>
+        <translation>Der Link führt zu diesem Moment. Sieh dich um oder klick auf „Weiter“.</translation>
+    </message>
+    <message>
+        <source>What the link says</source>
+        <translation>Was der Link sagt</translation>
+    </message>
+    <message>
+        <source>HA Lab has not judged its finding again. The link says: “%1”</source>
+        <translation>HA Lab hat seinen Befund nicht neu beurteilt. Der Link sagt: „%1“</translation>
+    </message>
+    <message>
+        <source>This moment of the run, %1</source>
+        <translation>Dieser Moment des Laufs, %1</translation>
+    </message>
+    <message>
+        <source>This run is not simulated, so a link cannot repeat its moments.</source>
+        <translation>Dieser Lauf ist nicht simuliert. Ein Link kann seine Momente daher nicht wiederholen.</translation>
+    </message>
+    <message>
+        <source>Step %1: %2</source>
+        <translation>Schritt %1: %2</translation>
+    </message>
+    <message>
+        <source>The finding: %1</source>
+        <translation>Der Befund: %1</translation>
+    </message>
+    <message>
+        <source>Choose a finding first.</source>
+        <translation>Wähle zuerst einen Befund.</translation>
+    </message>
+    <message>
+        <source>Open an exercise, a cluster or a recording first.</source>
+        <translation>Öffne zuerst eine Übung, einen Cluster oder eine Aufzeichnung.</translation>
+    </message>
+    <message>
+        <source>This cluster with its files and flags, from its start</source>
+        <translation>Dieser Cluster mit Dateien und Flags, von Anfang an</translation>
+    </message>
+    <message>
+        <source>This recording has no actions, so a link cannot repeat its moments.</source>
+        <translation>Diese Aufzeichnung enthält keine Aktionen. Ein Link kann ihre Momente daher nicht wiederholen.</translation>
+    </message>
+    <message>
+        <source>The cluster as the recording began</source>
+        <translation>Der Cluster zu Beginn der Aufzeichnung</translation>
     </message>
 </context>
 <context>
@@ -13585,11 +14482,31 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
     <message>
         <source>Open an exercise, a cluster or a recording first.</source>
-        <translation>Öffnen Sie zuerst eine Übung, einen Cluster oder eine Aufzeichnung.</translation>
+        <translation>Öffne zuerst eine Übung, einen Cluster oder eine Aufzeichnung.</translation>
     </message>
     <message>
         <source>&amp;Drill…</source>
         <translation>Ausfall&amp;test…</translation>
+    </message>
+    <message>
+        <source>Copy a link…</source>
+        <translation>Link kopieren…</translation>
+    </message>
+    <message>
+        <source>Copy a lin&amp;k…</source>
+        <translation>L&amp;ink kopieren…</translation>
+    </message>
+    <message>
+        <source>Open a l&amp;ink…</source>
+        <translation>Er&amp;haltenen Link öffnen…</translation>
+    </message>
+    <message>
+        <source>Sa&amp;ve progress…</source>
+        <translation>Fortschritt s&amp;peichern…</translation>
+    </message>
+    <message>
+        <source>Loa&amp;d progress…</source>
+        <translation>For&amp;tschritt laden…</translation>
     </message>
 </context>
 <context>
@@ -13654,6 +14571,33 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>What happened, with its source</source>
         <translation>Was passiert ist, mit Quelle</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::Navigation</name>
+    <message>
+        <source>Forward cannot open this page again. Open it as you did before.</source>
+        <translation>„Vorwärts“ kann diese Seite nicht wieder öffnen. Öffne sie wie zuvor.</translation>
+    </message>
+    <message>
+        <source>This address names a cluster or a lab that this tab does not have. Open its files again.</source>
+        <translation>Diese Adresse nennt einen Cluster oder ein Lab, das dieser Tab nicht hat. Öffne seine Dateien noch einmal.</translation>
+    </message>
+    <message>
+        <source>Further parameters that were ignored: %1</source>
+        <translation>Weitere ignorierte Parameter: %1</translation>
+    </message>
+    <message>
+        <source>Your cluster is not saved. It ends with this tab.</source>
+        <translation>Dein Cluster ist nicht gespeichert. Er endet mit diesem Tab.</translation>
+    </message>
+    <message>
+        <source>Open it</source>
+        <translation>Cluster öffnen</translation>
+    </message>
+    <message>
+        <source>HA Lab</source>
+        <translation>HA Lab</translation>
     </message>
 </context>
 <context>
@@ -13991,6 +14935,13 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::NoticeBar</name>
+    <message>
+        <source>Dismiss</source>
+        <translation>Ausblenden</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::Notices</name>
     <message>
         <source>Getting ready</source>
@@ -14223,6 +15174,14 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Allow connections to &amp;all programs on this machine</source>
         <translation>Verbindungen zu allen &amp;Programmen dieses Rechners erlauben</translation>
     </message>
+    <message>
+        <source>This lab is not part of HA Lab. It runs inside this page, and connects to nothing outside.</source>
+        <translation>Dieses Lab gehört nicht zu HA Lab. Es läuft in dieser Seite und verbindet sich mit nichts außerhalb.</translation>
+    </message>
+    <message>
+        <source>Add a copy to &amp;my own labs</source>
+        <translation>Eine Kopie zu &amp;meinen eigenen Labs hinzufügen</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::OwnClusterCard</name>
@@ -14260,10 +15219,149 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::OwnLabsMenu</name>
+    <message>
+        <source>Your own &amp;labs</source>
+        <translation>Deine ei&amp;genen Labs</translation>
+    </message>
+    <message>
+        <source>&amp;New lab…</source>
+        <translation>&amp;Neues Lab…</translation>
+    </message>
+    <message>
+        <source>&amp;Add the open lab</source>
+        <translation>Das offene Lab &amp;hinzufügen</translation>
+    </message>
+    <message>
+        <source>&amp;Remove</source>
+        <translation>&amp;Entfernen</translation>
+    </message>
+    <message>
+        <source>&amp;Show their folder</source>
+        <translation>Den &amp;Ordner zeigen</translation>
+    </message>
+    <message>
+        <source>Choose the folder that holds your labs</source>
+        <translation>Wähle den Ordner, der deine Labs enthält</translation>
+    </message>
+    <message>
+        <source>&amp;Choose another folder…</source>
+        <translation>&amp;Anderen Ordner wählen…</translation>
+    </message>
+    <message>
+        <source>Use the &amp;default folder</source>
+        <translation>&amp;Standardordner verwenden</translation>
+    </message>
+    <message>
+        <source>New lab</source>
+        <translation>Neues Lab</translation>
+    </message>
+    <message>
+        <source>Name of the lab, such as first-steps</source>
+        <translation>Name des Labs, zum Beispiel first-steps</translation>
+    </message>
+    <message>
+        <source>Write the lab</source>
+        <translation>Lab anlegen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>The lab was not written: %1</source>
+        <translation>Das Lab wurde nicht angelegt: %1</translation>
+    </message>
+    <message>
+        <source>The new lab is on the start page. To change it, edit this file:
+%1</source>
+        <translation>Das neue Lab steht auf der Startseite. Um es zu ändern, bearbeite diese Datei:
+%1</translation>
+    </message>
+    <message>
+        <source>The lab was not added: %1</source>
+        <translation>Das Lab wurde nicht hinzugefügt: %1</translation>
+    </message>
+    <message>
+        <source>You already have a lab named “%1”</source>
+        <translation>Du hast schon ein Lab namens „%1“</translation>
+    </message>
+    <message>
+        <source>Replacing it overwrites its files. Its points and its place in a plan stay.</source>
+        <translation>Ersetzen überschreibt seine Dateien. Seine Punkte und sein Platz in einem Plan bleiben.</translation>
+    </message>
+    <message>
+        <source>Keep both</source>
+        <translation>Beide behalten</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>Ersetzen</translation>
+    </message>
+    <message>
+        <source>The variable %1 sets the folder of your labs. Start HA Lab without it to choose another one.</source>
+        <translation>Die Variable %1 legt den Ordner deiner Labs fest. Starte HA Lab ohne sie, um einen anderen zu wählen.</translation>
+    </message>
+    <message>
+        <source>%1 is one lab. Choose the folder above it.</source>
+        <translation>%1 ist ein einzelnes Lab. Wähle den Ordner darüber.</translation>
+    </message>
+    <message>
+        <source>Your own labs are now the folders in %1. Labs found there: %2</source>
+        <translation>Deine eigenen Labs sind jetzt die Ordner in %1. Dort gefundene Labs: %2</translation>
+    </message>
+    <message>
+        <source>Remove “%1”?</source>
+        <translation>„%1“ entfernen?</translation>
+    </message>
+    <message>
+        <source>This deletes the lab&apos;s files here. Your points stay.</source>
+        <translation>Das löscht hier die Dateien des Labs. Deine Punkte bleiben.</translation>
+    </message>
+    <message>
+        <source>Remove lab</source>
+        <translation>Lab entfernen</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::PageNotice</name>
+    <message>
+        <source>Choose the folder of the page…</source>
+        <translation>Ordner der Seite wählen…</translation>
+    </message>
+    <message>
+        <source>Choose the folder of the page</source>
+        <translation>Ordner der Seite wählen</translation>
+    </message>
+    <message>
+        <source>Students cannot join with a browser, only with an installed HA Lab. %1</source>
+        <translation>Studierende können nicht mit einem Browser beitreten, nur mit einem installierten HA Lab. %1</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::PairView</name>
     <message>
         <source>Both run with the same files and flags</source>
         <translation>Beide laufen mit denselben Dateien und Flags</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::PauseBar</name>
+    <message>
+        <source>The step is done. The lab waits until you go on.</source>
+        <translation>Der Schritt ist erledigt. Das Lab wartet, bis du weitergehst.</translation>
+    </message>
+    <message>
+        <source>The lab is paused.</source>
+        <translation>Das Lab ist angehalten.</translation>
+    </message>
+    <message>
+        <source>Show the guide</source>
+        <translation>Zur Anleitung</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Weiter</translation>
     </message>
 </context>
 <context>
@@ -14398,6 +15496,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>%1, day %2</source>
         <translation>%1, Tag %2</translation>
     </message>
+    <message>
+        <source>A lab of this plan is missing or has an error.</source>
+        <translation>Ein Lab dieses Plans fehlt oder hat einen Fehler.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::PlanModel</name>
@@ -14424,6 +15526,14 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Duration</source>
         <translation>Dauer</translation>
+    </message>
+    <message>
+        <source>Not found: %1</source>
+        <translation>Nicht gefunden: %1</translation>
+    </message>
+    <message>
+        <source>Cannot be played: %1</source>
+        <translation>Nicht spielbar: %1</translation>
     </message>
 </context>
 <context>
@@ -14559,6 +15669,53 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>The same step as a command for your own cluster</source>
         <translation>Derselbe Schritt als Befehl für deinen eigenen Cluster</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::ProgressFile</name>
+    <message>
+        <source>There is no progress to save yet. Start an exercise first.</source>
+        <translation>Es gibt noch keinen Fortschritt zu speichern. Starte zuerst eine Übung.</translation>
+    </message>
+    <message>
+        <source>Save your progress</source>
+        <translation>Deinen Fortschritt speichern</translation>
+    </message>
+    <message>
+        <source>Progress (*.json)</source>
+        <translation>Fortschritt (*.json)</translation>
+    </message>
+    <message>
+        <source>Could not save the file: %1</source>
+        <translation>Die Datei konnte nicht gespeichert werden: %1</translation>
+    </message>
+    <message>
+        <source>Drop this file on HA Lab in another browser or on another machine.</source>
+        <translation>Ziehe diese Datei in einem anderen Browser oder auf einem anderen Rechner auf HA Lab.</translation>
+    </message>
+    <message>
+        <source>Load your progress</source>
+        <translation>Deinen Fortschritt laden</translation>
+    </message>
+    <message>
+        <source>%1 cannot be loaded. Your progress is unchanged.</source>
+        <translation>Die Datei %1 kann nicht geladen werden. Dein Fortschritt ist unverändert.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot write to %1, so this is lost when you close it.</source>
+        <translation>HA Lab kann %1 nicht schreiben. Deshalb geht dies beim Beenden verloren.</translation>
+    </message>
+    <message>
+        <source>Nothing has changed: this file has no better result than you have here.</source>
+        <translation>Nichts hat sich geändert: Diese Datei enthält kein besseres Ergebnis, als du hier hast.</translation>
+    </message>
+    <message>
+        <source>%1: finished, %2 of 100 points</source>
+        <translation>%1: abgeschlossen, %2 von 100 Punkten</translation>
+    </message>
+    <message>
+        <source>%1: begun, %2 of 100 points</source>
+        <translation>%1: begonnen, %2 von 100 Punkten</translation>
     </message>
 </context>
 <context>
@@ -14754,6 +15911,17 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::QuestionView</name>
+    <message>
+        <source>1 vote</source>
+        <translation>1 Stimme</translation>
+    </message>
+    <message>
+        <source>%1 votes</source>
+        <translation>%1 Stimmen</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::RangeChart</name>
     <message>
         <source>Chart of the expression</source>
@@ -14843,10 +16011,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
 <context>
     <name>halab::app::RecentCard</name>
     <message>
-        <source>not found</source>
-        <translation>nicht gefunden</translation>
-    </message>
-    <message>
         <source>1 error</source>
         <translation>1 Fehler</translation>
     </message>
@@ -14877,10 +16041,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Actions for %1</source>
         <translation>Aktionen für %1</translation>
-    </message>
-    <message>
-        <source>It used to be here: %1</source>
-        <translation>Früher lag es hier: %1</translation>
     </message>
     <message>
         <source>&amp;Remove from this list</source>
@@ -15302,6 +16462,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Send it to all %1 students stuck here</source>
         <translation>An alle %1 schicken, die hier feststecken</translation>
+    </message>
+    <message>
+        <source>has not opened the exercise: %1</source>
+        <translation>hat die Übung nicht geöffnet: %1</translation>
     </message>
 </context>
 <context>
@@ -15880,6 +17044,29 @@ Zum Ansehen klicken</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::StorageStrip</name>
+    <message>
+        <source>Save progress…</source>
+        <translation>Fortschritt speichern…</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>Ausblenden</translation>
+    </message>
+    <message>
+        <source>This browser blocks HA Lab&apos;s storage. What you do here can be lost when you close or reload this tab.</source>
+        <translation>Dieser Browser sperrt den Speicher von HA Lab. Deine Arbeit kann verloren gehen, wenn du diesen Tab schließt oder neu lädst.</translation>
+    </message>
+    <message>
+        <source>This browser could not store your last change. Its storage may be full.</source>
+        <translation>Dieser Browser konnte deine letzte Änderung nicht speichern. Vielleicht ist sein Speicher voll.</translation>
+    </message>
+    <message>
+        <source>To keep your points, choose File, Save progress.</source>
+        <translation>Um deine Punkte zu behalten, wähle Datei, Fortschritt speichern.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::StoryLanes</name>
     <message>
         <source>a receiver</source>
@@ -16133,6 +17320,37 @@ Zum Ansehen klicken</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::TabKeeper</name>
+    <message>
+        <source>Your changes to %1 are back and loaded.</source>
+        <translation>Deine Änderungen an %1 sind wieder da und geladen.</translation>
+    </message>
+    <message>
+        <source>Your changes to %1 are back under Configuration. Apply them there.</source>
+        <translation>Deine Änderungen an %1 stehen wieder unter Konfiguration. Wende sie dort an.</translation>
+    </message>
+    <message>
+        <source>Your cluster is back. Its nodes have started again, without your alerts, silences and faults.</source>
+        <translation>Dein Cluster ist wieder da. Seine Knoten sind neu gestartet, ohne deine Alarme, Silences und Störungen.</translation>
+    </message>
+    <message>
+        <source>The lab could not replay all finished steps. You continue at step %1.</source>
+        <translation>Das Lab konnte nicht alle erledigten Schritte neu spielen. Du machst bei Schritt %1 weiter.</translation>
+    </message>
+    <message>
+        <source>You are back at step %1, which begins again. The finished steps keep their points.</source>
+        <translation>Du bist wieder bei Schritt %1, der neu beginnt. Die erledigten Schritte behalten ihre Punkte.</translation>
+    </message>
+    <message>
+        <source>The first step begins again.</source>
+        <translation>Der erste Schritt beginnt neu.</translation>
+    </message>
+    <message>
+        <source>You have finished this exercise before, and your best score (%1) stays.</source>
+        <translation>Du hast diese Übung schon abgeschlossen, und dein bestes Ergebnis (%1) bleibt.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::TabStrip</name>
     <message>
         <source>More ▾</source>
@@ -16174,10 +17392,6 @@ Zum Ansehen klicken</translation>
         <translation>Klasse schließen</translation>
     </message>
     <message>
-        <source>Your class is working on “%1”. Your version of HA Lab does not have this exercise.</source>
-        <translation>Deine Klasse arbeitet an „%1“. Deine Version von HA Lab hat diese Übung nicht.</translation>
-    </message>
-    <message>
         <source>Continue the class of %1?</source>
         <translation>Die Klasse von %1 fortsetzen?</translation>
     </message>
@@ -16200,6 +17414,54 @@ Zum Ansehen klicken</translation>
     <message>
         <source>This deletes all results that you have not saved. To keep them, click “Save…” first.</source>
         <translation>Damit gehen alle Ergebnisse verloren, die du nicht gespeichert hast. Um sie zu behalten, klicke zuerst auf „Speichern…“.</translation>
+    </message>
+    <message>
+        <source>Discard the interrupted class?</source>
+        <translation>Die unterbrochene Klasse verwerfen?</translation>
+    </message>
+    <message>
+        <source>This deletes its seats and results.</source>
+        <translation>Das löscht ihre Plätze und Ergebnisse.</translation>
+    </message>
+    <message>
+        <source>Discard the class</source>
+        <translation>Klasse verwerfen</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be opened.</source>
+        <translation>„%1“ kann nicht geöffnet werden.</translation>
+    </message>
+    <message>
+        <source>Open without sending</source>
+        <translation>Öffnen, ohne zu senden</translation>
+    </message>
+    <message>
+        <source>Send it anyway</source>
+        <translation>Trotzdem senden</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be sent to the students</source>
+        <translation>„%1“ kann nicht an die Studierenden gesendet werden</translation>
+    </message>
+    <message>
+        <source>Send “%1” to the students?</source>
+        <translation>„%1“ an die Studierenden senden?</translation>
+    </message>
+    <message>
+        <source>If it is not sent, only students who have its folder can open it.</source>
+        <translation>Wird es nicht gesendet, können es nur Studierende öffnen, die seinen Ordner haben.</translation>
+    </message>
+    <message>
+        <source>Send “%1” again?</source>
+        <translation>„%1“ erneut senden?</translation>
+    </message>
+    <message>
+        <source>The exercise starts again in every student&apos;s window. The results so far are kept.</source>
+        <translation>Die Übung beginnt im Fenster aller Studierenden neu. Die bisherigen Ergebnisse bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Send it again</source>
+        <translation>Erneut senden</translation>
     </message>
 </context>
 <context>
@@ -16369,27 +17631,27 @@ Klick, um eins davon zu wählen</translation>
     </message>
     <message>
         <source>Drag it to another machine or zone</source>
-        <translation>Ziehen Sie ihn auf eine andere Maschine oder Zone</translation>
+        <translation>Ziehe ihn auf eine andere Maschine oder Zone</translation>
     </message>
     <message>
         <source>Click to switch it off or on, or to cut it off</source>
-        <translation>Klicken Sie zum Ausschalten, Einschalten oder Trennen</translation>
+        <translation>Klicke zum Ausschalten, Einschalten oder Trennen</translation>
     </message>
     <message>
         <source>Several links, drawn as one
 Click to choose one of them</source>
         <translation>Mehrere Verbindungen, als eine gezeichnet
-Klicken Sie, um eine davon zu wählen</translation>
+Klicke, um eine davon zu wählen</translation>
     </message>
     <message>
         <source>%1
 Click to cut, restore or slow the link</source>
         <translation>%1
-Klicken Sie, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</translation>
+Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</translation>
     </message>
     <message>
         <source>Click a node to open its panel here.</source>
-        <translation>Klicken Sie auf einen Knoten, um ihn hier zu öffnen.</translation>
+        <translation>Klicke auf einen Knoten, um ihn hier zu öffnen.</translation>
     </message>
 </context>
 <context>
@@ -16710,6 +17972,10 @@ Klicken Sie, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsam
     <message>
         <source>Run real programs</source>
         <translation>Echte Programme ausführen</translation>
+    </message>
+    <message>
+        <source>A link runs only in the simulated world.</source>
+        <translation>Ein Link läuft nur in der simulierten Welt.</translation>
     </message>
 </context>
 </TS>

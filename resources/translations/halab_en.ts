@@ -258,6 +258,41 @@
             <numerusform>%n runs, because the drill was ended early.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n file is missing: drop the whole folder.|%n files are missing: drop the whole folder.</source>
+        <translation>
+            <numerusform>%n file is missing: drop the whole folder.</numerusform>
+            <numerusform>%n files are missing: drop the whole folder.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has your progress in %n exercise.|%1 has your progress in %n exercises.</source>
+        <translation>
+            <numerusform>%1 has your progress in %n exercise.</numerusform>
+            <numerusform>%1 has your progress in %n exercises.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The file has brought your progress in %n exercise.|The file has brought your progress in %n exercises.</source>
+        <translation>
+            <numerusform>The file has brought your progress in %n exercise.</numerusform>
+            <numerusform>The file has brought your progress in %n exercises.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n exercise is not on the start page here. Its progress is kept for later.|%n exercises are not on the start page here. Their progress is kept for later.</source>
+        <translation>
+            <numerusform>%n exercise is not on the start page here. Its progress is kept for later.</numerusform>
+            <numerusform>%n exercises are not on the start page here. Their progress is kept for later.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>In %n other exercise, your result here is at least as good.|In %n other exercises, your result here is at least as good.</source>
+        <translation>
+            <numerusform>In %n other exercise, your result here is at least as good.</numerusform>
+            <numerusform>In %n other exercises, your result here is at least as good.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

@@ -406,6 +406,116 @@
     </message>
 </context>
 <context>
+    <name>AskedAddress</name>
+    <message>
+        <source>Did you mean “%1”?</source>
+        <translation>Vouliez-vous dire « %1 » ?</translation>
+    </message>
+    <message>
+        <source>Use one of these: %1.</source>
+        <translation>Utilisez l’une de ces valeurs : %1.</translation>
+    </message>
+    <message>
+        <source>Use a number from %1 to %2.</source>
+        <translation>Utilisez un nombre de %1 à %2.</translation>
+    </message>
+    <message>
+        <source>Use the code or the address that your teacher shows.</source>
+        <translation>Utilisez le code ou l’adresse que montre votre enseignant.</translation>
+    </message>
+    <message>
+        <source>The address also names an exercise.</source>
+        <translation>L’adresse désigne aussi un exercice.</translation>
+    </message>
+    <message>
+        <source>There is no exercise with this name.</source>
+        <translation>Aucun exercice ne porte ce nom.</translation>
+    </message>
+    <message>
+        <source>It is too long.</source>
+        <translation>La valeur est trop longue.</translation>
+    </message>
+    <message>
+        <source>It has no value.</source>
+        <translation>La valeur manque.</translation>
+    </message>
+    <message>
+        <source>HA Lab has no such parameter.</source>
+        <translation>HA Lab n’a pas de paramètre de ce nom.</translation>
+    </message>
+    <message>
+        <source>This parameter is there twice. The first one counts.</source>
+        <translation>Ce paramètre apparaît deux fois. Le premier compte.</translation>
+    </message>
+    <message>
+        <source>“%1” in the address was ignored. %2</source>
+        <translation>« %1 » dans l’adresse a été ignoré. %2</translation>
+    </message>
+    <message>
+        <source>Only the first %1 parameters of the address were read.</source>
+        <translation>Seuls les %1 premiers paramètres de l’adresse ont été lus.</translation>
+    </message>
+</context>
+<context>
+    <name>Boxes</name>
+    <message>
+        <source>Could not read %1: %2.</source>
+        <translation>Impossible de lire %1 : %2.</translation>
+    </message>
+    <message>
+        <source>Choose a font</source>
+        <translation>Choisir une police</translation>
+    </message>
+    <message>
+        <source>Fonts (*.ttf *.otf *.ttc)</source>
+        <translation>Polices (*.ttf *.otf *.ttc)</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>Seat %1, %2</source>
+        <translation>Place %1, %2</translation>
+    </message>
+    <message>
+        <source>The name of the course</source>
+        <translation>Le nom du cours</translation>
+    </message>
+    <message>
+        <source>The exercises</source>
+        <translation>Les exercices</translation>
+    </message>
+    <message>
+        <source>And %1 more.</source>
+        <translation>Et %1 de plus.</translation>
+    </message>
+    <message>
+        <source>HA Lab has no font that can print them. Add a font file that has them, such as Noto Sans for this script, or Symbola for emoji. The names themselves are kept as they were typed.</source>
+        <translation>HA Lab n&apos;a pas de police capable de les imprimer. Ajoutez un fichier de police qui les contient, par exemple Noto Sans pour cette écriture ou Symbola pour les émojis. Les noms eux-mêmes sont conservés tels qu&apos;ils ont été saisis.</translation>
+    </message>
+    <message>
+        <source>These characters would be boxes or gaps in the PDF</source>
+        <translation>Ces caractères seraient des cases ou des blancs dans le PDF</translation>
+    </message>
+    <message>
+        <source>Add a font…</source>
+        <translation>Ajouter une police…</translation>
+    </message>
+    <message>
+        <source>Save anyway</source>
+        <translation>Enregistrer quand même</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>it is not a TrueType or OpenType font</source>
+        <translation>ce n&apos;est pas une police TrueType ou OpenType</translation>
+    </message>
+</context>
+<context>
     <name>BrowserFiles</name>
     <message>
         <source>HA Lab</source>
@@ -414,6 +524,17 @@
     <message>
         <source>These files are too large for a browser. Choose at most %1 files with 256 MiB in all.</source>
         <translation>Ces fichiers sont trop volumineux pour un navigateur. Choisissez au plus %1 fichiers, 256 Mio en tout.</translation>
+    </message>
+</context>
+<context>
+    <name>BrowserWords</name>
+    <message>
+        <source>your files</source>
+        <translation>vos fichiers</translation>
+    </message>
+    <message>
+        <source>This page has no commands. They come with HA Lab for Linux.</source>
+        <translation>Cette page n&apos;a pas de commandes. Elles sont fournies avec HA Lab pour Linux.</translation>
     </message>
 </context>
 <context>
@@ -2310,6 +2431,21 @@
     </message>
 </context>
 <context>
+    <name>LabParcel</name>
+    <message>
+        <source>It needs real sockets or programs, and a browser has neither. To send it, add “simulated” to its runtimes.</source>
+        <translation>Il a besoin de vrais sockets ou de vrais programmes, et un navigateur n’en a pas. Pour l’envoyer, ajoutez « simulated » à ses runtimes.</translation>
+    </message>
+    <message>
+        <source>Its compressed files have %1 KiB. A class sends at most %2 KiB.</source>
+        <translation>Ses fichiers compressés font %1 Kio. Une classe envoie au plus %2 Kio.</translation>
+    </message>
+    <message>
+        <source>It holds what looks like a secret: %1. Every student could read it, and it travels unencrypted.</source>
+        <translation>Il contient ce qui ressemble à un secret : %1. Chaque étudiant pourrait le lire, et il circule sans chiffrement.</translation>
+    </message>
+</context>
+<context>
     <name>LanguageMenu</name>
     <message>
         <source>&amp;Language</source>
@@ -2349,6 +2485,10 @@
         <source>%1 cannot load this file. Correct the error first.</source>
         <translation>%1 ne peut pas charger ce fichier. Corrigez d&apos;abord l&apos;erreur.</translation>
     </message>
+    <message>
+        <source>%1 cannot start with these flags. Correct them first.</source>
+        <translation>%1 ne peut pas démarrer avec ces options. Corrigez-les d&apos;abord.</translation>
+    </message>
 </context>
 <context>
     <name>MessageAnimator</name>
@@ -2367,6 +2507,13 @@
     <message>
         <source>resolved</source>
         <translation>fini</translation>
+    </message>
+</context>
+<context>
+    <name>MissingLetters</name>
+    <message>
+        <source>HA Lab has no font for some of these characters, so you see boxes. It keeps your name as you typed it.</source>
+        <translation>HA Lab n&apos;a pas de police pour certains de ces caractères, vous voyez donc des cases. Votre nom est conservé tel que vous l&apos;avez saisi.</translation>
     </message>
 </context>
 <context>
@@ -2461,6 +2608,40 @@
         <source>Open %1 and the files that it refers to</source>
         <translation>Ouvrir %1 et les fichiers auxquels il renvoie</translation>
     </message>
+    <message>
+        <source>Open the files in %1</source>
+        <translation>Ouvrir les fichiers de %1</translation>
+    </message>
+</context>
+<context>
+    <name>PackedCourse</name>
+    <message>
+        <source>This course is damaged, and no points are reported. Ask its author to pack it again.</source>
+        <translation>Ce cours est endommagé, et aucun point n’est transmis. Demandez à son auteur de recréer le paquet.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot read the progress that the learning platform has kept. The exercises start again. Your score and status on the platform stay.</source>
+        <translation>HA Lab ne peut pas lire la progression conservée par la plateforme de formation. Les exercices recommencent. Votre score et votre statut sur la plateforme sont conservés.</translation>
+    </message>
+</context>
+<context>
+    <name>PageFolder</name>
+    <message>
+        <source>%1 has no index.html.</source>
+        <translation>%1 ne contient pas de fichier index.html.</translation>
+    </message>
+    <message>
+        <source>The page in %1 is not HA Lab.</source>
+        <translation>La page dans %1 n’est pas HA Lab.</translation>
+    </message>
+    <message>
+        <source>The page in %1 is incomplete: %2 is missing or damaged.</source>
+        <translation>La page dans %1 est incomplète : %2 manque ou est endommagé.</translation>
+    </message>
+    <message>
+        <source>This installation has no page for browsers. A release has it as an archive.</source>
+        <translation>Cette installation n’a pas de page pour les navigateurs. Chaque version publiée la fournit sous forme d’archive.</translation>
+    </message>
 </context>
 <context>
     <name>Pair</name>
@@ -2539,6 +2720,33 @@
     <message>
         <source>The story of this step</source>
         <translation>Le déroulement de cette étape</translation>
+    </message>
+</context>
+<context>
+    <name>PasteText</name>
+    <message>
+        <source>Open a link</source>
+        <translation>Ouvrir un lien</translation>
+    </message>
+    <message>
+        <source>Paste a link of HA Lab. Line breaks in it do no harm.</source>
+        <translation>Collez un lien de HA Lab. Les retours à la ligne ne gênent pas.</translation>
+    </message>
+    <message>
+        <source>Link</source>
+        <translation>Lien</translation>
+    </message>
+    <message>
+        <source>Choose a &amp;file…</source>
+        <translation>Choisir un &amp;fichier…</translation>
+    </message>
+    <message>
+        <source>&amp;Open</source>
+        <translation>&amp;Ouvrir</translation>
+    </message>
+    <message>
+        <source>Links (*.halablink);;All files (*)</source>
+        <translation>Liens (*.halablink);;Tous les fichiers (*)</translation>
     </message>
 </context>
 <context>
@@ -2761,6 +2969,22 @@
     <message>
         <source>%1 is in your downloads.</source>
         <translation>%1 est dans vos téléchargements.</translation>
+    </message>
+    <message>
+        <source>These characters would be boxes or gaps in the PDF</source>
+        <translation>Ces caractères seraient des cases ou des blancs dans le PDF</translation>
+    </message>
+    <message>
+        <source>%1
+
+HA Lab has no font that can print them. A report as a web page keeps them.</source>
+        <translation>%1
+
+HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de page web les conserve.</translation>
+    </message>
+    <message>
+        <source>Save anyway</source>
+        <translation>Enregistrer quand même</translation>
     </message>
 </context>
 <context>
@@ -3077,6 +3301,50 @@
     <message>
         <source>Used a hint</source>
         <translation>A utilisé un indice</translation>
+    </message>
+    <message>
+        <source>done, offline</source>
+        <translation>terminé, hors ligne</translation>
+    </message>
+    <message>
+        <source>has not opened it</source>
+        <translation>ne l’a pas ouvert</translation>
+    </message>
+    <message>
+        <source>does not have this exercise</source>
+        <translation>n’a pas cet exercice</translation>
+    </message>
+    <message>
+        <source>could not load this exercise</source>
+        <translation>n’a pas pu charger l’exercice</translation>
+    </message>
+    <message>
+        <source>older HA Lab, cannot receive it</source>
+        <translation>ancien HA Lab, ne peut pas le recevoir</translation>
+    </message>
+    <message>
+        <source>has not agreed to open it</source>
+        <translation>n’a pas accepté de l’ouvrir</translation>
+    </message>
+    <message>
+        <source>is still loading it</source>
+        <translation>le charge encore</translation>
+    </message>
+    <message>
+        <source>no reason is known</source>
+        <translation>raison inconnue</translation>
+    </message>
+    <message>
+        <source>older HA Lab, may not have it</source>
+        <translation>ancien HA Lab, ne l’a peut-être pas</translation>
+    </message>
+    <message>
+        <source>now: %1</source>
+        <translation>maintenant : %1</translation>
+    </message>
+    <message>
+        <source>You sent a hint: %1</source>
+        <translation>Vous avez envoyé un indice : %1</translation>
     </message>
 </context>
 <context>
@@ -10161,11 +10429,250 @@
     </message>
     <message>
         <source>No Prometheus is left, but the heartbeat goes on: an Alertmanager repeats an alert until it expires.</source>
-        <translation>Il ne reste aucun Prometheus, mais le signal de vie continue : un Alertmanager répète une alerte jusqu&apos;à son expiration.</translation>
+        <translation>Il ne reste aucun Prometheus, mais le signal de vie continue&#xa0;: un Alertmanager répète une alerte jusqu&apos;à son expiration.</translation>
     </message>
     <message>
         <source>An alert expires after four times the interval of its group, or of --rules.alert.resend-delay if that is longer. Keep both at a minute for the heartbeat.</source>
         <translation>Une alerte expire après quatre fois l&apos;intervalle de son groupe, ou --rules.alert.resend-delay s&apos;il est plus long. Gardez les deux à une minute pour le signal de vie.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file is missing: drop the whole folder.|%n files are missing: drop the whole folder.</source>
+        <translation>
+            <numerusform>Il manque %n fichier : déposez tout le dossier.</numerusform>
+            <numerusform>Il manque %n fichiers : déposez tout le dossier.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It is too large for a file of progress.</source>
+        <translation>Il est trop grand pour un fichier de progression.</translation>
+    </message>
+    <message>
+        <source>A newer HA Lab has saved it. Update HA Lab, and try again.</source>
+        <translation>Un HA Lab plus récent l&apos;a enregistré. Mettez HA Lab à jour, puis réessayez.</translation>
+    </message>
+    <message>
+        <source>It is no file of progress, or it is damaged.</source>
+        <translation>Ce n&apos;est pas un fichier de progression, ou il est endommagé.</translation>
+    </message>
+    <message>
+        <source>Its entry for %1 is damaged.</source>
+        <translation>Son entrée pour %1 est endommagée.</translation>
+    </message>
+    <message>
+        <source>This zip has no lab.yaml.</source>
+        <translation>Ce zip ne contient pas de lab.yaml.</translation>
+    </message>
+    <message>
+        <source>A zip with a lab may have %1 files with %2 MiB. Unpack it, and open the lab&apos;s folder.</source>
+        <translation>Un zip avec un lab peut contenir %1 fichiers pour %2 Mio. Décompressez-le, puis ouvrez le dossier du lab.</translation>
+    </message>
+    <message>
+        <source>This zip has several labs. Unpack it, and open one of them.</source>
+        <translation>Ce zip contient plusieurs labs. Décompressez-le, puis ouvrez l&apos;un d&apos;eux.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has your progress in %n exercise.|%1 has your progress in %n exercises.</source>
+        <translation>
+            <numerusform>%1 contient votre progression dans %n exercice.</numerusform>
+            <numerusform>%1 contient votre progression dans %n exercices.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The file has brought your progress in %n exercise.|The file has brought your progress in %n exercises.</source>
+        <translation>
+            <numerusform>Le fichier a apporté votre progression dans %n exercice.</numerusform>
+            <numerusform>Le fichier a apporté votre progression dans %n exercices.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n exercise is not on the start page here. Its progress is kept for later.|%n exercises are not on the start page here. Their progress is kept for later.</source>
+        <translation>
+            <numerusform>%n exercice ne figure pas ici sur la page d&apos;accueil. Sa progression est gardée pour plus tard.</numerusform>
+            <numerusform>%n exercices ne figurent pas ici sur la page d&apos;accueil. Leur progression est gardée pour plus tard.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>In %n other exercise, your result here is at least as good.|In %n other exercises, your result here is at least as good.</source>
+        <translation>
+            <numerusform>Dans %n autre exercice, votre résultat ici est au moins aussi bon.</numerusform>
+            <numerusform>Dans %n autres exercices, votre résultat ici est au moins aussi bon.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This is no zip, or it is damaged or incomplete.</source>
+        <translation>Ce n&apos;est pas un zip, ou il est endommagé ou incomplet.</translation>
+    </message>
+    <message>
+        <source>Unpack it yourself, and open the folder.</source>
+        <translation>Décompressez-le vous-même, puis ouvrez le dossier.</translation>
+    </message>
+    <message>
+        <source>This zip has the format zip64, or several parts.</source>
+        <translation>Ce zip est au format zip64, ou en plusieurs parties.</translation>
+    </message>
+    <message>
+        <source>A name in this zip leads out of its folder, or has control characters.</source>
+        <translation>Un nom de ce zip mène hors de son dossier, ou contient des caractères de contrôle.</translation>
+    </message>
+    <message>
+        <source>A path in this zip is too long.</source>
+        <translation>Un chemin de ce zip est trop long.</translation>
+    </message>
+    <message>
+        <source>This zip has more than %1 files.</source>
+        <translation>Ce zip contient plus de %1 fichiers.</translation>
+    </message>
+    <message>
+        <source>This zip is encrypted.</source>
+        <translation>Ce zip est chiffré.</translation>
+    </message>
+    <message>
+        <source>This zip is not compressed with deflate.</source>
+        <translation>Ce zip n&apos;est pas compressé avec deflate.</translation>
+    </message>
+    <message>
+        <source>The files in this zip are larger than %1 MiB.</source>
+        <translation>Les fichiers de ce zip dépassent %1 Mio.</translation>
+    </message>
+    <message>
+        <source>This zip has %1 twice.</source>
+        <translation>Ce zip contient deux fois %1.</translation>
+    </message>
+    <message>
+        <source>%1, line %2</source>
+        <translation>%1, ligne %2</translation>
+    </message>
+    <message>
+        <source>the whole file</source>
+        <translation>tout le fichier</translation>
+    </message>
+    <message>
+        <source>whatever may be a secret, because the file has a mistake</source>
+        <translation>tout ce qui peut être un secret, car le fichier contient une erreur</translation>
+    </message>
+    <message>
+        <source>comments</source>
+        <translation>commentaires</translation>
+    </message>
+    <message>
+        <source>a password, a token or a part of an address</source>
+        <translation>un mot de passe, un jeton ou une partie d&apos;une adresse</translation>
+    </message>
+    <message>
+        <source>The link leads to the exercise %1, which this version of HA Lab does not have.</source>
+        <translation>Le lien mène à l&apos;exercice %1, que cette version de HA Lab n&apos;a pas.</translation>
+    </message>
+    <message>
+        <source>an alert</source>
+        <translation>une alerte</translation>
+    </message>
+    <message>
+        <source>the finding</source>
+        <translation>la remarque</translation>
+    </message>
+    <message>
+        <source>The lab of this link cannot run: %1</source>
+        <translation>Le lab de ce lien ne peut pas s&apos;exécuter : %1</translation>
+    </message>
+    <message>
+        <source>The run of this link takes too long to compute.</source>
+        <translation>L&apos;exécution de ce lien demande trop de calcul.</translation>
+    </message>
+    <message>
+        <source>it has more than %1 nodes</source>
+        <translation>il a plus de %1 nœuds</translation>
+    </message>
+    <message>
+        <source>The link is incomplete, or it was changed on its way. Copy all of it, or ask for it as a file.</source>
+        <translation>Le lien est incomplet, ou il a été modifié en route. Copiez-le en entier, ou demandez-le sous forme de fichier.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot use the contents of this link: %1</source>
+        <translation>HA Lab ne peut pas utiliser le contenu de ce lien : %1</translation>
+    </message>
+    <message>
+        <source>This is too much for a link: %1.</source>
+        <translation>C&apos;est trop pour un lien : %1.</translation>
+    </message>
+    <message>
+        <source>it does not name a lab</source>
+        <translation>il ne nomme aucun lab</translation>
+    </message>
+    <message>
+        <source>it asks for a world that is not simulated</source>
+        <translation>il demande un monde qui n&apos;est pas simulé</translation>
+    </message>
+    <message>
+        <source>more than %1 files</source>
+        <translation>plus de %1 fichiers</translation>
+    </message>
+    <message>
+        <source>the file %1 is outside the lab</source>
+        <translation>le fichier %1 est hors du lab</translation>
+    </message>
+    <message>
+        <source>more than %1 actions</source>
+        <translation>plus de %1 actions</translation>
+    </message>
+    <message>
+        <source>more than %1 hours of lab time</source>
+        <translation>plus de %1 heures de temps du lab</translation>
+    </message>
+    <message>
+        <source>its times are not in order</source>
+        <translation>ses heures ne sont pas dans l&apos;ordre</translation>
+    </message>
+    <message>
+        <source>its first line is not what a link has</source>
+        <translation>sa première ligne n&apos;est pas celle d&apos;un lien</translation>
+    </message>
+    <message>
+        <source>This is not a link of HA Lab. Such a link contains “halab1-”.</source>
+        <translation>Ce n&apos;est pas un lien de HA Lab. Un tel lien contient « halab1- ».</translation>
+    </message>
+    <message>
+        <source>This link was made by a later version of HA Lab.</source>
+        <translation>Ce lien vient d&apos;une version plus récente de HA Lab.</translation>
+    </message>
+    <message>
+        <source>more than %1 characters</source>
+        <translation>plus de %1 caractères</translation>
+    </message>
+    <message>
+        <source>more than %1 MiB of text</source>
+        <translation>plus de %1 Mio de texte</translation>
+    </message>
+    <message>
+        <source>The exercise %1 of HA Lab, by its name. Seed %2.</source>
+        <translation>L&apos;exercice %1 de HA Lab, par son nom. Graine %2.</translation>
+    </message>
+    <message>
+        <source>The lab %1, with its files. Seed %2.</source>
+        <translation>Le lab %1, avec ses fichiers. Graine %2.</translation>
+    </message>
+    <message>
+        <source>The lab plays itself up to the step %1.</source>
+        <translation>Le lab joue lui-même jusqu&apos;à l&apos;étape %1.</translation>
+    </message>
+    <message>
+        <source>The lab runs until %1.</source>
+        <translation>Le lab s&apos;exécute jusqu&apos;à %1.</translation>
+    </message>
+    <message>
+        <source>The link says: %1</source>
+        <translation>Le lien dit : %1</translation>
+    </message>
+    <message>
+        <source>Steps that were done before: %1</source>
+        <translation>Étapes déjà terminées : %1</translation>
+    </message>
+    <message>
+        <source>The run is the same as where the link was made (trace %1).</source>
+        <translation>L&apos;exécution est la même que là où le lien a été créé (trace %1).</translation>
+    </message>
+    <message>
+        <source>The run differs from the one in the link (trace %1). It was made with another version of the exercise or of HA Lab.</source>
+        <translation>L&apos;exécution diffère de celle du lien (trace %1). Il a été créé avec une autre version de l&apos;exercice ou de HA Lab.</translation>
     </message>
 </context>
 <context>
@@ -10526,6 +11033,18 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <source>The servers have this much time after the step&apos;s event. You have as much time as you need.</source>
         <translation>Les serveurs ont ce délai après l&apos;événement de l&apos;étape. Vous avez tout votre temps.</translation>
     </message>
+    <message>
+        <source>failed</source>
+        <translation>échoué</translation>
+    </message>
+    <message>
+        <source>not yet</source>
+        <translation>pas encore</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>réussi</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ChoiceButton</name>
@@ -10676,28 +11195,56 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <source>Show address, code, exercise and time on the projector, without names and answers (F5)</source>
         <translation>Afficher l’adresse, le code, l’exercice et l’heure au vidéoprojecteur, sans noms ni réponses (F5)</translation>
     </message>
+    <message>
+        <source>exercise not opened: %1</source>
+        <translation>exercice non ouvert : %1</translation>
+    </message>
+    <message>
+        <source>You changed the files of this exercise. The students still have the earlier version.</source>
+        <translation>Vous avez modifié les fichiers de cet exercice. Les étudiants ont encore la version précédente.</translation>
+    </message>
+    <message>
+        <source>Send it again…</source>
+        <translation>Le renvoyer…</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ClassSeat</name>
-    <message>
-        <source>joining…</source>
-        <translation>connexion…</translation>
-    </message>
     <message>
         <source>Seat %1, %2</source>
         <translation>Place %1, %2</translation>
     </message>
     <message>
-        <source>%1. Your teacher has paused the lab</source>
-        <translation>%1. Votre enseignant a suspendu le lab</translation>
+        <source>Joining the class…</source>
+        <translation>Connexion à la classe…</translation>
     </message>
     <message>
-        <source>%1. Your teacher is looking at your lab</source>
-        <translation>%1. Votre enseignant regarde votre lab</translation>
+        <source>The class at %1 does not answer, or is full. HA Lab keeps trying.</source>
+        <translation>La classe à %1 ne répond pas ou est complète. HA Lab continue d’essayer.</translation>
     </message>
     <message>
-        <source>no connection to the class: %1</source>
-        <translation>pas de connexion avec la classe : %1</translation>
+        <source>No connection to the class. Keep working: your points will arrive when it is back.</source>
+        <translation>Pas de connexion à la classe. Continuez à travailler : vos points arriveront à son retour.</translation>
+    </message>
+    <message>
+        <source>Your teacher is looking at your lab.</source>
+        <translation>Votre enseignant regarde votre lab.</translation>
+    </message>
+    <message>
+        <source>Your teacher has paused the lab.</source>
+        <translation>Votre enseignant a suspendu le lab.</translation>
+    </message>
+    <message>
+        <source>Your class is working on “%1”. You do not have this exercise. Ask your teacher for it.</source>
+        <translation>Votre classe travaille sur « %1 ». Vous n’avez pas cet exercice. Demandez-le à votre enseignant.</translation>
+    </message>
+    <message>
+        <source>Loading the exercise…</source>
+        <translation>Chargement de l’exercice…</translation>
+    </message>
+    <message>
+        <source>The exercise of your class could not be loaded: %1</source>
+        <translation>Impossible de charger l’exercice de votre classe : %1</translation>
     </message>
 </context>
 <context>
@@ -10726,6 +11273,18 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <source>You were in a class as %1. Your seat and your points are still there.</source>
         <translation>Vous étiez dans une classe sous le nom %1. Votre place et vos points sont toujours là.</translation>
     </message>
+    <message>
+        <source>Open the exercise</source>
+        <translation>Ouvrir l’exercice</translation>
+    </message>
+    <message>
+        <source>Join with another name…</source>
+        <translation>Rejoindre sous un autre nom…</translation>
+    </message>
+    <message>
+        <source>The seat of %1 is in use in another tab or window. Work here does not count for it.</source>
+        <translation>La place de %1 est utilisée dans un autre onglet ou une autre fenêtre. Le travail fait ici ne compte pas pour elle.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ClusterPage</name>
@@ -10744,10 +11303,6 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>%1 cannot be opened</source>
         <translation>Impossible d&apos;ouvrir %1</translation>
-    </message>
-    <message>
-        <source>Configurations (*.yml *.yaml *.sh *.service *.container *.json *.env);;All files (*)</source>
-        <translation>Configurations (*.yml *.yaml *.sh *.service *.container *.json *.env);;Tous les fichiers (*)</translation>
     </message>
     <message>
         <source>All nodes run inside HA Lab and use only addresses in 127.0.0.0/8</source>
@@ -10772,6 +11327,10 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>The nodes run inside this page and reach nothing outside it</source>
         <translation>Les nœuds tournent dans cette page et n’atteignent rien en dehors</translation>
+    </message>
+    <message>
+        <source>Configurations (*.yml *.yaml *.sh *.service *.container *.json *.env *.zip);;All files (*)</source>
+        <translation>Configurations (*.yml *.yaml *.sh *.service *.container *.json *.env *.zip);;Tous les fichiers (*)</translation>
     </message>
 </context>
 <context>
@@ -10883,6 +11442,10 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>Add or remove a machine or a zone. To move a node, drag it or use its menu.</source>
         <translation>Ajouter ou retirer une machine ou une zone. Pour déplacer un nœud, faites-le glisser ou utilisez son menu.</translation>
+    </message>
+    <message>
+        <source>Without %1, this cluster does not behave like yours.</source>
+        <translation>Sans %1, ce cluster ne se comporte pas comme le vôtre.</translation>
     </message>
 </context>
 <context>
@@ -11256,6 +11819,14 @@ arrêté pendant %2</translation>
         <source>Certificate</source>
         <translation>Certificat</translation>
     </message>
+    <message>
+        <source>%1 (own lab)</source>
+        <translation>%1 (lab personnel)</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be played as it is now.</source>
+        <translation>« %1 » ne peut pas être joué en l’état.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::DecisionsPage</name>
@@ -11298,6 +11869,29 @@ arrêté pendant %2</translation>
     <message>
         <source>unknown</source>
         <translation>inconnu</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::DeskStrip</name>
+    <message>
+        <source>Discard…</source>
+        <translation>Abandonner…</translation>
+    </message>
+    <message>
+        <source>Your class is open: %1</source>
+        <translation>Votre classe est ouverte : %1</translation>
+    </message>
+    <message>
+        <source>Back to the class</source>
+        <translation>Retour à la classe</translation>
+    </message>
+    <message>
+        <source>Your class of %1 was interrupted. Its seats and results are kept. Students: %2</source>
+        <translation>Votre classe de %1 a été interrompue. Ses places et ses résultats sont conservés. Étudiants : %2</translation>
+    </message>
+    <message>
+        <source>Continue the class</source>
+        <translation>Continuer la classe</translation>
     </message>
 </context>
 <context>
@@ -11438,6 +12032,10 @@ arrêté pendant %2</translation>
         <source>Table</source>
         <translation>Tableau</translation>
     </message>
+    <message>
+        <source>Copy a link…</source>
+        <translation>Copier un lien…</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::DrillTable</name>
@@ -11519,6 +12117,33 @@ arrêté pendant %2</translation>
     <message>
         <source>Assumed</source>
         <translation>Supposé</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::EmbeddedView</name>
+    <message>
+        <source>There is nothing to show here. The address needs an exercise, as in ?embed&amp;lab=silence-sync, or the part after the # of a link from HA Lab.</source>
+        <translation>Il n’y a rien à afficher ici. L’adresse doit nommer un exercice, comme dans ?embed&amp;lab=silence-sync, ou contenir la partie qui suit le # d’un lien de HA Lab.</translation>
+    </message>
+    <message>
+        <source>Pause or continue</source>
+        <translation>Suspendre ou continuer</translation>
+    </message>
+    <message>
+        <source>Start over</source>
+        <translation>Recommencer</translation>
+    </message>
+    <message>
+        <source>Open in HA Lab</source>
+        <translation>Ouvrir dans HA Lab</translation>
+    </message>
+    <message>
+        <source>Open the whole page in a new tab</source>
+        <translation>Ouvrir la page entière dans un nouvel onglet</translation>
+    </message>
+    <message>
+        <source>Back to live</source>
+        <translation>Retour au direct</translation>
     </message>
 </context>
 <context>
@@ -11667,6 +12292,10 @@ arrêté pendant %2</translation>
     <message>
         <source>Its file has an error. Open the exercise to see where.</source>
         <translation>Son fichier contient une erreur. Ouvrez l&apos;exercice pour voir où.</translation>
+    </message>
+    <message>
+        <source>A cluster without steps</source>
+        <translation>Un cluster sans étapes</translation>
     </message>
 </context>
 <context>
@@ -12055,6 +12684,14 @@ arrêté pendant %2</translation>
     <message>
         <source>This closes the lab that is open now.</source>
         <translation>Le lab ouvert actuellement sera fermé.</translation>
+    </message>
+    <message>
+        <source>Load the progress in this file</source>
+        <translation>Charger la progression de ce fichier</translation>
+    </message>
+    <message>
+        <source>Open this link</source>
+        <translation>Ouvrir ce lien</translation>
     </message>
 </context>
 <context>
@@ -12830,6 +13467,10 @@ arrêté pendant %2</translation>
         <source>Enter your name, so that your teacher knows who you are.</source>
         <translation>Saisissez votre nom, pour que votre enseignant sache qui vous êtes.</translation>
     </message>
+    <message>
+        <source>This name is too long for a class. Shorten it.</source>
+        <translation>Ce nom est trop long pour une classe. Raccourcissez-le.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabController</name>
@@ -13044,6 +13685,29 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::LabList</name>
+    <message>
+        <source>this page shows only the exercises of its course</source>
+        <translation>cette page n’affiche que les exercices de son cours</translation>
+    </message>
+    <message>
+        <source>%1 has more than %2 labs. Only the first %2 are shown.</source>
+        <translation>%1 contient plus de %2 labs. Seuls les %2 premiers sont affichés.</translation>
+    </message>
+    <message>
+        <source>The folder of your own labs is not there: %1</source>
+        <translation>Le dossier de vos propres labs est introuvable : %1</translation>
+    </message>
+    <message>
+        <source>Your own labs</source>
+        <translation>Vos propres labs</translation>
+    </message>
+    <message>
+        <source>From your class</source>
+        <translation>De votre classe</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::LabOpener</name>
     <message>
         <source>There is no lab named %1.</source>
@@ -13109,6 +13773,30 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
         <source>%1 cannot be opened. The current lab keeps running.</source>
         <translation>%1 ne peut pas être ouvert. Le lab en cours continue.</translation>
     </message>
+    <message>
+        <source>Replace the cluster that you left?</source>
+        <translation>Remplacer le cluster que vous avez quitté ?</translation>
+    </message>
+    <message>
+        <source>You changed it, and did not save it. This tab keeps only one cluster.</source>
+        <translation>Vous l’avez modifié sans l’enregistrer. Cet onglet ne garde qu’un cluster.</translation>
+    </message>
+    <message>
+        <source>Open the old one</source>
+        <translation>Ouvrir l’ancien</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>Remplacer</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>You changed files or flags. Nothing of a link is kept when you leave.</source>
+        <translation>Vous avez modifié des fichiers ou des options. Rien d&apos;un lien n&apos;est conservé quand vous le quittez.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabPage</name>
@@ -13159,6 +13847,14 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
     <message>
         <source>Replay the steps</source>
         <translation>Rejouer les étapes</translation>
+    </message>
+    <message>
+        <source>Your own lab</source>
+        <translation>Votre propre lab</translation>
+    </message>
+    <message>
+        <source>From your class</source>
+        <translation>De votre classe</translation>
     </message>
 </context>
 <context>
@@ -13334,6 +14030,207 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Remove it</source>
         <translation>Retirer</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::LinkDialog</name>
+    <message>
+        <source>Copy a link</source>
+        <translation>Copier un lien</translation>
+    </message>
+    <message>
+        <source>The link leads to</source>
+        <translation>Destination du lien</translation>
+    </message>
+    <message>
+        <source>What it contains</source>
+        <translation>Ce qu&apos;il contient</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>Contenu</translation>
+    </message>
+    <message>
+        <source>where you have put the page for browsers</source>
+        <translation>là où se trouve votre page pour navigateurs</translation>
+    </message>
+    <message>
+        <source>Address of the page</source>
+        <translation>Adresse de la page</translation>
+    </message>
+    <message>
+        <source>Link</source>
+        <translation>Lien</translation>
+    </message>
+    <message>
+        <source>&amp;Copy the link</source>
+        <translation>&amp;Copier le lien</translation>
+    </message>
+    <message>
+        <source>Copy &amp;HTML</source>
+        <translation>Copier le &amp;HTML</translation>
+    </message>
+    <message>
+        <source>An iframe for a blog or a runbook</source>
+        <translation>Une iframe pour un blog ou un runbook</translation>
+    </message>
+    <message>
+        <source>&amp;Save as a file…</source>
+        <translation>&amp;Enregistrer un fichier…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Fermer</translation>
+    </message>
+    <message>
+        <source>Playing the link&apos;s run: %1 %</source>
+        <translation>Exécution du lien en cours : %1 %</translation>
+    </message>
+    <message>
+        <source>This cannot become a link. %1</source>
+        <translation>Impossible d&apos;en faire un lien. %1</translation>
+    </message>
+    <message>
+        <source>What was removed (%1)</source>
+        <translation>Ce qui a été retiré (%1)</translation>
+    </message>
+    <message>
+        <source>Seed and actions (%1)</source>
+        <translation>Graine et actions (%1)</translation>
+    </message>
+    <message>
+        <source>File %1</source>
+        <translation>Fichier %1</translation>
+    </message>
+    <message>
+        <source>HA Lab found no secrets.</source>
+        <translation>HA Lab n&apos;a trouvé aucun secret.</translation>
+    </message>
+    <message>
+        <source>The link runs with the cleaned files, so its run can differ from yours.</source>
+        <translation>Le lien utilise les fichiers nettoyés. Son exécution peut donc différer de la vôtre.</translation>
+    </message>
+    <message>
+        <source>The link&apos;s run differs from yours. Open it, and check that it shows what you mean.</source>
+        <translation>L&apos;exécution du lien diffère de la vôtre. Ouvrez-le et vérifiez qu&apos;il montre ce que vous voulez.</translation>
+    </message>
+    <message>
+        <source>Host names, user names, labels and the texts of alerts and silences remain. Secrets are recognised by their names and their form, so read the link before you pass it on.</source>
+        <translation>Les noms d&apos;hôtes et d&apos;utilisateurs, les labels et les textes des alertes et des silences restent. Les secrets sont reconnus à leur nom et à leur forme : relisez le lien avant de le transmettre.</translation>
+    </message>
+    <message>
+        <source>%1 characters are too many for a link. Save it as a file: it opens in the page and on a desktop.</source>
+        <translation>%1 caractères, c&apos;est trop pour un lien. Enregistrez-le dans un fichier : il s&apos;ouvre dans la page et sur un ordinateur.</translation>
+    </message>
+    <message>
+        <source>%1 characters.</source>
+        <translation>%1 caractères.</translation>
+    </message>
+    <message>
+        <source>Some chat programs cut such a long link. A file is safer there.</source>
+        <translation>Certaines messageries coupent un lien aussi long. Un fichier y est plus sûr.</translation>
+    </message>
+    <message>
+        <source>No server gets what stands after the #.</source>
+        <translation>Aucun serveur ne reçoit ce qui suit le #.</translation>
+    </message>
+    <message>
+        <source>Without the address of a page, it opens on desktops and by File, Open a link.</source>
+        <translation>Sans l&apos;adresse d&apos;une page, il s&apos;ouvre sur un ordinateur et par Fichier, Ouvrir un lien.</translation>
+    </message>
+    <message>
+        <source>The address is not used. It must begin with https:// or http://, and hold no password.</source>
+        <translation>L&apos;adresse n&apos;est pas utilisée. Elle doit commencer par https:// ou http://, et ne pas contenir de mot de passe.</translation>
+    </message>
+    <message>
+        <source>Copied.</source>
+        <translation>Copié.</translation>
+    </message>
+    <message>
+        <source>Could not save the file: %1</source>
+        <translation>Impossible d&apos;enregistrer le fichier : %1</translation>
+    </message>
+    <message>
+        <source>Saved. To open the file, drop it on HA Lab, in a browser or on a desktop.</source>
+        <translation>Enregistré. Pour ouvrir le fichier, déposez-le sur HA Lab, dans un navigateur ou sur un ordinateur.</translation>
+    </message>
+    <message>
+        <source>Save the link as a file</source>
+        <translation>Enregistrer le lien dans un fichier</translation>
+    </message>
+    <message>
+        <source>Links (*.halablink)</source>
+        <translation>Liens (*.halablink)</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::LinkStrip</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>Masquer</translation>
+    </message>
+    <message>
+        <source>Opening the link: %1 %</source>
+        <translation>Ouverture du lien : %1 %</translation>
+    </message>
+    <message>
+        <source>Opened from a link. Nothing here is saved or counted.</source>
+        <translation>Ouvert depuis un lien. Ici, rien n&apos;est enregistré ni compté.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::Links</name>
+    <message>
+        <source>The link leads to this moment. Look around, or press “Continue”.</source>
+        <translation>Le lien mène à ce moment. Regardez, ou cliquez sur « Continuer ».</translation>
+    </message>
+    <message>
+        <source>What the link says</source>
+        <translation>Ce que dit le lien</translation>
+    </message>
+    <message>
+        <source>HA Lab has not judged its finding again. The link says: “%1”</source>
+        <translation>HA Lab n&apos;a pas réévalué sa remarque. Le lien dit : « %1 »</translation>
+    </message>
+    <message>
+        <source>This moment of the run, %1</source>
+        <translation>Ce moment de l&apos;exécution, %1</translation>
+    </message>
+    <message>
+        <source>This run is not simulated, so a link cannot repeat its moments.</source>
+        <translation>Cette exécution n&apos;est pas simulée. Un lien ne peut donc pas reproduire ses moments.</translation>
+    </message>
+    <message>
+        <source>Step %1: %2</source>
+        <translation>Étape %1 : %2</translation>
+    </message>
+    <message>
+        <source>The finding: %1</source>
+        <translation>La remarque : %1</translation>
+    </message>
+    <message>
+        <source>Choose a finding first.</source>
+        <translation>Choisissez d&apos;abord une remarque.</translation>
+    </message>
+    <message>
+        <source>Open an exercise, a cluster or a recording first.</source>
+        <translation>Ouvrez d&apos;abord un exercice, un cluster ou un enregistrement.</translation>
+    </message>
+    <message>
+        <source>This cluster with its files and flags, from its start</source>
+        <translation>Ce cluster avec ses fichiers et options, dès son démarrage</translation>
+    </message>
+    <message>
+        <source>This recording has no actions, so a link cannot repeat its moments.</source>
+        <translation>Cet enregistrement ne contient pas d&apos;actions. Un lien ne peut donc pas reproduire ses moments.</translation>
+    </message>
+    <message>
+        <source>The cluster as the recording began</source>
+        <translation>Le cluster au début de l&apos;enregistrement</translation>
     </message>
 </context>
 <context>
@@ -13591,6 +14488,26 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>&amp;Drill…</source>
         <translation>&amp;Test de pannes…</translation>
     </message>
+    <message>
+        <source>Copy a link…</source>
+        <translation>Copier un lien…</translation>
+    </message>
+    <message>
+        <source>Copy a lin&amp;k…</source>
+        <translation>&amp;Copier un lien…</translation>
+    </message>
+    <message>
+        <source>Open a l&amp;ink…</source>
+        <translation>Ouvrir &amp;un lien…</translation>
+    </message>
+    <message>
+        <source>Sa&amp;ve progress…</source>
+        <translation>Enregi&amp;strer la progression…</translation>
+    </message>
+    <message>
+        <source>Loa&amp;d progress…</source>
+        <translation>C&amp;harger la progression…</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::MainWindow</name>
@@ -13654,6 +14571,33 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>What happened, with its source</source>
         <translation>Ce qui s&apos;est passé, avec la source</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::Navigation</name>
+    <message>
+        <source>Forward cannot open this page again. Open it as you did before.</source>
+        <translation>« Suivant » ne peut pas rouvrir cette page. Ouvrez-la comme auparavant.</translation>
+    </message>
+    <message>
+        <source>This address names a cluster or a lab that this tab does not have. Open its files again.</source>
+        <translation>Cette adresse désigne un cluster ou un lab que cet onglet n’a pas. Rouvrez ses fichiers.</translation>
+    </message>
+    <message>
+        <source>Further parameters that were ignored: %1</source>
+        <translation>Autres paramètres ignorés : %1</translation>
+    </message>
+    <message>
+        <source>Your cluster is not saved. It ends with this tab.</source>
+        <translation>Votre cluster n’est pas enregistré. Il disparaît avec cet onglet.</translation>
+    </message>
+    <message>
+        <source>Open it</source>
+        <translation>L’ouvrir</translation>
+    </message>
+    <message>
+        <source>HA Lab</source>
+        <translation>HA Lab</translation>
     </message>
 </context>
 <context>
@@ -13991,6 +14935,13 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::NoticeBar</name>
+    <message>
+        <source>Dismiss</source>
+        <translation>Masquer</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::Notices</name>
     <message>
         <source>Getting ready</source>
@@ -14223,6 +15174,14 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Allow connections to &amp;all programs on this machine</source>
         <translation>Autoriser les connexions à tous les &amp;programmes de cette machine</translation>
     </message>
+    <message>
+        <source>This lab is not part of HA Lab. It runs inside this page, and connects to nothing outside.</source>
+        <translation>Ce lab ne fait pas partie de HA Lab. Il s&apos;exécute dans cette page et ne se connecte à rien d&apos;extérieur.</translation>
+    </message>
+    <message>
+        <source>Add a copy to &amp;my own labs</source>
+        <translation>Ajouter une copie à &amp;mes propres labs</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::OwnClusterCard</name>
@@ -14260,10 +15219,149 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::OwnLabsMenu</name>
+    <message>
+        <source>Your own &amp;labs</source>
+        <translation>&amp;Vos propres labs</translation>
+    </message>
+    <message>
+        <source>&amp;New lab…</source>
+        <translation>&amp;Nouveau lab…</translation>
+    </message>
+    <message>
+        <source>&amp;Add the open lab</source>
+        <translation>&amp;Ajouter le lab ouvert</translation>
+    </message>
+    <message>
+        <source>&amp;Remove</source>
+        <translation>&amp;Retirer</translation>
+    </message>
+    <message>
+        <source>&amp;Show their folder</source>
+        <translation>Afficher leur &amp;dossier</translation>
+    </message>
+    <message>
+        <source>Choose the folder that holds your labs</source>
+        <translation>Choisissez le dossier qui contient vos labs</translation>
+    </message>
+    <message>
+        <source>&amp;Choose another folder…</source>
+        <translation>&amp;Choisir un autre dossier…</translation>
+    </message>
+    <message>
+        <source>Use the &amp;default folder</source>
+        <translation>&amp;Utiliser le dossier par défaut</translation>
+    </message>
+    <message>
+        <source>New lab</source>
+        <translation>Nouveau lab</translation>
+    </message>
+    <message>
+        <source>Name of the lab, such as first-steps</source>
+        <translation>Nom du lab, par exemple first-steps</translation>
+    </message>
+    <message>
+        <source>Write the lab</source>
+        <translation>Créer le lab</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>The lab was not written: %1</source>
+        <translation>Le lab n’a pas été créé : %1</translation>
+    </message>
+    <message>
+        <source>The new lab is on the start page. To change it, edit this file:
+%1</source>
+        <translation>Le nouveau lab est sur la page d’accueil. Pour le changer, modifiez ce fichier :
+%1</translation>
+    </message>
+    <message>
+        <source>The lab was not added: %1</source>
+        <translation>Le lab n’a pas été ajouté : %1</translation>
+    </message>
+    <message>
+        <source>You already have a lab named “%1”</source>
+        <translation>Vous avez déjà un lab nommé « %1 »</translation>
+    </message>
+    <message>
+        <source>Replacing it overwrites its files. Its points and its place in a plan stay.</source>
+        <translation>Le remplacer écrase ses fichiers. Ses points et sa place dans un plan sont conservés.</translation>
+    </message>
+    <message>
+        <source>Keep both</source>
+        <translation>Garder les deux</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>Remplacer</translation>
+    </message>
+    <message>
+        <source>The variable %1 sets the folder of your labs. Start HA Lab without it to choose another one.</source>
+        <translation>La variable %1 fixe le dossier de vos labs. Lancez HA Lab sans elle pour en choisir un autre.</translation>
+    </message>
+    <message>
+        <source>%1 is one lab. Choose the folder above it.</source>
+        <translation>%1 est un seul lab. Choisissez le dossier parent.</translation>
+    </message>
+    <message>
+        <source>Your own labs are now the folders in %1. Labs found there: %2</source>
+        <translation>Vos propres labs sont maintenant les dossiers de %1. Labs trouvés : %2</translation>
+    </message>
+    <message>
+        <source>Remove “%1”?</source>
+        <translation>Retirer « %1 » ?</translation>
+    </message>
+    <message>
+        <source>This deletes the lab&apos;s files here. Your points stay.</source>
+        <translation>Les fichiers du lab sont supprimés ici. Vos points sont conservés.</translation>
+    </message>
+    <message>
+        <source>Remove lab</source>
+        <translation>Retirer le lab</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::PageNotice</name>
+    <message>
+        <source>Choose the folder of the page…</source>
+        <translation>Choisir le dossier de la page…</translation>
+    </message>
+    <message>
+        <source>Choose the folder of the page</source>
+        <translation>Choisir le dossier de la page</translation>
+    </message>
+    <message>
+        <source>Students cannot join with a browser, only with an installed HA Lab. %1</source>
+        <translation>Les étudiants ne peuvent pas rejoindre la classe avec un navigateur, seulement avec un HA Lab installé. %1</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::PairView</name>
     <message>
         <source>Both run with the same files and flags</source>
         <translation>Les deux utilisent les mêmes fichiers et options</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::PauseBar</name>
+    <message>
+        <source>The step is done. The lab waits until you go on.</source>
+        <translation>L&apos;étape est terminée. Le lab attend que vous continuiez.</translation>
+    </message>
+    <message>
+        <source>The lab is paused.</source>
+        <translation>Le lab est suspendu.</translation>
+    </message>
+    <message>
+        <source>Show the guide</source>
+        <translation>Voir le guide</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Continuer</translation>
     </message>
 </context>
 <context>
@@ -14398,6 +15496,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>%1, day %2</source>
         <translation>%1, jour %2</translation>
     </message>
+    <message>
+        <source>A lab of this plan is missing or has an error.</source>
+        <translation>Un lab de ce plan manque ou contient une erreur.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::PlanModel</name>
@@ -14424,6 +15526,14 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Duration</source>
         <translation>Durée</translation>
+    </message>
+    <message>
+        <source>Not found: %1</source>
+        <translation>Introuvable : %1</translation>
+    </message>
+    <message>
+        <source>Cannot be played: %1</source>
+        <translation>Injouable : %1</translation>
     </message>
 </context>
 <context>
@@ -14559,6 +15669,53 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>The same step as a command for your own cluster</source>
         <translation>La même étape en commande pour votre propre cluster</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::ProgressFile</name>
+    <message>
+        <source>There is no progress to save yet. Start an exercise first.</source>
+        <translation>Il n&apos;y a pas encore de progression à enregistrer. Commencez d&apos;abord un exercice.</translation>
+    </message>
+    <message>
+        <source>Save your progress</source>
+        <translation>Enregistrer votre progression</translation>
+    </message>
+    <message>
+        <source>Progress (*.json)</source>
+        <translation>Progression (*.json)</translation>
+    </message>
+    <message>
+        <source>Could not save the file: %1</source>
+        <translation>Impossible d&apos;enregistrer le fichier : %1</translation>
+    </message>
+    <message>
+        <source>Drop this file on HA Lab in another browser or on another machine.</source>
+        <translation>Déposez ce fichier sur HA Lab dans un autre navigateur ou sur une autre machine.</translation>
+    </message>
+    <message>
+        <source>Load your progress</source>
+        <translation>Charger votre progression</translation>
+    </message>
+    <message>
+        <source>%1 cannot be loaded. Your progress is unchanged.</source>
+        <translation>Impossible de charger le fichier %1. Votre progression est inchangée.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot write to %1, so this is lost when you close it.</source>
+        <translation>HA Lab ne peut pas écrire dans %1 : ceci sera perdu à sa fermeture.</translation>
+    </message>
+    <message>
+        <source>Nothing has changed: this file has no better result than you have here.</source>
+        <translation>Rien n&apos;a changé : ce fichier ne contient aucun résultat meilleur que les vôtres ici.</translation>
+    </message>
+    <message>
+        <source>%1: finished, %2 of 100 points</source>
+        <translation>%1 : terminé, %2 points sur 100</translation>
+    </message>
+    <message>
+        <source>%1: begun, %2 of 100 points</source>
+        <translation>%1 : commencé, %2 points sur 100</translation>
     </message>
 </context>
 <context>
@@ -14754,6 +15911,17 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::QuestionView</name>
+    <message>
+        <source>1 vote</source>
+        <translation>1 vote</translation>
+    </message>
+    <message>
+        <source>%1 votes</source>
+        <translation>%1 votes</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::RangeChart</name>
     <message>
         <source>Chart of the expression</source>
@@ -14843,10 +16011,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
 <context>
     <name>halab::app::RecentCard</name>
     <message>
-        <source>not found</source>
-        <translation>introuvable</translation>
-    </message>
-    <message>
         <source>1 error</source>
         <translation>1 erreur</translation>
     </message>
@@ -14877,10 +16041,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Actions for %1</source>
         <translation>Actions pour %1</translation>
-    </message>
-    <message>
-        <source>It used to be here: %1</source>
-        <translation>Il se trouvait ici : %1</translation>
     </message>
     <message>
         <source>&amp;Remove from this list</source>
@@ -15302,6 +16462,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Send it to all %1 students stuck here</source>
         <translation>L&apos;envoyer aux %1 étudiants bloqués ici</translation>
+    </message>
+    <message>
+        <source>has not opened the exercise: %1</source>
+        <translation>n’a pas ouvert l’exercice : %1</translation>
     </message>
 </context>
 <context>
@@ -15880,6 +17044,29 @@ Cliquez pour revoir</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::StorageStrip</name>
+    <message>
+        <source>Save progress…</source>
+        <translation>Enregistrer la progression…</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>Masquer</translation>
+    </message>
+    <message>
+        <source>This browser blocks HA Lab&apos;s storage. What you do here can be lost when you close or reload this tab.</source>
+        <translation>Ce navigateur bloque le stockage de HA Lab. Votre travail peut être perdu si vous fermez ou rechargez cet onglet.</translation>
+    </message>
+    <message>
+        <source>This browser could not store your last change. Its storage may be full.</source>
+        <translation>Ce navigateur n&apos;a pas pu stocker votre dernière modification. Son stockage est peut-être plein.</translation>
+    </message>
+    <message>
+        <source>To keep your points, choose File, Save progress.</source>
+        <translation>Pour garder vos points, choisissez Fichier, Enregistrer la progression.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::StoryLanes</name>
     <message>
         <source>a receiver</source>
@@ -16133,6 +17320,37 @@ Cliquez pour revoir</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::TabKeeper</name>
+    <message>
+        <source>Your changes to %1 are back and loaded.</source>
+        <translation>Vos modifications de %1 sont restaurées et chargées.</translation>
+    </message>
+    <message>
+        <source>Your changes to %1 are back under Configuration. Apply them there.</source>
+        <translation>Vos modifications de %1 sont restaurées sous Configuration. Appliquez-les à cet endroit.</translation>
+    </message>
+    <message>
+        <source>Your cluster is back. Its nodes have started again, without your alerts, silences and faults.</source>
+        <translation>Votre cluster est restauré. Ses nœuds ont redémarré, sans vos alertes, silences et pannes.</translation>
+    </message>
+    <message>
+        <source>The lab could not replay all finished steps. You continue at step %1.</source>
+        <translation>Le lab n’a pas pu rejouer toutes les étapes terminées. Vous continuez à l’étape %1.</translation>
+    </message>
+    <message>
+        <source>You are back at step %1, which begins again. The finished steps keep their points.</source>
+        <translation>Vous êtes de retour à l’étape %1, qui recommence. Les étapes terminées gardent leurs points.</translation>
+    </message>
+    <message>
+        <source>The first step begins again.</source>
+        <translation>La première étape recommence.</translation>
+    </message>
+    <message>
+        <source>You have finished this exercise before, and your best score (%1) stays.</source>
+        <translation>Vous avez déjà terminé cet exercice, et votre meilleur score (%1) est conservé.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::TabStrip</name>
     <message>
         <source>More ▾</source>
@@ -16174,10 +17392,6 @@ Cliquez pour revoir</translation>
         <translation>Fermer la classe</translation>
     </message>
     <message>
-        <source>Your class is working on “%1”. Your version of HA Lab does not have this exercise.</source>
-        <translation>Votre classe travaille sur « %1 ». Votre version de HA Lab n&apos;a pas cet exercice.</translation>
-    </message>
-    <message>
         <source>Continue the class of %1?</source>
         <translation>Continuer la classe de %1 ?</translation>
     </message>
@@ -16200,6 +17414,54 @@ Cliquez pour revoir</translation>
     <message>
         <source>This deletes all results that you have not saved. To keep them, click “Save…” first.</source>
         <translation>Tous les résultats que vous n’avez pas enregistrés seront supprimés. Pour les garder, cliquez d’abord sur « Enregistrer… ».</translation>
+    </message>
+    <message>
+        <source>Discard the interrupted class?</source>
+        <translation>Abandonner la classe interrompue ?</translation>
+    </message>
+    <message>
+        <source>This deletes its seats and results.</source>
+        <translation>Cela supprime ses places et ses résultats.</translation>
+    </message>
+    <message>
+        <source>Discard the class</source>
+        <translation>Abandonner la classe</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be opened.</source>
+        <translation>Impossible d’ouvrir « %1 ».</translation>
+    </message>
+    <message>
+        <source>Open without sending</source>
+        <translation>Ouvrir sans envoyer</translation>
+    </message>
+    <message>
+        <source>Send it anyway</source>
+        <translation>L’envoyer quand même</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be sent to the students</source>
+        <translation>Impossible d’envoyer « %1 » aux étudiants</translation>
+    </message>
+    <message>
+        <source>Send “%1” to the students?</source>
+        <translation>Envoyer « %1 » aux étudiants ?</translation>
+    </message>
+    <message>
+        <source>If it is not sent, only students who have its folder can open it.</source>
+        <translation>S’il n’est pas envoyé, seuls les étudiants qui ont son dossier peuvent l’ouvrir.</translation>
+    </message>
+    <message>
+        <source>Send “%1” again?</source>
+        <translation>Renvoyer « %1 » ?</translation>
+    </message>
+    <message>
+        <source>The exercise starts again in every student&apos;s window. The results so far are kept.</source>
+        <translation>L’exercice recommence dans la fenêtre de chaque étudiant. Les résultats obtenus sont conservés.</translation>
+    </message>
+    <message>
+        <source>Send it again</source>
+        <translation>Le renvoyer</translation>
     </message>
 </context>
 <context>
@@ -16710,6 +17972,10 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     <message>
         <source>Run real programs</source>
         <translation>Exécuter les vrais programmes</translation>
+    </message>
+    <message>
+        <source>A link runs only in the simulated world.</source>
+        <translation>Un lien ne s&apos;exécute que dans le monde simulé.</translation>
     </message>
 </context>
 </TS>
