@@ -32,14 +32,14 @@ namespace link_dialog_detail {
 constexpr QLatin1String addressKey("links/page");
 constexpr int addressLettersMax = 500, chatLettersMax = 2000, choiceLettersMin = 12;
 
-template <class Widget> Widget* named(Widget* widget, const char* name, const QString& spoken = {})
+template <class Widget> Widget* withName(Widget* widget, const char* name, const QString& spoken = {})
 {
     widget->setObjectName(QString::fromLatin1(name));
     widget->setAccessibleName(spoken);
     return widget;
 }
 
-WrapLabel* makeLabel(const QString& text, const char* role, QWidget* parent)
+WrapLabel* linkLabel(const QString& text, const char* role, QWidget* parent)
 {
     auto* label = new WrapLabel(parent);
     label->setText(text);
@@ -61,7 +61,7 @@ LinkDialog::LinkDialog(LinkOffers offers, const QString& labsFolder, QWidget* wi
     scroll->setFrameShape(QFrame::NoFrame);
     scroll->setFocusPolicy(Qt::NoFocus);
     scroll->setWidget(makeBody());
-    m_state = link_dialog_detail::named(new WrapLabel(this), "linkSays");
+    m_state = link_dialog_detail::withName(new WrapLabel(this), "linkSays");
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(16, 14, 16, 14);
     column->addWidget(scroll, 1);
@@ -85,8 +85,8 @@ QWidget* LinkDialog::makeBody()
     auto* column = new QVBoxLayout(body);
     column->setContentsMargins(0, 0, 0, 0);
     const auto add = [&](auto* widget, const char* name, const QString& heading) {
-        column->addWidget(makeLabel(heading, "section", body));
-        column->addWidget(named(widget, name, heading));
+        column->addWidget(linkLabel(heading, "section", body));
+        column->addWidget(withName(widget, name, heading));
         return widget;
     };
     m_kinds = add(new ComboBox(body), "linkKinds", tr("The link leads to"));
@@ -94,20 +94,20 @@ QWidget* LinkDialog::makeBody()
         m_kinds->addItem(draft.first);
     m_kinds->setCurrentIndex(m_offers.chosen);
     if (!m_offers.lack.isEmpty())
-        column->addWidget(named(makeLabel(m_offers.lack, "muted", body), "linkLack"));
+        column->addWidget(withName(linkLabel(m_offers.lack, "muted", body), "linkLack"));
     m_parts = add(new ComboBox(body), "linkParts", tr("What it contains"));
     for (auto* box : {m_kinds, m_parts}) {
         box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
         box->setMinimumContentsLength(choiceLettersMin);
     }
-    m_text = named(new QPlainTextEdit(body), "linkText", tr("Contents"));
+    m_text = withName(new QPlainTextEdit(body), "linkText", tr("Contents"));
     m_text->setProperty("kind", "field");
     m_text->setFont(Theme::mono(0.9));
     m_text->setReadOnly(true);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_text->setTabChangesFocus(true);
     column->addWidget(m_text, 1);
-    m_remains = named(makeLabel({}, "muted", body), "linkRemains");
+    m_remains = withName(linkLabel({}, "muted", body), "linkRemains");
     column->addWidget(m_remains);
     const auto own = ownAddress();
     m_address = new QLineEdit(own.isEmpty() ? QSettings().value(addressKey).toString() : own, body);
@@ -124,13 +124,13 @@ QWidget* LinkDialog::makeBody()
 
 QWidget* LinkDialog::makeButtons()
 {
-    using link_dialog_detail::named;
+    using link_dialog_detail::withName;
     auto* row = new QWidget(this);
-    m_copy = named(new QPushButton(tr("&Copy the link"), row), "linkCopy");
-    m_frame = named(new QPushButton(tr("Copy &HTML"), row), "linkFrame");
+    m_copy = withName(new QPushButton(tr("&Copy the link"), row), "linkCopy");
+    m_frame = withName(new QPushButton(tr("Copy &HTML"), row), "linkFrame");
     m_frame->setToolTip(tr("An iframe for a blog or a runbook"));
-    m_save = named(new QPushButton(tr("&Save as a file…"), row), "linkSave");
-    auto* close = named(new QPushButton(tr("Close"), row), "linkClose");
+    m_save = withName(new QPushButton(tr("&Save as a file…"), row), "linkSave");
+    auto* close = withName(new QPushButton(tr("Close"), row), "linkClose");
     auto* flow = new FlowLayout(row, 6, 6);
     for (auto* button : {m_copy, m_frame, m_save, close})
         flow->addWidget(button);
@@ -231,7 +231,7 @@ QString LinkDialog::sizeText() const
     if (length > link_dialog_detail::chatLettersMax)
         said << tr("Some chat programs cut such a long link. A file is safer there.");
     if (!address().isEmpty())
-        said << tr("No server gets what stands after the #.");
+        said << tr("The page's server does not get what stands after the #.");
     else if (m_address->text().trimmed().isEmpty())
         said << tr("Without the address of a page, it opens on desktops and by File, Open a link.");
     else

@@ -22,7 +22,8 @@ public:
     LinkWork& operator=(const LinkWork&) = delete;
 
     /// Of the job before, nothing more is heard. Both callbacks come on the window's thread, while this object lives.
-    template <class Job, class Done> void begin(Job job, std::function<void(int percent)> progress, Done done)
+    template <class Job, class Done>
+    void begin(Job job, const std::function<void(int percent)>& progress, const Done& done)
     {
         drop();
         m_isWanted = std::make_shared<std::atomic<bool>>(true);

@@ -227,7 +227,7 @@ Cleaner::Cleaner(Comments comments, std::string published)
 std::string Cleaner::file(const std::string& name, const std::string& given)
 {
     using cleaner_detail::has;
-    const auto text = toUtf8(given);
+    auto text = toUtf8(given);
     const auto word = trimSpace(text);
     if (word.empty() || word == "stand-in" || word == removedWord)
         return text;
