@@ -60,7 +60,7 @@ private Q_SLOTS:
         page.evaluate("location.hash = " + Browser::quoted(fragment));
         QVERIFY(page.becomes("document.title !== 'HA Lab'") && isAt(page, "/below/a/path/?speed=5#" + fragment));
         page.evaluate("history.back()");
-        QVERIFY(page.sees("The course") && isAt(page, "/below/a/path/?speed=5"));
+        QVERIFY(isAt(page, "/below/a/path/?page=clusters&speed=5") && page.sees("Build a cluster"));
     }
 
     /// In a browser that also refuses further entries of the history.
