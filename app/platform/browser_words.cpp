@@ -9,7 +9,8 @@ namespace halab::app {
 
 QString browserWords(const QString& text)
 {
-    static const QRegularExpression copies(QStringLiteral(R"((?<![\w./-])/tmp/(?:dropped|chosen|written)/\d+\b(/?))"));
+    static const QRegularExpression copies(QStringLiteral(
+        R"((?<![\w./-])(?:/tmp/(?:dropped|chosen|written)/\d+|/home/web_user/\S*?/unpacked/\w+)\b(/?))"));
     static const QRegularExpression command(
         QStringLiteral(R"(\bhalab (?:check|drill|explain|export|grade|lint|run|test|watch)\b)"));
     auto out = text;

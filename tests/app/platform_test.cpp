@@ -50,6 +50,7 @@ private Q_SLOTS:
                  {"/tmp/dropped/1/ha/a.yml:3: wrong, as /tmp/chosen/12/b.yml", "ha/a.yml:3: wrong, as b.yml"},
                  {"/tmp/dropped/1: nothing there", "your files: nothing there"},
                  {"/var/tmp/dropped/1/a /tmp/data/1", "/var/tmp/dropped/1/a /tmp/data/1"},
+                 {"/home/web_user/.local/share/halab/unpacked/0a1b/mine/lab.yaml:2", "mine/lab.yaml:2"},
                  {"# halab: allow single", "# halab: allow single"},
                  {"Run `halab check`.",
                      "Run `halab check`.\n\nThis page has no commands. They come with HA Lab for Linux."}})
