@@ -27,8 +27,10 @@ private Q_SLOTS:
     void theProgramComesAndShowsItself()
     {
         open("");
-        constexpr qint64 sentMax = 20 * 1024 * 1024;
+        constexpr qint64 sentMax = 15'000'000;
         QVERIFY2(m_server->bytesSent() < sentMax, qPrintable(QString::number(m_server->bytesSent())));
+        qInfo("%lld bytes; the first picture after %.0f ms", m_server->bytesSent(),
+            m_page->evaluate("performance.getEntriesByName('first picture')[0].startTime").toDouble());
         QVERIFY(m_page->sees("The course"));
         m_page->keepPicture("web_home");
     }

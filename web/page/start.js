@@ -223,7 +223,10 @@ async function start() {
   window.halab = await qtLoad(config);
   for (const hook of hooks.afterStart)
     hook(window.halab);
-  requestAnimationFrame(() => requestAnimationFrame(() => { loading.hidden = true; }));
+  requestAnimationFrame(() => requestAnimationFrame(() => {
+    loading.hidden = true;
+    performance.mark('first picture'); // for docs/figures.md
+  }));
 }
 
 /**
