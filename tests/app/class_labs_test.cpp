@@ -14,6 +14,7 @@
 #include "course/lab_list.h"
 #include "present/moment_texts.h"
 #include "present/question_view.h"
+#include "program/own_labs.h"
 #include "support/real_time.h"
 #include "support/teachers_lab.h"
 
@@ -143,6 +144,28 @@ private Q_SLOTS:
         QVERIFY(
             student.waitFor([&] { return student.snapshot() && student.snapshot()->guide.title == "Our new pager"; }));
         QVERIFY(view().isDone && !desk.hasLabChanged());
+    }
+
+    /// One of ours that the student's HA Lab lacks, then one from the folder of the teacher's own.
+    void theClassSendsWhatIsListed()
+    {
+        QVERIFY(test::writeTeachersLab(ownLabsFolder() + QStringLiteral("/night")));
+        LabWindow teachers, students({1440, 900}, m_folder->path());
+        Student teacher(teachers.window()), student(students.window());
+        auto& teaching = teachers.window().teaching();
+        teachers.window().openLab(QStringLiteral("watchdog"), {});
+        teaching.openClass();
+        openClass(teacher);
+        const auto& seats = teaching.desk()->roster().seats();
+        const auto worksOn = [&](const char* lab) {
+            press(student, "open");
+            return student.waitFor([&] { return seats.at(1).progress.lab == lab; });
+        };
+        join(students, *teaching.desk(), "Anna");
+        QVERIFY(worksOn("watchdog"));
+        teaching.beginExercise(*teachers.window().labs().list().find(QStringLiteral("own.night")));
+        QVERIFY(worksOn("own.night"));
+        QCOMPARE(students.window().labs().openId(), QStringLiteral("class.own.night"));
     }
 
     void whatCannotBeSent_data()
