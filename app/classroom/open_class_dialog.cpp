@@ -111,8 +111,9 @@ void OpenClassDialog::tellWhoReaches()
             : isAlone
             ? tr("Only programs on this machine can join. Use this to try it out, or if your students work on this "
                  "machine.")
-            : tr("Every machine in this network can join your class. Names and answers are sent unencrypted. Nobody "
-                 "can reach your nodes or files. Access ends when you close the class."));
+            : tr("Every machine in this network can join your class. Names and answers are sent unencrypted. Students "
+                 "get the files of the exercise, and reach none of your other files or nodes. Access ends when you "
+                 "close the class."));
     auto* card = findChild<QFrame*>(QStringLiteral("classReach"));
     setLook(card, "card", isAlone ? QStringLiteral("soft") : QStringLiteral("warning"));
     m_open->setText(isAlone ? tr("Open on this machine") : tr("Open for this network"));
