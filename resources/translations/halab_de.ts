@@ -14131,10 +14131,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Manche Chatprogramme kürzen so lange Links. Dort ist eine Datei sicherer.</translation>
     </message>
     <message>
-        <source>No server gets what stands after the #.</source>
-        <translation>Kein Server erhält, was nach dem # steht.</translation>
-    </message>
-    <message>
         <source>Without the address of a page, it opens on desktops and by File, Open a link.</source>
         <translation>Ohne die Adresse einer Seite öffnet er sich auf Desktops und über Datei, Erhaltenen Link öffnen.</translation>
     </message>
@@ -14161,6 +14157,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Links (*.halablink)</source>
         <translation>Links (*.halablink)</translation>
+    </message>
+    <message>
+        <source>The page&apos;s server does not get what stands after the #.</source>
+        <translation>Der Server der Seite erhält nicht, was nach dem # steht.</translation>
     </message>
 </context>
 <context>
@@ -15074,10 +15074,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Nur Programme auf diesem Rechner können beitreten. Das ist gut zum Ausprobieren, oder wenn alle an diesem Rechner arbeiten.</translation>
     </message>
     <message>
-        <source>Every machine in this network can join your class. Names and answers are sent unencrypted. Nobody can reach your nodes or files. Access ends when you close the class.</source>
-        <translation>Jeder Rechner in diesem Netz kann deiner Klasse beitreten. Namen und Antworten werden unverschlüsselt übertragen. Deine Knoten und Dateien kann niemand erreichen. Der Zugang endet, wenn du die Klasse schließt.</translation>
-    </message>
-    <message>
         <source>Students join from their own machines. You see the progress of each student, and you can help.</source>
         <translation>Studierende treten von ihren eigenen Rechnern aus bei. Du siehst, wie weit alle sind, und kannst helfen.</translation>
     </message>
@@ -15088,6 +15084,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>This machine is not connected to a network. Only its own programs can join.</source>
         <translation>Dieser Rechner ist mit keinem Netz verbunden. Nur seine eigenen Programme können beitreten.</translation>
+    </message>
+    <message>
+        <source>Every machine in this network can join your class. Names and answers are sent unencrypted. Students get the files of the exercise, and reach none of your other files or nodes. Access ends when you close the class.</source>
+        <translation>Jeder Rechner in diesem Netz kann deiner Klasse beitreten. Namen und Antworten werden unverschlüsselt übertragen. Die Studierenden erhalten die Dateien der Übung. Deine anderen Dateien und deine Knoten erreichen sie nicht. Der Zugang endet, wenn du die Klasse schließt.</translation>
     </message>
 </context>
 <context>

@@ -14131,10 +14131,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Certaines messageries coupent un lien aussi long. Un fichier y est plus sûr.</translation>
     </message>
     <message>
-        <source>No server gets what stands after the #.</source>
-        <translation>Aucun serveur ne reçoit ce qui suit le #.</translation>
-    </message>
-    <message>
         <source>Without the address of a page, it opens on desktops and by File, Open a link.</source>
         <translation>Sans l&apos;adresse d&apos;une page, il s&apos;ouvre sur un ordinateur et par Fichier, Ouvrir un lien.</translation>
     </message>
@@ -14161,6 +14157,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Links (*.halablink)</source>
         <translation>Liens (*.halablink)</translation>
+    </message>
+    <message>
+        <source>The page&apos;s server does not get what stands after the #.</source>
+        <translation>Le serveur de la page ne reçoit pas ce qui suit le #.</translation>
     </message>
 </context>
 <context>
@@ -15074,10 +15074,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Seuls les programmes de cette machine peuvent rejoindre la classe. Utile pour essayer, ou si vos étudiants travaillent sur cette machine.</translation>
     </message>
     <message>
-        <source>Every machine in this network can join your class. Names and answers are sent unencrypted. Nobody can reach your nodes or files. Access ends when you close the class.</source>
-        <translation>Toute machine de ce réseau peut rejoindre votre classe. Les noms et les réponses sont envoyés sans chiffrement. Personne ne peut accéder à vos nœuds ni à vos fichiers. L&apos;accès prend fin quand vous fermez la classe.</translation>
-    </message>
-    <message>
         <source>Students join from their own machines. You see the progress of each student, and you can help.</source>
         <translation>Les étudiants rejoignent la classe depuis leurs propres machines. Vous voyez la progression de chacun et pouvez aider.</translation>
     </message>
@@ -15088,6 +15084,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>This machine is not connected to a network. Only its own programs can join.</source>
         <translation>Cette machine n’est connectée à aucun réseau. Seuls ses propres programmes peuvent rejoindre la classe.</translation>
+    </message>
+    <message>
+        <source>Every machine in this network can join your class. Names and answers are sent unencrypted. Students get the files of the exercise, and reach none of your other files or nodes. Access ends when you close the class.</source>
+        <translation>Toute machine de ce réseau peut rejoindre votre classe. Les noms et les réponses sont envoyés sans chiffrement. Les étudiants reçoivent les fichiers de l’exercice, et n’accèdent ni à vos autres fichiers ni à vos nœuds. L’accès prend fin quand vous fermez la classe.</translation>
     </message>
 </context>
 <context>
