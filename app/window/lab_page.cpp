@@ -228,6 +228,8 @@ void LabPage::begin(const LabInfo& lab, int count)
     m_place = {.number = lab.number, .count = count, .isChallenge = lab.isChallenge};
     if (lab.origin == LabInfo::Origin::Own || lab.origin == LabInfo::Origin::Class)
         m_place.chapter = lab.origin == LabInfo::Origin::Own ? tr("Your own lab") : tr("From your class");
+    else if (links::isFromLink(m_controller.options()))
+        m_place.chapter = tr("From a link");
     m_hasStartedOver = m_isPresented = false;
     m_cluster->leave();
     showDetails(wantsDetails()); // somebody may have looked at a page of them meanwhile

@@ -49,7 +49,7 @@ void Attendance::retry(const std::string& why)
         m_events.lost(why);
 }
 
-void Attendance::displace()
+void Attendance::displace() const
 {
     if (m_events.displaced)
         m_events.displaced();

@@ -56,7 +56,7 @@ private:
     void takeReported(const Result<Line::Answer>& answer);
     void take(const Reply& reply);
     void retry(const std::string& why);
-    void displace();
+    void displace() const;
     void setWatched(bool on);
     void reportAfter(Duration delay);
 

@@ -13856,6 +13856,10 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
         <source>From your class</source>
         <translation>Aus deiner Klasse</translation>
     </message>
+    <message>
+        <source>From a link</source>
+        <translation>Aus einem Link</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabPanes</name>

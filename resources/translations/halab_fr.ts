@@ -13856,6 +13856,10 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
         <source>From your class</source>
         <translation>De votre classe</translation>
     </message>
+    <message>
+        <source>From a link</source>
+        <translation>Depuis un lien</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabPanes</name>

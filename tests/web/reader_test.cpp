@@ -107,7 +107,7 @@ private:
     /// The tree; what stands in its live regions is heard.
     QJsonArray nodes()
     {
-        const auto all = m_page->call("Accessibility.getFullAXTree", {})["nodes"].toArray();
+        auto all = m_page->call("Accessibility.getFullAXTree", {})["nodes"].toArray();
         QSet<QString> live; // a parent comes before its children
         for (const QJsonValue node : all) {
             if (has(node, "live") || live.contains(node["parentId"].toString())) {
