@@ -20,8 +20,9 @@ add_packed() {
 
 # The first two are there for all others.
 scripts() {
-    local file
-    for file in start.js storage.js $(cd "$sources" && LC_ALL=C ls -- *.js | grep -vxE '(start|storage|service-worker)\.js'); do
+    local file others
+    others=$(find "$sources" -name '*.js' -printf '%f\n' | LC_ALL=C sort | grep -vxE '(start|storage|service-worker)\.js')
+    for file in start.js storage.js $others; do
         if grep -qiE '</script|<!--' "$sources/$file"; then
             echo "web/page/$file has </script or <!-- in it, which would end it early in index.html." >&2
             exit 1

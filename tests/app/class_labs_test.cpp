@@ -18,6 +18,7 @@
 #include "support/real_time.h"
 #include "support/teachers_lab.h"
 
+#include <QDialog>
 #include <QFileInfo>
 #include <QLineEdit>
 #include <QPushButton>
