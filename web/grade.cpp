@@ -3,10 +3,13 @@
 
 #include "commands/commands.h"
 #include "deploy/rules/lab_linter.h"
+#include "program/own_labs.h"
 #include "program/terminal.h"
 
 int main(int argc, char** argv)
 {
+    // Without it the settings are asked for the folder, and Qt looks for those in a browser.
+    qputenv(halab::app::ownLabsVariable, "/no-own-labs");
     halab::app::terminal::begin();
     halab::deploy::lintLabs();
     return halab::app::terminal::finish(halab::app::gradeLabs({argv + 1, argv + argc}));

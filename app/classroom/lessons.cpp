@@ -6,6 +6,12 @@
 
 namespace halab::app {
 
+void Lessons::setCourse(const QList<LabInfo>& labs)
+{
+    m_course = labs;
+    m_read.clear();
+}
+
 const LabInfo* Lessons::info(const std::string& lab) const
 {
     const auto found = std::ranges::find(m_course, QString::fromStdString(lab), &LabInfo::id);
@@ -15,6 +21,8 @@ const LabInfo* Lessons::info(const std::string& lab) const
 const Lesson& Lessons::of(const std::string& lab) const
 {
     const auto id = shownLine(lab);
+    if (const auto given = m_given.find(id); given != m_given.end())
+        return given->second;
     if (const auto known = m_read.find(id); known != m_read.end())
         return known->second;
     if (m_read.size() >= readMax)

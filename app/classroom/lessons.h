@@ -8,11 +8,13 @@
 
 namespace halab::app {
 
-/// What the teacher's window knows of every exercise that somebody in the class has open, by its id. Each is read once.
+/// What the teacher's window knows of every exercise that somebody in the class has open, by its id.
 class Lessons {
 public:
-    void setCourse(const QList<LabInfo>& labs) { m_course = labs; }
-    void put(const Lesson& lesson) { m_read[lesson.id] = lesson; }
+    /// Its exercises are read anew: a teacher's own may have come, gone or changed.
+    void setCourse(const QList<LabInfo>& labs);
+    /// One that the class was given. It stays as it was then.
+    void put(const Lesson& lesson) { m_given[lesson.id] = lesson; }
 
     /// One that is not installed here has its id as its title.
     const Lesson& of(const std::string& lab) const;
@@ -23,6 +25,7 @@ private:
     static constexpr std::size_t readMax = 200; ///< students name them
 
     QList<LabInfo> m_course;
+    std::map<QString, Lesson> m_given;
     mutable std::map<QString, Lesson> m_read;
 };
 

@@ -20,7 +20,7 @@ StorageStrip::StorageStrip(QWidget* parent)
 void StorageStrip::tell(StorageTrouble trouble)
 {
     const auto what = trouble == StorageTrouble::Denied
-        ? tr("This browser blocks HA Lab's storage. What you do here can be lost when you close or reload this tab.")
+        ? tr("This browser blocks HA Lab's storage. Your work can be lost when you close or reload this tab.")
         : tr("This browser could not store your last change. Its storage may be full.");
     showText(what + u' ' + tr("To keep your points, choose File, Save progress."), QStringLiteral("pending"));
     announce();

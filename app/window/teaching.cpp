@@ -253,11 +253,11 @@ void Teaching::askForAddress(const std::optional<classroom::KeptClass>& before)
         connect(question, &OpenClassDialog::openWanted, this, [=, this] {
             if (!m_desk)
                 makePage();
+            m_desk->setCourse(exercises());
             if (const auto opened = m_desk->open(question->address(), task, lab.folder.toStdString(), parcel); !opened)
                 return question->showFault(shownText(opened.error().message));
             QSettings().setValue(keptOfClass("address"), QString::fromStdString(m_desk->address().ip.toString()));
             QSettings().setValue(keptOfClass("port"), int(m_desk->address().port));
-            m_desk->setCourse(exercises());
             if (before)
                 m_desk->goOnWith(*before);
             question->accept();

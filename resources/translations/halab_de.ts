@@ -17058,7 +17058,7 @@ Zum Ansehen klicken</translation>
         <translation>Ausblenden</translation>
     </message>
     <message>
-        <source>This browser blocks HA Lab&apos;s storage. What you do here can be lost when you close or reload this tab.</source>
+        <source>This browser blocks HA Lab&apos;s storage. Your work can be lost when you close or reload this tab.</source>
         <translation>Dieser Browser sperrt den Speicher von HA Lab. Deine Arbeit kann verloren gehen, wenn du diesen Tab schließt oder neu lädst.</translation>
     </message>
     <message>

@@ -17058,7 +17058,7 @@ Cliquez pour revoir</translation>
         <translation>Masquer</translation>
     </message>
     <message>
-        <source>This browser blocks HA Lab&apos;s storage. What you do here can be lost when you close or reload this tab.</source>
+        <source>This browser blocks HA Lab&apos;s storage. Your work can be lost when you close or reload this tab.</source>
         <translation>Ce navigateur bloque le stockage de HA Lab. Votre travail peut être perdu si vous fermez ou rechargez cet onglet.</translation>
     </message>
     <message>

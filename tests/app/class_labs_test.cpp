@@ -10,6 +10,7 @@
 #include "classroom/class_seat.h"
 #include "classroom/class_strip.h"
 #include "classroom/lab_parcel.h"
+#include "classroom/now_and_next.h"
 #include "classroom/page_notice.h"
 #include "course/lab_list.h"
 #include "present/moment_texts.h"
@@ -167,6 +168,26 @@ private Q_SLOTS:
         teaching.beginExercise(*teachers.window().labs().list().find(QStringLiteral("own.night")));
         QVERIFY(worksOn("own.night"));
         QCOMPARE(students.window().labs().openId(), QStringLiteral("class.own.night"));
+    }
+
+    void thePlanNamesALabByItsTitleOfNow()
+    {
+        const auto folder = ownLabsFolder() + QStringLiteral("/night");
+        QVERIFY(test::writeTeachersLab(folder));
+        DayPlan plan;
+        plan.add({.lab = QStringLiteral("watchdog"), .minutes = 10});
+        plan.add({.lab = QStringLiteral("own.night"), .minutes = 10});
+        plan.save();
+        LabWindow teachers;
+        Student teacher(teachers.window());
+        auto& teaching = teachers.window().teaching();
+        teaching.openClass();
+        openClass(teacher);
+        const auto next = [&] { return nowAndNext(*teaching.desk(), QDateTime::currentDateTime()).next; };
+        QVERIFY2(next().startsWith(u"Next: Our pager"), qPrintable(next()));
+        QVERIFY(test::writeTeachersLab(folder, test::teachersLab().replace("Our pager", "Our new pager")));
+        teachers.window().labs().list().refresh();
+        QVERIFY2(next().startsWith(u"Next: Our new pager"), qPrintable(next()));
     }
 
     void whatCannotBeSent_data()
