@@ -52,7 +52,6 @@ halab_tests(scripts DEPENDS Qt6::Network)
 add_dependencies(test_scripts test_model) # it has classes that can skip
 halab_tests(web DEPENDS halab::classroom halab::deploy Qt6::Gui) # skipped where web/build.sh has made no page
 add_dependencies(test_web class_student)
-set_tests_properties(web.class web.links web.own_labs web.page web.storage web.embed web.scorm PROPERTIES PROCESSORS 2) # a browser
 # The longest begin first, also in a new build folder, where ctest has no times of an earlier run.
 set_tests_properties(web.labs web.page app.every_state app.window_size app.lesson app.exercises app.loopback lab.any_way
     lab.omitted_steps oracle.config_keys_0.33 oracle.remote_write oracle.mixed_four oracle.running_pair

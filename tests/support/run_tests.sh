@@ -1,4 +1,4 @@
-# Sourced by test.sh: runs the tests of a build folder in two phases, and says what did not run.
+# Sourced by test.sh: runs the tests of a build folder in three phases, and says what did not run.
 # shellcheck shell=bash
 tests_folder=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
@@ -30,9 +30,10 @@ run_tests() {
     : >"$folder/Testing/results.xml"
     : >"$folder/Testing/results.log"
     run_phase "$folder" "that compute" "$computing" -LE '^real-time$' "$@" || code=$?
-    run_phase "$folder" "on real time" "$waiting" -L '^real-time$' "$@" || code=$?
+    run_phase "$folder" "on real time" "$waiting" -L '^real-time$' -LE '^web$' "$@" || code=$?
+    run_phase "$folder" "in a browser" "$computing" -L '^real-time$' -L '^web$' "$@" || code=$?
     echo
-    echo "Tests ${phase_times[0]}; tests ${phase_times[1]}."
+    echo "Tests ${phase_times[0]}; tests ${phase_times[1]}; tests ${phase_times[2]}."
     awk -f "$tests_folder/support/summary.awk" "$tests_folder/skips.txt" "$folder/Testing/results.xml" \
         "$folder/Testing/results.log" || code=$((code ? code : 8))
     return $code
