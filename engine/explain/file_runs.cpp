@@ -37,9 +37,10 @@ void FileRuns::add(const SavedLine& saved, std::optional<Fact> fact, bool dropsR
         .fact = {}});
     if (!fact)
         return;
-    // Others are told to stop and read a configuration, too.
-    row.isAlertmanagers = row.isAlertmanagers ||
-        (fact->what != What::Stopping && fact->what != What::ConfigLoaded && !row.isOfPrometheus);
+    // Others are told to stop, read a configuration and gossip, too.
+    const bool isCommon =
+        fact->what == What::Stopping || fact->what == What::ConfigLoaded || fact->what == What::Visited;
+    row.isAlertmanagers = row.isAlertmanagers || (!isCommon && !row.isOfPrometheus);
     if (dropsRoutine)
         for (const auto number : m_routines[row.origin].take(*fact, m_rows.size() - 1))
             m_free.push_back(*std::exchange(m_rows[number].fact, std::nullopt));

@@ -3,6 +3,7 @@
 #include "explain/failed_groups.h"
 #include "explain/log_facts.h"
 #include "explain/mixed.h"
+#include "explain/own_names.h"
 #include "explain/sent_groups.h"
 #include "explain/timetable.h"
 
@@ -178,6 +179,7 @@ void alignClocks(Record& record)
 void joinFacts(Record& record)
 {
     separateFailures(record.facts);
+    putOwnNamesFirst(record.facts);
     nameSentGroups(record);
     links_detail::nameFlushes(record);
     links_detail::nameAlerts(record);

@@ -231,6 +231,7 @@ struct GossipSentence {
 constexpr std::array gossipSentences{
     GossipSentence{
         "memberlist: Suspect ", " has failed", What::PeerSuspected, "Suspect … has failed, no acks received"},
+    GossipSentence{"memberlist: Stream connection ", "from=", What::Visited, "Stream connection from=…"},
     GossipSentence{" with unacceptable label \"", "\":", What::LabelRefused, "discarding … with unacceptable label"},
     GossipSentence{"memberlist: Was able to connect to ", " over TCP but UDP probes failed", What::UdpBlocked,
         "Was able to connect to … over TCP but UDP probes failed"},

@@ -57,6 +57,7 @@ enum class What {
     JoinFailed, ///< peer: its address; text: why
     LabelRefused, ///< gossip came with another cluster label: text
     MembersCounted, ///< number
+    Visited, ///< by a peer, over TCP; only until facts are joined (own_names.h)
     PeerSeen, ///< peer; the first one after a start is the member itself
     PeerGone, ///< peer
     PeerSuspected, ///< peer

@@ -391,6 +391,35 @@ private Q_SLOTS:
         QCOMPARE(account.stories.at(0).explanations.at(0).cause, std::string("short-turn"));
     }
 
+    static void aMemberKnowsItsOwnName_data()
+    {
+        QTest::addColumn<QString>("start"); // of B. A capital: it joins; a small letter: "rejoined"; a dot: a visit
+        QTest::newRow("itself first") << "B.Aa";
+        QTest::newRow("a peer gets in first") << ".AaB";
+        QTest::newRow("a peer knocks first, and gets in second") << ".BAa";
+        QTest::newRow("it is one of its own peers") << "Bb.Aa";
+        QTest::newRow("likewise, and the other one is not") << "Bb.A";
+    }
+    static void aMemberKnowsItsOwnName()
+    {
+        QFETCH(const QString, start);
+        AlertmanagerLog log;
+        log.start(1, {});
+        for (const auto sign : start) {
+            const auto name = QString(sign.toUpper()).toStdString();
+            if (sign == u'.')
+                log.line(1, R"(level=debug memberlist="[DEBUG] memberlist: Stream connection from=127.0.0.1:39248")");
+            else if (sign.isLower())
+                log.line(1, R"(level=debug msg="peer rejoined" peer=)" + name);
+            else
+                log.peer(1, name);
+        }
+        log.line(2, R"(level=info msg="Completed loading of configuration file")");
+        log.alert(60, down).flush(70, appGroup, down).entry(74.2, 74, appGroup).sent(75);
+        const auto account = explained({{"a.log", member("A", "B").sent(74).text()}, {"b.log", log.text()}});
+        QCOMPARE(account.stories.at(0).positions, (std::map<std::string, int>{{"a", 0}, {"b", 1}}));
+    }
+
     /// A member that stands still gets its gossip late; that is no difference between clocks.
     static void gossipThatTookLong()
     {
