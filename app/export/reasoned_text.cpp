@@ -59,7 +59,7 @@ protected:
     }
 };
 
-constexpr int barWidth = 3, besideNumber = 6, besideReasonedText = 12, connector = 10;
+constexpr int markWidth = 3, besideNumber = 6, besideReasonedText = 12, connector = 10;
 constexpr int hangingBlanks = 2;
 /// Reasons stand beside the text from this width on, and are this wide.
 constexpr int columnFromLetters = 62, columnLetters = 25;
@@ -230,7 +230,7 @@ void ReasonedText::resizeEvent(QResizeEvent* event)
 int ReasonedText::gutterWidth() const
 {
     const int digits = std::max(2, int(QString::number(m_lines.size()).size()));
-    return QFontMetrics(Theme::mono()).horizontalAdvance(u'0') * (digits + 1) + barWidth + 3 * besideNumber;
+    return QFontMetrics(Theme::mono()).horizontalAdvance(u'0') * (digits + 1) + markWidth + 3 * besideNumber;
 }
 
 int ReasonedText::markAt(int line) const
@@ -273,7 +273,7 @@ void ReasonedText::paintNumbers(QPainter& painter, int width) const
     for (const auto& mark : m_isShowing ? m_marks : QList<Mark>()) {
         const auto place = placeOfLines(mark.first, mark.last);
         painter.fillRect(QRect(0, place.top(), width, place.height()), colors.accentSoft);
-        painter.fillRect(QRect(0, place.top(), barWidth, place.height()), colors.accent);
+        painter.fillRect(QRect(0, place.top(), markWidth, place.height()), colors.accent);
     }
     for (int line = 0; line < m_lines.size(); ++line) {
         const auto place = placeOfLines(line, line);
@@ -288,7 +288,7 @@ void ReasonedText::paintNumbers(QPainter& painter, int width) const
         }
         painter.setFont(Theme::mono(0.88));
         painter.setPen(colors.muted);
-        painter.drawText(QRect(barWidth, place.top(), width - sign - barWidth - besideNumber, high),
+        painter.drawText(QRect(markWidth, place.top(), width - sign - markWidth - besideNumber, high),
             Qt::AlignRight | Qt::AlignVCenter, QString::number(line + 1));
     }
 }

@@ -81,7 +81,7 @@ inside=(chroot "$system" env --ignore-environment --chdir=/root/halab HOME=/root
 rsync --recursive --links --perms --checksum --delete --exclude=/build --exclude=/data --exclude=/.cache \
     "$project/" "$system/root/halab/"
 
-# In few large pieces, and without making any: that is the quickest way to hear what a compiler has to say.
+# Without making anything. In the pieces of a release, which no test builds: other files meet in them than in ours.
 compile() {
     # shellcheck disable=SC2016 # for the shell inside
     "${inside[@]}" bash -euo pipefail -c '
@@ -89,7 +89,7 @@ compile() {
         install_packages "${build_packages[@]}"
         rm -rf build/compile
         # cmake 3.31 was seen to wait for a child that had ended
-        UV_USE_IO_URING=0 cmake --preset quick -B build/compile -D CMAKE_CXX_FLAGS_RELEASE="-fsyntax-only -w" \
+        UV_USE_IO_URING=0 cmake --preset release -B build/compile -D CMAKE_CXX_FLAGS_RELEASE="-fsyntax-only -w" \
             -D CMAKE_AR=/bin/true -D CMAKE_RANLIB=/bin/true >/dev/null
         cd build/compile
         pieces=$(ninja -t targets all | sed -n "s/^\(\(app\|engine\)\/.*\.o\): .*/\1/p")
