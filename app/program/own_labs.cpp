@@ -3,11 +3,10 @@
 #include "base/hash.h"
 #include "lab/cluster/lab_text.h"
 #include "program/data_folder.h"
+#include "program/user_settings.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
-#include <QSettings>
 #include <QStandardPaths>
 
 #include <algorithm>
@@ -18,20 +17,13 @@ namespace own_labs_detail {
 
 constexpr char settingsKey[] = "ownLabsFolder";
 
-/// The command line has not said whose settings it reads.
-QSettings settings()
-{
-    const auto name = QStringLiteral("halab");
-    return QCoreApplication::organizationName().isEmpty() ? QSettings(name, name) : QSettings();
-}
-
 } // namespace own_labs_detail
 
 QString ownLabsFolder()
 {
     auto folder = qEnvironmentVariable(ownLabsVariable);
     if (folder.isEmpty())
-        folder = own_labs_detail::settings().value(QLatin1String(own_labs_detail::settingsKey)).toString();
+        folder = userSettings().value(QLatin1String(own_labs_detail::settingsKey)).toString();
     if (folder.isEmpty()) // not "labs": an installation into the home folder has ours there
         folder =
             QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/halab/own-labs");
@@ -40,13 +32,13 @@ QString ownLabsFolder()
 
 bool isOwnLabsFolderLost()
 {
-    const auto chosen = own_labs_detail::settings().value(QLatin1String(own_labs_detail::settingsKey)).toString();
+    const auto chosen = userSettings().value(QLatin1String(own_labs_detail::settingsKey)).toString();
     return !chosen.isEmpty() && qEnvironmentVariableIsEmpty(ownLabsVariable) && !QFileInfo(chosen).isDir();
 }
 
 void keepOwnLabsFolder(const QString& folder)
 {
-    own_labs_detail::settings().setValue(QLatin1String(own_labs_detail::settingsKey), folder);
+    userSettings().setValue(QLatin1String(own_labs_detail::settingsKey), folder);
 }
 
 QStringList labFoldersIn(const QString& folder)

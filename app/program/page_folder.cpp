@@ -2,6 +2,7 @@
 
 #include "base/compression.h"
 #include "program/data_folder.h"
+#include "program/user_settings.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -9,7 +10,6 @@
 #include <QFileInfo>
 #include <QRegularExpression>
 #include <QSet>
-#include <QSettings>
 
 #include <cstddef>
 
@@ -22,13 +22,6 @@ constexpr qint64 fileBytesMax = 512LL * 1024 * 1024;
 struct PageText {
     Q_DECLARE_TR_FUNCTIONS(PageFolder)
 };
-
-/// The command line has not named itself to Qt.
-QSettings settings()
-{
-    const auto name = QStringLiteral("halab");
-    return QCoreApplication::organizationName().isEmpty() ? QSettings(name, name) : QSettings();
-}
 
 QByteArray bytesOf(const QString& path)
 {
@@ -88,7 +81,8 @@ Result<std::string> findPage()
     using namespace page_folder_detail;
     Status checked = fail(ErrorKind::NotFound,
         PageText::tr("This installation has no page for browsers. A release has it as an archive.").toStdString());
-    for (const auto& folder : {webFolder(), settings().value(QStringLiteral("pageFolder")).toString().toStdString()}) {
+    for (const auto& folder :
+        {webFolder(), userSettings().value(QStringLiteral("pageFolder")).toString().toStdString()}) {
         if (folder.empty())
             continue;
         checked = checkPage(folder);
@@ -102,7 +96,7 @@ Status keepPageFolder(const std::string& folder)
 {
     HALAB_TRY(checkPage(folder));
     const auto whole = QFileInfo(QString::fromStdString(folder)).absoluteFilePath();
-    page_folder_detail::settings().setValue(QStringLiteral("pageFolder"), whole);
+    userSettings().setValue(QStringLiteral("pageFolder"), whole);
     return {};
 }
 
