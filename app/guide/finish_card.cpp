@@ -2,7 +2,6 @@
 
 #include "guide/prediction_view.h"
 #include "guide/sentence_button.h"
-#include "lab/exercise/exercise.h"
 #include "platform/browser_words.h"
 #include "platform/frame.h"
 #include "theme/theme.h"
@@ -162,7 +161,7 @@ void FinishCard::show(const lab::GuideView& guide)
             .arg(guide.score)
             .arg(guide.scoreMax));
     if (guide.verdict == lab::Verdict::Fail)
-        m_title->setText(m_title->text() + u'\n' + tr("You need %1 points to pass").arg(lab::Exercise().passPoints));
+        m_title->setText(m_title->text() + u'\n' + tr("You need %1 points to pass").arg(guide.passPoints));
     const auto text = wordsHere(QString::fromStdString(guide.finishText)).toStdString();
     m_text->showText(text, termsIn(labTextAsHtml(text)) - m_explained);
     m_export->setVisible(std::ranges::any_of(guide.steps, [](const auto& step) { return !step.rounds.empty(); }));

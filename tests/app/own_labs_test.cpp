@@ -112,6 +112,22 @@ private Q_SLOTS:
         QVERIFY2(student.hurriesTo("why"), student.story()); // nobody has stopped the app this time
     }
 
+    void itsEndNamesItsOwnPassMark()
+    {
+        writeLab(own("strict"));
+        change(own("strict/lab.yaml"), "{pass: 70}", "{pass: 95}");
+        LabWindow lab({1440, 900}, m_course->path());
+        Student student(lab.window());
+        student.click(student.find("lab:own.strict"));
+        QVERIFY2(student.getsSolvedUpTo("why"), student.story());
+        lab.window().controller().answer("reason", "leader");
+        lab.window().controller().answer("reason", "log");
+        QVERIFY2(student.hurriesTo("finished"), student.story());
+        const auto labels = lab.window().findChildren<QLabel*>();
+        QVERIFY(
+            std::ranges::any_of(labels, [](auto* one) { return one->text().endsWith("You need 95 points to pass"); }));
+    }
+
     void thePlanHasItAndSaysWhenItHasGone()
     {
         writeLab(own("mine"));

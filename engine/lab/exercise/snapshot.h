@@ -339,6 +339,7 @@ struct GuideView {
     std::string waitingFor; ///< before step 1: what must hold yet
     int score = 0;
     int scoreMax = 100;
+    int passPoints = 70; ///< of 100
     bool ready = false;
     bool finished = false;
     Verdict verdict = Verdict::Unknown;

@@ -223,6 +223,7 @@ GuideView Runner::view() const
     out.forms = formsFor(out.currentStep, m_evidence);
     out.score = score();
     out.scoreMax = scoreMax();
+    out.passPoints = m_exercise.passPoints;
     out.ready = m_ready;
     out.finished = m_finished;
     out.verdict = m_verdict;
