@@ -88,8 +88,8 @@ SeatView seatViewOf(const classroom::Seat& seat, const classroom::Task& task, co
     const auto& lesson = lessons.of(task.lab);
     const auto* standing = seat.standingIn(task.lab);
     const bool isDone = standing && standing->isDone();
-    const auto& progress = isDone ? *standing : seat.progress;
     const bool isElsewhere = !seat.progress.lab.empty() && seat.progress.lab != task.lab;
+    const auto& progress = standing && (isDone || !isElsewhere) ? *standing : seat.progress;
     const auto hindrance = isDone ? QString() : hindranceText(seat, task, now);
     SeatView view{.number = seat.number,
         .name = shownLine(seat.name),

@@ -17,7 +17,7 @@ const Progress* Seat::standingIn(const std::string& lab) const
 {
     const auto result = results.find(lab);
     const auto* best = result == results.end() ? nullptr : &result->second.progress;
-    return progress.lab == lab && !(best && best->isDone()) ? &progress : best;
+    return progress.lab == lab && !(best && (best->isDone() || progress.step < 0)) ? &progress : best;
 }
 
 const Answer* Seat::answerTo(const std::string& lab, const std::string& question) const

@@ -55,7 +55,8 @@ struct Seat {
     Hindrance hindrance = Hindrance::None;
     bool takesLabs = true; ///< older programs do not
 
-    /// What counts in an exercise: the finished one, whatever is open now; else the latest. Null: it was never begun.
+    /// What counts in an exercise: the finished one, whatever is open now; else the open one once it has started;
+    /// else the best. Null: it was never begun.
     const Progress* standingIn(const std::string& lab) const;
     const Answer* answerTo(const std::string& lab, const std::string& question) const; ///< null: none was given
     Duration stuckFor(Time now) const; ///< zero: not stuck

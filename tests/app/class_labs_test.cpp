@@ -149,6 +149,27 @@ private Q_SLOTS:
     }
 
     /// One of ours that the student's HA Lab lacks, then one from the folder of the teacher's own.
+    /// As after a reload, or in a link that was opened before the exercise had caught up.
+    void aStartingLabHidesNoPoints_data()
+    {
+        QTest::addColumn<QString>("lab");
+        QTest::addColumn<int>("step");
+        QTest::addColumn<int>("shownPoints");
+        QTest::newRow("nothing is open") << "" << -1 << 45;
+        QTest::newRow("it is starting") << "a" << -1 << 45;
+        QTest::newRow("it was begun again") << "a" << 0 << 0;
+        QTest::newRow("another exercise") << "b" << -1 << 0;
+    }
+    void aStartingLabHidesNoPoints()
+    {
+        QFETCH(const QString, lab);
+        QFETCH(const int, step);
+        classroom::Seat seat;
+        seat.results["a"].progress = {.lab = "a", .step = 1, .steps = 4, .points = 45};
+        seat.progress = {.lab = lab.toStdString(), .step = step, .steps = 4};
+        QTEST(seatViewOf(seat, {.lab = "a"}, Lessons(), zeroTime).points, "shownPoints");
+    }
+
     void theClassSendsWhatIsListed()
     {
         QVERIFY(test::writeTeachersLab(ownLabsFolder() + QStringLiteral("/night")));
