@@ -26,7 +26,11 @@ private Q_SLOTS:
     /// Each file comes once, and all of them are less than students wait for.
     void theProgramComesAndShowsItself()
     {
-        open("");
+        // Our server is silent while the test looks for the browser's tab. The clock must not count those 2 s.
+        m_page = std::make_unique<OpenPage>("about:blank");
+        QVERIFY2(m_page->isReady(), m_page->log().constData());
+        m_page->call("Page.navigate", {{"url", m_server->address()}});
+        QVERIFY2(m_page->hasStarted(), m_page->log().constData());
         constexpr qint64 sentMax = 15'000'000;
         QVERIFY2(m_server->bytesSent() < sentMax, qPrintable(QString::number(m_server->bytesSent())));
         qInfo("%lld bytes; the first picture after %.0f ms", m_server->bytesSent(),
@@ -51,6 +55,35 @@ private Q_SLOTS:
         QVERIFY(m_page->sees("The course"));
         m_page->drop({qEnvironmentVariable("HALAB_SOURCE_DIR") + "/conf/high_availability"}, 600, 400);
         QVERIFY(m_page->sees("prometheus"));
+    }
+
+    void aFileThatIsOnlyShownTakesNoLetters()
+    {
+        open("?page=clusters");
+        m_page->play({"Start cluster", "warning, conf/prometheus.yml", "Show the file"});
+        const QString file = "document.querySelector('textarea[readonly]')";
+        QVERIFY(m_page->becomes(file + "?.selectionStart > 0"));
+        const auto text = m_page->evaluate(file + ".value").toString();
+        const int cursor = m_page->evaluate(file + ".selectionStart").toInt();
+        m_page->evaluate("document.activeElement.blur()"); // as a click beside the dialog does
+        m_page->press("q", 'Q');
+        m_page->press("End", 35);
+        QVERIFY(m_page->becomes(file + ".selectionStart > " + QString::number(cursor)));
+        QCOMPARE(m_page->evaluate(file + ".value").toString(), text);
+    }
+
+    void aLetterChoosesInAnOpenMenu()
+    {
+        open("");
+        QVERIFY(m_page->sees("The course"));
+        const auto search = m_page->find("Search the exercises");
+        m_page->clickAt(search["x"].toDouble(), search["y"].toDouble());
+        m_page->press("z", 'Z');
+        QVERIFY(m_page->becomes("[...document.querySelectorAll('input')].some((one) => one.value === 'z')"));
+        const auto menu = m_page->find("File", {QAccessible::MenuItem});
+        m_page->clickAt(menu["x"].toDouble(), menu["y"].toDouble());
+        m_page->press("k", 'K'); // Copy a link
+        QVERIFY(m_page->sees("Open an exercise, a cluster or a recording first"));
     }
 
     /// The page's one thread drills, and still takes a click.

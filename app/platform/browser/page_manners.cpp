@@ -2,6 +2,11 @@
 
 #include "theme/theme.h"
 
+#include <QApplication>
+#include <QInputMethodEvent>
+#include <QKeyEvent>
+#include <QMenu>
+
 #include <emscripten.h>
 
 /// The frames are elements in the shadow tree of Qt's screen.
@@ -27,6 +32,29 @@ EM_JS(void, halab_leave_zoom, (), {
 
 namespace halab::app {
 
+namespace page_manners_detail {
+
+class TypedLetters : public QObject {
+public:
+    using QObject::QObject;
+
+    bool eventFilter(QObject* watched, QEvent* event) override
+    {
+        if (event->type() != QEvent::InputMethod)
+            return false;
+        auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+        if (!menu)
+            return watched->property("readOnly").toBool();
+        if (const auto text = static_cast<QInputMethodEvent*>(event)->commitString(); text.size() == 1) {
+            QKeyEvent press(QEvent::KeyPress, text.front().toUpper().unicode(), Qt::NoModifier, text);
+            QCoreApplication::sendEvent(menu, &press);
+        }
+        return true;
+    }
+};
+
+} // namespace page_manners_detail
+
 void dressFrames()
 {
     const auto& theme = Theme::instance();
@@ -44,5 +72,7 @@ void dressFrames()
 }
 
 void leaveZoomToBrowser() { halab_leave_zoom(); }
+
+void aimTypedLetters() { qApp->installEventFilter(new page_manners_detail::TypedLetters(qApp)); }
 
 } // namespace halab::app

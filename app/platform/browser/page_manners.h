@@ -8,5 +8,7 @@ namespace halab::app {
 void dressFrames();
 /// Ctrl with +, − or 0 zooms the page, as everywhere else in the browser.
 void leaveZoomToBrowser();
+/// Qt writes typed letters into the text that has the focus, also if it is only for reading, or behind an open menu.
+void aimTypedLetters();
 
 } // namespace halab::app

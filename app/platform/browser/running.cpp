@@ -48,6 +48,7 @@ std::unique_ptr<QApplication> makeApplication()
     application->installEventFilter(new NewWindows(application.get()));
     takePastedText();
     leaveZoomToBrowser();
+    aimTypedLetters();
     return application;
 }
 
