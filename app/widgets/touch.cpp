@@ -19,6 +19,7 @@ namespace touch_detail {
 constexpr char keepsDrags[] = "keepsDrags";
 constexpr char takesPinches[] = "takesPinches";
 constexpr int stayMs = 600;
+constexpr int samePlace = 24; ///< pixels between the two taps of a double click
 constexpr QPointF outside(-10'000, -10'000);
 
 /// The page that can move in this direction, unless something below the finger means itself.
@@ -87,8 +88,8 @@ bool Touch::eventFilter(QObject* watched, QEvent* event)
     const auto type = event->type();
     if ((type == QEvent::TouchBegin || type == QEvent::TouchUpdate) && watched->isWindowType())
         pinch(*static_cast<QTouchEvent*>(event));
-    const bool isMouse =
-        type == QEvent::MouseButtonPress || type == QEvent::MouseMove || type == QEvent::MouseButtonRelease;
+    const bool isMouse = type == QEvent::MouseButtonPress || type == QEvent::MouseButtonDblClick ||
+        type == QEvent::MouseMove || type == QEvent::MouseButtonRelease;
     if (!isMouse || !watched->isWindowType())
         return false;
     const auto* mouse = static_cast<QMouseEvent*>(event);
@@ -96,6 +97,8 @@ bool Touch::eventFilter(QObject* watched, QEvent* event)
         return false;
     if (type == QEvent::MouseMove)
         return move(mouse->globalPosition());
+    if (type == QEvent::MouseButtonDblClick)
+        return tapAgain(*watched, *mouse);
     if (type == QEvent::MouseButtonRelease && m_phase == Phase::Scrolling) {
         // Not where the finger is now: a link would take it for a click.
         m_phase = Phase::Nothing;
@@ -113,9 +116,21 @@ bool Touch::eventFilter(QObject* watched, QEvent* event)
 void Touch::press(const QPointF& at)
 {
     m_phase = Phase::Pressed;
+    m_before = m_from;
     m_from = m_last = at;
     m_below = QApplication::widgetAt(at.toPoint());
     m_timer.start();
+}
+
+/// Qt 6.8 makes a double click of any two quick taps, and then keeps the second press from the widgets.
+bool Touch::tapAgain(QObject& window, const QMouseEvent& doubleClick) const
+{
+    if (QLineF(m_before, m_from).length() <= touch_detail::samePlace)
+        return false;
+    QMouseEvent press(QEvent::MouseButtonPress, doubleClick.position(), doubleClick.globalPosition(),
+        doubleClick.button(), doubleClick.buttons(), doubleClick.modifiers());
+    QCoreApplication::sendEvent(&window, &press);
+    return true;
 }
 
 bool Touch::move(const QPointF& at)

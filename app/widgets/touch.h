@@ -33,6 +33,7 @@ private:
     explicit Touch(QObject* parent);
 
     void press(const QPointF& at);
+    bool tapAgain(QObject& window, const QMouseEvent& doubleClick) const;
     bool move(const QPointF& at);
     bool release(const QPointF& at);
     void pinch(const QTouchEvent& touch);
@@ -45,6 +46,7 @@ private:
 
     Phase m_phase = Phase::Nothing;
     QPointF m_from; ///< on the screen, as all places here
+    QPointF m_before; ///< where the tap before this one began
     QPointF m_last;
     qreal m_span = 0; ///< between two fingers; 0 = there are not two
     QPointer<QWidget> m_below;

@@ -4,6 +4,7 @@
 #include "link/lab_controller.h"
 #include "support/real_time.h"
 #include "topology/topology_view.h"
+#include "widgets/tab_strip.h"
 #include "widgets/touch.h"
 #include "window/lab_page.h"
 
@@ -13,6 +14,7 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QSignalSpy>
 #include <QToolTip>
 #include <QVBoxLayout>
 
@@ -61,6 +63,34 @@ private Q_SLOTS:
         QTest::touchEvent(button, m_finger).press(0, button->rect().center(), button);
         QTest::touchEvent(button, m_finger).release(0, button->rect().center(), button);
         QCOMPARE(m_clicks, 1);
+    }
+
+    void quickTapsAreADoubleClickOnlyInOnePlace_data()
+    {
+        QTest::addColumn<QString>("second");
+        QTest::addColumn<int>("doubleClicks");
+        QTest::newRow("another tab") << "b" << 0;
+        QTest::newRow("the same tab") << "a" << 1;
+    }
+    void quickTapsAreADoubleClickOnlyInOnePlace()
+    {
+        QFETCH(const QString, second);
+        TabStrip tabs(nullptr);
+        tabs.setTabs({{"a", "The first", {}}, {"b", "The second", {}}});
+        tabs.resize(400, 50);
+        tabs.show();
+        QVERIFY(QTest::qWaitForWindowActive(&tabs));
+        const QSignalSpy doubleClicks(&tabs, &TabStrip::doubleClicked);
+        QTest::mouseClick(tabs.windowHandle(), Qt::MiddleButton); // Qt forgets the tap before
+        const int interval = QApplication::doubleClickInterval();
+        QApplication::setDoubleClickInterval(600'000); // also on a busy machine
+        for (auto* tab : {tabs.button("a"), tabs.button(second)}) {
+            QTest::touchEvent(tab, m_finger).press(0, tab->rect().center(), tab);
+            QTest::touchEvent(tab, m_finger).release(0, tab->rect().center(), tab);
+        }
+        QApplication::setDoubleClickInterval(interval);
+        QCOMPARE(tabs.current(), second);
+        QTEST(int(doubleClicks.count()), "doubleClicks");
     }
 
     void movingScrollsAndClicksNothing()

@@ -14,6 +14,13 @@ class WebPhoneTest : public QObject {
 
     static constexpr int narrow = 390, high = 844;
 
+    void tapAt(const QJsonObject& place)
+    {
+        const QJsonArray finger{QJsonObject{{"x", place["x"]}, {"y", place["y"]}}};
+        m_page->call("Input.dispatchTouchEvent", {{"type", "touchStart"}, {"touchPoints", finger}});
+        m_page->call("Input.dispatchTouchEvent", {{"type", "touchEnd"}, {"touchPoints", QJsonArray()}});
+    }
+
     /// Each as soon as it is there and stands still.
     void tap(const QStringList& names)
     {
@@ -28,9 +35,7 @@ class WebPhoneTest : public QObject {
             };
             QVERIFY2(eventually(standsStill, OpenPage::patience), qPrintable("there is no " + name));
             QVERIFY2(place["x"].toInt() < narrow && place["y"].toInt() < high, qPrintable(name + " is out of reach"));
-            const QJsonArray finger{QJsonObject{{"x", place["x"]}, {"y", place["y"]}}};
-            m_page->call("Input.dispatchTouchEvent", {{"type", "touchStart"}, {"touchPoints", finger}});
-            m_page->call("Input.dispatchTouchEvent", {{"type", "touchEnd"}, {"touchPoints", QJsonArray()}});
+            tapAt(place);
         }
     }
 
@@ -61,6 +66,14 @@ private Q_SLOTS:
         QVERIFY(m_page->sees("STEP 1"));
     }
     void cleanupTestCase() { m_page.reset(); }
+
+    void twoQuickTapsInTwoPlacesAreTwoClicks()
+    {
+        const auto story = m_page->find("Story"), picture = m_page->find("Picture");
+        tapAt(story);
+        tapAt(picture);
+        QVERIFY(m_page->sees("Picture of the cluster"));
+    }
 
     /// A browser zooms unless the page prevents it. Ctrl+1 is a key that the program takes.
     void zoomKeysAreTheBrowsers()
