@@ -148,7 +148,6 @@ private Q_SLOTS:
         QVERIFY(view().isDone && !desk.hasLabChanged());
     }
 
-    /// One of ours that the student's HA Lab lacks, then one from the folder of the teacher's own.
     /// As after a reload, or in a link that was opened before the exercise had caught up.
     void aStartingLabHidesNoPoints_data()
     {
@@ -170,6 +169,7 @@ private Q_SLOTS:
         QTEST(seatViewOf(seat, {.lab = "a"}, Lessons(), zeroTime).points, "shownPoints");
     }
 
+    /// One of ours that the student's HA Lab lacks, then one from the folder of the teacher's own.
     void theClassSendsWhatIsListed()
     {
         QVERIFY(test::writeTeachersLab(ownLabsFolder() + QStringLiteral("/night")));
