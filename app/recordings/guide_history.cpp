@@ -19,7 +19,7 @@ Result<GuideHistory> GuideHistory::of(const lab::Recording& recording)
     auto changes = (*grade)->changes();
     keep();
     while ((*grade)->step()) {
-        if (std::exchange(changes, (*grade)->changes()) != changes)
+        if (const auto previous = std::exchange(changes, (*grade)->changes()); previous != changes)
             keep();
     }
     keep();

@@ -33,7 +33,8 @@ inline std::vector<std::string_view> pieces(std::string_view bytes, std::size_t 
 {
     std::vector<std::string_view> out;
     while (bytes.size() > 2 && out.size() < most) {
-        const std::size_t length = takeByte(bytes) | static_cast<std::size_t>(takeByte(bytes)) << 8;
+        const std::size_t lowByte = takeByte(bytes);
+        const std::size_t length = lowByte | static_cast<std::size_t>(takeByte(bytes)) << 8;
         out.push_back(bytes.substr(0, length));
         bytes.remove_prefix(std::min(length, bytes.size()));
     }

@@ -62,7 +62,8 @@ private:
     {
         const auto newline = m_body.find('\n', m_at);
         const auto end = newline == std::string_view::npos ? m_body.size() : newline + 1;
-        return m_body.substr(std::exchange(m_at, end), end - m_at);
+        const auto start = std::exchange(m_at, end);
+        return m_body.substr(start, end - start);
     }
 
     /// Whether the line is a boundary and no more. That of the end has two more dashes.
