@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <utility>
 
 namespace halab::promql {
 
@@ -159,13 +160,12 @@ private:
         } else if (steps) {
             return wrong(seriesValues);
         }
+        // The stale marker is a signalling NaN, which any arithmetic destroys. It needs a path without an addition,
+        // because a compiler may turn a conditional addition into an unconditional addition of zero.
+        if (!steps)
+            return append(count + 1, [value]() -> std::optional<double> { return value; });
         // Added again and again, as the original does: 0.1 ten times is not 1.
-        return append(count + 1, [&, first = true]() mutable -> std::optional<double> {
-            if (steps && !first)
-                value += step;
-            first = false;
-            return value;
-        });
+        return append(count + 1, [&]() -> std::optional<double> { return std::exchange(value, value + step); });
     }
 
     /// One, several equal ones, or a row in which another one is added each time.
