@@ -8,6 +8,7 @@
 #include "lab/evidence/event_log.h"
 #include "lab/exercise/exercise.h"
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -21,6 +22,9 @@ struct Sample {
     json::Value json; ///< of a JSON answer
     std::string text;
     std::uint64_t version = 0; ///< of a poller's answer: no other text has had it
+    /// Cache for the `metric` predicate, by series selector: it is evaluated more often than the page changes.
+    /// Replace the whole Sample to change `text`.
+    mutable std::map<std::string, std::optional<double>> metricSums = {};
 };
 
 class Evidence {

@@ -29,10 +29,18 @@ private:
     Finding ofNode(const std::string& node, const Scope& scope, Evidence& evidence) const override
     {
         const auto* sample = freshAnswer(node, "/metrics", scope, evidence);
-        const auto sum = sample ? sumOn(sample->text) : std::nullopt;
+        const auto sum = sample ? cachedSum(*sample) : std::nullopt;
         if (!sum)
             return Finding::unknown();
         return m_wanted.holds(*sum) ? Finding::yes(sample->askedAt) : Finding::no();
+    }
+
+    std::optional<double> cachedSum(const Sample& sample) const
+    {
+        const auto [entry, isNew] = sample.metricSums.try_emplace(m_series);
+        if (isNew)
+            entry->second = sumOn(sample.text);
+        return entry->second;
     }
 
     std::optional<double> sumOn(const std::string& page) const

@@ -98,9 +98,10 @@ void Regrade::take(const FactOfApi& fact)
         return;
     }
     auto& sample = m_samples[asked];
-    if (sample.text != *fact.body || sample.askedAt == zeroTime)
-        sample.json = fact.isJson ? json::parse(*fact.body).value_or(json::Value{}) : json::Value{};
-    sample.text = *fact.body;
+    if (sample.text != *fact.body || sample.askedAt == zeroTime) {
+        sample = {
+            .json = fact.isJson ? json::parse(*fact.body).value_or(json::Value{}) : json::Value{}, .text = *fact.body};
+    }
     sample.askedAt = fact.askedAt;
     sample.status = fact.status;
 }
