@@ -6,7 +6,7 @@
 #include "classroom/attendance.h"
 #include "classroom/kept_seat.h"
 #include "host/world.h"
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/guide_view.h"
 
 #include <QObject>
 #include <QString>

@@ -5,6 +5,7 @@
 #include "cluster/own_files.h"
 #include "deploy/cluster/cluster.h"
 #include "lab/exercise/exercise.h"
+#include "lab/exercise/snapshot.h"
 
 #include <QString>
 

@@ -1,6 +1,7 @@
 #include "commands/lab_play.h"
 
 #include "lab/exercise/exercise.h"
+#include "lab/exercise/snapshot.h"
 #include "lab/runner/runner.h"
 
 #include <csignal>

@@ -2,13 +2,14 @@
 
 #include "base/text.h"
 #include "base/visible.h"
-#include "program/terminal.h"
 #include "host/vocabulary.h"
 #include "lab/checks/judge.h"
-#include "lab/words/event_words.h"
 #include "lab/exercise/code_blocks.h"
 #include "lab/exercise/exercise.h"
+#include "lab/exercise/snapshot.h"
 #include "lab/runner/runner.h"
+#include "lab/words/event_words.h"
+#include "program/terminal.h"
 
 #include <algorithm>
 #include <cstdio>

@@ -3,6 +3,7 @@
 #include "base/gotext.h"
 #include "base/url.h"
 #include "host/world.h"
+#include "lab/exercise/snapshot.h"
 #include "program/terminal.h"
 
 #include <algorithm>

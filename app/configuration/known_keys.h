@@ -2,7 +2,8 @@
 
 // The keys that the two servers' files may have, by the block in which they stand, with what they mean.
 
-#include "lab/exercise/snapshot.h"
+#include "base/time.h"
+#include "lab/exercise/node_state.h"
 
 #include <QList>
 #include <QString>

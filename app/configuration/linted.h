@@ -5,7 +5,8 @@
 
 #include "configuration/draft.h"
 #include "configuration/findings.h"
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/lint_finding.h"
+#include "lab/exercise/node_state.h"
 
 #include <QList>
 #include <QMap>

@@ -62,7 +62,7 @@ bool EventFilter::accepts(const Event& event) const
 
 bool EventFilter::filterAcceptsRow(int row, const QModelIndex&) const
 {
-    const auto* event = static_cast<const EventModel*>(sourceModel())->event(row);
+    const auto* event = static_cast<const EventModel*>(sourceModel())->eventAt(row);
     return event && accepts(*event);
 }
 

@@ -104,7 +104,7 @@ void EventModel::clear()
     endResetModel();
 }
 
-const Event* EventModel::event(int row) const
+const Event* EventModel::eventAt(int row) const
 {
     return row >= 0 && row < int(m_events.size()) ? &m_events[std::size_t(row)] : nullptr;
 }
@@ -115,7 +115,7 @@ int EventModel::columnCount(const QModelIndex& parent) const { return parent.isV
 
 QVariant EventModel::data(const QModelIndex& index, int role) const
 {
-    const auto* event = this->event(index.row());
+    const auto* event = eventAt(index.row());
     if (!event)
         return {};
     if (role == Qt::ForegroundRole && m_moment && event->at > *m_moment)

@@ -27,7 +27,7 @@ public:
     std::optional<halab::Time> moment() const { return m_moment; }
     void add(const lab::EventBatch& events);
     void clear();
-    const Event* event(int row) const;
+    const Event* eventAt(int row) const;
     const std::deque<Event>& events() const { return m_events; }
     std::size_t bytes() const { return m_bytes; } ///< what they take in memory, about
     /// From here on no event is missing; zeroTime: from the beginning.

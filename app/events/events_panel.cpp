@@ -101,7 +101,7 @@ EventsPanel::EventsPanel(QWidget* parent)
     });
     // By click or Enter; walking through the rows leaves the inspector alone.
     const auto choose = [this](const QModelIndex& index) {
-        const auto* event = m_model->event(m_filter->mapToSource(index).row());
+        const auto* event = m_model->eventAt(m_filter->mapToSource(index).row());
         if (!event)
             return;
         const auto id = event->id;
@@ -202,7 +202,7 @@ void EventsPanel::add(const lab::EventBatch& events)
     const auto* bar = m_table->verticalScrollBar();
     const bool atEnd = bar->value() >= bar->maximum() - 4;
     // Where room is made among the old events, the table begins anew: the row at its top stays there.
-    const auto* top = atEnd ? nullptr : m_model->event(m_filter->mapToSource(m_table->indexAt({0, 0})).row());
+    const auto* top = atEnd ? nullptr : m_model->eventAt(m_filter->mapToSource(m_table->indexAt({0, 0})).row());
     const auto topEvent = top ? top->id : 0;
     m_model->add(events);
     if (topEvent != 0)
@@ -220,7 +220,7 @@ int EventsPanel::rowUpTo(Time moment, EventId event) const
     int first = 0, behind = m_filter->rowCount();
     while (first < behind) {
         const int middle = (first + behind) / 2;
-        const auto* there = m_model->event(m_filter->mapToSource(m_filter->index(middle, 0)).row());
+        const auto* there = m_model->eventAt(m_filter->mapToSource(m_filter->index(middle, 0)).row());
         if (event != 0 ? there->id <= event : there->at <= moment)
             first = middle + 1;
         else

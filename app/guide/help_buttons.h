@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/guide_view.h"
 
 #include <QFont>
 #include <QWidget>

@@ -2,8 +2,6 @@
 
 // In a small window the finished steps are numbers in a row; each opens its step above the current one.
 
-#include "lab/exercise/snapshot.h"
-
 #include <QAbstractButton>
 #include <QWidget>
 

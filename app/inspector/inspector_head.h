@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/cluster_view.h"
 
 #include <QWidget>
 

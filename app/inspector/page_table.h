@@ -4,7 +4,7 @@
 // an exercise calls "opened" walk over the table.
 
 #include "host/trace.h"
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/cluster_view.h"
 
 #include <QList>
 #include <QString>

@@ -5,7 +5,8 @@
 // in the air. Who owns it moves it on and asks what is where; Presentation (link/presentation.h) shows what a message
 // brought once it has landed here.
 
-#include "lab/exercise/snapshot.h"
+#include "host/trace.h"
+#include "lab/exercise/cluster_view.h"
 #include "theme/shapes.h"
 
 #include <QString>

@@ -2,7 +2,7 @@
 
 // Answers in words: how much there is, why there is nothing, what went wrong. Pure.
 
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/cluster_view.h"
 #include "query/query_answer.h"
 
 #include <QString>

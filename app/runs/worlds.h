@@ -1,7 +1,5 @@
 #pragma once
 
-#include "lab/exercise/snapshot.h"
-
 #include <QObject>
 
 #include <map>

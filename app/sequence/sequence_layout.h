@@ -2,7 +2,7 @@
 
 // Where the things of the lanes stand in a picture: pure geometry, by which it is painted, clicked and read.
 
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/cluster_view.h"
 #include "sequence/sequence_item.h"
 #include "sequence/time_scale.h"
 

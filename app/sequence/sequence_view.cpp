@@ -80,7 +80,7 @@ void SequenceView::addRows(int first, int last)
     const auto frontOf = [this] { return m_sequence.items().empty() ? nullptr : &m_sequence.items().front(); };
     const auto* before = frontOf();
     for (int row = first; row <= last; ++row)
-        m_sequence.add(*m_events.event(row));
+        m_sequence.add(*m_events.eventAt(row));
     if (before && before != frontOf())
         arrange(); // what is on screen may be among those that were let go
     followSoon();

@@ -6,6 +6,7 @@
 // Ctrl it zooms around the pointer. Keys: up and down change the lane, left and right go along it, Enter opens, + and −
 // zoom.
 
+#include "lab/exercise/snapshot.h"
 #include "sequence/sequence_items.h"
 #include "sequence/sequence_layout.h"
 

@@ -3,6 +3,7 @@
 // What each Alertmanager has written or heard by gossip, and what was lost at a cut, for any moment of a run. The trace
 // does not say what a node reads from its disk, so nothing from before its last start is told.
 
+#include "lab/exercise/cluster_view.h"
 #include "topology/picture_state.h"
 
 #include <deque>

@@ -2,7 +2,7 @@
 
 // What the nodes of the picture share, whatever their form.
 
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/cluster_view.h"
 #include "link/node_mark.h"
 
 #include <QColor>

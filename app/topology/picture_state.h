@@ -4,7 +4,7 @@
 // from the trace, state_texts.h has their words, and state_painting.h draws them.
 
 #include "explain/notification_judge.h"
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/step_display.h"
 
 #include <map>
 #include <optional>

@@ -3,6 +3,7 @@
 // The state that the picture shows, for any moment of a run. It knows nothing but the events that it was given, so it
 // is the same live, in the past and in a recording. It keeps them for itself: the table of events forgets old scrapes.
 
+#include "lab/exercise/snapshot.h"
 #include "topology/gossip_history.h"
 #include "topology/phone_history.h"
 #include "topology/picture_state.h"

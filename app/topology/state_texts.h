@@ -2,6 +2,7 @@
 
 // The words for what nodes hold (picture_state.h): those on the cards, and the same for a screen reader.
 
+#include "lab/exercise/cluster_view.h"
 #include "topology/picture_state.h"
 
 #include <QCoreApplication>

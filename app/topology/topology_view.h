@@ -9,6 +9,7 @@
 // Keyboard: arrows walk from node to node, L through its links, G through machines and zones. Enter or Space selects, the
 // menu key (or M) opens the verbs, Delete stops a node, Esc chooses the cluster as a whole. On a job Enter lists its nodes.
 
+#include "lab/exercise/snapshot.h"
 #include "lab/picture/figures.h"
 #include "link/message_animator.h"
 #include "link/node_mark.h"

@@ -4,7 +4,6 @@
 // more, so that the cluster is as it was, and gives the points back.
 
 #include "base/result.h"
-#include "lab/exercise/snapshot.h"
 
 #include <cstdint>
 #include <map>
@@ -12,6 +11,8 @@
 #include <vector>
 
 namespace halab::lab {
+
+struct GuideView;
 
 struct SavedStep {
     std::string id;

@@ -9,8 +9,8 @@
 #include "host/http/message.h"
 #include "host/world.h"
 #include "lab/exercise/lab_command.h"
+#include "lab/exercise/node_state.h"
 #include "lab/exercise/redesign.h"
-#include "lab/exercise/snapshot.h"
 #include "lab/saved_run.h"
 
 #include <functional>
@@ -55,6 +55,7 @@ enum class RunUntil {
 
 struct Exercise;
 struct PostedAlert;
+struct Snapshot;
 class Runner;
 
 /// What a node runs with: as it is now, and as the lab gave it.

@@ -5,6 +5,8 @@
 #include "host/vocabulary.h"
 #include "support/registry.h"
 
+#include <QAbstractItemModelTester>
+
 using namespace halab;
 using namespace halab::app;
 
@@ -27,6 +29,8 @@ private Q_SLOTS:
         EventModel model;
         EventId id = 0;
         for (int batch = 0; batch < 210; ++batch) {
+            if (batch == 209) // the model is full, so this batch also removes rows
+                new QAbstractItemModelTester(&model, &model);
             std::vector<Event> events;
             for (int i = 0; i < 100; ++i) {
                 events.push_back(test::sampleEvent(
@@ -37,9 +41,9 @@ private Q_SLOTS:
         }
         QCOMPARE_LE(model.rowCount(), rowsAtMost);
         QCOMPARE_GE(model.rowCount(), rowsAtMost * 8 / 10);
-        QCOMPARE(model.event(model.rowCount() - 1)->id, id);
-        QCOMPARE(model.event(0)->id, id - EventId(model.rowCount()) + 1);
-        QCOMPARE(model.wholeSince(), model.event(0)->at - std::chrono::seconds{1}); // of the last one that went
+        QCOMPARE(model.eventAt(model.rowCount() - 1)->id, id);
+        QCOMPARE(model.eventAt(0)->id, id - EventId(model.rowCount()) + 1);
+        QCOMPARE(model.wholeSince(), model.eventAt(0)->at - std::chrono::seconds{1}); // of the last one that went
     }
 
     /// Hours of probes with a decision now and then: all decisions are still there.

@@ -5,6 +5,7 @@
 
 #include "deploy/rules/lab_linter.h"
 #include "host/world.h"
+#include "lab/exercise/snapshot.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
 

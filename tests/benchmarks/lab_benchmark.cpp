@@ -5,6 +5,7 @@
 
 #include "benchmarks/usage.h"
 #include "lab/exercise/exercise.h"
+#include "lab/exercise/snapshot.h"
 #include "lab/nodes/kinds.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"

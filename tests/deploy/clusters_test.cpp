@@ -6,6 +6,7 @@
 #include "deploy/sources/lab.h"
 #include "deploy/targets/target.h"
 #include "host/vocabulary.h"
+#include "lab/exercise/snapshot.h"
 #include "lab/loading/loader.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"

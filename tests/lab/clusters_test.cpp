@@ -4,6 +4,7 @@
 #include "lab/cluster/growth.h"
 #include "lab/cluster/lab_text.h"
 #include "lab/cluster/workshop.h"
+#include "lab/exercise/snapshot.h"
 #include "lab/nodes/kinds.h"
 #include "lab/support.h"
 #include "support/real_time.h"

@@ -3,6 +3,7 @@
 
 #include "base/gotext.h"
 #include "lab/exercise/question.h"
+#include "lab/exercise/snapshot.h"
 #include "lab/runner/time_sum.h"
 #include "support.h"
 #include "support/registry.h"

@@ -5,6 +5,7 @@
 #include "explain/story.h"
 #include "explain/trace.h"
 #include "lab/exercise/question.h"
+#include "lab/exercise/snapshot.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
 #include "trace_reader.h"

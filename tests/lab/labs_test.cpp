@@ -3,8 +3,9 @@
 
 #include "base/json.h"
 #include "host/vocabulary.h"
-#include "support/registry.h"
+#include "lab/exercise/snapshot.h"
 #include "support.h"
+#include "support/registry.h"
 
 #include <QDateTime>
 #include <QTimeZone>

@@ -3,6 +3,7 @@
 // Two Alertmanagers on two machines in two zones, and a pager on a third machine. Its times are short.
 
 #include "host/vocabulary.h"
+#include "lab/exercise/snapshot.h"
 #include "lab/loading/loader.h"
 #include "lab/nodes/faults.h"
 #include "lab/runner/posted_alerts.h"

@@ -1,7 +1,8 @@
 // A whole lab, small enough to see through: one receiver that is stopped, in the simulated world.
 
-#include "support/registry.h"
+#include "lab/exercise/snapshot.h"
 #include "support.h"
+#include "support/registry.h"
 
 using namespace std::chrono_literals;
 using halab::lab::Session;

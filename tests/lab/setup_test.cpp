@@ -1,6 +1,7 @@
 // What a lab does before the first step: the student has to find out, so nothing tells of it before the end.
 
 #include "host/vocabulary.h"
+#include "lab/exercise/snapshot.h"
 #include "support.h"
 #include "support/real_time.h"
 

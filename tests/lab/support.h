@@ -4,6 +4,7 @@
 
 #include "deploy/rules/lab_linter.h"
 #include "host/world.h"
+#include "lab/exercise/snapshot.h"
 #include "lab/loading/loader.h"
 #include "lab/loading/loading.h"
 #include "lab/runner/runner.h"

@@ -358,7 +358,7 @@ private Q_SLOTS:
         for (const char* target : {"/", "/am/x", "/am/x/-/healthy", "/am/x/api/v2", "/am/x/api/v2/receivers", "/metrics",
                  "/am/x/api/v1/receivers", "/am/X/api/v1/RECEIVERS", "/api/v2/", "/am/x/api/v2/nope"}) {
             const auto real = halab::test::http(m_real.port, "GET", target), ours = halab::test::http(m_ours.port, "GET", target);
-            QCOMPARE(QPair(target, ours.status), QPair(target, real.status));
+            QCOMPARE(std::pair(target, ours.status), std::pair(target, real.status));
             QCOMPARE(web_oracle::comparable(ours), web_oracle::comparable(real));
             QCOMPARE(ours.body, real.body);
         }

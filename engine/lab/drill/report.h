@@ -5,6 +5,7 @@
 
 #include "lab/drill/failure.h"
 #include "lab/drill/promise.h"
+#include "lab/exercise/verdict.h"
 
 #include <array>
 #include <cstddef>

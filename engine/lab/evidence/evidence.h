@@ -7,6 +7,7 @@
 #include "base/time.h"
 #include "lab/evidence/event_log.h"
 #include "lab/exercise/exercise.h"
+#include "lab/exercise/lint_finding.h"
 
 #include <map>
 #include <optional>

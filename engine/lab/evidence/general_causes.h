@@ -4,6 +4,7 @@
 // that waits for a restart, a silence that nobody asked for. Each is read from the trace alone.
 
 #include "lab/evidence/evidence.h"
+#include "lab/exercise/guide_view.h"
 
 #include <vector>
 

@@ -7,9 +7,10 @@
 #include "base/time.h"
 #include "lab/exercise/action.h"
 #include "lab/exercise/event_pattern.h"
-#include "lab/exercise/translation.h"
+#include "lab/exercise/node_state.h"
 #include "lab/exercise/predicate.h"
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/step_display.h"
+#include "lab/exercise/translation.h"
 
 #include <cstdint>
 #include <map>

@@ -6,6 +6,7 @@
 #include "explain/deliveries.h"
 #include "explain/notification_judge.h"
 #include "lab/evidence/evidence.h"
+#include "lab/exercise/snapshot.h"
 #include "lab/live/newest_alert.h"
 #include "lab/nodes/fleet.h"
 #include "lab/nodes/poller.h"

@@ -4,6 +4,7 @@
 // that the exercise has placed in its current step.
 
 #include "lab/evidence/evidence.h"
+#include "lab/exercise/snapshot.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
 

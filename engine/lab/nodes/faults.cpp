@@ -3,6 +3,7 @@
 #include "base/durations.h"
 #include "base/words.h"
 #include "host/vocabulary.h"
+#include "lab/exercise/snapshot.h"
 #include "lab/nodes/fleet.h"
 #include "lab/nodes/kinds.h"
 #include "lab/nodes/kubernetes/controller.h"

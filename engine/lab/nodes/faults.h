@@ -5,8 +5,9 @@
 // fault is a row here, and a verb of Fleet or Wires that does it.
 
 #include "base/result.h"
+#include "host/trace.h"
 #include "lab/exercise/lab_command.h"
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/node_state.h"
 
 #include <array>
 #include <optional>
@@ -18,6 +19,7 @@ namespace halab::lab {
 class Fleet;
 class Wires;
 struct NodeSpec;
+struct Snapshot;
 
 struct Fault {
     enum class Target {

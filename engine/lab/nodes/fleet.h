@@ -5,6 +5,7 @@
 
 #include "host/node.h"
 #include "host/world.h"
+#include "lab/exercise/cluster_view.h"
 #include "lab/exercise/exercise.h"
 
 #include <functional>

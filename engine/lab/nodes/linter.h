@@ -4,7 +4,7 @@
 // way of many to write a deployment down; so here is a place for a linter, and engine/deploy fills it
 // (deploy/rules/lab_linter.h). A program without one has nothing to say.
 
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/lint_finding.h"
 
 #include <map>
 #include <string>

@@ -5,7 +5,7 @@
 
 #include "host/http/client.h"
 #include "lab/evidence/evidence.h"
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/cluster_view.h"
 
 #include <functional>
 #include <map>

@@ -4,8 +4,8 @@
 
 #include "host/links.h"
 #include "host/trace.h"
+#include "lab/exercise/cluster_view.h"
 #include "lab/exercise/exercise.h"
-#include "lab/exercise/snapshot.h"
 
 #include <map>
 #include <tuple>

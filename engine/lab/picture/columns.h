@@ -2,11 +2,13 @@
 
 // Nodes stand in columns from left to right, as alerts go.
 
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/cluster_view.h"
 
 #include <cstddef>
 
 namespace halab::lab {
+
+struct Snapshot;
 
 inline constexpr std::size_t columnCount = 5;
 

@@ -2,6 +2,7 @@
 
 #include "base/words.h"
 #include "lab/exercise/exercise.h"
+#include "lab/exercise/snapshot.h"
 #include "lab/nodes/kinds.h"
 #include "lab/nodes/names.h"
 #include "lab/nodes/wiring.h"

@@ -2,7 +2,7 @@
 
 // What the picture of a cluster has, before anything has a place: cards, frames, and links that are drawn as one.
 
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/cluster_view.h"
 
 #include <map>
 #include <set>
@@ -10,6 +10,8 @@
 #include <vector>
 
 namespace halab::lab {
+
+struct Snapshot;
 
 struct Exercise;
 

@@ -3,6 +3,7 @@
 // The picture for a runbook or a slide: all of it, with a title and a legend. It needs no fonts: the widths of texts
 // are estimated, with room for wide ones.
 
+#include "lab/exercise/snapshot.h"
 #include "lab/picture/figures.h"
 
 namespace halab::lab::picture {

@@ -7,8 +7,9 @@
 
 #include "base/result.h"
 #include "host/disk.h"
+#include "lab/exercise/cluster_view.h"
 #include "lab/exercise/exercise.h"
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/verdict.h"
 #include "lab/runner/order.h"
 
 #include <cstdint>

@@ -4,6 +4,7 @@
 
 #include "base/gzip_stream.h"
 #include "lab/evidence/evidence.h"
+#include "lab/exercise/snapshot.h"
 #include "lab/recording/recording.h"
 
 #include <map>

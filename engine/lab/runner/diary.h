@@ -4,7 +4,7 @@
 // a wrong way.
 
 #include "host/trace.h"
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/guide_view.h"
 
 #include <map>
 #include <optional>

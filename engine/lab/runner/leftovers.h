@@ -4,7 +4,7 @@
 // this step or a later one, and the texts of their checks cannot know that.
 
 #include "lab/evidence/evidence.h"
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/guide_view.h"
 
 #include <functional>
 #include <vector>

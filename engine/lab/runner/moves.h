@@ -4,6 +4,7 @@
 // so a recording says the same. A challenge stays lost until it begins again, in a new run.
 
 #include "lab/evidence/evidence.h"
+#include "lab/exercise/guide_view.h"
 
 #include <string>
 #include <vector>

@@ -4,6 +4,7 @@
 // last when it ended.
 
 #include "host/clock.h"
+#include "lab/exercise/cluster_view.h"
 #include "lab/session.h"
 
 #include <cstdint>

@@ -4,6 +4,7 @@
 // event that fits. They may be played again and again; the last trial counts.
 
 #include "lab/checks/judge.h"
+#include "lab/exercise/guide_view.h"
 
 #include <map>
 #include <string>

@@ -8,6 +8,7 @@
 // that fits its anchor: each is an attempt (step_attempt.h).
 
 #include "lab/checks/judge.h"
+#include "lab/exercise/guide_view.h"
 #include "lab/runner/diary.h"
 #include "lab/runner/moves.h"
 #include "lab/runner/order.h"
@@ -15,7 +16,6 @@
 #include "lab/runner/step_attempt.h"
 #include "lab/runner/truths.h"
 #include "lab/saved_run.h"
-#include "lab/exercise/snapshot.h"
 
 #include <functional>
 #include <string>

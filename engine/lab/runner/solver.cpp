@@ -5,6 +5,7 @@
 #include "base/rfc3339.h"
 #include "base/words.h"
 #include "lab/exercise/question.h"
+#include "lab/exercise/snapshot.h"
 #include "lab/loading/theory.h"
 #include "lab/runner/drill_play.h"
 #include "lab/runner/runner.h"

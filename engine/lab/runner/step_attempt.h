@@ -6,7 +6,7 @@
 // begins the next attempt. The Runner decides when.
 
 #include "lab/checks/judge.h"
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/guide_view.h"
 
 #include <map>
 #include <optional>

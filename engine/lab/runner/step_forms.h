@@ -2,7 +2,7 @@
 
 // What the window's forms propose for a step. No lab has to say it: it follows from the step's `solve`.
 
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/guide_view.h"
 
 namespace halab::lab {
 

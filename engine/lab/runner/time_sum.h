@@ -1,7 +1,7 @@
 #pragma once
 
 #include "lab/checks/judge.h"
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/guide_view.h"
 
 #include <vector>
 

@@ -3,7 +3,7 @@
 // What has come of the students' predictions: found in the checks that a question names, and kept.
 
 #include "lab/checks/judge.h"
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/guide_view.h"
 
 #include <functional>
 #include <map>

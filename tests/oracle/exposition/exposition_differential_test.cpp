@@ -26,8 +26,8 @@ int exposition_setting(const char* name, int otherwise)
 /// The ways to scrape that change what is kept.
 constexpr const char* exposition_jobs[] = {"", "", "", "honor_labels: true", "honor_timestamps: false",
     "sample_limit: 3", "label_limit: 4", "label_value_length_limit: 8", "label_name_length_limit: 8",
-    "metric_relabel_configs: [{source_labels: [a], regex: 'a.*', action: drop}, {source_labels: [b], target_label: "
-    "__name__, regex: '(.+)'}]"};
+    ("metric_relabel_configs: [{source_labels: [a], regex: 'a.*', action: drop}, {source_labels: [b], target_label: "
+     "__name__, regex: '(.+)'}]")};
 
 std::string exposition_text(const QJsonValue& value)
 {

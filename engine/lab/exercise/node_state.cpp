@@ -1,4 +1,4 @@
-#include "lab/exercise/snapshot.h"
+#include "lab/exercise/node_state.h"
 
 namespace halab::lab {
 
@@ -13,16 +13,6 @@ std::string_view nodeStateName(NodeState state)
     case NodeState::Killed: return "killed";
     case NodeState::Paused: return "paused";
     case NodeState::Failed: return "failed";
-    }
-    return {};
-}
-
-std::string_view verdictName(Verdict verdict)
-{
-    switch (verdict) {
-    case Verdict::Unknown: return "unknown";
-    case Verdict::Pass: return "pass";
-    case Verdict::Fail: return "fail";
     }
     return {};
 }

@@ -1,0 +1,14 @@
+#pragma once
+
+// The kinds of nodes in a lab, and the states of their lifecycle.
+
+#include <string_view>
+
+namespace halab::lab {
+
+enum class NodeKind { Prometheus, Alertmanager, Receiver, Target, Balancer, Store, Kubernetes };
+enum class NodeState { Starting, Settling, Running, Stopping, Stopped, Killed, Paused, Failed };
+
+std::string_view nodeStateName(NodeState state); ///< "settling"
+
+} // namespace halab::lab
