@@ -9,6 +9,7 @@
 #include "base/yaml.h"
 #include "lab/runner/solver.h"
 #include "lab/student.h"
+#include "support/forked.h"
 #include "support/registry.h"
 
 #include <algorithm>
@@ -153,13 +154,8 @@ class NearMissesTest : public QObject {
     }
 
     /// The step is solved as it should be, but from the moment on when the check begins to listen, none can come.
-    static void staysOpen(const QString& lab, const std::string& step, const std::string& check, const Hush& way)
+    static void staysOpen(Session& run, const std::string& step, const std::string& check, const Hush& way)
     {
-        const auto session = Session::open(
-            {.labFolder = lab.toStdString(), .runtime = "simulated", .timing = "classroom", .headless = true});
-        QVERIFY2(session, session ? "" : session.error().toString().c_str());
-        auto& run = **session;
-        QVERIFY2(lt::goTo(run, step), lt::describe(run).constData());
         const auto* judge = run.runner().judge(check);
         if (judge->isSettled()) // it was decided while the step before was under way
             return;
@@ -171,6 +167,33 @@ class NearMissesTest : public QObject {
         const auto command = std::string(way.verb) + (way.kind == halab::lab::NodeKind::Receiver ? " webhook" : " all");
         QVERIFY2(judge->verdict() != Verdict::Pass || hasFailedGuard(run),
             (step + ", " + command + ": “" + check + "” has ticked").c_str());
+    }
+
+    /// Performs the commands of `miss` in a lab that has reached its step, and verifies the outcome.
+    static void playNearMiss(Session& run, const NearMiss& miss)
+    {
+        halab::lab::Solver student(
+            run, run.runner(), run.world().host("student")->clock(),
+            [&](const std::string& text) { return lt::meant(run, text); }, halab::lab::Actor::Student);
+        student.begin(miss.commands);
+        std::string ticked;
+        const auto hasTicked = [&] {
+            student.tick();
+            ticked = tickedOf(run, miss);
+            return !ticked.empty();
+        };
+        run.world().runUntil([&] { return hasTicked() || !student.isBusy(); }, 10min);
+        QVERIFY2(student.error().empty(), (miss.name + ": " + student.error()).c_str());
+        run.world().runUntil([&] { return hasTicked() || run.runner().isFinished(); }, miss.watched);
+        QVERIFY2(ticked.empty(), (miss.step + ", " + miss.name + ": “" + ticked + "” has ticked").c_str());
+        const auto story = miss.name + "\n" + lt::describe(run).toStdString();
+        for (const auto& id : miss.ticked) {
+            const auto* judge = run.runner().judge(id);
+            QVERIFY2(judge && judge->verdict() == Verdict::Pass && judge->points() == judge->check().points,
+                (id + " has not ticked: " + story).c_str());
+        }
+        QVERIFY2(
+            guideText(run).contains(QString::fromStdString(miss.says)), (guideText(run).toStdString() + story).c_str());
     }
 
 private Q_SLOTS:
@@ -185,36 +208,18 @@ private Q_SLOTS:
     void doNotTick()
     {
         QFETCH(QString, lab);
-        const auto misses = nearMissesOf(lab.section('/', -1).toStdString());
+        auto misses = nearMissesOf(lab.section('/', -1).toStdString());
         QVERIFY2(!misses.empty(), "the lab has no near misses");
+        const auto session = Session::open(
+            {.labFolder = lab.toStdString(), .runtime = "simulated", .timing = "classroom", .headless = true});
+        QVERIFY2(session, session ? "" : session.error().toString().c_str());
+        auto& run = **session;
+        const auto& steps = run.exercise().steps;
+        std::ranges::stable_sort(misses, {},
+            [&](const NearMiss& miss) { return std::ranges::find(steps, miss.step, &halab::lab::Step::id); });
         for (const auto& miss : misses) {
-            const auto session = Session::open(
-                {.labFolder = lab.toStdString(), .runtime = "simulated", .timing = "classroom", .headless = true});
-            QVERIFY2(session, session ? "" : session.error().toString().c_str());
-            auto& run = **session;
             QVERIFY2(lt::goTo(run, miss.step), (miss.name + "\n" + lt::describe(run).toStdString()).c_str());
-            halab::lab::Solver student(
-                run, run.runner(), run.world().host("student")->clock(),
-                [&](const std::string& text) { return lt::meant(run, text); }, halab::lab::Actor::Student);
-            student.begin(miss.commands);
-            std::string ticked;
-            const auto hasTicked = [&] {
-                student.tick();
-                ticked = tickedOf(run, miss);
-                return !ticked.empty();
-            };
-            run.world().runUntil([&] { return hasTicked() || !student.isBusy(); }, 10min);
-            QVERIFY2(student.error().empty(), (miss.name + ": " + student.error()).c_str());
-            run.world().runUntil([&] { return hasTicked() || run.runner().isFinished(); }, miss.watched);
-            QVERIFY2(ticked.empty(), (miss.step + ", " + miss.name + ": “" + ticked + "” has ticked").c_str());
-            const auto story = miss.name + "\n" + lt::describe(run).toStdString();
-            for (const auto& id : miss.ticked) {
-                const auto* judge = run.runner().judge(id);
-                QVERIFY2(judge && judge->verdict() == Verdict::Pass && judge->points() == judge->check().points,
-                    (id + " has not ticked: " + story).c_str());
-            }
-            QVERIFY2(guideText(run).contains(QString::fromStdString(miss.says)),
-                (guideText(run).toStdString() + story).c_str());
+            halab::test::verifyInFork([&] { playNearMiss(run, miss); });
         }
     }
 
@@ -225,15 +230,20 @@ private Q_SLOTS:
         const auto machine = halab::makeMachineHost();
         const auto exercise = halab::lab::loadExercise(machine->host().disk(), lab.toStdString(), "classroom");
         QVERIFY(exercise);
+        const auto session = Session::open(
+            {.labFolder = lab.toStdString(), .runtime = "simulated", .timing = "classroom", .headless = true});
+        QVERIFY2(session, session ? "" : session.error().toString().c_str());
+        auto& run = **session;
         for (const auto& step : exercise->steps) {
             for (const auto& check : step.checks) {
                 const auto names = check.predicate->names();
                 if (!waitsForSilence(check) || std::ranges::find(names, "webhook") == names.end())
                     continue;
+                QVERIFY2(lt::goTo(run, step.id), lt::describe(run).constData());
                 for (const auto& way : hushes) {
                     const bool isLesson = exercise->id == "watchdog" && way.kind == halab::lab::NodeKind::Alertmanager;
                     if (!isLesson)
-                        staysOpen(lab, step.id, check.id, way);
+                        halab::test::verifyInFork([&] { staysOpen(run, step.id, check.id, way); });
                 }
             }
         }

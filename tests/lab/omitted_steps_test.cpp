@@ -2,6 +2,7 @@
 
 #include "host/vocabulary.h"
 #include "solved.h"
+#include "support/forked.h"
 #include "support/registry.h"
 
 #include <algorithm>
@@ -45,17 +46,15 @@ private Q_SLOTS:
     {
         QFETCH(QString, lab);
         QFETCH(QString, timing);
-        const auto machine = halab::makeMachineHost();
-        const auto exercise = halab::lab::loadExercise(machine->host().disk(), lab.toStdString(), timing.toStdString());
-        QVERIFY(exercise);
-        for (int omitted = 1; omitted < int(exercise->steps.size()); ++omitted) {
-            const auto& step = exercise->steps[std::size_t(omitted)];
+        const auto session = lt::openSimulated(lab, timing);
+        QVERIFY(session);
+        const auto& runner = session->runner();
+        const auto steps = session->exercise().steps;
+        int solved = -1;
+        for (int omitted = 1; omitted < int(steps.size()); ++omitted) {
+            const auto& step = steps[std::size_t(omitted)];
             if (step.solve.empty() || step.kind == "observe")
                 continue; // it only watches
-            const auto session = lt::openSimulated(lab, timing);
-            QVERIFY(session);
-            const auto& runner = session->runner();
-            int solved = -1;
             const auto isThere = [&] {
                 if (runner.isReady() && runner.currentStep() > solved && runner.currentStep() < omitted &&
                     !session->isSolving()) {
@@ -65,11 +64,14 @@ private Q_SLOTS:
                 return runner.isReady() && runner.currentStep() >= omitted;
             };
             QVERIFY2(session->world().runUntil(isThere, 60min), lt::describe(*session).constData());
-            session->world().runUntil([] { return false; }, 1min);
-            if (!needsTheStudent(*session))
-                session->world().runUntil([] { return false; }, 9min);
-            QVERIFY2(!runner.isFinished() && runner.currentStep() == omitted,
-                (step.id + " passed although nobody did anything\n" + lt::describe(*session).toStdString()).c_str());
+            halab::test::verifyInFork([&] {
+                session->world().runUntil([] { return false; }, 1min);
+                if (!needsTheStudent(*session))
+                    session->world().runUntil([] { return false; }, 9min);
+                QVERIFY2(!runner.isFinished() && runner.currentStep() == omitted,
+                    (step.id + " passed although nobody did anything\n" + lt::describe(*session).toStdString())
+                        .c_str());
+            });
         }
     }
 };

@@ -1,0 +1,31 @@
+#pragma once
+
+#include <QTest>
+
+#include <cstdio>
+#include <functional>
+#include <sys/wait.h>
+#include <unistd.h>
+
+namespace halab::test {
+
+/// Runs `checks` in a child process, and fails the current test if they fail or crash there. The parent sees none of
+/// their changes, so several cases can continue from one expensive set-up, such as a simulated lab at a late step.
+/// The test must not have started any thread. (branchOut() never forks in a test, because of QtTest's idle watchdog.)
+inline void verifyInFork(const std::function<void()>& checks)
+{
+    if (QTest::currentTestFailed())
+        return;
+    QCOMPARE(std::fflush(nullptr), 0); // otherwise both processes would write the buffered output
+    const pid_t child = ::fork();
+    QVERIFY(child >= 0);
+    if (child == 0) {
+        [&]() noexcept { checks(); }(); // an exception must not unwind into the child's copy of the test runner
+        ::_exit(std::fflush(nullptr) != 0 || QTest::currentTestFailed() ? 1 : 0);
+    }
+    int status = 0;
+    QCOMPARE(::waitpid(child, &status, 0), child);
+    QVERIFY2(status == 0, "the forked case failed or crashed");
+}
+
+} // namespace halab::test
