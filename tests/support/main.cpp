@@ -1,6 +1,8 @@
 #include "support/registry.h"
 
 #ifdef HALAB_GUI_TESTS
+#include "app/model_tester.h"
+
 #include <QApplication>
 #else
 #include <QCoreApplication>
@@ -58,6 +60,7 @@ int main(int argc, char** argv)
     qputenv("HALAB_OWN_LABS", data.filePath("own-labs").toLocal8Bit());
 #ifdef HALAB_GUI_TESTS
     QApplication app(argc, argv);
+    halab::test::installModelTesters(app);
 #else
     QCoreApplication app(argc, argv);
 #endif
