@@ -15,8 +15,8 @@ elif [ -z "${DISPLAY:-}" ] && [ -z "${WAYLAND_DISPLAY:-}" ]; then
     headless=true
 fi
 
-install_packages "${build_packages[@]}"
-build_quickly halab halab-window
+install_build_packages quick
+build_preset quick halab halab-window
 
 halab=build/quick/bin/halab
 if $headless; then

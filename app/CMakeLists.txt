@@ -9,6 +9,7 @@ target_include_directories(halab_commands PUBLIC ${CMAKE_SOURCE_DIR}/app)
 target_link_libraries(halab_commands PUBLIC halab::running)
 file(RELATIVE_PATH data_from_programs ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_DATADIR})
 target_compile_definitions(halab_commands PRIVATE HALAB_DATA_FROM_PROGRAMS="${data_from_programs}") # usually ../share
+halab_use_shared_pch(halab_commands pch_engine)
 halab_add_translations(halab_commands)
 halab_embed(halab_commands resources/glossary.yaml)
 
@@ -19,12 +20,9 @@ halab_choose_sources(app_sources)
 halab_moc(app_sources ${CMAKE_CURRENT_BINARY_DIR}/moc)
 add_library(halab_app STATIC ${app_sources})
 set_target_properties(halab_app PROPERTIES LINKER_LANGUAGE CXX)
-if(HALAB_QUICK_BUILD AND CMAKE_UNITY_BUILD) # four pieces, since two cores are done with them at the same time; where others are smaller, these are, too
-    set(compiled ${app_sources})
-    list(FILTER compiled INCLUDE REGEX "\\.cpp$")
-    list(LENGTH compiled count)
-    math(EXPR pieces "(${count} + 3) / 4 * ${CMAKE_UNITY_BUILD_BATCH_SIZE} / 64")
-    set_target_properties(halab_app PROPERTIES UNITY_BUILD_BATCH_SIZE ${pieces})
+halab_precompile(halab_app cmake/pch/window.h)
+if(EMSCRIPTEN) # without a precompiled header, each unity batch parses Qt's headers again
+    set_target_properties(halab_app PROPERTIES UNITY_BUILD_BATCH_SIZE 128)
 endif()
 target_link_libraries(halab_app PUBLIC halab_commands halab::classroom Qt6::Widgets $<TARGET_NAME_IF_EXISTS:Qt6::Charts>)
 if(EMSCRIPTEN)

@@ -5,13 +5,12 @@ function(halab_at_once)
     add_custom_target(generate_${name} DEPENDS ${ARGN})
 endfunction()
 
-# halab_module(NAME [HOT] [HOT_FILES file...] [DEPENDS target...]): the folder engine/NAME as the static library halab_NAME.
+# halab_module(NAME [HOT] [DEPENDS target...]): the folder engine/NAME as the static library halab_NAME.
 #
-# What is HOT works for every sample or message, and is optimised in the quick build, too. HOT_FILES are such
-# files of a module that is too large for that.
+# A HOT module runs for every sample, message or event of a simulation, and is optimised in the quick build, too.
 # The libraries follow the floors of ARCHITECTURE.md: a module links only what stands below it.
 function(halab_module name)
-    cmake_parse_arguments(ARG "HOT" "" "HOT_FILES;DEPENDS" ${ARGN})
+    cmake_parse_arguments(ARG "HOT" "" "DEPENDS" ${ARGN})
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS
         ${CMAKE_CURRENT_SOURCE_DIR}/${name}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/${name}/*.h)
     halab_choose_sources(sources)
@@ -26,11 +25,11 @@ function(halab_module name)
     set_target_properties(halab_${name} PROPERTIES LINKER_LANGUAGE CXX)
     target_include_directories(halab_${name} PUBLIC ${CMAKE_SOURCE_DIR}/engine)
     target_link_libraries(halab_${name} PUBLIC halab_options ${ARG_DEPENDS})
-    if(ARG_HOT AND HALAB_QUICK_BUILD)
-        target_compile_options(halab_${name} PRIVATE $<$<CONFIG:Release>:-O2>)
-    elseif(ARG_HOT_FILES AND HALAB_QUICK_BUILD)
-        list(TRANSFORM ARG_HOT_FILES PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/${name}/)
-        set_source_files_properties(${ARG_HOT_FILES} PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)
+    if(ARG_HOT)
+        halab_optimize(halab_${name})
+        halab_use_shared_pch(halab_${name} pch_engine_hot)
+    else()
+        halab_use_shared_pch(halab_${name} pch_engine)
     endif()
 endfunction()
 

@@ -1,21 +1,74 @@
-# -DHALAB_QUICK_BUILD=ON: the tools and settings that only shorten the build, chosen on a machine with two cores.
-# HalabMoc.cmake and app/CMakeLists.txt look at the option, too.
+# The tools and settings that shorten a development build (-DHALAB_QUICK_BUILD=ON). The functions of this file do
+# nothing in other builds. "Build times" in docs/figures.md has the measurements behind them.
 
-find_program(HALAB_CCACHE ccache)
-if(HALAB_CCACHE)
-    # By what the compiler says it has read: asking the preprocessor first takes as long as reading Qt's headers again.
-    set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 ${HALAB_CCACHE})
+set(halab_fast_compile OFF)
+if(HALAB_QUICK_BUILD AND NOT EMSCRIPTEN) # web/build.sh has its own optimisation level and calls ccache itself
+    set(halab_fast_compile ON)
 endif()
 
-# Archives that name their pieces, and hold no copy.
+# halab_optimize(TARGET): compiles a static library with optimisation, while the rest of the build uses -O0.
+function(halab_optimize target)
+    if(NOT halab_fast_compile OR CMAKE_BUILD_TYPE STREQUAL "Debug")
+        return()
+    endif()
+    target_compile_options(${target} PRIVATE -O1)
+    if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang") # less inlining and the instruction selector of -O0 save a third
+        target_compile_options(${target} PRIVATE
+            "SHELL:-mllvm -fast-isel" "SHELL:-mllvm -inline-threshold=25" "SHELL:-mllvm -inlinehint-threshold=25")
+    endif()
+    # The linker keeps the first copy of each template instantiation. Link options precede the object files, so this
+    # makes mold keep the optimised copy.
+    target_link_options(${target} INTERFACE $<TARGET_FILE:${target}>)
+endfunction()
+
+# halab_precompile(TARGET HEADER...): gives TARGET a precompiled header of its own. Paths start at the project's root.
+function(halab_precompile target)
+    if(halab_fast_compile)
+        list(TRANSFORM ARGN PREPEND ${CMAKE_SOURCE_DIR}/)
+        target_precompile_headers(${target} PRIVATE ${ARGN})
+    endif()
+endfunction()
+
+# halab_add_shared_pch(NAME HEADER LIBRARY...): a precompiled header for several targets that use these libraries.
+function(halab_add_shared_pch name header)
+    if(halab_fast_compile)
+        file(CONFIGURE OUTPUT ${name}.cpp CONTENT "")
+        add_library(${name} STATIC EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp)
+        target_link_libraries(${name} PRIVATE halab_options ${ARGN})
+        halab_precompile(${name} ${header})
+    endif()
+endfunction()
+
+# halab_use_shared_pch(TARGET NAME): TARGET must have the same optimisation level as the precompiled header NAME.
+function(halab_use_shared_pch target name)
+    if(halab_fast_compile)
+        target_precompile_headers(${target} REUSE_FROM ${name})
+    endif()
+endfunction()
+
+if(NOT halab_fast_compile)
+    return()
+endif()
+
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    # Clang rejects a precompiled header whose -pthread differs from the source's, and ccache needs one without timestamps.
+    target_compile_options(halab_options INTERFACE -pthread "SHELL:-Xclang -fno-pch-timestamp")
+else() # GCC cannot share a precompiled header between targets with different definitions
+    set(CMAKE_DISABLE_PRECOMPILE_HEADERS ON)
+endif()
+
+set(CMAKE_CXX_COMPILER_LAUNCHER env GLIBC_TUNABLES=glibc.malloc.hugetlb=1) # huge pages for the compiler's heap
+find_program(HALAB_CCACHE ccache)
+if(HALAB_CCACHE)
+    # Depend mode hashes the files that the compiler has read, instead of running the preprocessor first.
+    list(APPEND CMAKE_CXX_COMPILER_LAUNCHER CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${HALAB_CCACHE})
+endif()
+
+# Thin archives refer to their object files instead of copying them.
 set(CMAKE_CXX_ARCHIVE_CREATE "<CMAKE_AR> qcs --thin <TARGET> <OBJECTS>")
 set(CMAKE_CXX_ARCHIVE_FINISH "")
 
 find_program(HALAB_MOLD mold)
-if(HALAB_MOLD AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12.1)
+if(HALAB_MOLD AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12.1)
     add_link_options(-fuse-ld=mold)
-endif()
-
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU") # less looking for garbage in the compiler's memory: a twentieth of the time
-    target_compile_options(halab_options INTERFACE $<$<CONFIG:Release>:--param=ggc-min-heapsize=1000000>)
 endif()

@@ -1,9 +1,7 @@
 # What every target is compiled with.
 
 add_library(halab_options INTERFACE)
-if(HALAB_QUICK_BUILD AND NOT EMSCRIPTEN) # emscripten calls ccache by itself (web/build.sh)
-    include(HalabQuick)
-endif()
+include(HalabQuick)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
     # It takes each reference that a function returns for one to the function's temporary arguments, and an optional that
     # is moved for one that has no value.
@@ -19,13 +17,11 @@ target_compile_definitions(halab_options INTERFACE
     QT_NO_CAST_FROM_BYTEARRAY QT_NO_KEYWORDS QT_NO_FOREACH
     HALAB_VERSION="${PROJECT_VERSION}")
 
-if(HALAB_SANITIZE)
+if(HALAB_SANITIZE OR HALAB_FUZZ)
     add_compile_options(-fsanitize=address,undefined -fno-omit-frame-pointer -fno-sanitize-recover=undefined)
     add_link_options(-fsanitize=address,undefined)
 endif()
 
 if(HALAB_FUZZ)
-    add_compile_options(-fsanitize=fuzzer-no-link,address,undefined -fno-omit-frame-pointer
-        -fno-sanitize-recover=undefined)
-    add_link_options(-fsanitize=address,undefined)
+    add_compile_options(-fsanitize=fuzzer-no-link)
 endif()

@@ -14,9 +14,12 @@ build_packages=(
     ca-certificates openssl # the system's authorities; the certificates of the tests
 )
 
-# The small programs that tests ask for their verdict.
+# The tools that the quick test tier runs.
+quick_test_packages=(curl git iproute2 unzip)
+
+# The small tools that the full test suite runs.
 test_packages=(
-    curl iproute2 nftables unzip poppler-utils locales shellcheck
+    "${quick_test_packages[@]}" nftables poppler-utils locales shellcheck
     zsh fish groff-base mandoc desktop-file-utils appstream
 )
 
@@ -80,6 +83,17 @@ install_packages() {
     as_root apt-get update -qq
     as_root env DEBIAN_FRONTEND=noninteractive \
         apt-get install -y -qq --no-install-recommends -o APT::Status-Fd=1 "${missing[@]}" | follow_apt
+}
+
+# install_build_packages PRESET [NAME...]: installs the compiler and the libraries of a preset, and the named packages.
+install_build_packages() {
+    local version='' compiler=()
+    [ "$(system_release)" != bookworm ] || version=-16 # see clang_toolchain.cmake
+    case $1 in
+    quick | dev) compiler=("clang$version") ;;
+    asan | fuzz) compiler=("clang$version" "libclang-rt$version-dev" "llvm$version") ;; # llvm has the symbolizer
+    esac
+    install_packages "${build_packages[@]}" "${compiler[@]}" "${@:2}"
 }
 
 # Where this system gets Debian's packages; its lists may have been emptied.
@@ -159,33 +173,40 @@ unpack_scorm_again() {
     return $status
 }
 
-# build_preset PRESET [TARGET...]: says nothing where there is nothing to build. Warnings are errors only with CI=true, so
-# that a compiler newer than this code stops nobody who just wants the program.
-build_preset() {
-    local preset=$1 strict=OFF folder=build/$1 pieces
-    shift
+# configure_preset PRESET: creates or updates build/PRESET. Warnings are errors only with CI=true, so that a newer
+# compiler does not stop somebody who just wants the program.
+configure_preset() {
+    local preset=$1 strict=OFF folder=build/$1
     [ "${CI:-}" != true ] || strict=ON
     if [ ! -e "$folder/build.ninja" ] || [ CMakePresets.json -nt "$folder/CMakeCache.txt" ] ||
         ! grep -q "^HALAB_WARNINGS_AS_ERRORS:BOOL=$strict$" "$folder/CMakeCache.txt"; then
         echo "Preparing $folder"
-        cmake --preset "$preset" -D HALAB_WARNINGS_AS_ERRORS=$strict >/dev/null
+        # A changed preset may select another compiler, which an existing cache would ignore.
+        cmake --preset "$preset" --fresh -D HALAB_WARNINGS_AS_ERRORS=$strict >/dev/null
         touch "$folder/CMakeCache.txt" "$folder/build.ninja"
     fi
     ninja -C "$folder" --quiet build.ninja >"$folder/prepared.txt" || {
         cat "$folder/prepared.txt"
         return 1
     }
+}
+
+# build_preset PRESET [TARGET...]: configures and builds. Prints nothing if the targets are up to date.
+build_preset() {
+    local preset=$1 folder=build/$1 pieces
+    shift
+    configure_preset "$preset"
     # From a file of another name, since ninja would rather renew build.ninja than say what there is to do.
     echo 'include build.ninja' >"$folder/pieces.ninja"
     pieces=$(ninja -C "$folder" -f pieces.ninja -n "$@" | grep -c ' Building CXX object ' || true)
     [ "$pieces" -eq 0 ] || echo "Building HA Lab"
     NINJA_STATUS='@ ' cmake --build --preset "$preset" ${1:+--target "$@"} | follow_ninja "$pieces"
+    [ "$preset" != quick ] || link_release_folder
 }
 
-# build_quickly TARGET...: the preset `quick`. Release 1.0.0 had this build in build/release, and people's scripts name
-# build/release/bin/halab. So that leads here, until the preset `release` takes the folder.
-build_quickly() {
-    build_preset quick "$@"
+# Release 1.0.0 had the quick build in build/release, and people's scripts name build/release/bin/halab. This links that
+# path to the quick build, until the preset `release` takes the folder.
+link_release_folder() {
     if grep -qsx 'CMAKE_CXX_FLAGS_RELEASE:STRING=-Og' build/release/CMakeCache.txt; then
         rm -rf build/release
     fi

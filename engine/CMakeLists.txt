@@ -1,3 +1,7 @@
+halab_add_shared_pch(pch_engine cmake/pch/engine.h Qt6::Core tl::expected)
+halab_add_shared_pch(pch_engine_hot cmake/pch/engine.h Qt6::Core tl::expected)
+halab_optimize(pch_engine_hot)
+
 # From the ground up: each module links only what stands below it.
 halab_module(base HOT DEPENDS Qt6::Core yaml-cpp::yaml-cpp PkgConfig::YAML tl::expected PkgConfig::RE2 PkgConfig::XXHASH PkgConfig::ZSTD ZLIB::ZLIB Snappy::snappy)
 halab_module(host HOT DEPENDS halab::base Qt6::Network crypt)
@@ -13,13 +17,12 @@ halab_module(memberlist HOT DEPENDS halab::host)
 halab_module(classroom DEPENDS halab::host)
 
 halab_module(receiver DEPENDS halab::model halab::exposition)
-halab_module(prometheus HOT_FILES scrape/cache.cpp scrape/ingestion.cpp
-    DEPENDS halab::promql halab::exposition halab::gotemplate)
+halab_module(prometheus HOT DEPENDS halab::promql halab::exposition halab::gotemplate)
 halab_embed(halab_prometheus
     prometheus/ui/index.html prometheus/ui/style.css prometheus/ui/favicon.svg prometheus/ui/script.js
     prometheus/ui/api.js prometheus/ui/values.js prometheus/ui/panel.js prometheus/ui/completion.js prometheus/ui/chart.js prometheus/ui/axes.js
     prometheus/ui/alerting.js prometheus/ui/targets.js prometheus/ui/status.js)
-halab_module(alertmanager DEPENDS halab::model halab::exposition halab::gotemplate halab::memberlist)
+halab_module(alertmanager HOT DEPENDS halab::model halab::exposition halab::gotemplate halab::memberlist)
 halab_embed(halab_alertmanager
     alertmanager/template/default/messages.tmpl alertmanager/template/default/later.tmpl
     alertmanager/template/default/email.tmpl)
@@ -28,7 +31,7 @@ halab_embed(halab_alertmanager
     alertmanager/ui/index.html alertmanager/ui/script.js alertmanager/ui/style.css alertmanager/ui/favicon.svg)
 
 halab_module(explain DEPENDS halab::alertmanager)
-halab_module(lab DEPENDS halab::explain halab::prometheus halab::receiver)
+halab_module(lab HOT DEPENDS halab::explain halab::prometheus halab::receiver)
 halab_embed(halab_lab conf/high_availability/prometheus.yml conf/high_availability/rules.yml
     conf/high_availability/alertmanager.yml)
 halab_module(deploy DEPENDS halab::lab)

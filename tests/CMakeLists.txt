@@ -1,5 +1,6 @@
 find_package(Qt6 REQUIRED COMPONENTS Test)
 include(HalabTests)
+halab_add_shared_pch(pch_tests cmake/pch/tests.h Qt6::Test tl::expected)
 
 # One folder, one executable, named as the part of the house that it tests.
 halab_tests(architecture DEPENDS halab::base)
@@ -20,7 +21,8 @@ halab_tests(explain DEPENDS halab::lab)
 halab_tests(lab DEPENDS halab::deploy) # labs ask the linter, which stands above them
 halab_tests(deploy DEPENDS halab::deploy)
 halab_tests(running DEPENDS halab::running)
-halab_tests(app DEPENDS halab_app)
+halab_tests(app DEPENDS halab_app PRECOMPILE cmake/pch/window.h cmake/pch/tests.h tests/support/registry.h
+    tests/app/lab_window.h)
 add_executable(class_student class_student/main.cpp) # who sits in the classes of app.class and web.class
 target_include_directories(class_student PRIVATE ${CMAKE_SOURCE_DIR}/tests)
 target_link_libraries(class_student PRIVATE halab_options halab::classroom)
@@ -52,13 +54,15 @@ halab_tests(scripts DEPENDS Qt6::Network)
 add_dependencies(test_scripts test_model) # it has classes that can skip
 halab_tests(web DEPENDS halab::classroom halab::deploy Qt6::Gui) # skipped where web/build.sh has made no page
 add_dependencies(test_web class_student)
+include(tiers.cmake)
 # The longest begin first, also in a new build folder, where ctest has no times of an earlier run.
 set_tests_properties(web.labs web.page app.every_state app.window_size app.lesson app.exercises app.loopback lab.any_way
     lab.omitted_steps oracle.config_keys_0.33 oracle.remote_write oracle.mixed_four oracle.running_pair
     oracle.running_pair_0.28 oracle.running_pair_0.33 PROPERTIES COST 100)
 set_tests_properties(app.class app.course_day app.time deploy.debian_runs lab.any_way_loopback oracle.config_keys
     oracle.config_keys_0.28 oracle.discovery oracle.discovery_files oracle.explain oracle.explain_0.28 oracle.explain_0.33
-    oracle.prometheus_pair oracle.real_programs PROPERTIES COST 50)
+    oracle.prometheus_pair oracle.real_programs app.exercises.quick app.lesson.quick lab.every_lab installed.programs
+    PROPERTIES COST 50)
 
 # Runs PromQL test scripts: anybody's, and as the tests promql.scripts and promql.scripts_3 our own.
 add_subdirectory(promql_script)
@@ -66,7 +70,8 @@ file(GLOB promql_scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/promql/sc
 add_test(NAME promql.scripts COMMAND promql_script ${promql_scripts})
 file(GLOB promql_scripts_3 CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/promql/scripts/3/*.test)
 add_test(NAME promql.scripts_3 COMMAND promql_script --semantics=3 ${promql_scripts_3})
-set_tests_properties(promql.scripts promql.scripts_3 PROPERTIES TIMEOUT 900 LABELS promql)
+set_tests_properties(promql.scripts promql.scripts_3 PROPERTIES TIMEOUT 900 LABELS "promql;quick")
+add_dependencies(test_promql promql_script)
 
 add_executable(replay_drill real_programs/replay_drill.cpp) # findings of a drill, with the real programs
 target_link_libraries(replay_drill PRIVATE halab_options halab::deploy)

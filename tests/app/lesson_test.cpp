@@ -193,6 +193,7 @@ private Q_SLOTS:
         QStringList all;
         for (const auto& one : lab::listExercises(machine->host().disk(), test::LabWindow::labs().toStdString()))
             all << QString::fromStdString(one.folder).section(u'/', -1);
+        QTest::newRow("lose-one-prometheus") << QStringList{"lose-one-prometheus"} << 1.0; // for the quick tier
         constexpr int together = 8;
         for (const int speed : {1, 4})
             for (int first = 0; first < all.size(); first += together)

@@ -1,3 +1,8 @@
+add_custom_target(test_fuzz)
+add_library(fuzz_replay OBJECT EXCLUDE_FROM_ALL replay.cpp)
+target_include_directories(fuzz_replay PRIVATE ${CMAKE_SOURCE_DIR}/tests)
+target_link_libraries(fuzz_replay PRIVATE halab_options)
+
 # halab_fuzz(NAME [DEPENDS target...]): NAME.cpp as the fuzz target fuzz_NAME in the preset `fuzz`;
 # elsewhere as the test fuzz.NAME, which replays the seeds in seeds/NAME.
 function(halab_fuzz name)
@@ -5,12 +10,14 @@ function(halab_fuzz name)
     add_executable(fuzz_${name} ${name}.cpp)
     target_include_directories(fuzz_${name} PRIVATE ${CMAKE_SOURCE_DIR}/tests)
     target_link_libraries(fuzz_${name} PRIVATE halab_options ${ARG_DEPENDS})
+    halab_use_shared_pch(fuzz_${name} pch_engine)
     if(HALAB_FUZZ)
         target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
     else()
-        target_sources(fuzz_${name} PRIVATE replay.cpp)
+        target_link_libraries(fuzz_${name} PRIVATE fuzz_replay)
+        add_dependencies(test_fuzz fuzz_${name})
         add_test(NAME fuzz.${name} COMMAND fuzz_${name} ${CMAKE_CURRENT_SOURCE_DIR}/seeds/${name})
-        set_tests_properties(fuzz.${name} PROPERTIES TIMEOUT 900 LABELS fuzz)
+        set_tests_properties(fuzz.${name} PROPERTIES TIMEOUT 900 LABELS "fuzz;quick")
     endif()
 endfunction()
 

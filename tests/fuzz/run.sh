@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # usage: tests/fuzz/run.sh [SECONDS [TARGET...]]
-# Builds the fuzz targets (clang 16) and lets each look for inputs that break it, 60 seconds by default, two at a
+# Builds the fuzz targets and lets each look for inputs that break it, 60 seconds by default, two at a
 # time. What was found lies in build/fuzz/found/TARGET-*; the last line says how many targets found something.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
@@ -8,7 +8,7 @@ source cmake/setup.sh
 
 seconds=${1:-60}
 shift || true
-install_packages "${build_packages[@]}" clang-16 libclang-rt-16-dev
+install_build_packages fuzz
 bin=build/fuzz/bin
 targets=("$@")
 [ ${#targets[@]} -gt 0 ] || mapfile -t targets < <(cd tests/fuzz/seeds && ls)

@@ -3,7 +3,7 @@
 #
 #   tests/real_programs/grade.sh [--binaries=FOLDER]... [--jobs=N] [EXERCISE...]
 #
-#   --binaries  where the programs are that the exercises ask for; by default where test.sh unpacks them
+#   --binaries  where the programs are that the exercises ask for; by default where test.sh --all unpacks them
 #   --jobs      exercises at a time; they wait more than they compute
 #   EXERCISE    names of folders in labs/; all of them if none is given
 #

@@ -17,7 +17,7 @@ run_phase() {
 }
 
 # run_tests FOLDER [CTEST ARGUMENT...]: its last line is the summary. HALAB_EXPECTED_SKIPS is a regular expression: where it
-# is set, a skip whose reason does not match it is a failure.
+# is set, a skip whose reason does not match it is a failure. The variable closing_note is printed before the summary.
 run_tests() {
     local folder=$1 code=0 phase_times=()
     local computing=$(($(nproc) + 1)) waiting=$((6 * $(nproc))) # those that compute wait now and then, too
@@ -34,6 +34,7 @@ run_tests() {
     run_phase "$folder" "in a browser" "$computing" -L '^real-time$' -L '^web$' "$@" || code=$?
     echo
     echo "Tests ${phase_times[0]}; tests ${phase_times[1]}; tests ${phase_times[2]}."
+    [ -z "${closing_note:-}" ] || echo "$closing_note"
     awk -f "$tests_folder/support/summary.awk" "$tests_folder/skips.txt" "$folder/Testing/results.xml" \
         "$folder/Testing/results.log" || code=$((code ? code : 8))
     return $code

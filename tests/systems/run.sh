@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The README's commands on another Debian release that has only git and apt, with their times:
 #
-#   tests/systems/run.sh RELEASE [--run|--test|--compile|--web] [--quick] [--fresh] [--folder=FOLDER] [CTEST ARGUMENT...]
+#   tests/systems/run.sh RELEASE [--run|--test|--compile|--web] [--quick] [--fresh] [--folder=FOLDER] [TEST.SH ARGUMENT...]
 #
 #   RELEASE    bookworm, trixie, sid...
 #   --run      only `./run.sh --headless`; --test: only `./test.sh`; both if none is given
@@ -116,6 +116,6 @@ if [[ ${parts:---run} = *--run* ]]; then
     timed "./run.sh --headless" "${inside[@]}" ./run.sh --headless
 fi
 if [[ ${parts:---test} = *--test* ]]; then # packages come from the network; the tests need none and get one where only loopback is
-    timed "./test.sh: packages, build" "${inside[@]}" ./test.sh -N
+    timed "./test.sh: packages, build" "${inside[@]}" ./test.sh -N "$@"
     timed "./test.sh: tests" "$project/tests/support/own_network.sh" "${inside[@]}" ./test.sh "$@"
 fi

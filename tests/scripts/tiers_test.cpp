@@ -1,0 +1,72 @@
+// Tests which of this build's tests the arguments of ./test.sh select.
+
+#include "scripts/shell.h"
+#include "support/registry.h"
+
+#include <QDir>
+
+class TiersTest : public QObject {
+    Q_OBJECT
+
+    /// Returns the selected test names, piped through `filter`. ctest runs in a temporary folder, because it would
+    /// overwrite the log of the current test run.
+    static QStringList selectedBy(const QString& arguments, const QString& filter = "cat")
+    {
+        const auto result = halab::test::inBash(QStringLiteral(R"sh(
+            echo "subdirs([[$BIN/../tests]])" >CTestTestfile.cmake
+            source "$SOURCES/tests/support/select_tests.sh"
+            parse_test_arguments %1
+            list_tests . "${ctest_arguments[@]}" | %2)sh")
+                                                    .arg(arguments, filter));
+        return QString::fromUtf8(result.out).split('\n', Qt::SkipEmptyParts);
+    }
+
+private Q_SLOTS:
+    static void argumentsSelectTests_data()
+    {
+        QTest::addColumn<QString>("arguments");
+        QTest::addColumn<QString>("expected");
+        const auto row = [](const char* arguments, const char* expected) {
+            QTest::addRow("test.sh %s", arguments) << arguments << expected;
+        };
+        const char* quick = "app.exercises.quick app.lesson.quick lab.every_lab";
+        row("", quick);
+        row("--preset=asan -V", quick);
+        row("--preset asan -Q", quick);
+        row("-E ^app", "lab.every_lab");
+        row("--all", "app.exercises.quick app.lesson.quick lab.any_way lab.every_lab oracle.amtool");
+        row("--all -E ^app", "lab.any_way lab.every_lab oracle.amtool");
+        row("-R ^lab", "lab.any_way lab.every_lab");
+        row("-R ^lab -L quick", "lab.every_lab");
+        row("-L external", "oracle.amtool");
+    }
+    static void argumentsSelectTests()
+    {
+        QFETCH(const QString, arguments);
+        const QString sample = "grep -Ex 'app.(exercises|lesson).quick|lab.(any_way|every_lab)|oracle.amtool' | sort";
+        QTEST(selectedBy(arguments, sample).join(' '), "expected");
+    }
+
+    static void quickTierCoversEveryModule()
+    {
+        const auto targets = selectedBy("", "targets_of_tests");
+        const auto modules =
+            QDir(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/engine").entryList(QDir::Dirs | QDir::NoDotAndDotDot);
+        QVERIFY(modules.contains("base"));
+        for (const auto& name : modules)
+            QVERIFY2(targets.contains("test_" + name), qPrintable(name));
+        QVERIFY(!targets.contains("test_oracle"));
+    }
+
+    static void everyTestHasExactlyOneTierLabel()
+    {
+        QStringList labelled;
+        for (const QString label : {"quick", "slow", "external", "vectors"})
+            labelled << selectedBy("-L " + label);
+        labelled.sort();
+        QCOMPARE(labelled, selectedBy("--all", "LC_ALL=C sort"));
+    }
+};
+
+HALAB_TEST(TiersTest, "tiers")
+#include "tiers_test.moc"

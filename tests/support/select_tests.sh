@@ -1,0 +1,53 @@
+# Sourced by test.sh: decides from its arguments which tests are built and run. tests/tiers.cmake assigns the labels.
+# shellcheck shell=bash disable=SC2034
+
+# parse_test_arguments ARGUMENT...: sets `preset`, `ctest_arguments` and `tier`, which is quick, all or selection.
+parse_test_arguments() {
+    local argument
+    preset=quick tier=quick ctest_arguments=()
+    while [ $# -gt 0 ]; do
+        argument=$1
+        shift
+        case $argument in
+        --all) tier=all ;;
+        --preset=*) preset=${argument#*=} ;;
+        --preset)
+            preset=${1:?--preset needs the name of a preset}
+            shift
+            ;;
+        -R | --tests-regex | -L | --label-regex | -I | --tests-information | --rerun-failed)
+            [ "$tier" = all ] || tier=selection
+            ctest_arguments+=("$argument")
+            ;;
+        *) ctest_arguments+=("$argument") ;;
+        esac
+    done
+    [ "$tier" != quick ] || ctest_arguments+=(-L '^quick$')
+}
+
+# list_tests FOLDER [CTEST ARGUMENT...]: prints the names of the selected tests. They need not be built yet.
+list_tests() {
+    local argument selection=()
+    for argument in "${@:2}"; do
+        case $argument in
+        -Q | --quiet | --show-only=*) ;; # these would hide the list or change its format
+        *) selection+=("$argument") ;;
+        esac
+    done
+    ctest --test-dir "$1" -N "${selection[@]}" 2>/dev/null | sed -n 's/^ *Test *#[0-9]*: //p'
+}
+
+# Reads test names and prints their build targets: FOLDER.NAME belongs to test_FOLDER.
+targets_of_tests() {
+    sed 's/^\([^.]*\).*/test_\1/' | sort -u
+}
+
+# describe_full_tier FOLDER: prints what --all adds to the quick tier.
+describe_full_tier() {
+    cat <<END
+This was the quick tier. ./test.sh --all adds:
+  $(list_tests "$1" -L '^slow$' | wc -l) slow tests, such as every lab with mistakes and every state of the window
+  $(list_tests "$1" -L '^external$' | wc -l) tests that need other programs, such as the real Prometheus and Alertmanager, or a browser
+  $(list_tests "$1" -L '^vectors$' | wc -l) tests against recorded answers of the real programs, if you have them (see CONTRIBUTING.md)
+END
+}

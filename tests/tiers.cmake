@@ -1,0 +1,40 @@
+# Assigns each test to a tier. ./test.sh runs the tests with the label `quick`, which is every test that no list below
+# names. ./test.sh --all runs the others, too. Each entry is a regular expression for a whole test name.
+
+# These need the recorded answers of the real programs, which are not part of the project.
+halab_exclude_from_quick_tier(vectors ".*_vector")
+
+# These need a program that the quick tier does not install, or a privilege such as creating a network device.
+halab_exclude_from_quick_tier(external
+    "oracle\\..*" "web\\..*" ".*_oracle"
+    app.course_day app.decimal_comma app.recordings app.worlds base.workbook deploy.debian_runs deploy.export_checks
+    deploy.export_programs host.loopback host.program_world installed.completion installed.pages lab.guest
+    prometheus.web_pages scripts.namespaces scripts.test_run)
+
+# These compute for more than about five seconds, or wait for more than about twenty.
+halab_exclude_from_quick_tier(slow
+    app.accessibility app.accessibility_menu app.by_ear app.calm app.class app.class_labs app.cluster_page
+    app.configuration app.controls app.course app.course_by_hand app.drill_page app.editor_room app.embed
+    app.every_state app.exercises app.export app.figures app.guide_helps app.large_picture app.lesson app.loopback
+    app.navigation app.own_cluster app.own_labs app.phone app.picture app.present app.query_page app.runs
+    app.several_answers app.sharing app.silence_tools app.state_picture app.states app.step_again app.step_charts
+    app.story app.time app.translated_window app.trial app.unsaved_work app.variation_view app.watching app.window_size
+    deploy.export_trial
+    lab.any_way lab.any_way_loopback lab.built_pairs lab.busy_machine lab.debrief lab.every_command
+    lab.every_lab_loopback lab.forks lab.idle_student lab.near_misses lab.omitted_steps lab.recording lab.same_seed
+    lab.step_story lab.stop_points lab.true_sentences lab.wrong_ways)
+
+# These limit the processor time for large inputs. The quick tier also runs with sanitizers, which multiply that time.
+halab_exclude_from_quick_tier(slow app.expression_heavy app.large_answers)
+
+# Parts of the classes above that the quick tier does run.
+halab_quick_subset(alertmanager api_datetime_vector aDateAlone otherForms)
+halab_quick_subset(alertmanager dedup_vector everyRowHasItsReason)
+halab_quick_subset(app exercises silenceTravelsByMouse losesOnePrometheusByMouse)
+halab_quick_subset(app lesson spaceAloneLeadsToTheEnd:lose-one-prometheus)
+halab_quick_subset(base workbook everyPartIsXml cells namesOfSheetsAreAllowedAndDifferent)
+halab_quick_subset(host loopback aTakenPortMovesTheHost publishedPortsAreOnTheMachine twoWorldsDoNotMeet
+    eachHostCallsFromItsOwnAddress aHalfClosedClientGetsItsAnswer nothingIsLeftBehind)
+halab_quick_subset(lab near_misses doNotTick:silence-sync doNotTick:lose-one-prometheus)
+halab_quick_subset(prometheus api_vector whatLaterReleasesAnswer writesValuesAsTheRealOne)
+halab_quick_subset(promql series_vector notation endlessRepetitionsAreRefused)
