@@ -8,6 +8,8 @@ permissions:
 jobs:
   tests:
     uses: ./.github/workflows/tests.yml
+  long-checks:
+    uses: ./.github/workflows/scheduled.yml
   files:
     runs-on: ubuntu-24.04
     timeout-minutes: 150
@@ -30,7 +32,7 @@ jobs:
         with:
           path: build/web/page
   attach:
-    needs: [tests, files]
+    needs: [tests, long-checks, files]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

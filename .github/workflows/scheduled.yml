@@ -1,0 +1,43 @@
+# The checks that take too long for every change. The tests create network namespaces, hence --privileged.
+name: Scheduled checks
+on:
+  schedule:
+    - cron: '17 3 * * *'
+  workflow_dispatch:
+  workflow_call:
+permissions:
+  contents: read
+jobs:
+  check:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {name: sanitizers, command: ./test.sh --preset=asan}
+          - {name: fuzzing, command: tests/fuzz/run.sh 120}
+          # The released programs are compiled by GCC, and all other tests by Clang. CI=false allows warnings.
+          - {name: release-build, command: CI=false ./test.sh --preset=release}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    container:
+      image: debian:12
+      options: --privileged
+    env:
+      HALAB_EXPECTED_SKIPS: '^$' # the quick tier must not skip anything on a new system
+    steps:
+      - name: Install git
+        run: apt-get update -qq && apt-get install -y -qq git ca-certificates && git config --system safe.directory '*'
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: ${{ matrix.command }}
+      - name: Keep the logs and the failing inputs
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.name }}
+          path: |
+            build/*/Testing/results.log
+            build/fuzz/found
+            build/fuzz/log
