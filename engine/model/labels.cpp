@@ -130,10 +130,7 @@ void Labels::release() noexcept
 
 Labels& Labels::operator=(const Labels& other) noexcept
 {
-    other.retain();
-    release();
-    m_block = other.m_block;
-    return *this;
+    return *this = Labels(other); // copies first, because `other` may be this object
 }
 
 Labels& Labels::operator=(Labels&& other) noexcept

@@ -13,6 +13,14 @@ class LabelsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void selfAssignmentKeepsTheLabels()
+    {
+        halab::model::Labels labels{{"job", "app"}};
+        const auto& same = labels;
+        labels = same;
+        QVERIFY(labels.has("job"));
+    }
+
     void setsAreSortedAndWithoutEmptyValues()
     {
         const Labels labels{{"b", "2"}, {"a", "1"}, {"c", ""}, {"b", "3"}};
