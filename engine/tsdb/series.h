@@ -54,9 +54,10 @@ public:
     /// Hints to the processor: the open chunk's header, then (with that there) the place that is written next.
     void fetchChunk() const
     {
-        const auto* chunk = reinterpret_cast<const char*>(m_open.chunk().get());
-        __builtin_prefetch(chunk, 1);
-        __builtin_prefetch(chunk + sizeof(Chunk), 1);
+        if (const auto* chunk = reinterpret_cast<const char*>(m_open.chunk().get())) {
+            __builtin_prefetch(chunk, 1);
+            __builtin_prefetch(chunk + sizeof(Chunk), 1);
+        }
     }
     void fetchEnd() const
     {

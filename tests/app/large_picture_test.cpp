@@ -439,6 +439,7 @@ private Q_SLOTS:
         show(view, test::madeCluster({}));
         QVERIFY(QTest::qWaitForWindowExposed(&view));
         auto* fingers = QTest::createTouchDevice();
+        fingers->setParent(this);
         auto* window = view.windowHandle();
         QTest::touchEvent(window, fingers).press(0, {400, 20}).press(1, {500, 20});
         QTest::touchEvent(window, fingers).move(0, {350, 20}).move(1, {550, 20});

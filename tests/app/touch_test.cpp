@@ -26,7 +26,7 @@ using test::Student;
 class TouchTest : public QObject {
     Q_OBJECT
 
-    QPointingDevice* m_finger = QTest::createTouchDevice();
+    std::unique_ptr<QPointingDevice> m_finger{QTest::createTouchDevice()};
     int m_clicks = 0;
 
     /// Many buttons one below the other, each of which says what it does.
@@ -60,8 +60,8 @@ private Q_SLOTS:
     {
         const auto page = makePage();
         auto* button = page->findChild<QPushButton*>();
-        QTest::touchEvent(button, m_finger).press(0, button->rect().center(), button);
-        QTest::touchEvent(button, m_finger).release(0, button->rect().center(), button);
+        QTest::touchEvent(button, m_finger.get()).press(0, button->rect().center(), button);
+        QTest::touchEvent(button, m_finger.get()).release(0, button->rect().center(), button);
         QCOMPARE(m_clicks, 1);
     }
 
@@ -85,8 +85,8 @@ private Q_SLOTS:
         const int interval = QApplication::doubleClickInterval();
         QApplication::setDoubleClickInterval(600'000); // also on a busy machine
         for (auto* tab : {tabs.button("a"), tabs.button(second)}) {
-            QTest::touchEvent(tab, m_finger).press(0, tab->rect().center(), tab);
-            QTest::touchEvent(tab, m_finger).release(0, tab->rect().center(), tab);
+            QTest::touchEvent(tab, m_finger.get()).press(0, tab->rect().center(), tab);
+            QTest::touchEvent(tab, m_finger.get()).release(0, tab->rect().center(), tab);
         }
         QApplication::setDoubleClickInterval(interval);
         QCOMPARE(tabs.current(), second);
@@ -98,10 +98,10 @@ private Q_SLOTS:
         const auto page = makePage();
         auto* viewport = page->viewport();
         const QPoint from(80, 200);
-        QTest::touchEvent(viewport, m_finger).press(0, from, viewport);
+        QTest::touchEvent(viewport, m_finger.get()).press(0, from, viewport);
         for (int way = 10; way <= 120; way += 10)
-            QTest::touchEvent(viewport, m_finger).move(0, from - QPoint(0, way), viewport);
-        QTest::touchEvent(viewport, m_finger).release(0, from - QPoint(0, 120), viewport);
+            QTest::touchEvent(viewport, m_finger.get()).move(0, from - QPoint(0, way), viewport);
+        QTest::touchEvent(viewport, m_finger.get()).release(0, from - QPoint(0, 120), viewport);
         QCOMPARE(page->verticalScrollBar()->value(), 120);
         QCOMPARE(m_clicks, 0);
     }
@@ -118,10 +118,10 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowActive(&page));
         auto* viewport = page.viewport();
         const QPoint from(40, 200);
-        QTest::touchEvent(viewport, m_finger).press(0, from, viewport);
+        QTest::touchEvent(viewport, m_finger.get()).press(0, from, viewport);
         for (int way = 10; way <= 120; way += 10)
-            QTest::touchEvent(viewport, m_finger).move(0, from - QPoint(0, way), viewport);
-        QTest::touchEvent(viewport, m_finger).release(0, from - QPoint(0, 120), viewport);
+            QTest::touchEvent(viewport, m_finger.get()).move(0, from - QPoint(0, way), viewport);
+        QTest::touchEvent(viewport, m_finger.get()).release(0, from - QPoint(0, 120), viewport);
         QCOMPARE(page.verticalScrollBar()->value(), 120);
         QCOMPARE(m_clicks, 0);
     }
@@ -130,10 +130,10 @@ private Q_SLOTS:
     {
         const auto page = makePage();
         auto* button = page->findChild<QPushButton*>();
-        QTest::touchEvent(button, m_finger).press(0, button->rect().center(), button);
+        QTest::touchEvent(button, m_finger.get()).press(0, button->rect().center(), button);
         QVERIFY(button->isDown());
         QVERIFY(test::waitFor([&] { return !button->isDown(); })); // the finger has stayed: it is no click any more
-        QTest::touchEvent(button, m_finger).release(0, button->rect().center(), button);
+        QTest::touchEvent(button, m_finger.get()).release(0, button->rect().center(), button);
         QVERIFY(test::waitFor([] { return QToolTip::isVisible(); }));
         QCOMPARE(QToolTip::text(), QStringLiteral("It counts"));
         QCOMPARE(m_clicks, 0);
@@ -148,11 +148,11 @@ private Q_SLOTS:
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         auto* picture = lab.page().topology();
         const auto at = picture->cardOf(QStringLiteral("alertmanager-1")).center().toPoint();
-        QTest::touchEvent(picture, m_finger).press(0, at, picture);
+        QTest::touchEvent(picture, m_finger.get()).press(0, at, picture);
         QVERIFY(student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }));
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         QVERIFY(menu && !menu->isEmpty());
-        QTest::touchEvent(picture, m_finger).release(0, at, picture);
+        QTest::touchEvent(picture, m_finger.get()).release(0, at, picture);
         QVERIFY(menu->isVisible()); // it waits to be chosen from
         menu->close();
     }

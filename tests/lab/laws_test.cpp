@@ -138,7 +138,7 @@ private:
 
     void note(const halab::Event& event)
     {
-        const double at = halab::seconds(event.at - m_zero);
+        const double at = halab::isZero(m_zero) ? 0 : halab::seconds(event.at - m_zero); // unset while the lab opens
         m_seen.try_emplace(event.kind + "@" + event.node, at);
         if (event.kind != kind::notificationReceived)
             return;

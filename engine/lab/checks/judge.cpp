@@ -235,13 +235,15 @@ void Judge::eventually(const Now& now)
     const auto latest = m_check->temporal.to + m_check->temporal.tolerance;
     const auto found = m_check->predicate->judge(now.scope, now.evidence);
     m_facts.insert(found.facts.begin(), found.facts.end());
-    const auto when = found.at - now.anchor.at;
-    if (found.truth == Truth::True && when <= latest)
-        decide(Verdict::Pass, when, true);
-    else if (found.truth == Truth::True)
-        failUnless(now, when - latest, now.since);
-    else if (now.since > latest + now.late + now.evidence.delay())
+    if (found.truth == Truth::True) { // otherwise found.at is zeroTime, and the subtraction would overflow
+        const auto when = found.at - now.anchor.at;
+        if (when <= latest)
+            decide(Verdict::Pass, when, true);
+        else
+            failUnless(now, when - latest, now.since);
+    } else if (now.since > latest + now.late + now.evidence.delay()) {
         decide(Verdict::Fail, now.since, true);
+    }
 }
 
 void Judge::always(const Now& now)

@@ -44,7 +44,7 @@ void tellAlert(Host& host, std::string_view kind, const model::Labels& labels)
 void PrometheusWatch::look()
 {
     const auto now = m_clock.now();
-    const bool isTime = now - m_hurriedAt >= prometheus_watch_detail::askEvery;
+    const bool isTime = isZero(m_hurriedAt) || now - m_hurriedAt >= prometheus_watch_detail::askEvery;
     if (isTime)
         m_hurriedAt = now;
     for (const auto& slot : m_fleet.slots()) {
