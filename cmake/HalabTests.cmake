@@ -9,7 +9,7 @@ function(halab_test_class folder file)
     string(REGEX REPLACE ".*/([^/]+)_test\\.cpp$" "\\1" class ${file})
     set(name ${folder}.${class})
     set(environment QT_QPA_PLATFORM=offscreen HALAB_SOURCE_DIR=${CMAKE_SOURCE_DIR} HALAB_BIN_DIR=${CMAKE_BINARY_DIR}/bin
-        HALAB_SCREENSHOTS=${CMAKE_BINARY_DIR}/screenshots)
+        HALAB_SCREENSHOTS=${CMAKE_BINARY_DIR}/screenshots UBSAN_OPTIONS=print_stacktrace=1)
     if(ARG_LIKE)
         string(APPEND name _${ARG_LIKE})
         list(APPEND environment HALAB_LIKE=${ARG_LIKE})

@@ -50,6 +50,7 @@ set_tests_properties(oracle.two_notifications oracle.two_notifications_0.28 orac
 set_tests_properties(oracle.real_programs PROPERTIES PROCESSORS 6)
 set_tests_properties(oracle.machine_faults PROPERTIES PROCESSORS 3) # eight small labs at once
 halab_tests(installed DEPENDS Qt6::Network)
+add_dependencies(test_installed product)
 halab_tests(scripts DEPENDS Qt6::Network)
 add_dependencies(test_scripts test_model) # it has classes that can skip
 halab_tests(web DEPENDS halab::classroom halab::deploy Qt6::Gui) # skipped where web/build.sh has made no page

@@ -19,7 +19,7 @@ halab_exclude_from_quick_tier(slow
     app.navigation app.own_cluster app.own_labs app.phone app.picture app.present app.query_page app.runs
     app.several_answers app.sharing app.silence_tools app.state_picture app.states app.step_again app.step_charts
     app.story app.time app.translated_window app.trial app.unsaved_work app.variation_view app.watching app.window_size
-    deploy.export_trial
+    deploy.export_trial installed.programs
     lab.any_way lab.any_way_loopback lab.built_pairs lab.busy_machine lab.debrief lab.every_command
     lab.every_lab_loopback lab.forks lab.idle_student lab.near_misses lab.omitted_steps lab.recording lab.same_seed
     lab.step_story lab.stop_points lab.true_sentences lab.wrong_ways)
@@ -35,6 +35,7 @@ halab_quick_subset(app lesson spaceAloneLeadsToTheEnd:lose-one-prometheus)
 halab_quick_subset(base workbook everyPartIsXml cells namesOfSheetsAreAllowedAndDifferent)
 halab_quick_subset(host loopback aTakenPortMovesTheHost publishedPortsAreOnTheMachine twoWorldsDoNotMeet
     eachHostCallsFromItsOwnAddress aHalfClosedClientGetsItsAnswer nothingIsLeftBehind)
+halab_quick_subset(installed programs bringsItsFiles namesItsVersionAndCommit opensTheWindowInALab)
 halab_quick_subset(lab near_misses doNotTick:silence-sync doNotTick:lose-one-prometheus)
 halab_quick_subset(prometheus api_vector whatLaterReleasesAnswer writesValuesAsTheRealOne)
 halab_quick_subset(promql series_vector notation endlessRepetitionsAreRefused)

@@ -28,7 +28,7 @@ fuzz() {
     fi
 }
 export -f fuzz
-export bin seconds
+export bin seconds UBSAN_OPTIONS=print_stacktrace=1
 
 failed=0
 printf '%s\n' "${targets[@]}" | xargs -P 2 -I{} bash -c 'fuzz {}' || failed=1
