@@ -345,7 +345,8 @@ std::string Silences::remarkOn(const SilenceRecord& record, bool isNew) const
     if (silence.matchers.empty() && silence.furtherSets.empty())
         return "It has no matchers, so it silences nothing here. An Alertmanager before 0.32 silences every alert with "
                "it.";
-    const auto age = m_upkeep.now() - silence.updatedAt;
+    // A peer may send any time, and the distance to a very early one overflows.
+    const auto age = m_upkeep.now() - std::max(silence.updatedAt, m_began);
     if (isNew && silence.stateAt(m_upkeep.now()) == SilenceState::Active && age > m_retention && silence.updatedAt >= m_began)
         return "It was last changed " + formatDuration(std::chrono::floor<std::chrono::seconds>(age)) +
             " ago, and this node did not know it. Expired silences are deleted after " + formatDuration(m_retention) +
