@@ -34,6 +34,7 @@ private Q_SLOTS:
         QFETCH(QString, filter);
         QFETCH(bool, accepted);
         EventFilter model;
+        model.setText("kind:old node:old old typo:old"); // no term of an earlier filter may remain
         model.setText(filter);
         const auto event = test::sampleEvent("alertmanager-2", kind::silenceCreated,
             {{"matchers", std::string(R"({alertname="InstanceDown"})")}, {"created_by", std::string("student")}});
@@ -57,6 +58,7 @@ private Q_SLOTS:
         QFETCH(QString, filter);
         QFETCH(QString, field);
         EventFilter model;
+        model.setText("kind:old node:old old typo:old"); // no term of an earlier filter may remain
         model.setText(filter);
         QCOMPARE(model.unknownField(), field);
     }

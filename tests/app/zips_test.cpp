@@ -76,6 +76,16 @@ private Q_SLOTS:
         QVERIFY(lab.window().isInLab());
         QVERIFY(!lab.window().findChild<QLabel*>("missingFiles")->isVisible());
         QCOMPARE(RecentClusters::openable().front().paths, QStringList{cluster});
+        const auto files = OwnFiles::read({cluster});
+        QVERIFY(files);
+        using deploy::lint::Severity;
+        const auto count = [&](Severity severity) {
+            return int(std::ranges::count(files->findings(), severity, &deploy::lint::Finding::severity));
+        };
+        const auto recent = RecentClusters::openable().front();
+        QCOMPARE(recent.errors, count(Severity::Error));
+        QCOMPARE(recent.warnings, count(Severity::Warning));
+        QCOMPARE(recent.hints, count(Severity::Hint));
 
         for (const auto& [path, text] : deploy::buildCluster({}).files)
             saved.write(QString::fromStdString(path), QByteArray::fromStdString(text));

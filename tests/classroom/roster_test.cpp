@@ -132,6 +132,7 @@ private Q_SLOTS:
             if (note.kind == Note::Kind::Step)
                 labs << QString::fromStdString(note.lab);
         QCOMPARE(labs.join(u' '), QStringLiteral("lose-one-prometheus y y"));
+        QVERIFY(QString::fromStdString(resultsOf(room.roster)).contains(u",2\r\n1,Anna,y,")); // hints of the first lab
         QVERIFY(QString::fromStdString(resultsOf(room.roster)).contains(u"1,Anna,y,1,3,0,5,0,1\r\n"));
     }
 

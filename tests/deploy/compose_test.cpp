@@ -135,6 +135,17 @@ private Q_SLOTS:
         QCOMPARE(found, expected);
     }
 
+    void overrideReplacesMountWithSameTarget()
+    {
+        const std::map<std::string, std::string> files{
+            {"compose.yaml",
+                "services: {p: {image: prom/prometheus, volumes: ['data:/prometheus']}}\nvolumes: {data: }"},
+            {"compose.override.yaml", "services: {p: {volumes: [/prometheus]}}"}};
+        const auto reading = deploy::readDeployment(files);
+        QCOMPARE(reading.deployment.servers.size(), std::size_t{1});
+        QCOMPARE(told(reading.deployment.servers.front(), "data"), std::string("/prometheus no"));
+    }
+
     void imagesMayBeMadeHere()
     {
         const std::string dockerfile =

@@ -59,6 +59,8 @@ private Q_SLOTS:
         row("<title>{{.x}}</title>", "<title>&lt;a &amp; &#39;b&#39;&gt;</title>");
         row("<a href=\"{{.u}}\">", "<a href=\"#ZgotmplZ\">");
         row("<a href=\"/?q={{.x}}\">", "<a href=\"/?q=%3ca%20%26%20%27b%27%3e\">");
+        row("<a href=\"{{`/a%20`}}\">", "<a href=\"/a%20\">");
+        row("<a href=\"{{`/a%2`}}\">", "<a href=\"/a%252\">");
         row("<a href=\"/{{.x}}\">", "<a href=\"/%3ca%20&amp;%20%27b%27%3e\">");
         row("<img srcset=\"{{.u}}, /b 2x\">", "<img srcset=\"#ZgotmplZ, /b 2x\">");
         row("<script>f({{.x}}, {{.l}}, {{.yes}})</script>",

@@ -82,6 +82,23 @@ class JudgeTest : public QObject {
     static Judge::Anchor anchor() { return {.set = true, .event = 10, .at = halab::Time{std::chrono::seconds{1000}}}; }
 
 private Q_SLOTS:
+    void targetHealthCountsOnlyAtTheNamedServer()
+    {
+        halab::lab::Check check;
+        check.predicate = lt::ask("prom.target: {at: prometheus-1, instance: 'app:8080', health: down}");
+        check.temporal = {.kind = T::Eventually, .to = 30s};
+        MadeUp world;
+        Judge judge(check);
+        const auto verdictAfterFailedScrape = [&](const char* server) {
+            world.m_log.add({.id = ++world.m_id, .at = world.m_now, .node = server, .kind = "target.down",
+                .fields = {{"instance", std::string("app:8080")}}, .reason = {}, .text = {}});
+            judge.update(anchor(), 0, world);
+            return judge.verdict();
+        };
+        QCOMPARE(verdictAfterFailedScrape("prometheus-2"), Verdict::Unknown);
+        QCOMPARE(verdictAfterFailedScrape("prometheus-1"), Verdict::Pass);
+    }
+
     void countsInItsWindow_data()
     {
         QTest::addColumn<QList<double>>("arrivals");

@@ -183,6 +183,7 @@ private Q_SLOTS:
         QVERIFY((*session)->snapshot().guide.steps[0].hints[0].due);
         QVERIFY((*session)->showHint(0).has_value());
         QVERIFY((*session)->showHint(0).has_value()); // seen twice, paid once
+        QCOMPARE((*session)->runner().score(), 0); // never negative
         QVERIFY(!(*session)->showHint(1).has_value());
         QVERIFY(lt::act(**session, "stop", "hook").has_value());
         pass(**session, 1s);

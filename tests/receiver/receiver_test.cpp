@@ -127,6 +127,17 @@ private Q_SLOTS:
         QCOMPARE(inbox.all().back().groupKey, std::string("1004"));
     }
 
+    void evictsOnlyWhatExceedsTheByteLimit()
+    {
+        receiver::Inbox inbox;
+        receiver::Notification large;
+        large.body.assign(receiver::Inbox::bytesMax / 4, 'x');
+        for (int count = 1; count <= 6; ++count) {
+            inbox.add(large);
+            QCOMPARE(int(inbox.all().size()), std::min(count, 4));
+        }
+    }
+
     void aWrongAddressIsAnErrorAtTheStart()
     {
         ReceiverLab lab;

@@ -172,6 +172,10 @@ class OnCallTest : public QObject {
         targets("fewer", "warning", "finds the target web:9100", {{"db:9100", "up"}});
         targets("not reached", "warning", "cannot: no route", {{"db:9100", "up"}, {"web:9100", "down"}});
         targets("not scraped yet", "", "", {{"db:9100", "up"}, {"web:9100", "unknown"}});
+        row("targets-differ", "localhost is a different target on each server", "", "", [](ChangedPair& pair) {
+            pair.targets("prometheus-1", {{"localhost:9100", "up"}});
+            pair.targets("prometheus-2", {{"localhost:9100", "down"}});
+        });
         row("targets-differ", "not read", "", "",
             [](ChangedPair& pair) { pair.cluster.statuses["prometheus-2/api/v1/targets?state=active"] = 429; });
         const auto otherReplica = [](ChangedPair& pair) {
