@@ -62,7 +62,7 @@ set_tests_properties(web.labs web.page app.every_state app.window_size app.lesso
     oracle.running_pair_0.28 oracle.running_pair_0.33 PROPERTIES COST 100)
 set_tests_properties(app.class app.course_day app.time deploy.debian_runs lab.any_way_loopback oracle.config_keys
     oracle.config_keys_0.28 oracle.discovery oracle.discovery_files oracle.explain oracle.explain_0.28 oracle.explain_0.33
-    oracle.prometheus_pair oracle.real_programs app.exercises.quick app.lesson.quick lab.every_lab installed.programs
+    oracle.prometheus_pair oracle.real_programs app.exercises.quick app.lesson.quick lab.every_lab
     PROPERTIES COST 50)
 
 # Runs PromQL test scripts: anybody's, and as the tests promql.scripts and promql.scripts_3 our own.

@@ -78,9 +78,12 @@ run_program() (
 
 # compare_case NAME ARGUMENT...: prints the verdict and the name. A crash or a timeout never counts as the same result.
 compare_case() {
-    local verdict=same
-    run_program "$old" "old/$1" "${@:2}"
-    run_program "$new" "new/$1" "${@:2}"
+    local verdict=same build
+    for build in old new; do # both run in the same folder, because some outputs contain absolute paths
+        run_program "${!build}" "work/$1" "${@:2}"
+        mkdir -p "$build/${1%/*}"
+        mv "work/$1" "$build/$1"
+    done
     diff -rq "old/$1" "new/$1" >/dev/null || verdict=differs
     [ "$(<"new/$1/exit-code")" -lt 124 ] || verdict=crashed
     echo "$verdict $1"
@@ -103,6 +106,7 @@ while read -r verdict name; do
     echo "[$((++finished))/$total] $name: $verdict" >&2
     [ "$verdict" = same ] || different=$((different + 1))
 done < <(xargs -L 1 -P "$(nproc)" bash -euc 'compare_case "$@"' bash <<<"$cases")
+rm -rf work
 diff -ruN old new || true
 echo "$finished of $total cases ran, $different differ or crashed"
 [[ $finished -eq $total && $different -eq 0 ]]

@@ -18,6 +18,8 @@ private Q_SLOTS:
             << "! grep -E 'unknown|usage|No such' stderr"
             << "--only='silence-sync($|/json|/debian)|healthy/json|s/version-1' $BIN/halab new" << 0
             << "6 of 6 cases ran, 0 differ";
+        QTest::newRow("absolute paths") << "pwd"
+                                        << "--only=explain/healthy/text new new" << 0 << " 0 differ";
         QTest::newRow("stdout") << "echo extra" << explain << 1 << "\n+extra\n";
         QTest::newRow("stderr") << "echo extra >&2" << explain << 1 << "+++ new/explain/healthy/text/stderr";
         QTest::newRow("exit code") << "code=3" << explain << 1 << "\n-0\n+3\n";
