@@ -32,7 +32,7 @@ for argument in "$@"; do
 done
 [ ${#programs[@]} -eq 2 ] || fail "Name two programs: the old and the new bin/halab. See --help."
 
-# Prints one case per line: its name, then the arguments of halab. `project` is a link to the source tree.
+# Prints one case per line: its name, then the arguments of halab. `project` is a link to a copy of the inputs.
 list_cases() (
     cd "$project"
     for input in tests/deploy/deployments/*/ tests/deploy/examples/*/ labs/*/; do
@@ -47,8 +47,12 @@ list_cases() (
         for target in docker compose kubernetes operator helm; do
             echo "export/$name/$target export --target=$target --to=files project/$input"
         done
-        for target in debian compose-two-machines; do
-            echo "export/$name/$target export --target=$target --to=files --machine=192.0.2.1 --machine=192.0.2.2 project/$input"
+        machines=''
+        for count in 1 2 3; do # the input decides which count is accepted
+            machines+=" --machine=192.0.2.$count"
+            for target in debian compose-two-machines; do
+                echo "export/$name/$target-$count export --target=$target --to=files$machines project/$input"
+            done
         done
     done
     for input in tests/compare/logs/*/; do
@@ -68,7 +72,7 @@ list_cases() (
 run_program() (
     mkdir -p "$2"
     cd "$2"
-    ln -s "$project" project
+    ln -s "$results/work/inputs" project
     code=0
     XDG_CONFIG_HOME=$results/home XDG_DATA_HOME=$results/home LC_ALL=C.UTF-8 \
         timeout --foreground 1800 "$project/tests/support/own_network.sh" "$1" "${@:3}" </dev/null >stdout 2>stderr || code=$?
@@ -98,6 +102,9 @@ else
     trap 'rm -rf "$results"' EXIT
 fi
 cd -- "$results"
+# A build prints a notice for labs outside its own source tree. With a copy, both builds print it.
+mkdir -p work/inputs
+tar -c -C "$project" labs conf tests/deploy/{deployments,examples} tests/compare/logs tests/lab/recordings | tar -x -C work/inputs
 export project results=$PWD old=${programs[0]} new=${programs[1]}
 export -f run_program compare_case
 

@@ -16,7 +16,7 @@ private Q_SLOTS:
         const QString explain = "--only=explain/healthy/text $BIN/halab new";
         QTest::newRow("every command accepts its arguments")
             << "! grep -E 'unknown|usage|No such' stderr"
-            << "--only='silence-sync($|/json|/debian)|healthy/json|s/version-1' $BIN/halab new" << 0
+            << "--only='silence-sync($|/json|/debian-2)|healthy/json|s/version-1' $BIN/halab new" << 0
             << "6 of 6 cases ran, 0 differ";
         QTest::newRow("absolute paths") << "pwd"
                                         << "--only=explain/healthy/text new new" << 0 << " 0 differ";
