@@ -22,3 +22,8 @@ set_target_properties(halab PROPERTIES LINK_DEPENDS "${contents}")
 add_executable(grade grade.cpp)
 target_link_libraries(grade PRIVATE halab_commands embind)
 target_link_options(grade PRIVATE -O1 -sNODERAWFS=1 -sEXIT_RUNTIME=1) # -O1: linked in seconds
+
+# The page is optimised for size, except for these small modules, which run for every sample or message.
+foreach(module base host model exposition tsdb promql memberlist)
+    target_compile_options(halab_${module} PRIVATE $<$<CONFIG:Release>:-O2>)
+endforeach()
