@@ -1,6 +1,7 @@
 #include "promql/engine.h"
 
 #include "promql/evaluation/evaluator.h"
+#include "promql/go_sort.h"
 
 #include <algorithm>
 
@@ -32,7 +33,8 @@ Vector toVector(const Block& block, std::int64_t t)
 
 void sort(Matrix& matrix)
 {
-    std::sort(matrix.begin(), matrix.end(), [](const Series& a, const Series& b) { return a.metric < b.metric; });
+    // The algorithm decides the order of equal series, which label_join can return in 2.53.
+    goSort(matrix, [](const Series& a, const Series& b) { return a.metric < b.metric; });
 }
 
 Matrix toMatrix(Block block, const Grid& grid)

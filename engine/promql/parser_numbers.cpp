@@ -1,3 +1,4 @@
+#include "base/duration_units.h"
 #include "base/durations.h"
 #include "base/gotext.h"
 #include "promql/parser.h"
@@ -32,39 +33,6 @@ bool parseInteger(const std::string& text, double& value)
     return true;
 }
 
-/// Where the first fault is a unit that does not exist, its name.
-std::string_view unknownUnit(std::string_view duration)
-{
-    constexpr std::array<std::string_view, 7> units{
-        "y", "w", "d", "h", "m", "s", "ms"}; // each at most once, in this order
-    constexpr std::string_view digits = "0123456789";
-    const auto* next = units.begin();
-    while (!duration.empty()) {
-        duration.remove_prefix(std::min(duration.find_first_not_of(digits), duration.size()));
-        const auto unit = duration.substr(0, duration.find_first_of(digits));
-        if (std::find(units.begin(), units.end(), unit) == units.end())
-            return unit;
-        next = std::find(next, units.end(), unit);
-        if (next == units.end())
-            return {};
-        ++next;
-        duration.remove_prefix(unit.size());
-    }
-    return {};
-}
-
-/// How later versions say what is wrong with a duration.
-std::string laterDurationError(std::string_view duration, const std::string& earlier)
-{
-    if (!duration.empty() && (duration.front() < '0' || duration.front() > '9'))
-        return "not a valid duration string: " + goQuote(duration);
-    if (const auto unit = unknownUnit(duration); !unit.empty())
-        return "unknown unit " + goQuote(unit) + " in duration " + goQuote(duration);
-    std::uint64_t number = 0;
-    const auto read = std::from_chars(duration.data(), duration.data() + duration.size(), number);
-    return read.ec == std::errc::result_out_of_range ? "not a valid duration string: " + goQuote(duration) : earlier;
-}
-
 int precedenceOfLengths(Token token)
 {
     const bool calculates = Token::Add <= token && token <= Token::Pow;
@@ -97,11 +65,9 @@ bool Parser::numberValue(double& value)
 
 bool Parser::durationSeconds(const Item& item, double& seconds)
 {
-    const auto parsed = parseDuration(item.text);
+    const auto parsed = m_semantics.quotesFaultyParts ? parseDurationNamingUnits(item.text) : parseDuration(item.text);
     if (!parsed) {
-        failAt(item,
-            m_semantics.quotesFaultyParts ? laterDurationError(item.text, parsed.error().message)
-                                          : parsed.error().message);
+        failAt(item, parsed.error().message);
         return false;
     }
     // Whole seconds and the rest apart, as Go's Duration.Seconds.

@@ -3,6 +3,7 @@
 
 #include "oracle/config_random.h"
 #include "oracle/processes.h"
+#include "oracle/promql/answers.h"
 #include "oracle/promql_random.h"
 #include "prometheus/traits.h"
 #include "promql/engine.h"
@@ -128,7 +129,8 @@ private Q_SLOTS:
                 formatted += answers[i].startsWith("formatted") ? 1 : 0;
                 // JSON has no bytes that are not UTF-8.
                 const auto got = QString::fromUtf8(ours(texts[i])).toUtf8();
-                QVERIFY2(got == answers[i] || sameWithoutQuotes(got, answers[i]),
+                QVERIFY2(withoutOperatorPosition(got.toStdString()) == withoutOperatorPosition(answers[i].toStdString())
+                        || sameWithoutQuotes(got, answers[i]),
                     ("seed " + QByteArray::number(seed) + "\n" + texts[i] + "\nreal " + answers[i] + "\nours " + got).constData());
             }
         }

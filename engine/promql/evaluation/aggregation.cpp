@@ -147,19 +147,25 @@ Block means(const Groups& groups, const Block& block, const Semantics& semantics
     return accumulated<Moments>(groups, block, addToMean, [](const Moments& moments) { return moments.mean; });
 }
 
-/// Of the quantiles of all steps the lowest and the highest are told, and that one is no number.
+/// Warns about NaN and about the lowest and highest quantile of all steps. As in Go's math.Min and math.Max, a NaN
+/// hides every extreme except an infinity.
 void annotateQuantiles(const AggregationContext& context)
 {
+    const auto place = placeOf(*context.node.parameter);
     double lowest = 0;
     double highest = 1;
+    bool hasNaN = false;
     for (const double q : context.parameter.numbers) {
-        if (std::isnan(q))
-            context.annotations->checkQuantile(q, placeOf(*context.node.parameter));
+        if (std::isnan(q)) {
+            context.annotations->checkQuantile(q, place);
+            hasNaN = true;
+        }
         lowest = std::fmin(lowest, q);
         highest = std::fmax(highest, q);
     }
-    context.annotations->checkQuantile(lowest, placeOf(*context.node.parameter));
-    context.annotations->checkQuantile(highest, placeOf(*context.node.parameter));
+    for (const double extreme : {lowest, highest})
+        if (!hasNaN || std::isinf(extreme))
+            context.annotations->checkQuantile(extreme, place);
 }
 
 Block quantiles(const Groups& groups, const Block& block, std::span<const double> wanted)

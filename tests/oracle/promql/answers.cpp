@@ -123,19 +123,18 @@ std::string Question::text() const
     return expression + "\n    " + (isRange ? "start=" + start + " end=" + end + " step=" + step : "time=" + time);
 }
 
-/// 3.5 takes the parentheses of a matching's labels for those of an operand, and then names a place before the operator
-/// that is at fault; ours names the operator.
-static Answer answers_withoutPlace(Answer answer)
+std::string withoutOperatorPosition(const std::string& message)
 {
-    static const QRegularExpression place(
+    static const QRegularExpression position(
         QStringLiteral("\\d+:\\d+: parse error: (?=bool modifier|label .* must not occur|comparisons between)"));
-    answer.body = QString::fromStdString(answer.body).replace(place, QString()).toStdString();
-    return answer;
+    if (qEnvironmentVariable("HALAB_LIKE") != "3.5")
+        return message;
+    return QString::fromStdString(message).remove(position).toStdString();
 }
 
 Verdict compareAnswers(const Answer& real, const Answer& ours, const std::function<Answer()>& askRealAgain)
 {
-    if (real.status == 400 && answers_withoutPlace(real) == answers_withoutPlace(ours))
+    if (real.status == 400 && ours.status == 400 && withoutOperatorPosition(real.body) == withoutOperatorPosition(ours.body))
         return Verdict::Same;
     if (real == ours)
         return Verdict::Same;

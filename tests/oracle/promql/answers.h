@@ -30,6 +30,11 @@ enum class Verdict {
     Different,
 };
 
+/// Removes the position from an error about an operator, if the tests compare with Prometheus 3.5. That release takes
+/// the parenthesis of a label list for the end of the left operand, and reports a position before the operator. HA Lab
+/// reports the operator, as 2.42 and 2.53 do.
+std::string withoutOperatorPosition(const std::string& message);
+
 /// Parts of a range or of a subquery pass through a Go map in the original: from there on the order of series is
 /// random, and with it the last digits of sums and averages, which of several equal series topk takes, which duplicate
 /// an error names. Therefore: where the answers differ, `askRealAgain` is asked a number of times, and only what the
