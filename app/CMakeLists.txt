@@ -21,13 +21,6 @@ halab_moc(app_sources ${CMAKE_CURRENT_BINARY_DIR}/moc)
 add_library(halab_app STATIC ${app_sources})
 set_target_properties(halab_app PROPERTIES LINKER_LANGUAGE CXX)
 halab_precompile(halab_app cmake/pch/window.h)
-if(EMSCRIPTEN) # without a precompiled header, each unity batch parses Qt's headers again
-    set(compiled ${app_sources})
-    list(FILTER compiled INCLUDE REGEX "\\.cpp$")
-    list(LENGTH compiled count)
-    math(EXPR batch_size "(${count} + 3) / 8") # about eight batches
-    set_target_properties(halab_app PROPERTIES UNITY_BUILD_BATCH_SIZE ${batch_size})
-endif()
 target_link_libraries(halab_app PUBLIC halab_commands halab::classroom Qt6::Widgets $<TARGET_NAME_IF_EXISTS:Qt6::Charts>)
 if(EMSCRIPTEN)
     return() # its program is in web/

@@ -126,7 +126,7 @@ make_qt() {
 make_program() {
     "$qt/bin/qt-cmake" -G Ninja -S . -B build/web -D HALAB_LIBRARIES="$libraries" -D CMAKE_BUILD_TYPE=Release \
         -D CMAKE_CXX_FLAGS_RELEASE="-Os -DNDEBUG" -D HALAB_PAGE_LINK=$link -D HALAB_QUICK_BUILD=ON \
-        -D CMAKE_UNITY_BUILD=ON -D CMAKE_UNITY_BUILD_BATCH_SIZE=32 >/dev/null
+        -D CMAKE_UNITY_BUILD=ON -D CMAKE_UNITY_BUILD_BATCH_SIZE=64 >/dev/null
     echo "Compiling HA Lab"
     compile build/web halab_app grade
     [ $link != -Os ] || echo "Making it small, which takes some minutes"

@@ -72,7 +72,7 @@ list_cases() (
 run_program() (
     mkdir -p "$2"
     cd "$2"
-    ln -s "$results/work/inputs" project
+    ln -s "$results/scratch/inputs" project
     code=0
     XDG_CONFIG_HOME=$results/home XDG_DATA_HOME=$results/home LC_ALL=C.UTF-8 \
         timeout --foreground 1800 "$project/tests/support/own_network.sh" "$1" "${@:3}" </dev/null >stdout 2>stderr || code=$?
@@ -84,9 +84,9 @@ run_program() (
 compare_case() {
     local verdict=same build
     for build in old new; do # both run in the same folder, because some outputs contain absolute paths
-        run_program "${!build}" "work/$1" "${@:2}"
+        run_program "${!build}" "scratch/$1" "${@:2}"
         mkdir -p "$build/${1%/*}"
-        mv "work/$1" "$build/$1"
+        mv "scratch/$1" "$build/$1"
     done
     diff -rq "old/$1" "new/$1" >/dev/null || verdict=differs
     [ "$(<"new/$1/exit-code")" -lt 124 ] || verdict=crashed
@@ -103,8 +103,8 @@ else
 fi
 cd -- "$results"
 # A build prints a notice for labs outside its own source tree. With a copy, both builds print it.
-mkdir -p work/inputs
-tar -c -C "$project" labs conf tests/deploy/{deployments,examples} tests/compare/logs tests/lab/recordings | tar -x -C work/inputs
+mkdir -p scratch/inputs
+tar -c -C "$project" labs conf tests/deploy/{deployments,examples} tests/compare/logs tests/lab/recordings | tar -x -C scratch/inputs
 export project results=$PWD old=${programs[0]} new=${programs[1]}
 export -f run_program compare_case
 
@@ -113,7 +113,7 @@ while read -r verdict name; do
     echo "[$((++finished))/$total] $name: $verdict" >&2
     [ "$verdict" = same ] || different=$((different + 1))
 done < <(xargs -L 1 -P "$(nproc)" bash -euc 'compare_case "$@"' bash <<<"$cases")
-rm -rf work
+rm -rf scratch
 diff -ruN old new || true
 echo "$finished of $total cases ran, $different differ or crashed"
 [[ $finished -eq $total && $different -eq 0 ]]

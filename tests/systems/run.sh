@@ -75,7 +75,8 @@ mount_system "$system"
 mount --bind "$folder/ccache" "$system/root/.cache/ccache"
 
 inside=(chroot "$system" env --ignore-environment --chdir=/root/halab HOME=/root LANG=C.UTF-8
-    PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin ${CI:+CI="$CI"})
+    PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin ${CI:+CI="$CI"}
+    GLIBC_TUNABLES=glibc.malloc.hugetlb=1) # huge pages speed up the compilers
 
 # By their contents, so that the build of the last time only renews what has changed.
 rsync --recursive --links --perms --checksum --delete --exclude=/build --exclude=/data --exclude=/.cache \
