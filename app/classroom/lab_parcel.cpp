@@ -4,7 +4,7 @@
 #include "host/world.h"
 #include "lab/loading/lab_bundle.h"
 #include "lab/loading/loader.h"
-#include "program/likely_secrets.h"
+#include "redact/redactor.h"
 #include "widgets/shown_text.h"
 
 #include <QCoreApplication>
@@ -26,7 +26,7 @@ QStringList placesOfSecrets(const lab::LabBundle& bundle)
     constexpr int placesMax = 5;
     QStringList places;
     for (const auto& [path, text] : bundle.files())
-        for (const int line : linesWithSecrets(text))
+        for (const int line : redact::findLinesWithSecrets(path, text))
             if (places.size() < placesMax)
                 places << shownLine(path) + u':' + QString::number(line);
     return places;

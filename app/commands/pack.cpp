@@ -10,9 +10,9 @@
 #include "program/data_folder.h"
 #include "program/lab_names.h"
 #include "program/lab_opening.h"
-#include "program/likely_secrets.h"
 #include "program/own_labs.h"
 #include "program/terminal.h"
+#include "redact/redactor.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -68,7 +68,7 @@ Result<CoursePack::Lab> readForPack(const Disk& disk, const std::string& name)
     HALAB_TRY(bundle);
     CoursePack::Lab lab{.name = ownLabId(path).section(u'.', 1).toStdString(), .own = bundle->withoutNotes()};
     for (const auto& [file, text] : lab.own->files())
-        for (const int line : linesWithSecrets(text))
+        for (const int line : redact::findLinesWithSecrets(file, text))
             terminal::line(path.toStdString() + "/" + file + ":" + std::to_string(line) +
                 ": warning: this looks like a secret, and everybody who gets the page can read it [secret]");
     return lab;

@@ -10,6 +10,7 @@
 #include "lab/runner/runner.h"
 #include "lab/words/event_words.h"
 #include "program/terminal.h"
+#include "redact/messages.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -178,11 +179,12 @@ void Progress::say(const Event& event)
     if (m_session->isSecret(event) || m_session->isResuming())
         return;
     if (const auto text = lab::sentenceOf(event); !text.empty())
-        terminal::line("  " + clock() + "  " + lab::withNode(event, text));
+        terminal::line("  " + clock() + "  " + redact::redactMessage(lab::withNode(event, text), m_secrets));
 }
 
 void Progress::begin()
 {
+    m_secrets = redact::findSecretsInFiles(m_session->exercise().material);
     const auto snapshot = m_session->snapshot();
     terminal::line(snapshot.guide.title + "  [" + snapshot.runtime + ", timing " + snapshot.timing + ", seed " + std::to_string(snapshot.seed) + "]");
     for (const auto& node : snapshot.nodes) {

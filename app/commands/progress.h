@@ -6,6 +6,7 @@
 #include "host/trace.h"
 #include "lab/exercise/guide_view.h"
 #include "lab/session.h"
+#include "redact/secret_set.h"
 
 #include <map>
 #include <string>
@@ -39,6 +40,7 @@ private:
 
     void subscribe();
 
+    redact::SecretSet m_secrets;
     lab::Session* m_session; ///< null: between two runs
     bool m_live;
     int m_subscription = 0;

@@ -1,6 +1,7 @@
 #include "program/terminal.h"
 
 #include "base/visible.h"
+#include "redact/messages.h"
 
 #include <algorithm>
 #include <array>
@@ -93,7 +94,7 @@ void liveError(std::string_view text)
 void error(std::string_view program, std::string_view message)
 {
     clearLiveLine();
-    write(stderr, indented(std::string(program) + ": error: ", "    ", message));
+    write(stderr, indented(std::string(program) + ": error: ", "    ", redact::redactMessage(message)));
 }
 
 void errorPage(std::string_view text)

@@ -3,6 +3,8 @@
 #include "commands/lab_play.h"
 #include "commands/report_options.h"
 #include "deploy/rules/lab_linter.h"
+#include "host/world.h"
+#include "lab/recording/redaction.h"
 #include "platform/running.h"
 #include "program/language.h"
 #include "program/recording_file.h"
@@ -45,7 +47,10 @@ QString boxesInPdfOf(const lab::Account& account) { return boxesOnPaper(reportTe
 
 Status report(const std::string& path, const ReportOptions& options)
 {
-    const auto recording = openRecording(path);
+    HALAB_TRY(openRecording(path));
+    // Recordings made with 1.1 or earlier may contain secrets.
+    const auto recording =
+        makeMachineHost()->host().disk().read(path).and_then(lab::redactRecording).and_then(lab::readRecording);
     HALAB_TRY(recording);
     const auto account = lab::accountOf(*recording);
     if (!account)

@@ -3,6 +3,7 @@
 #include "base/words.h"
 #include "deploy/deployment.h"
 #include "deploy/gaps.h"
+#include "redact/messages.h"
 
 #include <algorithm>
 #include <array>
@@ -105,6 +106,8 @@ std::vector<ListedGap> gapsOf(const Deployment& deployment)
     out.reserve(all.size());
     for (auto& entry : all)
         out.push_back({.gap = entry.first, .servers = std::move(entry.second)});
+    for (ListedGap& listed : out)
+        listed.gap.text = redact::redactMessage(listed.gap.text);
     std::ranges::stable_sort(out, [](const ListedGap& a, const ListedGap& b) { return a.gap.place < b.gap.place; });
     return out;
 }

@@ -10674,6 +10674,22 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <source>The run differs from the one in the link (trace %1). It was made with another version of the exercise or of HA Lab.</source>
         <translation>Der Lauf weicht von dem im Link ab (Trace %1). Der Link stammt aus einer anderen Version der Übung oder von HA Lab.</translation>
     </message>
+    <message>
+        <source>the link</source>
+        <translation>der Link</translation>
+    </message>
+    <message>
+        <source>the recording</source>
+        <translation>die Aufzeichnung</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because the lab depends on a secret. Without it, the recording would not open or would get another grade.</source>
+        <translation>Es wurde nichts geschrieben, weil das Labor von einem Geheimnis abhängt. Ohne es ließe sich die Aufzeichnung nicht öffnen oder würde anders bewertet.</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because %1 would contain a secret from %2. Check whether the secret is also used as a name.</source>
+        <translation>Es wurde nichts geschrieben, weil %1 ein Geheimnis aus %2 enthalten würde. Prüfe, ob das Geheimnis auch als Name verwendet wird.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

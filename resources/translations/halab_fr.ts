@@ -10674,6 +10674,22 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <source>The run differs from the one in the link (trace %1). It was made with another version of the exercise or of HA Lab.</source>
         <translation>L&apos;exécution diffère de celle du lien (trace %1). Il a été créé avec une autre version de l&apos;exercice ou de HA Lab.</translation>
     </message>
+    <message>
+        <source>the link</source>
+        <translation>le lien</translation>
+    </message>
+    <message>
+        <source>the recording</source>
+        <translation>l’enregistrement</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because the lab depends on a secret. Without it, the recording would not open or would get another grade.</source>
+        <translation>Rien n’a été écrit, car le labo dépend d’un secret. Sans lui, l’enregistrement ne s’ouvrirait pas ou aurait une autre note.</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because %1 would contain a secret from %2. Check whether the secret is also used as a name.</source>
+        <translation>Rien n’a été écrit, car %1 contiendrait un secret de %2. Vérifiez si ce secret sert aussi de nom.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

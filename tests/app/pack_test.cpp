@@ -6,7 +6,7 @@
 #include "course/saved_runs.h"
 #include "oracle/processes.h"
 #include "program/course_pack.h"
-#include "program/likely_secrets.h"
+#include "redact/redactor.h"
 #include "support/registry.h"
 #include "support/small_lab.h"
 #include "support/zip_parts.h"
@@ -208,7 +208,7 @@ private Q_SLOTS:
     void whatLooksLikeASecret()
     {
         QFETCH(const bool, isSecret);
-        QCOMPARE(linesWithSecrets(std::string("a: b\n") + QTest::currentDataTag()),
+        QCOMPARE(redact::findLinesWithSecrets("a.yml", std::string("a: b\n") + QTest::currentDataTag()),
             isSecret ? std::vector{2} : std::vector<int>());
     }
 

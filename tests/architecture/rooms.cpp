@@ -57,7 +57,7 @@ const std::vector<Room>& rooms()
                 {"alertmanager_setup", "prometheus_setup", "placeholders"},
                 {"deployment"},
                 {"sources"},
-                {"setups", "named_files", "collect", "document", "list_gaps", "unread_files"},
+                {"setups", "named_files", "collect", "document", "list_gaps", "secrets", "unread_files"},
                 {"rules"},
                 {"targets"},
                 {"cluster"},

@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "deploy/causes/drilled.h"
 #include "deploy/causes/edits.h"
+#include "redact/messages.h"
 #include "support/registry.h"
 
 #include <QTest>
@@ -126,7 +127,7 @@ std::vector<Flaw> flaws()
         {"long for", "", "for: 1m", "for: 1h", {kill("horn-east")}, Promise::Noticed, "for-too-long",
             "east/own.yml: for: 1h"},
         {"bridge", "lab", "kind: receiver,", "kind: receiver, machine: east,", {east}, Promise::Notified,
-            "receiver-fails-too", "west/horn.yml: - url: http://bell.example/…", "", true},
+            "receiver-fails-too", "west/horn.yml: - url: http://bell.example/<secret>", "", true},
         {"one machine", "lab", "alertmanager\n      machine: west", "alertmanager\n      machine: east", {east},
             Promise::Notified, "fail-together", "lab.yaml: horn-east:", "", true},
         {"no volume", "lab", "volume: true", "volume: false", {kill("horn-east"), restart("horn-west")},
@@ -284,13 +285,13 @@ private Q_SLOTS:
         QTest::addColumn<QString>("line");
         QTest::addColumn<QString>("shown");
         QTest::newRow("path") << "url: 'https://a.example:8/T0/B0'"
-                              << "url: 'https://a.example:8/…'";
+                              << "url: 'https://a.example:8/<secret>'";
         QTest::newRow("user") << "url: http://me:word@a.example?key=1"
-                              << "url: http://a.example/…";
+                              << "url: http://<secret>@a.example?key=<secret>";
         QTest::newRow("key") << "{routing_key: abc, timeout: 1s}"
-                             << "{routing_key: …, timeout: 1s}";
+                             << "{routing_key: <secret>, timeout: 1s}";
         QTest::newRow("quoted") << "auth_password: \"a, b\""
-                                << "auth_password: …";
+                                << "auth_password: \"<secret>\"";
         QTest::newRow("none") << "topologyKey: zone"
                               << "topologyKey: zone";
     }
@@ -298,7 +299,7 @@ private Q_SLOTS:
     {
         QFETCH(const QString, line);
         QFETCH(const QString, shown);
-        QCOMPARE(QString::fromStdString(deploy::withoutSecrets(line.toStdString())), shown);
+        QCOMPARE(QString::fromStdString(redact::redactExcerpt(line.toStdString())), shown);
     }
 };
 

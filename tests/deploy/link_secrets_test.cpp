@@ -1,14 +1,14 @@
 // No secret gets into a link, however it is written; and all else stays as it is.
 
 #include "base/yaml.h"
-#include "deploy/links/cleaner.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
+#include "redact/redactor.h"
 #include "support/registry.h"
 #include "support/sample_links.h"
 
 using namespace halab;
-using links::Cleaner;
+using redact::Redactor;
 
 class LinkSecretsTest : public QObject {
     Q_OBJECT
@@ -84,26 +84,26 @@ private Q_SLOTS:
         QFETCH(const QString, name);
         QFETCH(const QString, text);
         QFETCH(const QString, stays);
-        Cleaner cleaner(Cleaner::Comments::None);
-        const auto cleaned = cleaner.file(name.toStdString(), text.toStdString());
+        Redactor redactor;
+        const auto cleaned = redactor.redactFile(name.toStdString(), text.toStdString());
         const auto shown = QString::fromStdString(cleaned);
         QVERIFY2(!shown.contains("hush", Qt::CaseInsensitive) && shown.contains(stays), cleaned.c_str());
-        QVERIFY(!cleaner.removed().empty());
-        for (const auto& line : cleaner.removed())
+        QVERIFY(!redactor.removals().empty());
+        for (const auto& line : redactor.removals())
             QVERIFY2(line.starts_with(name.toStdString()) && line.find("hush") == std::string::npos, line.c_str());
         if (name.endsWith(".yml") && yaml::load(text.toStdString(), "", yaml::Dialect::GoV2))
             QVERIFY2(yaml::load(cleaned, "", yaml::Dialect::GoV2), cleaned.c_str());
-        QCOMPARE(Cleaner(Cleaner::Comments::None).file(name.toStdString(), cleaned), cleaned);
+        QCOMPARE(Redactor().redactFile(name.toStdString(), cleaned), cleaned);
     }
 
     void anExerciseKeepsPlainComments()
     {
         const auto cleaned = [](const std::string& text) {
-            return Cleaner(Cleaner::Comments::Plain).file("a.yml", text);
+            return Redactor({.comments = redact::Comments::KeepProse}).redactFile("a.yml", text);
         };
         QCOMPARE(cleaned("a: b # Wait 15s for alertmanager-1.\n"), "a: b # Wait 15s for alertmanager-1.\n");
         QCOMPARE(cleaned("# the password is open\n# hunter2\na: b\n"), "#\n#\na: b\n");
-        QCOMPARE(cleaned("# was sesame\npassword: x\n"), "#\npassword: \"removed\"\n");
+        QCOMPARE(cleaned("# was sesame\npassword: x\n"), "#\npassword: removed\n");
     }
 
     /// They have no secrets, and are a large sample of what teachers write.
@@ -115,10 +115,11 @@ private Q_SLOTS:
         for (const auto& one : labs) {
             const auto files = links::labIn(one.folder, {}).value().files;
             for (const auto& [path, text] : files) {
-                Cleaner cleaner(Cleaner::Comments::Plain, text);
-                const bool isSame = cleaner.file(path, text) == text;
-                QVERIFY2(
-                    isSame, (one.id + "/" + (cleaner.removed().empty() ? path : cleaner.removed().front())).c_str());
+                QVERIFY2(redact::findLinesWithSecrets(path, text).empty(), (one.id + "/" + path).c_str());
+                Redactor redactor({.comments = redact::Comments::KeepProse, .publishedText = text});
+                const bool isSame = redactor.redactFile(path, text) == text;
+                QVERIFY2(isSame,
+                    (one.id + "/" + (redactor.removals().empty() ? path : redactor.removals().front())).c_str());
             }
         }
     }

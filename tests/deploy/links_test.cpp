@@ -319,7 +319,7 @@ private Q_SLOTS:
         const auto all = toJson(read.journal) + read.files.at("am.yml") + joined(made.removed);
         QVERIFY2(all.find("hush") == std::string::npos, all.c_str());
         QCOMPARE(made.removed.size(), 8U);
-        QVERIFY(links::actionsOf(read).find("smtp_auth_password: \"removed\"") != std::string::npos);
+        QVERIFY(links::actionsOf(read).find("smtp_auth_password: removed") != std::string::npos);
         QCOMPARE(opened(made.fragment).value().digest, read.digest);
     }
 

@@ -1,11 +1,11 @@
 // A link, whatever it holds. Bytes that begin with { are its contents, since no fuzzer gets past the checksum. A link
 // that is read is written and read again, listed, cleaned and played for a moment.
 
-#include "deploy/links/cleaner.h"
 #include "deploy/links/link_player.h"
 #include "deploy/links/link_text.h"
 #include "deploy/links/link_words.h"
 #include "fuzz/fuzz.h"
+#include "redact/redactor.h"
 
 using namespace halab;
 
@@ -20,10 +20,10 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     const auto fragment = links::fragmentOf(*link);
     fuzz::require(links::isLink(fragment) && links::readLink(fragment).has_value());
     fuzz::require(!links::actionsOf(*link).empty());
-    links::Cleaner cleaner(links::Cleaner::Comments::Plain);
+    redact::Redactor redactor({.comments = redact::Comments::KeepProse});
     for (const auto& [path, text] : link->files) {
         fuzz::require(!path.starts_with('/'));
-        (void)cleaner.file(path, text);
+        (void)redactor.redactFile(path, text);
     }
     (void)finished(links::LinkPlayer(*link, {}, Duration::zero()));
     return 0;

@@ -3,7 +3,6 @@
 #include "base/compression.h"
 #include "base/gzip_stream.h"
 #include "host/vocabulary.h"
-#include "lab/exercise/secrets.h"
 #include "lab/recording/recording.h"
 #include "lab/recording/regrade.h"
 #include "recorded.h"
@@ -129,23 +128,6 @@ private Q_SLOTS:
         const auto recording = halab::lab::readRecording(bytes.toStdString());
         QVERIFY(!recording.has_value());
         QVERIFY2(QString::fromStdString(recording.error().message).startsWith(says), recording.error().message.c_str());
-    }
-
-    void secretsAreNotPassedOn()
-    {
-        const auto out =
-            halab::lab::withoutSecrets("global:\n"
-                                       "  smtp_auth_password: tell-nobody # of the mail\n"
-                                       "  slack_api_url: https://hooks.slack.com/services/T000/B000/XXXXXXXX\n"
-                                       "receivers:\n"
-                                       "  - name: a\n"
-                                       "    pagerduty_configs: [{routing_key: 'abc'}]\n"
-                                       "    webhook_configs: [{url: 'http://me:pw@webhook:5001/'}]\n");
-        for (const auto* secret : {"tell-nobody", "XXXX", "abc", "me:pw"})
-            QVERIFY2(out.find(secret) == std::string::npos, out.c_str());
-        for (const auto* kept : {"# of the mail", "https://hooks.slack.com/", "http://webhook:5001/", "name: a"})
-            QVERIFY2(out.find(kept) != std::string::npos, out.c_str());
-        QCOMPARE(halab::lab::withoutSecrets("no: [yaml"), std::string("no: [yaml"));
     }
 };
 

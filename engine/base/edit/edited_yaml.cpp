@@ -325,6 +325,27 @@ void EditedYaml::comment(const YamlPath& path, std::string_view text, const Reas
     (void)read(); // a comment breaks nothing
 }
 
+void EditedYaml::removeCommentAfter(const YamlPath& scalar, const Reason& reason)
+{
+    const Found found = find(scalar);
+    if (found.value == nullptr)
+        return;
+    const Spot end = endOfScalar(found, isPathInBraces(scalar));
+    const std::string& line = m_lines[end.line].text;
+    for (auto byte = end.byte; byte < line.size(); ++byte) {
+        if (line.compare(byte, 2, " #") == 0 || line.compare(byte, 2, "\t#") == 0)
+            return put({.line = end.line, .byte = line.find_last_not_of(" \t", byte) + 1},
+                {.line = end.line, .byte = line.size()}, "", reason);
+        if ((line[byte] == '"' || line[byte] == '\'') &&
+            std::string_view(" [{,:").find(line[byte - 1]) != std::string_view::npos) {
+            const Spot close = endOfQuoted({.line = end.line, .byte = byte});
+            if (close.line != end.line)
+                return;
+            byte = std::max(byte, close.byte - 1);
+        }
+    }
+}
+
 void EditedYaml::head(std::string_view text, const Reason& reason)
 {
     std::vector<std::string> comments;

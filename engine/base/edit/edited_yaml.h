@@ -40,6 +40,8 @@ public:
     const yaml::Node* at(const YamlPath& path) const;
     /// Whether it is there, if only as a key that says nothing.
     bool has(const YamlPath& path) const { return find(path).value != nullptr; }
+    /// Returns whether a node of root() defines an anchor.
+    bool hasAnchor(const yaml::Node& node) const;
     const Lines& lines() const { return m_lines; }
 
     // Blocks are written with steps of two blanks and lists that are not indented. Comments in them stand above the
@@ -61,6 +63,8 @@ public:
     /// Above the line in which an item or a member begins, unless it stands there already. "# " is put before each
     /// line.
     void comment(const YamlPath& path, std::string_view text, const Reason& reason);
+    /// Removes the comment at the end of the line on which a scalar ends.
+    void removeCommentAfter(const YamlPath& scalar, const Reason& reason);
     /// Above all.
     void head(std::string_view text, const Reason& reason);
 

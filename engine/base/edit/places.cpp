@@ -87,6 +87,12 @@ EditedYaml::Spot EditedYaml::valueOf(const yaml::Node& node) const
     return spot;
 }
 
+bool EditedYaml::hasAnchor(const yaml::Node& node) const
+{
+    const Spot begin = spotOf(node);
+    return begin.line < m_lines.size() && m_lines[begin.line].text.find('&', begin.byte) < valueOf(node).byte;
+}
+
 bool EditedYaml::isInBraces(const yaml::Node& node) const
 {
     const char first = at(valueOf(node));

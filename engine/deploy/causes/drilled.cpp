@@ -6,7 +6,9 @@
 #include "deploy/causes/edits.h"
 #include "deploy/causes/inquiry.h"
 #include "deploy/rules/linter.h"
+#include "deploy/secrets.h"
 #include "host/world.h"
+#include "redact/messages.h"
 
 #include <algorithm>
 #include <utility>
@@ -50,6 +52,32 @@ template <class Item> void addOnce(std::vector<Item>& items, const Item& item)
         items.push_back(item);
 }
 
+void redactResult(Drilled& result, const redact::SecretSet& secrets)
+{
+    const auto redactMessage = [&](std::string& text) { text = redact::redactMessage(text, secrets); };
+    const auto redactLine = [&](std::string& line) { line = redact::redactExcerpt(line, secrets); };
+    redactMessage(result.report.headline);
+    std::ranges::for_each(result.report.assumed, redactMessage);
+    std::ranges::for_each(result.report.notTried, redactMessage);
+    for (auto& finding : result.report.findings) {
+        redactMessage(finding.headline);
+        for (auto& line : finding.story)
+            redactMessage(line.text);
+    }
+    for (Cause& cause : result.causes) {
+        redactMessage(cause.why);
+        redactMessage(cause.helps);
+        for (ShownPlace& place : cause.places)
+            redactLine(place.line);
+        if (!cause.repair)
+            continue;
+        for (ChangedLines& lines : cause.repair->lines) {
+            std::ranges::for_each(lines.before, redactLine);
+            std::ranges::for_each(lines.after, redactLine);
+        }
+    }
+}
+
 } // namespace drilled_detail
 
 class DeploymentDrill::State {
@@ -79,6 +107,7 @@ private:
 
     lab::drill::Options m_options;
     Duration m_begin;
+    redact::SecretSet m_secrets = findSecrets(subject.reading.deployment);
     std::vector<lint::Finding> m_linted;
     std::vector<Cause> m_causes;
     std::size_t m_inquired = 0, m_tried = 0; ///< findings, causes
@@ -182,6 +211,7 @@ Drilled DeploymentDrill::State::result() const
     for (std::size_t i = 0; isOver && i < out.report.findings.size(); ++i)
         if (!out.report.findings[i].isUnavoidable() && out.causeOf(i) == nullptr)
             drilled_detail::addOnce(notTried, Words::tr("The drill ended before it had looked for all causes."));
+    drilled_detail::redactResult(out, m_secrets);
     return out;
 }
 

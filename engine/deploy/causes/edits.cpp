@@ -1,6 +1,5 @@
 #include "deploy/causes/edits.h"
 
-#include "base/regex.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "deploy/line.h"
@@ -76,8 +75,8 @@ std::vector<ChangedLines> changedLines(const FileTexts& texts, std::vector<lint:
         const std::string head = text.substr(first, at - first);
         const std::string tail = text.substr(behind, text.find('\n', behind) - behind);
         ChangedLines one{.place = {.file = place.file, .line = place.line},
-            .before = splitLines(withoutSecrets(head + before + tail + "\n")),
-            .after = splitLines(withoutSecrets(head + after + tail + "\n"))};
+            .before = splitLines(head + before + tail + "\n"),
+            .after = splitLines(head + after + tail + "\n")};
         const auto has = [&] { return !one.before.empty() && !one.after.empty(); };
         for (; has() && one.before.back() == one.after.back(); one.after.pop_back())
             one.before.pop_back();
@@ -88,15 +87,6 @@ std::vector<ChangedLines> changedLines(const FileTexts& texts, std::vector<lint:
         out.push_back(std::move(one));
     }
     return out;
-}
-
-std::string withoutSecrets(const std::string& text)
-{
-    static const Regex user = *Regex::compile(R"(://[^/\s]*@)");
-    static const Regex path = *Regex::compile(R"((://[^/?\s"']+)[/?][^\s"']+)");
-    static const Regex value = *Regex::compile(
-        R"((?i)((?:password|secret|token|credentials|[_-]key|apikey)["']?[:=] *)("[^"\n]*"|'[^'\n]*'|[^,}\n]+))");
-    return value.replaceAll(path.replaceAll(user.replaceAll(text, "://"), "${1}/…"), "${1}…");
 }
 
 const yaml::Node* mapAt(const Server& server, const Place& place)

@@ -19,8 +19,6 @@ using FileTexts = std::map<std::string, std::string>;
 Result<FileTexts> withEdits(FileTexts texts, std::vector<lint::Edit> edits);
 /// Of edits that withEdits() takes.
 std::vector<ChangedLines> changedLines(const FileTexts& texts, std::vector<lint::Edit> edits);
-/// Without passwords, keys, and what follows the host in an address.
-std::string withoutSecrets(const std::string& text);
 
 /// The map that begins at this place in a file of the server; null for none.
 const yaml::Node* mapAt(const Server& server, const Place& place);

@@ -47,7 +47,6 @@ Cause Inquiry::cause() const
         return unknown();
     if (m_finding.promise == Noticed && m_seen.lastHeartbeat() > (m_from + m_to) / 2)
         out->why += " " + Words::tr("The heartbeat goes on meanwhile, so it hides the failure.");
-    out->why = withoutSecrets(out->why);
     return *out;
 }
 
@@ -60,7 +59,7 @@ Cause Inquiry::unknown() const
     std::string seen;
     if (!decisions.empty()) {
         const Event& one = next == decisions.end() ? *decisions.back() : **next;
-        seen = filled(Words::tr("%1 decided: %2"), {one.node, withoutSecrets(one.text)});
+        seen = filled(Words::tr("%1 decided: %2"), {one.node, one.text});
     } else if (!m_seen.all(kind::alertReceived).empty()) {
         seen = Words::tr("An Alertmanager received the alert, and decided nothing about it.");
     } else {
@@ -168,8 +167,7 @@ void Inquiry::show(Cause& cause, const Place& place) const
     if (place.file.empty() || cause.places.size() >= placesMax || std::ranges::any_of(cause.places, isIt))
         return;
     const auto line = trimmed(m_view.lineAt(place));
-    cause.places.push_back(
-        {.place = place, .line = line.size() > lineBytesMax ? "" : withoutSecrets(std::string(line))});
+    cause.places.push_back({.place = place, .line = line.size() > lineBytesMax ? "" : std::string(line)});
 }
 
 void Inquiry::mend(Cause& cause, std::optional<lint::Edit> edit)

@@ -10,7 +10,9 @@
 #include "deploy/cluster/server_node.h"
 #include "deploy/cluster/translation.h"
 #include "deploy/cluster/ways.h"
+#include "deploy/secrets.h"
 #include "lab/cluster/lab_text.h"
+#include "redact/messages.h"
 
 #include <algorithm>
 #include <array>
@@ -118,7 +120,15 @@ Result<ClusterNodes> nodesOf(const Deployment& deployment)
     translation::addHealed(findings, notes);
     translation::addGaps(deployment, notes);
     auto withFiles = withOperatorsFiles(deployment, notes);
-    return translation::Translation(std::move(withFiles), std::move(findings)).run(notes);
+    auto cluster = translation::Translation(std::move(withFiles), std::move(findings)).run(notes);
+    const auto secrets = findSecrets(deployment);
+    if (!cluster) {
+        cluster.error().message = redact::redactMessage(cluster.error().message, secrets);
+        return cluster;
+    }
+    for (std::string& note : cluster->notes)
+        note = redact::redactMessage(note, secrets);
+    return cluster;
 }
 
 ClusterFiles labFolderOf(const ClusterNodes& cluster, const std::string& title)

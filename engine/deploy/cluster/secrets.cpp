@@ -2,8 +2,8 @@
 
 #include "base/url.h"
 #include "deploy/cluster/server_node.h"
-#include "deploy/cluster/stand_in_certificate.h"
 #include "deploy/paths.h"
+#include "redact/stand_in_certificate.h"
 
 #include <algorithm>
 #include <array>
@@ -59,9 +59,9 @@ private:
     std::string textFor(std::string_view key, const Usual* section)
     {
         if (key == "ca_file" || key == "cert_file")
-            return standInCertificate;
+            return redact::standInCertificate;
         if (key == "key_file")
-            return standInKey;
+            return redact::standInKey;
         if (!key.ends_with("url_file") || section == nullptr)
             return "stand-in\n";
         addPlace(section->integration, section->url);

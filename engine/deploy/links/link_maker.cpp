@@ -1,12 +1,11 @@
 #include "deploy/links/link_maker.h"
 
-#include "base/ascii.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "deploy/links/cleaner.h"
 #include "deploy/links/link_lab.h"
 #include "deploy/links/link_text.h"
 #include "lab/exercise/translation.h"
+#include "lab/journal/redaction.h"
 
 #include <algorithm>
 #include <utility>
@@ -23,60 +22,23 @@ bool isOurs(const Link& draft, const std::string& labsFolder)
     return ours && std::ranges::includes(draft.files, ours->files);
 }
 
-void clean(lab::journal::Perform& input, Cleaner& cleaner)
+Status redactLink(Link& link, redact::Redactor& redactor)
 {
-    auto& command = input.command;
-    const auto name = command.node + ":" + command.file;
-    command.text =
-        command.path.empty() ? cleaner.file(name, command.text) : cleaner.value(name, command.path, command.text);
-    for (auto& [flag, values] : command.flags)
-        for (auto& value : values)
-            value = cleaner.value(command.node, flag, value);
-}
-
-void clean(lab::journal::Ask& input, Cleaner& cleaner)
-{
-    auto& request = input.request;
-    const auto name = input.node + request.path;
-    http::Headers kept;
-    for (const auto& [header, value] : request.headers.all()) {
-        if (equalIgnoringCase(header, "Content-Type"))
-            kept.add(header, value);
-        else
-            cleaner.note(name, header);
+    for (int pass = 0; pass < 2; ++pass) { // the second pass removes copies that precede their secret
+        for (auto& [path, text] : link.files)
+            text = redactor.redactFile(path, text);
+        redactJournal(link.journal, redactor);
     }
-    request.headers = std::move(kept);
-    request.query = cleaner.value(name, {}, request.query);
-    const bool isJson = request.body.starts_with('{') || request.body.starts_with('[');
-    request.body = isJson ? cleaner.file(name, request.body) : cleaner.value(name, {}, request.body);
-}
-
-void clean(lab::journal::Fire& input, Cleaner& cleaner)
-{
-    for (auto& [label, value] : input.alert.labels)
-        value = cleaner.value(Words::tr("an alert"), label, value);
-}
-
-void clean(lab::journal::Answer& input, Cleaner& cleaner)
-{
-    input.value = cleaner.value(input.question, {}, input.value);
-}
-
-/// The others hold only names and numbers.
-template <class Input> void clean(Input& /*input*/, Cleaner& /*cleaner*/) { }
-
-void cleanLink(Link& link, Cleaner& cleaner)
-{
-    for (auto& [path, text] : link.files)
-        text = cleaner.file(path, text);
-    for (auto& entry : link.journal.entries)
-        std::visit([&](auto& input) { clean(input, cleaner); }, entry.input);
-    for (auto& step : link.journal.resume.steps)
-        for (auto& [question, answer] : step.answers)
-            answer = cleaner.value(question, {}, answer);
-    link.finding.headline = cleaner.value(Words::tr("the finding"), {}, link.finding.headline);
+    const auto secrets = redactor.secrets();
+    const auto redactFinding = [&](std::string& text) {
+        text = redactor.redactValue(Words::tr("the finding"), {}, secrets.replaceIn(text));
+    };
+    redactFinding(link.finding.headline);
     for (auto& line : link.finding.story)
-        line.text = cleaner.value(Words::tr("the finding"), {}, line.text);
+        redactFinding(line.text);
+    for (const auto& [path, text] : link.files)
+        HALAB_TRY(secrets.verifyAbsent(path + "\n" + text, Words::tr("the link")));
+    return secrets.verifyAbsent(toJson(link.journal), Words::tr("the link"));
 }
 
 } // namespace link_maker_detail
@@ -125,9 +87,11 @@ Status LinkMaker::begin()
     std::string published;
     if (link_maker_detail::isOurs(link, m_labsFolder))
         published = joined(std::exchange(link.files, {}), "\n", &Files::value_type::second);
-    Cleaner cleaner(exercise->isCluster() ? Cleaner::Comments::None : Cleaner::Comments::Plain, std::move(published));
-    link_maker_detail::cleanLink(link, cleaner);
-    m_made.removed = cleaner.removed();
+    redact::Redactor redactor(
+        {.comments = exercise->isCluster() ? redact::Comments::Remove : redact::Comments::KeepProse,
+            .publishedText = std::move(published)});
+    HALAB_TRY(link_maker_detail::redactLink(link, redactor));
+    m_made.removed = redactor.removals();
     auto read = readLink(fragmentOf(link)); // what is played is what arrives, and it keeps the bounds
     HALAB_TRY(read);
     read->until.event = link.until.event;

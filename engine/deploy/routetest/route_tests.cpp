@@ -8,6 +8,7 @@
 #include "base/visible.h"
 #include "deploy/routetest/verdict.h"
 #include "prometheus/services.h"
+#include "redact/messages.h"
 
 namespace halab::deploy::routetest {
 
@@ -44,6 +45,20 @@ Result<Names> templatesOf(
     return patterns;
 }
 
+/// A failure quotes notifications, which may contain secrets of the configuration or its templates.
+void redactFailures(
+    const Disk& disk, const alertmanager::Config& config, const Names& templates, prometheus::RuleTestSuite& suite)
+{
+    std::map<std::string, std::string> files{{config.file, config.original}};
+    for (const auto& pattern : templates)
+        for (const auto& path : glob(disk, pattern))
+            files[path] = disk.read(path).value_or("");
+    const auto secrets = redact::findSecretsInFiles(files);
+    for (auto& [name, failures] : suite.cases)
+        for (auto& failure : failures)
+            failure = redact::redactMessage(failure, secrets);
+}
+
 Status testFile(Host& host, const Choices& choices, const Regex& names, const prometheus::RuleTestOutput& output,
     prometheus::RuleTestSuite& suite)
 {
@@ -76,6 +91,7 @@ Status testFile(Host& host, const Choices& choices, const Regex& names, const pr
             suite.cases.push_back({test.name,
                 failuresOf({.routing = **routing, .file = *file, .templates = *templates, .rules = rules}, test)});
     }
+    redactFailures(disk, (*routing)->config(), *templates, suite);
     return {};
 }
 

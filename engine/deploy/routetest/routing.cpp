@@ -5,54 +5,13 @@
 #include "base/gotext.h"
 #include "base/rfc3339.h"
 #include "base/text.h"
+#include "redact/messages.h"
 
 #include <algorithm>
-#include <set>
 
 namespace halab::deploy::routetest {
 
 namespace {
-
-/// Secrets can stand wherever a value is neither a name nor part of the routing.
-void sortValues(const yaml::Node& node, bool isOpen, Names& open, Names& closed)
-{
-    static const std::set<std::string> openKeys{
-        "route", "inhibit_rules", "time_intervals", "mute_time_intervals", "templates", "name"};
-    if (node.kind == yaml::Node::Kind::Scalar)
-        (isOpen ? open : closed).push_back(node.scalar);
-    for (const auto& item : node.items)
-        sortValues(item, isOpen, open, closed);
-    for (const auto& member : node.members)
-        sortValues(member.value, isOpen || openKeys.contains(member.key.scalar), open, closed);
-}
-
-/// The loader's errors quote a wrong value, or a piece of it.
-std::string withoutQuotedSecrets(std::string message, const yaml::Node& document)
-{
-    constexpr std::size_t tellingMin = 4, quotesMax = 200;
-    Names open, closed;
-    sortValues(document, false, open, closed);
-    for (const auto& value : closed)
-        if (const auto quoted = goQuote(value); quoted.size() > value.size() + 2) // it has escapes
-            replaceAll(message, quoted, "<secret>");
-    std::size_t quotes = 0;
-    for (auto begin = message.find_first_of("\"`"); begin != std::string::npos;
-         begin = message.find_first_of("\"`", begin)) {
-        const auto end = message.find(message[begin], begin + 1);
-        if (end == std::string::npos || ++quotes > quotesMax)
-            return message.substr(0, begin) + "…";
-        auto piece = message.substr(begin + 1, end - begin - 1);
-        if (piece.ends_with("..."))
-            piece.resize(piece.size() - 3);
-        const auto has = [&piece](const std::string& value) { return value.find(piece) != std::string::npos; };
-        const bool isSecret =
-            piece.size() >= tellingMin && std::ranges::count(open, piece) == 0 && std::ranges::any_of(closed, has);
-        const auto shown = isSecret ? "<secret>" : message.substr(begin, end + 1 - begin);
-        message.replace(begin, end + 1 - begin, shown);
-        begin += shown.size();
-    }
-    return message;
-}
 
 /// "needs team="db", but the alert has team="web""; empty if all match.
 std::string firstMiss(const std::vector<model::Matcher>& matchers, const model::Labels& alert)
@@ -77,8 +36,7 @@ Result<std::unique_ptr<Routing>> Routing::load(
     auto config = alertmanager::loadConfig(*text, file, traits);
     if (config)
         return std::make_unique<Routing>(std::move(*config), traits);
-    if (const auto document = yaml::load(*text, file, yaml::Dialect::GoV2))
-        config.error().message = withoutQuotedSecrets(config.error().message, *document);
+    config.error().message = redact::redactMessage(config.error().message, redact::findSecretsInFiles({{file, *text}}));
     config.error().file = file;
     return tl::unexpected(config.error());
 }

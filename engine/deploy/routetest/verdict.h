@@ -4,8 +4,7 @@
 
 namespace halab::deploy::routetest {
 
-/// Every expectation of the case that does not hold: what was expected, what came, and the lines that decided. No text
-/// has a secret of the configuration.
+/// Every expectation of the case that does not hold: what was expected, what came, and the lines that decided.
 Names failuresOf(const RehearsalParts& parts, const TestCase& test);
 
 } // namespace halab::deploy::routetest

@@ -2,6 +2,8 @@
 
 #include "deploy/rules/families.h"
 #include "deploy/rules/needs.h"
+#include "deploy/secrets.h"
+#include "redact/messages.h"
 
 #include <algorithm>
 
@@ -16,6 +18,19 @@ bool isAllowed(const View& view, const Finding& finding)
         return allows(view.lineAt({.file = finding.place.file, .line = at}), finding.rule);
     };
     return allowsAt(line) || allowsAt(line - 1);
+}
+
+/// Findings end up in the logs of pipelines. A repair that contains a secret is dropped, since it must match the file.
+void redactFindings(const Deployment& deployment, std::vector<Finding>& findings)
+{
+    const auto secrets = findings.empty() ? redact::SecretSet() : findSecrets(deployment);
+    const auto hasSecret = [&](const std::string& text) { return redact::redactMessage(text, secrets) != text; };
+    for (Finding& finding : findings) {
+        finding.message = redact::redactMessage(finding.message, secrets);
+        finding.fix = redact::redactMessage(finding.fix, secrets);
+        if (finding.repair && (hasSecret(finding.repair->before) || hasSecret(finding.repair->after)))
+            finding.repair.reset();
+    }
 }
 
 } // namespace linter
@@ -51,6 +66,7 @@ std::vector<Finding> check(const Reading& reading)
     }
     std::erase_if(findings, [&](const Finding& finding) { return linter::isAllowed(view, finding); });
     weigh(reading.deployment, findings);
+    linter::redactFindings(reading.deployment, findings);
     std::ranges::stable_sort(findings, {}, &Finding::place);
     std::ranges::stable_partition(findings, [](const Finding& finding) {
         return finding.severity == Severity::Error &&

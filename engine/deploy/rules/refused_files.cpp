@@ -137,17 +137,6 @@ void removeSetAside(yaml::Node& node)
         removeSetAside(member.value);
 }
 
-/// A complaint may quote a value, and findings go into the logs of pipelines.
-std::string withoutSecret(const std::string& words, const Spot* spot)
-{
-    static const Regex secretKey = *Regex::compile("url|password|secret|token|key|credentials");
-    static const Regex quoted = *Regex::compile(R"(parse "(?:[^"\\]|\\.)*"|!!\w+ `[^`]*`)");
-    const bool isSecret = spot == nullptr || !spot->isScalar() || secretKey.matches(spot->name());
-    return isSecret && (words.find("parse \"") != std::string::npos || (spot != nullptr && spot->isScalar()))
-        ? quoted.replaceAll(words, "<secret>")
-        : words;
-}
-
 /// Reads one file of one server.
 class Reader {
 public:
@@ -247,8 +236,8 @@ private:
             const Doubt doubt = isBuiltIn ? Doubt::LaterRelease : doubtOf(complaint, spot, spots);
             const yaml::Node* node = spot == nullptr ? nullptr : isKey ? spot->key : spot->value;
             if (!isBuiltIn)
-                add(node == nullptr ? m_document.place : placeOf(*node, m_document.place.file),
-                    withoutSecret(complaint.words, spot), doubt, isKey || says(complaint, aboutKeys));
+                add(node == nullptr ? m_document.place : placeOf(*node, m_document.place.file), complaint.words, doubt,
+                    isKey || says(complaint, aboutKeys));
             // Where nobody says which program reads it, such a file may be another program's.
             const bool mayBeOthers = spot != nullptr && spot->isAtTop && m_server.image.empty() && !m_server.version;
             if (doubt == Doubt::LaterRelease && isKey && mayBeOthers)

@@ -158,7 +158,7 @@ Result<ConfigFiles> filesFor(Plan& plan, const Server& server, bool isShared)
         const std::string beside = pathBeside(plan.manner, *main, file->at(path)->scalar);
         HALAB_TRY(file->replace(path, plan.manner.templatesFolder + beside, reasons::name));
     }
-    HALAB_TRY(hideSecrets(*file, plan, Kind::Alertmanager, isShared ? "" : server.name, "alertmanager.yml"));
+    HALAB_TRY(moveSecretsToFiles(*file, plan, Kind::Alertmanager, isShared ? "" : server.name, "alertmanager.yml"));
     if (!plan.answers->isAsInLab) {
         HALAB_TRY(timingsOf(*file, plan));
         const auto timeout = parseGoDuration(plan.alertmanager.argument("cluster.peer-timeout", "15s"));
@@ -172,7 +172,8 @@ Result<ConfigFiles> filesFor(Plan& plan, const Server& server, bool isShared)
             "Use the same file on all Alertmanagers. Their shared notification log refers to its routes and receivers.",
             reasons::oneFile);
     out.push_back({.path = "alertmanager.yml", .lines = file->lines(), .isNew = false});
-    hideInComments(out.back().lines, plan, "alertmanager.yml");
+    for (WrittenFile& written : out)
+        redactRemainingSecrets(written.lines, plan, written.path);
     if (plan.manner.isForDebian)
         leaveOutLaterKeys(out.back().lines, plan, Kind::Alertmanager, "alertmanager.yml");
     return out;

@@ -197,11 +197,13 @@ std::string addressThere(const Plan& plan, std::string_view address)
     return {};
 }
 
-Result<Plan> makePlan(const Deployment& deployment, const Manner& manner, const Answers& answers)
+Result<Plan> makePlan(
+    const Deployment& deployment, const Manner& manner, const Answers& answers, redact::Redactor redactor)
 {
     Plan plan;
     plan.answers = &answers;
     plan.manner = manner;
+    plan.redactor = std::move(redactor);
     plan.isLab = deployment.isLab;
     plan.addresses.emplace(deployment);
     for (const Server* other : deployment.ofKind(Kind::Other))

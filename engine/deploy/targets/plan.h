@@ -8,6 +8,7 @@
 #include "deploy/edited_yaml.h"
 #include "deploy/rules/address_book.h"
 #include "deploy/targets/target.h"
+#include "redact/redactor.h"
 
 #include <cstdint>
 #include <functional>
@@ -61,9 +62,13 @@ struct Fleet {
     std::string argument(std::string_view flag, std::string_view otherwise) const;
 };
 
+/// Replaces a secret that the servers cannot read from a file.
+inline constexpr std::string_view replaceMe = "REPLACE-ME";
+
 struct Plan {
     const Answers* answers = nullptr;
     Manner manner;
+    redact::Redactor redactor; ///< Has seen the whole deployment.
     Fleet prometheus{.kind = Kind::Prometheus}, alertmanager{.kind = Kind::Alertmanager};
     bool isLab = false; ///< whose intervals keep a class awake
     std::string receiver; ///< the lab's, for notifications
@@ -83,7 +88,8 @@ struct Plan {
 Manner mannerOf(const Target& target);
 /// operated.cpp: what an operator has made of resources becomes files and flags as all others have them.
 Deployment withoutOperator(const Deployment& deployment, bool isForChart);
-Result<Plan> makePlan(const Deployment& deployment, const Manner& manner, const Answers& answers);
+Result<Plan> makePlan(
+    const Deployment& deployment, const Manner& manner, const Answers& answers, redact::Redactor redactor);
 
 // The parts of a plan, a file each.
 
@@ -106,12 +112,14 @@ bool hasTimeFor(const Server& alertmanager, std::size_t members);
 void tellNeighbours(const Deployment& deployment, Plan& plan);
 /// looked_up.cpp: a prometheus.yml that names the servers whose addresses it has asked a DNS for.
 std::string withoutLookups(const Deployment& deployment, const Plan& plan, const std::string& text);
-/// secrets.cpp: what a password is read from takes its place.
-/// `ownFolder` is the server's, where servers have files of their own.
-/// `where` is the file's name for people.
-Status hideSecrets(EditedYaml& file, Plan& plan, Kind kind, const std::string& ownFolder, const std::string& where);
-/// secret_comments.cpp: the same for what the user has commented out.
-void hideInComments(Lines& lines, Plan& plan, const std::string& where);
+/// secrets.cpp: replaces secret settings by their `_file` variants, and moves the files of existing ones.
+/// `ownFolder` is the server's folder if servers have separate files. `where` names the file for the user.
+Status moveSecretsToFiles(
+    EditedYaml& file, Plan& plan, Kind kind, const std::string& ownFolder, const std::string& where);
+/// secrets.cpp: replaces the secrets in all flags by `replaceMe`. Returns a sentence for the user about each such flag.
+std::set<std::string> redactFlags(Deployment& deployment, redact::Redactor& redactor);
+/// secrets.cpp: replaces all remaining secrets in one of the user's files by `replaceMe`.
+void redactRemainingSecrets(Lines& lines, Plan& plan, const std::string& where);
 /// debian_keys.cpp: what Debian's programs do not know becomes a comment. `where` is the file's name for people.
 void leaveOutLaterKeys(Lines& lines, Plan& plan, Kind kind, const std::string& where);
 /// sites.cpp: external labels in which the Prometheus servers differ, by whom they tell apart.

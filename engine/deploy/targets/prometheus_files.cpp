@@ -72,10 +72,8 @@ Result<Lines> rules(const File& file, Duration holdLeast, Plan& plan, const std:
     if (text->at({"scrape_configs"}) == nullptr)
         return text->lines();
     const std::string name = file.path.substr(file.path.rfind('/') + 1); // one of scrape_config_files
-    HALAB_TRY(hideSecrets(*text, plan, Kind::Prometheus, ownFolder, name));
-    Lines lines = text->lines();
-    hideInComments(lines, plan, name);
-    return lines;
+    HALAB_TRY(moveSecretsToFiles(*text, plan, Kind::Prometheus, ownFolder, name));
+    return text->lines();
 }
 
 Duration scrapeInterval(const EditedYaml& file)
@@ -153,6 +151,7 @@ Result<ConfigFiles> filesFor(const Deployment& deployment, Plan& plan, const Ser
         auto lines = isRules ? rules(*file, holdLeast, plan, isShared ? "" : server.name)
                              : Result<Lines>(linesOf(file->document.text));
         HALAB_TRY(lines);
+        redactRemainingSecrets(*lines, plan, path);
         if (isRules && plan.manner.isForDebian && memberOf(file->document.root.get(), "groups") != nullptr)
             leaveOutLaterKeys(*lines, plan, Kind::Prometheus, path);
         else if (isRules && !plan.manner.isForDebian)
@@ -198,13 +197,13 @@ Result<ConfigFiles> filesFor(const Deployment& deployment, Plan& plan, const Ser
     }
     if (watch.told > 0 || !watch.servers.empty())
         out.push_back({.path = ha, .lines = explained(haRules(plan, watch))});
-    HALAB_TRY(hideSecrets(work.file, plan, Kind::Prometheus, isShared ? "" : server.name, "prometheus.yml"));
+    HALAB_TRY(moveSecretsToFiles(work.file, plan, Kind::Prometheus, isShared ? "" : server.name, "prometheus.yml"));
     if (isShared && plan.prometheus.size() > 1)
         work.file.head("Use the same file on " + bothOrAll(plan.prometheus.size()) +
                 " Prometheus servers. Only the variable REPLICA differs.",
             reasons::oneFile);
     out.push_back({.path = "prometheus.yml", .lines = work.file.lines(), .isNew = false});
-    hideInComments(out.back().lines, plan, "prometheus.yml");
+    redactRemainingSecrets(out.back().lines, plan, "prometheus.yml");
     if (plan.manner.isForDebian)
         leaveOutLaterKeys(out.back().lines, plan, Kind::Prometheus, "prometheus.yml");
     return out;

@@ -3,7 +3,6 @@
 #include "base/durations.h"
 #include "base/visible.h"
 #include "deploy/targets/reasons.h"
-#include "deploy/targets/secret_words.h"
 #include "deploy/targets/versions.h"
 #include "deploy/targets/writers.h"
 

@@ -1,9 +1,11 @@
-// What never leaves: passwords, tokens, and addresses that are secrets. The programs read them from files instead.
+// Keeps secrets out of exports. The redaction library finds them; this file knows which ones the servers can read from
+// files.
 
+#include "base/text.h"
 #include "base/url.h"
 #include "deploy/targets/plan.h"
 #include "deploy/targets/reasons.h"
-#include "deploy/targets/secret_words.h"
+#include "redact/field.h"
 
 #include <algorithm>
 #include <array>
@@ -15,73 +17,18 @@ namespace halab::deploy {
 
 namespace secrets_detail {
 
-struct Field {
-    std::string_view key; ///< also at the end of a longer one: smtp_auth_password
-    bool hasFile = true; ///< KEY_file, in current versions
-    bool hasFileInDebian = false; ///< in Alertmanager 0.25 and Prometheus 2.42
-};
-
-/// The longer ones first.
-constexpr std::array<Field, 23> fields{{
-    {"alert_source_token", true, false},
-    {"auth_password", true, true},
-    {"auth_secret", false, false},
-    {"api_secret", false, false},
-    {"api_key", true, true},
-    {"app_token", true, false},
-    {"bot_token", true, false},
-    {"bearer_token", true, true},
-    {"client_certificate_key", true, false},
-    {"client_secret", true, true},
-    {"credentials", true, true},
-    {"password", true, true},
-    {"routing_key", true, true},
-    {"secret_key", false, false},
-    {"service_key", true, true},
-    {"token_id", true, false},
-    {"token", true, false},
-    {"user_key", true, false},
-    {"webhook_url", true, false},
-    {"application_credential_secret", false, false},
-    {"application_secret", false, false},
-    {"consumer_key", false, false},
-    {"slack_api_url", true, true},
-}};
-
-/// What a value is, by the map that it stands in.
-enum class Below {
-    Settings,
-    Texts, ///< of people: only an address can hold a password there
-    Named, ///< headers and parameters: their names tell which are secrets
-    Secrets,
-};
-
-Below belowKey(std::string_view key, Below now)
+/// Returns whether Alertmanager has the setting KEY_file. Debian 12 has Alertmanager 0.25.
+bool hasFileInAlertmanager(std::string_view key, bool isForDebian)
 {
-    constexpr std::array<std::string_view, 4> texts{"labels", "annotations", "details", "external_labels"};
-    if (now == Below::Named)
-        return key == "files" ? Below::Texts : soundsSecret(key) ? Below::Secrets : now;
-    if (now != Below::Settings)
-        return now;
-    if (key == "proxy_connect_header")
-        return Below::Secrets;
-    if (key == "headers" || key == "params" || key == "http_headers")
-        return Below::Named;
-    return std::ranges::find(texts, key) != texts.end() ? Below::Texts : now;
-}
-
-const Field* fieldFor(std::string_view key, std::string_view integration)
-{
-    static constexpr Field url{"url", true, false}, slackUrl{"api_url", true, true};
-    if (key == "url" && integration == "webhook_configs")
-        return &url;
-    if (key == "api_url" && integration == "slack_configs")
-        return &slackUrl;
-    if (key == "routing_key" && integration == "victorops_configs")
-        return nullptr; // a name
-    const auto fits = [key](const Field& one) { return key == one.key || key.ends_with("_" + std::string(one.key)); };
-    const auto* found = std::ranges::find_if(fields, fits);
-    return found == fields.end() ? nullptr : found;
+    static constexpr auto inDebian = std::to_array<std::string_view>({"api_key", "api_url", "bearer_token", "ca",
+        "cert", "chat_id", "client_secret", "credentials", "password", "routing_key", "service_key", "username"});
+    static constexpr auto later =
+        std::to_array<std::string_view>({"client_certificate_key", "token", "token_id", "url", "user_key"});
+    const auto isSuffix = [&](std::string_view suffix) {
+        return key == suffix || key.ends_with("_" + std::string(suffix));
+    };
+    return key == "key" || std::ranges::any_of(inDebian, isSuffix) ||
+        (!isForDebian && std::ranges::any_of(later, isSuffix));
 }
 
 /// Of what Prometheus reads, only these have a KEY_file, in all releases. Others stand in discoveries and remote writes
@@ -94,16 +41,8 @@ bool hasFileInPrometheus(std::string_view key, std::string_view parent)
     return key == "bearer_token" || std::ranges::find(known, std::pair(parent, key)) != known.end();
 }
 
-/// The address of Slack's own interface, which needs a token besides: it has to be readable in the file.
-bool isPublicAddress(std::string_view key, const std::string& value)
-{
-    const auto url = key.ends_with("api_url") ? parseUrl(value) : fail(ErrorKind::NotFound, {});
-    return url && url->path.starts_with("/api/") && !isSecretAddress(*url);
-}
-
 struct Secret {
     YamlPath path;
-    const Field* field = nullptr; ///< null: a URL with a password or a token in it
     std::string value;
     bool isFile = false; ///< it has been moved there before
 };
@@ -130,56 +69,36 @@ bool namesOtherFile(std::string_view key)
     return std::ranges::find(known, key) != known.end();
 }
 
-const Field* fieldAt(const YamlPath& path, std::string_view key, const std::string& integration, Below below)
+/// Collects the settings that are secret as a whole or name a file. Aliases and anchored values stay where they are,
+/// because other settings may share them; redactRemainingSecrets() replaces them.
+void collect(const EditedYaml& file, const yaml::Node& node, const YamlPath& path, const redact::Field& field,
+    std::vector<Secret>& out)
 {
-    static constexpr Field value{"", false, false}, tlsKey{"key", true, true}, other{"", true, true};
-    if (below != Below::Settings)
-        return below == Below::Secrets ? &value : nullptr;
-    if (key == "key" && path.size() > 1 && path[path.size() - 2].ends_with("tls_config"))
-        return &tlsKey;
-    if (!path.empty() && namesOtherFile(path.back()))
-        return &other;
-    return fieldFor(key, integration);
-}
-
-void collect(
-    const yaml::Node& node, YamlPath& path, const std::string& integration, Below below, std::vector<Secret>& out)
-{
-    const std::string key = path.empty() ? std::string() : path.back();
-    if (node.kind == yaml::Node::Kind::Scalar && !node.scalar.empty()) {
-        const auto url =
-            node.scalar.find("://") != std::string::npos ? parseUrl(node.scalar) : fail(ErrorKind::NotFound, {});
-        const bool isPartSecret = url && hasSecretPart(*url);
-        const bool isFile = key.ends_with("_file") && !node.scalar.starts_with(ofPods);
-        const Field* field = fieldAt(path, isFile ? key.substr(0, key.size() - 5) : key, integration, below);
-        if ((field != nullptr && !isPublicAddress(key, node.scalar)) || isPartSecret)
-            out.push_back({.path = path, .field = field, .value = node.scalar, .isFile = isFile});
-    }
-    for (std::size_t i = 0; i < node.items.size(); ++i) {
-        path.push_back(std::to_string(i));
-        collect(node.items[i], path, integration, below, out);
-        path.pop_back();
-    }
-    for (const yaml::Member& member : node.members) {
-        if (member.key.part != 0)
+    if (node.anchorLine != 0 || !field.holdsSettings())
+        return;
+    for (std::size_t i = 0; i < node.items.size(); ++i)
+        collect(file, node.items[i], path / i, field, out);
+    for (const auto& [name, value] : node.members) {
+        const std::string& key = name.scalar;
+        if (name.part != 0)
             continue;
-        path.push_back(member.key.scalar);
-        collect(member.value, path, member.key.scalar.ends_with("_configs") ? member.key.scalar : integration,
-            belowKey(member.key.scalar, below), out);
-        path.pop_back();
+        if (value.kind != yaml::Node::Kind::Scalar) {
+            collect(file, value, path / key, field.child(key), out);
+            continue;
+        }
+        const bool isFile = key.ends_with("_file") && !value.scalar.starts_with(ofPods);
+        const auto setting = field.child(isFile ? key.substr(0, key.size() - 5) : key);
+        const bool isSecret =
+            setting.isSecret(value.scalar, redact::Scope::Recognized) || (isFile && namesOtherFile(key));
+        if (isSecret && !value.scalar.empty() && value.anchorLine == 0 && !file.hasAnchor(value))
+            out.push_back({.path = path / key, .value = value.scalar, .isFile = isFile});
     }
 }
 
-/// What stands in the line instead. A URL stays one, so that the programs take the file.
-std::string withoutSecret(const Secret& secret)
+/// A URL stays a URL, so that the servers accept the file.
+std::string placeholderFor(const std::string& key)
 {
-    const bool isUrl = secret.path.back().ends_with("url") || secret.path.back().ends_with("url_file");
-    if (secret.value.find("://") == std::string::npos && !isUrl)
-        return std::string(replaceMe);
-    auto url = parseUrl(secret.value);
-    if (!url || secret.field != nullptr)
-        return "https://" + std::string(replaceMe) + "/";
-    return withoutSecretParts(std::move(*url));
+    return key.ends_with("url") ? "https://" + std::string(replaceMe) + "/" : std::string(replaceMe);
 }
 
 /// "pager-routing_key" for a receiver's, else the key alone.
@@ -195,34 +114,85 @@ std::string nameFor(const EditedYaml& file, const Secret& secret)
 
 std::string inTicks(const std::string& word) { return "`" + word + "`"; }
 
-/// Another service of the user's, "http://bridge:9095/": its name is no secret.
-bool leadsToNeighbour(const Plan& plan, const std::string& text)
+/// Returns whether a webhook's URL has no secret and should stay readable: that of Slack's public API, of the lab's
+/// receiver, or of another service in the deployment.
+bool isPublicUrl(const Plan& plan, const Secret& secret)
 {
-    const auto url = parseUrl(text);
-    return url && std::ranges::find(plan.neighbours, url->host) != plan.neighbours.end() && !isSecretAddress(*url);
+    const auto url = parseUrl(secret.value);
+    const std::string& key = secret.path.back();
+    if (!url)
+        return false;
+    const bool isNeighbour = isReceiver(plan, secret.value) || std::ranges::count(plan.neighbours, url->host) > 0;
+    return (key == "url" ? isNeighbour : key.ends_with("api_url") && url->path.starts_with("/api/")) &&
+        redact::Redactor({.scope = redact::Scope::Recognized}).redactValue({}, "webhook_url", secret.value) ==
+        secret.value;
 }
 
-/// Whether the program can read it from a file there.
+/// Returns whether the exported server can read the secret from a file.
 bool hasFile(const Secret& secret, const std::string& key, Kind kind, bool isForDebian)
 {
-    if (secret.field == nullptr)
-        return false;
-    if (kind == Kind::Prometheus || !isForDebian)
-        return secret.isFile || // then it did so before
-            (kind == Kind::Prometheus ? hasFileInPrometheus(key, keyOf(secret.path, 1)) : secret.field->hasFile);
-    return secret.field->hasFileInDebian;
+    if (kind == Kind::Prometheus)
+        return secret.isFile || hasFileInPrometheus(key, keyOf(secret.path, 1));
+    return (secret.isFile && !isForDebian) || hasFileInAlertmanager(key, isForDebian);
+}
+
+/// Tells the user about a line in which the placeholder stands for a secret.
+std::string describePlaceholder(const std::string& line, const std::string& where)
+{
+    constexpr std::size_t maxQuotedLength = 120;
+    const auto text = trimSpace(line);
+    if (text.starts_with('#') || text.find(" #") < text.find(replaceMe))
+        return "A comment of " + where + ": a secret was removed from it.";
+    const bool isQuotable = text.size() <= maxQuotedLength && text.find('`') == std::string::npos;
+    return (isQuotable ? inTicks(text) : "A value") + " in " + where + ": write the secret in place of " +
+        std::string(replaceMe) + ".";
 }
 
 } // namespace secrets_detail
 
-bool isSecretField(std::string_view key) { return secrets_detail::fieldFor(key, {}) != nullptr; }
+std::set<std::string> redactFlags(Deployment& deployment, redact::Redactor& redactor)
+{
+    std::set<std::string> descriptions;
+    for (Server& server : deployment.servers) {
+        if (server.kind == Kind::Other)
+            continue;
+        for (Flag& flag : server.flags) {
+            flag.value.value = redactor.redactValue(server.name, flag.name, flag.value.value);
+            if (flag.value.value.find(replaceMe) != std::string::npos)
+                descriptions.insert(
+                    "`--" + flag.name + "`: write the secret in place of " + std::string(replaceMe) + ".");
+        }
+    }
+    return descriptions;
+}
 
-Status hideSecrets(EditedYaml& file, Plan& plan, Kind kind, const std::string& ownFolder, const std::string& where)
+void redactRemainingSecrets(Lines& lines, Plan& plan, const std::string& where)
+{
+    auto redacted = splitLines(plan.redactor.redactFile(where, textOf(lines)));
+    redacted.resize(lines.size());
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        Line& line = lines[i];
+        if (line.origin == Line::Origin::Added || line.reason.says == reasons::notifications.says)
+            continue; // HA Lab's own text, or a URL that the user gave for this export
+        if (redacted[i] == line.text)
+            continue;
+        if (line.origin == Line::Origin::Kept)
+            line.before = line.text;
+        line.text = std::move(redacted[i]);
+        line.origin = Line::Origin::Changed;
+        line.reason = reasons::secret;
+        auto description = secrets_detail::describePlaceholder(line.text, where);
+        if (line.text.find(replaceMe) != std::string::npos && std::ranges::count(plan.secrets, description) == 0)
+            plan.secrets.push_back(std::move(description));
+    }
+}
+
+Status moveSecretsToFiles(
+    EditedYaml& file, Plan& plan, Kind kind, const std::string& ownFolder, const std::string& where)
 {
     namespace detail = secrets_detail;
     std::vector<detail::Secret> secrets;
-    YamlPath path;
-    detail::collect(file.root(), path, {}, detail::Below::Settings, secrets);
+    detail::collect(file, file.root(), {}, {}, secrets);
     // Both programs may find their secrets in one folder.
     const auto& others = kind == Kind::Prometheus ? plan.alertmanagerSecrets : plan.prometheusSecrets;
     std::set<std::string> names(others.begin(), others.end());
@@ -237,16 +207,16 @@ Status hideSecrets(EditedYaml& file, Plan& plan, Kind kind, const std::string& o
         plan.manner.secretsFolder;
     std::map<std::string, std::string> moved; // files, by where they were
     for (const detail::Secret& secret : secrets) {
-        const bool isUrl = secret.path.back() == "url";
-        if (isUrl && kind == Kind::Alertmanager &&
-            (isReceiver(plan, secret.value) || detail::leadsToNeighbour(plan, secret.value)))
+        if (detail::isPublicUrl(plan, secret))
             continue;
+        if (!secret.isFile) // people note the previous password next to the current one
+            file.removeCommentAfter(secret.path, reasons::secret);
         const std::string key =
             secret.isFile ? secret.path.back().substr(0, secret.path.back().size() - 5) : detail::keyOf(secret.path);
         const bool hasFile = detail::hasFile(secret, key, kind, plan.manner.isForDebian);
         const std::string shown = detail::inTicks(key).append(" in ").append(where);
         if (!hasFile) {
-            const std::string text = detail::withoutSecret(secret);
+            const std::string text = detail::placeholderFor(key);
             HALAB_TRY(secret.isFile ? file.replaceMember(secret.path, key, text, reasons::secret)
                                     : file.replace(secret.path, text, reasons::secret));
             const yaml::Node* receiver =

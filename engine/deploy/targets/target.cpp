@@ -1,7 +1,9 @@
 #include "deploy/targets/target.h"
 
+#include "base/text.h"
 #include "base/words.h"
 #include "deploy/rules/linter.h"
+#include "deploy/secrets.h"
 #include "deploy/sources/source.h"
 #include "deploy/targets/plan.h"
 #include "deploy/targets/writers.h"
@@ -62,6 +64,20 @@ void addPromises(const Plan& plan, Export& out)
         promises.insert(Promise::Heartbeat);
 }
 
+/// The URLs that the user gave for this export are written on purpose.
+Status verifyNoSecrets(const Export& written, const Plan& plan)
+{
+    const auto secrets = plan.redactor.secrets();
+    for (const WrittenFile& file : written.files) {
+        auto text = textOf(file.lines);
+        for (const std::string& url : {plan.answers->notifications, plan.answers->heartbeat})
+            if (!url.empty())
+                replaceAll(text, url, " ");
+        HALAB_TRY(secrets.verifyAbsent(text, file.path));
+    }
+    return {};
+}
+
 } // namespace
 
 std::span<const Target> targets()
@@ -90,12 +106,18 @@ Result<Export> exportDeployment(const Deployment& deployment, const Target& targ
         return fail(ErrorKind::InvalidInput,
             "the target " + std::string(target.name) + " does not need machine addresses; leave them out");
     const bool isOperated = std::ranges::any_of(deployment.servers, &Server::isOperated);
-    const auto taken = isOperated ? withoutOperator(deployment, target.name == "helm") : Deployment{};
-    const auto plan = makePlan(isOperated ? taken : deployment, mannerOf(target), answers);
+    auto source = isOperated ? withoutOperator(deployment, target.name == "helm") : deployment;
+    auto redactor = makeRedactor(source,
+        {.scope = redact::Scope::Recognized,
+            .comments = redact::Comments::Redact,
+            .placeholder = std::string(replaceMe)});
+    const auto secretFlags = redactFlags(source, redactor);
+    const auto plan = makePlan(source, mannerOf(target), answers, std::move(redactor));
     HALAB_TRY(plan);
     Export out;
     out.leftOut = plan->leftOut;
     out.secrets = plan->secrets;
+    out.secrets.insert(out.secrets.end(), secretFlags.begin(), secretFlags.end());
     out.changed = plan->changed;
     out.serverCount = plan->prometheus.size() + plan->alertmanager.size();
     out.trial = {.promises = {Promise::Start}, .stopAlert = plan->stopAlert, .severity = plan->severity};
@@ -104,6 +126,7 @@ Result<Export> exportDeployment(const Deployment& deployment, const Target& targ
     addPromises(*plan, out);
     out.findings = check(out);
     addReadme(target, *plan, out);
+    HALAB_TRY(verifyNoSecrets(out, *plan));
     std::ranges::sort(out.files, {}, &WrittenFile::path);
     return out;
 }

@@ -3,7 +3,6 @@
 #include "host/steps.h"
 #include "host/vocabulary.h"
 #include "lab/exercise/exercise.h"
-#include "lab/exercise/secrets.h"
 
 namespace halab::lab::journal {
 
@@ -157,12 +156,7 @@ Result<std::string> JournaledSession::redesign(const Redesign& change, Actor by)
 
 Result<std::string> JournaledSession::recording(const std::string& /*other*/)
 {
-    auto journal = m_journal;
-    for (auto& entry : journal.entries) {
-        if (auto* perform = std::get_if<Perform>(&entry.input))
-            perform->command.text = withoutSecrets(perform->command.text);
-    }
-    return m_session->recording(toJson(journal));
+    return m_session->recording(toJson(m_journal));
 }
 
 Result<std::unique_ptr<JournaledSession>> open(const SessionOptions& options)

@@ -2,7 +2,6 @@
 
 #include "lab/cluster/lab_text.h"
 #include "lab/drill/cues.h"
-#include "lab/exercise/secrets.h"
 #include "lab/recording/recording.h"
 #include "lab/session.h"
 
@@ -15,20 +14,6 @@ namespace drill_recording_detail {
 
 constexpr Duration slice = std::chrono::seconds{5};
 
-/// A recording has what its nodes said, and an Alertmanager says the addresses of its webhooks. Stand-ins answer at
-/// any.
-std::vector<NodeSpec> withoutReceiverSecrets(std::vector<NodeSpec> nodes)
-{
-    if (std::ranges::all_of(nodes, [](const NodeSpec& node) { return node.plays.empty(); }))
-        return nodes;
-    for (NodeSpec& node : nodes)
-        for (auto* files : {&node.files, &node.originalFiles})
-            for (auto& [path, text] : *files)
-                if (node.kind == NodeKind::Alertmanager && text.find("webhook_configs") != std::string::npos)
-                    text = withoutSecrets(text);
-    return nodes;
-}
-
 /// The scenario as a lab of its own, to which the cues of the run are done.
 class Replay {
 public:
@@ -40,7 +25,7 @@ public:
         m_lab.seed = scenario.seed;
         m_lab.files =
             labFiles({.title = title, .timings = {}, .notes = scenario.assumed, .site = scenario.cluster.site},
-                withoutReceiverSecrets(scenario.cluster.nodes));
+                scenario.cluster.nodes);
     }
 
     std::optional<Result<std::string>> advance()

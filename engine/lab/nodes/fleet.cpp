@@ -10,6 +10,7 @@
 #include "lab/nodes/program_node.h"
 #include "lab/nodes/replay.h"
 #include "receiver/receiver.h"
+#include "redact/messages.h"
 
 #include <algorithm>
 #include <utility>
@@ -214,7 +215,7 @@ Status Fleet::launch(Slot& slot, Actor by)
     slot.node.reset();
     m_world.powerOff(node, false);
     enter(slot, NodeState::Failed, by);
-    slot.error = status.error().toString();
+    slot.error = redact::redactMessage(status.error().toString(), redact::findSecretsInFiles(slot.spec->files));
     record(slot, kind::nodeFailed, by, {{"error", slot.error}});
     return tl::unexpected(Error{.kind = status.error().kind, .message = node + " did not start: " + slot.error, .file = {}});
 }

@@ -2,6 +2,7 @@
 
 // The lines of a recording: one JSON object each. What is written here is read here.
 
+#include "base/gzip_stream.h"
 #include "base/json.h"
 #include "lab/recording/recording.h"
 #include "lab/recording/text_change.h"
@@ -9,6 +10,8 @@
 #include <functional>
 
 namespace halab::lab::recording_lines {
+
+inline constexpr LineBounds bounds{.textBytesMax = 1024UL * 1024 * 1024, .lineBytesMax = 32UL * 1024 * 1024};
 
 /// Texts that several lines share have lines of their own, and numbers.
 using BodyNumber = std::function<std::size_t(const SharedText&)>;

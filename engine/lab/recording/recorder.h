@@ -27,7 +27,7 @@ public:
     bool wantsPicture(Duration apart) const;
     void note(const Snapshot& picture);
 
-    std::string whole(const RecordedResult& result) const { return m_tape->whole(result); }
+    Result<std::string> whole(const RecordedResult& result) const { return m_tape->whole(result); }
 
     // Evidence
     Time now() const override { return isZero(m_lookedAt) ? m_run.now() : m_lookedAt; }

@@ -14,7 +14,6 @@ namespace halab::lab {
 
 namespace recording_detail {
 
-constexpr LineBounds bounds{.textBytesMax = 1024UL * 1024 * 1024, .lineBytesMax = 32UL * 1024 * 1024};
 constexpr std::size_t entriesMax = 20'000'000, filesMax = 500, bodiesMax = 2'000'000;
 /// Of what the entries take, about: a small file may hold much that is the same.
 constexpr std::size_t memoryMax = 2048UL * 1024 * 1024;
@@ -157,7 +156,7 @@ Result<Recording> readRecording(std::string_view bytes)
     detail::Reader reader;
     Status taken;
     const auto unpacked =
-        eachLineOf(bytes, detail::bounds, [&](std::string_view line) { return taken = reader.take(line); });
+        eachLineOf(bytes, recording_lines::bounds, [&](std::string_view line) { return taken = reader.take(line); });
     HALAB_TRY(taken);
     if (!unpacked)
         return detail::damaged(unpacked.error().message);

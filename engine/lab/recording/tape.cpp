@@ -1,7 +1,7 @@
 #include "lab/recording/tape.h"
 
-#include "lab/exercise/secrets.h"
 #include "lab/recording/lines.h"
+#include "lab/recording/redaction.h"
 
 #include <algorithm>
 #include <cmath>
@@ -27,7 +27,7 @@ Tape::Tape(const RecordedLab& lab)
 {
     m_out.append(recording_lines::head(lab));
     for (const auto& [path, text] : lab.files)
-        m_out.append(recording_lines::file(path, lab.isCluster ? withoutSecrets(text) : text));
+        m_out.append(recording_lines::file(path, text));
 }
 
 void Tape::write(const std::string& lines)
@@ -93,10 +93,7 @@ void Tape::add(const NodeSpec& node)
     if (known == now)
         return;
     known = std::move(now);
-    FactOfNode fact{.node = node.name, .files = {}, .flags = node.arguments};
-    for (const auto& [path, text] : node.files)
-        fact.files[path] = withoutSecrets(text);
-    write(recording_lines::factOfNode(fact));
+    write(recording_lines::factOfNode({.node = node.name, .files = node.files, .flags = node.arguments}));
 }
 
 void Tape::add(const Look& look) { write(recording_lines::look(look, m_start)); }
@@ -147,12 +144,12 @@ void Tape::add(const Snapshot& picture)
     }));
 }
 
-std::string Tape::whole(RecordedResult result) const
+Result<std::string> Tape::whole(RecordedResult result) const
 {
     result.isCut = m_isFull;
     if (m_isFull)
         result.at = m_fullAt;
-    return m_out.whole(recording_lines::end(result, m_start));
+    return redactRecording(m_out.whole(recording_lines::end(result, m_start)));
 }
 
 } // namespace halab::lab

@@ -34,8 +34,8 @@ public:
     void add(const Order& order);
     void add(const Snapshot& picture);
 
-    /// As a file.
-    std::string whole(RecordedResult result) const;
+    /// Returns the bytes of the file, without secrets. Fails if redactRecording() does.
+    Result<std::string> whole(RecordedResult result) const;
 
 private:
     struct Body {

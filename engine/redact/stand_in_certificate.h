@@ -3,7 +3,7 @@
 // What takes the place of certificates and keys that a configuration names: programs look whether they can be read.
 // Made for this file alone; nobody trusts it, and nothing is kept with it.
 
-namespace halab::deploy {
+namespace halab::redact {
 
 inline constexpr char standInCertificate[] = R"(-----BEGIN CERTIFICATE-----
 MIIBljCCATugAwIBAgIULJw6CDUOxijJyrxkDqYDfuXApCIwCgYIKoZIzj0EAwIw
@@ -25,4 +25,4 @@ FekBK29BsL2ZLkU4UCwig+IYw6wrHSU0wXmpEOrJbsFcFjF/7eSoZs5i
 -----END PRIVATE KEY-----
 )";
 
-} // namespace halab::deploy
+} // namespace halab::redact

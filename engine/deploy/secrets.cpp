@@ -1,0 +1,35 @@
+#include "deploy/secrets.h"
+
+#include "redact/messages.h"
+
+#include <set>
+#include <utility>
+
+namespace halab::deploy {
+
+redact::Redactor makeRedactor(const Deployment& deployment, redact::Policy policy)
+{
+    redact::Redactor redactor(std::move(policy));
+    std::set<std::string_view> seenFiles; // replicas share most of them
+    for (const Server& server : deployment.servers) {
+        redactor.redactValue(server.name, "name", server.name);
+        if (server.kind == Kind::Other)
+            continue;
+        for (const auto* files : {&server.files, &server.made})
+            for (const File& file : *files)
+                if (seenFiles.insert(file.document.text).second)
+                    redactor.redactFile(file.path, file.document.text);
+        for (const Flag& flag : server.flags)
+            redactor.redactValue(server.name, flag.name, flag.value.value);
+        for (const auto& [name, text] : server.environment)
+            redactor.redactValue(server.name, name, text.value);
+    }
+    return redactor;
+}
+
+redact::SecretSet findSecrets(const Deployment& deployment)
+{
+    return makeRedactor(deployment, redact::messagePolicy()).secrets();
+}
+
+} // namespace halab::deploy

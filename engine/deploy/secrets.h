@@ -1,0 +1,16 @@
+#pragma once
+
+// Applies the redaction library to a deployment, for findings, drills and exports.
+
+#include "deploy/deployment.h"
+#include "redact/redactor.h"
+
+namespace halab::deploy {
+
+/// Returns a Redactor that has seen the files, flags and variables of every Prometheus and Alertmanager.
+redact::Redactor makeRedactor(const Deployment& deployment, redact::Policy policy);
+
+/// Returns the secrets of a deployment for redact::redactMessage() and redact::redactExcerpt().
+redact::SecretSet findSecrets(const Deployment& deployment);
+
+} // namespace halab::deploy

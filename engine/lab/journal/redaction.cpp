@@ -1,0 +1,65 @@
+#include "lab/journal/redaction.h"
+
+#include "base/ascii.h"
+#include "base/words.h"
+
+#include <utility>
+
+namespace halab::lab::journal {
+
+namespace {
+
+void redactInput(Perform& input, redact::Redactor& redactor)
+{
+    auto& command = input.command;
+    const auto name = command.node + ":" + command.file;
+    command.text = command.path.empty() ? redactor.redactFile(name, command.text)
+                                        : redactor.redactValue(name, command.path, command.text);
+    for (auto& [flag, values] : command.flags)
+        for (auto& value : values)
+            value = redactor.redactValue(command.node, flag, value);
+}
+
+void redactInput(Ask& input, redact::Redactor& redactor)
+{
+    auto& request = input.request;
+    const auto name = input.node + request.path;
+    http::Headers kept;
+    for (const auto& [header, value] : request.headers.all()) {
+        if (equalIgnoringCase(header, "Content-Type"))
+            kept.add(header, value);
+        else
+            redactor.addRemoval(name, header);
+    }
+    request.headers = std::move(kept);
+    request.query = redactor.redactValue(name, {}, request.query);
+    const bool isJson = request.body.starts_with('{') || request.body.starts_with('[');
+    request.body = isJson ? redactor.redactFile(name, request.body) : redactor.redactValue(name, {}, request.body);
+}
+
+void redactInput(Fire& input, redact::Redactor& redactor)
+{
+    for (auto& [label, value] : input.alert.labels)
+        value = redactor.redactValue(Words::tr("an alert"), label, value);
+}
+
+void redactInput(Answer& input, redact::Redactor& redactor)
+{
+    input.value = redactor.redactValue(input.question, {}, input.value);
+}
+
+/// The other inputs hold only names and numbers.
+template <class Input> void redactInput(Input& /*input*/, redact::Redactor& /*redactor*/) { }
+
+} // namespace
+
+void redactJournal(Journal& journal, redact::Redactor& redactor)
+{
+    for (auto& entry : journal.entries)
+        std::visit([&](auto& input) { redactInput(input, redactor); }, entry.input);
+    for (auto& step : journal.resume.steps)
+        for (auto& [question, answer] : step.answers)
+            answer = redactor.redactValue(question, {}, answer);
+}
+
+} // namespace halab::lab::journal

@@ -1,0 +1,123 @@
+#include "lab/recording/redaction.h"
+
+#include "base/gzip_stream.h"
+#include "base/words.h"
+#include "lab/journal/redaction.h"
+#include "lab/recording/lines.h"
+#include "lab/recording/regrade.h"
+
+#include <optional>
+#include <utility>
+
+namespace halab::lab {
+
+namespace {
+
+/// Redacts the lines of a recording that hold the user's input: files, node settings and the journal.
+class InputLineRedactor {
+public:
+    /// `line` and the result end with a line break. Other kinds of lines are returned unchanged.
+    std::string redactLine(const std::string& line)
+    {
+        const auto parse = [&] { return json::parse(line).value_or(json::Value()); };
+        if (!m_redactor) {
+            m_lab = recording_lines::readHead(parse()).value_or(RecordedLab());
+            // The texts of an exercise must keep their meaning, and its students know them anyway.
+            m_redactor.emplace(m_lab.isCluster
+                    ? redact::Policy{}
+                    : redact::Policy{.scope = redact::Scope::Recognized, .comments = redact::Comments::Redact});
+        } else if (line.starts_with(R"({"file":)")) {
+            return redactFile(parse());
+        } else if (line.starts_with(R"({"given":)")) {
+            auto entry = recording_lines::readEntry(parse(), m_lab.startedAt, [](std::size_t) { return SharedText(); });
+            if (auto* node = entry ? std::get_if<FactOfNode>(&*entry) : nullptr)
+                return redactNode(*node);
+        } else if (line.starts_with(R"({"end":)")) {
+            if (auto result = recording_lines::readEnd(parse(), m_lab.startedAt))
+                return redactResult(*result);
+        }
+        return line;
+    }
+
+    redact::SecretSet secrets() const { return m_redactor ? m_redactor->secrets() : redact::SecretSet(); }
+
+private:
+    std::string redactFile(const json::Value& line)
+    {
+        const auto path = line["file"].text();
+        return recording_lines::file(path, m_redactor->redactFile(path, line["text"].text()));
+    }
+
+    std::string redactNode(FactOfNode& node)
+    {
+        for (auto& [path, text] : node.files)
+            text = m_redactor->redactFile(path, text);
+        for (auto& flag : node.flags)
+            flag = m_redactor->redactArgument(node.node, flag);
+        return recording_lines::factOfNode(node);
+    }
+
+    std::string redactResult(RecordedResult& result)
+    {
+        // An oversized journal can be neither redacted nor continued, so it is left out.
+        if (result.journal.size() > journal::bytesMax)
+            result.journal.clear();
+        if (auto actions = journal::journalFrom(result.journal)) {
+            redactJournal(*actions, *m_redactor);
+            result.journal = toJson(*actions);
+        } else {
+            result.journal = m_redactor->redactFile("journal.json", result.journal);
+        }
+        return recording_lines::end(result, m_lab.startedAt);
+    }
+
+    RecordedLab m_lab;
+    std::optional<redact::Redactor> m_redactor;
+};
+
+/// Returns the score and verdict of a recording, or std::nullopt if it does not open. A cluster has no score.
+std::optional<std::pair<int, Verdict>> gradeRecording(const std::string& bytes)
+{
+    const auto recording = readRecording(bytes);
+    if (!recording || !exerciseOf(recording->lab))
+        return std::nullopt;
+    const auto regrade = Regrade::begin(*recording);
+    if (!regrade)
+        return std::pair(0, Verdict::Unknown);
+    (*regrade)->finish();
+    const auto guide = (*regrade)->guide();
+    return std::pair(guide.score, guide.verdict);
+}
+
+} // namespace
+
+Result<std::string> redactRecording(const std::string& bytes)
+{
+    // An event may repeat a secret that only a later line identifies, so the first pass just collects them.
+    InputLineRedactor inputs;
+    bool needsRewrite = false;
+    HALAB_TRY(eachLineOf(bytes, recording_lines::bounds, [&](std::string_view text) {
+        const auto line = std::string(text) + "\n";
+        needsRewrite = inputs.redactLine(line) != line || needsRewrite;
+        return Status();
+    }));
+    if (!needsRewrite)
+        return bytes;
+
+    const auto secrets = inputs.secrets();
+    const auto outputName = Words::tr("the recording");
+    GzipWriter out;
+    HALAB_TRY(eachLineOf(bytes, recording_lines::bounds, [&](std::string_view text) {
+        const auto line = secrets.replaceInJson(inputs.redactLine(std::string(text) + "\n"));
+        out.append(line);
+        return secrets.verifyAbsent(line, outputName);
+    }));
+    auto redacted = out.whole({});
+    if (!secrets.empty() && gradeRecording(redacted) != gradeRecording(bytes))
+        return fail(ErrorKind::InvalidInput,
+            Words::tr("Nothing was written, because the lab depends on a secret. Without it, the recording would not "
+                      "open or would get another grade."));
+    return redacted;
+}
+
+} // namespace halab::lab

@@ -1,0 +1,44 @@
+#pragma once
+
+#include "redact/policy.h"
+
+#include <compare>
+#include <string>
+#include <string_view>
+
+namespace halab::redact {
+
+/// A position in a configuration. It decides from the keys above a value whether that value is a secret.
+/// A default-constructed Field is the root of a document. The items of a list share the Field of their list.
+class Field {
+public:
+    /// Returns the field at a dotted path, such as "receivers.0.slack_configs.0.api_url".
+    static Field atPath(std::string_view path);
+
+    Field child(const std::string& key) const;
+    const std::string& key() const { return m_key; }
+
+    /// Returns whether the keys below this field are the server's settings, and not names that the user chooses.
+    bool holdsSettings() const { return m_children == Children::Settings; }
+    /// Returns whether the field holds a URL that lets anybody who knows it post messages.
+    bool holdsWebhookUrl() const;
+    /// Returns whether the field holds a name or an expression, which a wrong guess would break.
+    bool holdsCode() const;
+    /// Returns whether `value` is a secret as a whole in this field.
+    bool isSecret(std::string_view value, Scope scope) const;
+
+    auto operator<=>(const Field&) const = default;
+
+private:
+    enum class Secrecy { None, Suspected, IfDistinctive, Certain };
+    enum class Children { Settings, Labels, Parameters, Headers, Inherit };
+
+    Secrecy secrecyOfChild(const std::string& key) const;
+
+    std::string m_key;
+    std::string m_integration; ///< The closest key that ends in "_configs".
+    Secrecy m_secrecy = Secrecy::None;
+    Children m_children = Children::Settings;
+};
+
+} // namespace halab::redact

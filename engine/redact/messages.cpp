@@ -1,0 +1,84 @@
+#include "redact/messages.h"
+
+#include "base/text.h"
+#include "redact/patterns.h"
+#include "redact/redactor.h"
+
+#include <algorithm>
+
+namespace halab::redact {
+
+namespace {
+
+const std::string secretMark = "<secret>";
+
+/// Calls `isSecret` with each text between `opening` and the next unescaped quote, and replaces those that it accepts.
+/// The last character of `opening` is the quote. Returns whether anything was replaced.
+template <class Predicate> bool replaceQuoted(std::string& message, std::string_view opening, const Predicate& isSecret)
+{
+    bool replaced = false;
+    for (auto begin = message.find(opening); begin != std::string::npos; begin = message.find(opening, begin)) {
+        begin += opening.size();
+        auto end = begin;
+        while (end < message.size() && message[end] != opening.back())
+            end += message[end] == '\\' ? 2 : 1;
+        if (isSecret(message.substr(begin, end - begin))) {
+            message.replace(begin, end - begin, secretMark);
+            replaced = true;
+        }
+    }
+    return replaced;
+}
+
+} // namespace
+
+Policy messagePolicy() { return {.scope = Scope::Recognized, .comments = Comments::Redact, .placeholder = secretMark}; }
+
+SecretSet findSecretsInFiles(const std::map<std::string, std::string>& files)
+{
+    Redactor redactor(messagePolicy());
+    for (const auto& [name, content] : files)
+        redactor.redactFile(name, content);
+    return redactor.secrets();
+}
+
+std::string redactMessage(std::string_view message, const SecretSet& secrets)
+{
+    constexpr auto strictness = TextRedactor::Strictness::Recognized;
+    TextRedactor redactor(messagePolicy());
+    std::string text(message);
+
+    // Go's URL parser quotes the whole URL, and then the part that it refuses. Any part of an invalid URL may be
+    // secret.
+    const bool quotesSecretUrl = replaceQuoted(text, "parse \"", [&](const std::string& url) {
+        return url.find("://") != std::string::npos || url.find('@') != std::string::npos || secrets.anyStartsWith(url);
+    });
+    for (const auto* opening : {"invalid port \"", "invalid URL escape \""})
+        replaceQuoted(text, opening, [&](const std::string&) { return quotesSecretUrl; });
+    // Go's YAML parser quotes the start of a value of the wrong type.
+    for (const auto* opening : {"!!str `", "!!int `", "!!float `", "scheme \""})
+        replaceQuoted(
+            text, opening, [&](const std::string& value) { return secrets.anyStartsWith(trimmed(value, ".")); });
+
+    std::string out;
+    std::string_view rest = text;
+    for (auto separator = rest.find("://"); separator != std::string::npos; separator = rest.find("://")) {
+        const auto end = TextRedactor::findUrlEnd(rest, separator);
+        out += redactor.redactUrl(rest.substr(0, end), false, strictness);
+        rest.remove_prefix(end);
+    }
+    return secrets.replaceIn(out.append(rest));
+}
+
+std::string redactExcerpt(std::string_view lines, const SecretSet& secrets)
+{
+    TextRedactor redactor({.placeholder = secretMark});
+    return joined(splitAt(lines, '\n'), "\n", [&](const std::string& line) {
+        const auto commentBegin = std::min(line.find(" #"), line.size());
+        const auto code = line.substr(0, commentBegin), comment = line.substr(commentBegin);
+        const auto redacted = secrets.replaceIn(redactor.redactText(code, TextRedactor::Strictness::Suspected));
+        return redacted == code && isProse(comment) ? code + secrets.replaceIn(comment) : redacted;
+    });
+}
+
+} // namespace halab::redact

@@ -1,0 +1,26 @@
+#pragma once
+
+// Redacts the texts that HA Lab shows about a configuration: errors, findings and quoted lines.
+
+#include "redact/policy.h"
+#include "redact/secret_set.h"
+
+#include <map>
+#include <string>
+#include <string_view>
+
+namespace halab::redact {
+
+/// Returns the policy with which a Redactor collects the secrets for the functions below.
+Policy messagePolicy();
+
+/// Returns the secrets of files, which are given by name.
+SecretSet findSecretsInFiles(const std::map<std::string, std::string>& files);
+
+/// Removes `secrets`, the parts of them that a parser's error quotes, and the credentials of any URL.
+std::string redactMessage(std::string_view message, const SecretSet& secrets = {});
+
+/// Redacts lines that are quoted from a file. Their enclosing keys are unknown, so suspected secrets are removed, too.
+std::string redactExcerpt(std::string_view lines, const SecretSet& secrets = {});
+
+} // namespace halab::redact

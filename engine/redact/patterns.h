@@ -1,0 +1,40 @@
+#pragma once
+
+// Classifies single names and values. The rest of the redaction library builds on these predicates.
+
+#include <string_view>
+#include <vector>
+
+namespace halab::redact {
+
+bool isAlphanumeric(char c);
+
+/// Returns the runs of ASCII letters and digits in `text`.
+std::vector<std::string_view> splitWords(std::string_view text);
+
+/// Returns whether `word` is in `list`, which has a space before and after each entry.
+bool isListed(std::string_view list, std::string_view word);
+
+/// Returns whether a setting, flag or variable of this name holds a secret: "smtp_auth_password", "api-token".
+bool isSecretName(std::string_view name);
+
+/// A looser test than isSecretName(), for names that users choose: "X-Auth", "sig".
+bool suggestsSecret(std::string_view name);
+
+/// Returns whether the text starts like the tokens of a well-known service, such as "xoxb-".
+bool hasTokenPrefix(std::string_view text);
+
+/// Returns whether the text has a run of at least `minLength` characters that mixes letters and digits.
+bool looksGenerated(std::string_view text, std::size_t minLength);
+
+/// Returns whether the value is unlikely to occur by chance: it is neither short nor made of ordinary words and
+/// numbers.
+bool isDistinctive(std::string_view value);
+
+/// Returns whether the whole value stands for another one: "${PASSWORD}", "{{ .Token }}", "<secret>".
+bool isReference(std::string_view value);
+
+/// Returns whether a comment consists of ordinary words, none of which is about credentials.
+bool isProse(std::string_view comment);
+
+} // namespace halab::redact

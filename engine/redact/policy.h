@@ -1,0 +1,35 @@
+#pragma once
+
+// The choices that an output has when it redacts. What counts as a secret is decided by this library alone.
+
+#include <string>
+
+namespace halab::redact {
+
+enum class Scope {
+    /// Values that their field or form identifies as secret. For files that must keep their meaning, such as exports.
+    Recognized,
+    /// Also values that might be secret: unknown headers, and words or URL parts that look generated.
+    Suspected,
+};
+
+enum class Comments {
+    Redact, ///< Removes the secrets from comments, and any comment on the line of a secret.
+    KeepProse, ///< Keeps only comments of ordinary words, and only in files without secrets.
+    Remove,
+};
+
+struct Policy {
+    Scope scope = Scope::Suspected;
+    Comments comments = Comments::Remove;
+    /// Replaces each secret. If it is empty, the replacements are values with which the servers still start:
+    /// `removed`, a hash of that word, numbered URL paths, and a stand-in key pair.
+    std::string placeholder = {};
+    /// Comments that occur in this text are public already, and are kept.
+    std::string publishedText = {};
+
+    bool usesStandIns() const { return placeholder.empty(); }
+    std::string replacement() const { return usesStandIns() ? "removed" : placeholder; }
+};
+
+} // namespace halab::redact

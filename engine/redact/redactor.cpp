@@ -1,0 +1,136 @@
+#include "redact/redactor.h"
+
+#include "base/letters.h"
+#include "base/regex.h"
+#include "base/text.h"
+#include "base/words.h"
+#include "redact/patterns.h"
+#include "redact/yaml_redaction.h"
+
+#include <algorithm>
+
+namespace halab::redact {
+
+namespace {
+
+enum class FileFormat {
+    Yaml, ///< Or JSON.
+    Text, ///< Templates, PEM, metrics and notes.
+    Url, ///< The file of a url_file setting.
+    Opaque, ///< The file of a password_file setting, or anything else that may be a secret as a whole.
+};
+
+FileFormat detectFormat(const std::string& name, const std::string& content, Scope scope)
+{
+    static const Regex sample = *Regex::compile(R"((?m)^[a-z_][\w:]*(\{.*\})? [-+\d.eNaInf]+( \d+)?\r?$)");
+    const auto text = trimSpace(content);
+    const auto has = [&](std::string_view part) { return text.find(part) != std::string::npos; };
+    const bool isNamedYaml = name.ends_with(".yml") || name.ends_with(".yaml") || name.ends_with(".json");
+    const bool isTemplate = !isNamedYaml && has("{{") && (has("define") || name.ends_with(".tmpl")) && !has("groups:");
+    if (text.empty() || text == "stand-in" || isTemplate || name.ends_with(".md") || text.starts_with("-----BEGIN "))
+        return FileFormat::Text;
+    if (!isNamedYaml && !has("\n") && suggestsSecret(fileNameOf(name)) && !text.starts_with("http"))
+        return FileFormat::Opaque;
+    if (!isNamedYaml && sample.matches(text))
+        return FileFormat::Text;
+    if (has(": ") || has(":\n") || has(":\r") || has("\":") || text.ends_with(':') ||
+        (isNamedYaml && text.find_first_of("#[{-") == 0))
+        return FileFormat::Yaml;
+    if (text.find_first_of(asciiSpace) == std::string::npos)
+        return text.starts_with("http") && has("://") ? FileFormat::Url : FileFormat::Opaque;
+    return scope == Scope::Suspected ? FileFormat::Opaque : FileFormat::Text;
+}
+
+std::size_t findDocumentEnd(const std::string& text, std::size_t begin)
+{
+    auto end = text.find("\n---", begin);
+    while (end != std::string::npos && text[end + 4] == '-') // a longer line of dashes is not a document marker
+        end = text.find("\n---", end + 1);
+    return std::min(end, text.size() - 1) + 1;
+}
+
+} // namespace
+
+std::string Redactor::redactFile(const std::string& name, const std::string& content)
+{
+    m_text.setSource(name);
+    auto text = toUtf8(content);
+    const auto format = detectFormat(name, text, m_text.policy().scope);
+    if (format == FileFormat::Yaml)
+        return redactDocuments(name, text);
+    if (format == FileFormat::Text)
+        return redactValue(name, {}, text);
+    const auto value = trimSpace(text);
+    auto redacted = m_text.redactValue(Field::atPath(format == FileFormat::Url ? "webhook_url" : "secret"), value);
+    if (redacted == value)
+        return text;
+    addRemoval(name, format == FileFormat::Url ? std::string() : Words::tr("the whole file"));
+    return redacted;
+}
+
+std::string Redactor::redactDocuments(const std::string& name, const std::string& text)
+{
+    std::string out;
+    std::ptrdiff_t linesBefore = 0;
+    for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end) {
+        end = findDocumentEnd(text, begin);
+        const auto source = text.substr(begin, end - begin);
+        const auto document = redactYaml(source, m_text);
+        if (document.changedComments)
+            addRemoval(name, Words::tr("comments"));
+        if (document.changedUnparsedText)
+            addRemoval(name, Words::tr("whatever may be a secret, because the file has a mistake"));
+        for (const auto& change : document.changes)
+            addRemoval(filled(Words::tr("%1, line %2"), {name, std::to_string(linesBefore + change.line)}), change.key);
+        m_remainingText += document.values;
+        out += document.text;
+        linesBefore += std::ranges::count(source, '\n');
+    }
+    return out;
+}
+
+std::string Redactor::redactValue(const std::string& source, const std::string& path, const std::string& value)
+{
+    m_text.setSource(source);
+    auto redacted = m_text.redactValue(Field::atPath(path), value);
+    if (redacted != value)
+        addRemoval(source, path);
+    m_remainingText.append(redacted).append("\n");
+    return redacted;
+}
+
+std::string Redactor::redactArgument(const std::string& source, const std::string& argument)
+{
+    const auto valueOffset = argument.find('=') + 1; // 0 if there is no value
+    const auto name = argument.substr(0, valueOffset);
+    return name + redactValue(source, std::string(trimmed(name, "-=")), argument.substr(valueOffset));
+}
+
+SecretSet Redactor::secrets() const
+{
+    auto secrets = m_text.secrets();
+    secrets.ignoreNamesIn(m_remainingText);
+    return secrets;
+}
+
+void Redactor::addRemoval(const std::string& source, const std::string& description)
+{
+    auto line =
+        source + ": " + (description.empty() ? Words::tr("a password, a token or a part of an address") : description);
+    if (m_listedRemovals.insert(line).second)
+        m_removals.push_back(std::move(line));
+}
+
+std::vector<int> findLinesWithSecrets(const std::string& name, const std::string& content)
+{
+    const std::string placeholder = "REDACTED";
+    Redactor redactor({.scope = Scope::Recognized, .comments = Comments::Redact, .placeholder = placeholder});
+    const auto before = splitAt(toUtf8(content), '\n'), after = splitAt(redactor.redactFile(name, content), '\n');
+    std::vector<int> lines;
+    for (std::size_t i = 0; i < std::min(before.size(), after.size()); ++i)
+        if (before[i] != after[i] && after[i].find(placeholder) != std::string::npos)
+            lines.push_back(static_cast<int>(i) + 1);
+    return lines;
+}
+
+} // namespace halab::redact

@@ -1,0 +1,56 @@
+#pragma once
+
+// The entry point of the redaction library. Links, recordings, exports, findings and warnings all use it:
+//
+//   1. Pass every input through one Redactor. Do it twice if a secret of one input may be repeated in an earlier one.
+//   2. Pass derived texts, such as events and messages, through secrets().
+//   3. Call SecretSet::verifyAbsent() on the output before it is written.
+//
+// docs/secrets.md describes what is found.
+
+#include "redact/policy.h"
+#include "redact/secret_set.h"
+#include "redact/text_redactor.h"
+
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace halab::redact {
+
+class Redactor {
+public:
+    explicit Redactor(Policy policy = {})
+        : m_text(std::move(policy))
+    {
+    }
+
+    /// Returns the file in UTF-8 without its secrets. Lines keep their numbers, except after a stand-in key outside
+    /// YAML.
+    std::string redactFile(const std::string& name, const std::string& content);
+    /// `path` is a flag, a label or a dotted path such as "global.smtp_auth_password". It is empty for free text.
+    std::string redactValue(const std::string& source, const std::string& path, const std::string& value);
+    /// Redacts a command-line argument of the form "--name=value".
+    std::string redactArgument(const std::string& source, const std::string& argument);
+
+    /// Returns the values that were removed so far.
+    SecretSet secrets() const;
+    /// Returns a line for each removal, for the user: "rules.yml, line 3: password".
+    const std::vector<std::string>& removals() const { return m_removals; }
+    /// Lists something that the caller has removed itself.
+    void addRemoval(const std::string& source, const std::string& description);
+
+private:
+    std::string redactDocuments(const std::string& name, const std::string& text);
+
+    TextRedactor m_text;
+    std::string m_remainingText;
+    std::vector<std::string> m_removals;
+    std::set<std::string> m_listedRemovals;
+};
+
+/// Returns the numbers, from 1, of the lines of a file that hold a recognized secret.
+std::vector<int> findLinesWithSecrets(const std::string& name, const std::string& content);
+
+} // namespace halab::redact

@@ -1,0 +1,246 @@
+#include "redact/text_redactor.h"
+
+#include "base/ascii.h"
+#include "base/regex.h"
+#include "base/text.h"
+#include "redact/patterns.h"
+#include "redact/stand_in_certificate.h"
+
+#include <algorithm>
+
+namespace halab::redact {
+
+namespace {
+
+using Strictness = TextRedactor::Strictness;
+
+constexpr auto notFound = std::string_view::npos;
+constexpr std::string_view pemBegin = "-----BEGIN ";
+/// The bcrypt hash of "removed", so that a client with the redacted password is still accepted.
+constexpr std::string_view standInHash = "$2b$04$removedremovedremoved.pjzF0GCM2khxAYLPd5BqUBhJ7O8rbHS";
+
+struct Range {
+    std::size_t begin = 0, end = 0;
+
+    bool empty() const { return begin >= end; }
+    std::string_view in(std::string_view text) const { return text.substr(begin, end - begin); }
+};
+
+bool isWordCharacter(char c) { return isAlphanumeric(c) || c == '_' || c == '-'; }
+
+std::size_t findOrEnd(std::string_view text, std::string_view characters, std::size_t from)
+{
+    return std::min(text.find_first_of(characters, from), text.size());
+}
+
+std::string lineBreaksOf(std::string_view text)
+{
+    std::string breaks(static_cast<std::size_t>(std::ranges::count(text, '\n')), '\n');
+    return breaks;
+}
+
+bool startsWithPasswordHash(std::string_view text)
+{
+    static const Regex bcrypt = *Regex::compile(R"(^\$2[aby]\$\d\d\$)");
+    return text.starts_with("$2") && bcrypt.matches(text);
+}
+
+/// Returns the part of the line before `offset`. The limit keeps the work linear on very long lines.
+std::string_view lineBefore(std::string_view text, std::size_t offset)
+{
+    const auto length = std::min<std::size_t>(offset, 200);
+    const auto before = text.substr(offset - length, length);
+    return before.substr(before.rfind('\n') + 1);
+}
+
+/// Returns the end of a YAML value whose key is in `column`: its line, and the lines that are nested below the key.
+std::size_t findBlockEnd(std::string_view text, std::size_t from, std::size_t column)
+{
+    auto end = findOrEnd(text, "\n", from);
+    for (auto next = text.find_first_not_of(" \r\n", end); next != notFound;
+         next = text.find_first_not_of(" \r\n", end)) {
+        const auto indent = next - text.rfind('\n', next) - 1;
+        if (indent < column || (indent == column && text[next] != '-'))
+            break;
+        end = findOrEnd(text, "\n", next);
+    }
+    return end;
+}
+
+/// Returns the value in "name: value" or "name=value", or an empty range if no value follows the name.
+Range findAssignedValue(std::string_view text, Range name)
+{
+    const auto sign = text.find_first_not_of("\"' ", name.end);
+    if (sign == notFound || sign + 1 == text.size() || (text[sign] != ':' && text[sign] != '=') ||
+        text[sign + 1] == '=')
+        return {};
+    const auto begin = std::min(text.find_first_not_of(" ~", sign + 1), text.size() - 1);
+    if (text[begin] == '"' || text[begin] == '\'') {
+        auto end = begin + 1;
+        while (end < text.size() && text[end] != text[begin])
+            end += text[end] == '\\' ? 2 : 1;
+        return {begin + 1, std::min(end, text.size())};
+    }
+    if (text[sign] == '=')
+        return {begin, findOrEnd(text, " \t\r\n&,;\"'(){}", begin)};
+    if (text[sign + 1] >= '0' && text[sign + 1] <= '9') // a host and its port
+        return {};
+    const auto before = lineBefore(text, name.begin);
+    const bool isInFlowMap = std::ranges::count(before, '{') > std::ranges::count(before, '}');
+    const auto end = isInFlowMap ? findOrEnd(text, ",}\n", begin) : findBlockEnd(text, begin, before.size());
+    return {begin, std::min(text.substr(0, end).find("{{", begin), end)}; // template actions must stay complete
+}
+
+/// Narrows an assigned value to a recognized secret. Sentences and PromQL also have "token: expired" and
+/// `secret="tls"`.
+Range confirmAssignedSecret(std::string_view text, Range name, Range value)
+{
+    const auto before = lineBefore(text, name.begin);
+    const auto lowerName = lowerAscii(std::string(name.in(text)));
+    const bool isYamlKey = name.begin > before.size() && trimmed(before, " -").empty() && lowerName == name.in(text) &&
+        text.substr(name.end).starts_with(": ");
+    const bool isParameter =
+        text[name.end] == '=' && (before.ends_with('?') || before.ends_with('&') || lowerName.find("pass") != notFound);
+    if (isYamlKey || isParameter)
+        return value;
+    const Range firstWord{value.begin, std::min(value.end, findOrEnd(text, " \t\r\n\"'`", value.begin))};
+    return isDistinctive(firstWord.in(text)) ? firstWord : Range{};
+}
+
+/// Returns the secret that `word` announces, or an empty range.
+Range findSecretAfter(std::string_view text, Range word, Strictness strictness)
+{
+    constexpr std::size_t minBearerLength = 8; // not "Bearer token"
+    const auto name = word.in(text), rest = text.substr(word.end);
+    const auto wordAfter = [&](std::size_t gap) {
+        return Range{word.end + gap, findOrEnd(text, " \t\r\n\"'`{}", word.end + gap)};
+    };
+    if (rest.starts_with(' ')) {
+        if (strictness == Strictness::Unparsed && word.begin > 0 && text[word.begin - 1] == '&') // a YAML anchor
+            return {word.end + 1, findOrEnd(text, "\r\n", word.end)};
+        if (name == "Bearer" &&
+            (strictness != Strictness::Recognized || wordAfter(1).in(text).size() >= minBearerLength))
+            return wordAfter(1);
+        if (name == "Basic" && isDistinctive(wordAfter(1).in(text)))
+            return wordAfter(1);
+    }
+    const bool isHeader = name.starts_with("X-");
+    if (!isSecretName(name) &&
+        !((isHeader || strictness == Strictness::Unparsed) && suggestsSecret(name) && !name.ends_with("file")))
+        return {};
+    if (const auto value = findAssignedValue(text, word); !value.empty())
+        return strictness == Strictness::Recognized ? confirmAssignedSecret(text, word, value) : value;
+    for (const std::string_view gap : {" is ", " was ", " "})
+        if (rest.starts_with(gap) && looksGenerated(wordAfter(gap.size()).in(text), minBearerLength - 1))
+            return wordAfter(gap.size());
+    return {};
+}
+
+bool isToken(std::string_view text, Range word, Strictness strictness)
+{
+    constexpr std::size_t minTokenLength = 20;
+    static const Regex camelCaseName =
+        *Regex::compileAnchored(R"((?:[A-Z]{1,5}(?:[a-z]{2,}|[a-z]*\d{1,3}[a-z]{0,2}[A-Z][a-z]{2,}))+)");
+    const auto name = word.in(text);
+    if (strictness == Strictness::Recognized || name.size() < minTokenLength)
+        return hasTokenPrefix(name);
+    const bool isHost = word.end + 1 < text.size() && text[word.end] == '.' && isWordCharacter(text[word.end + 1]) &&
+        name == lowerAscii(std::string(name));
+    return !isHost && looksGenerated(name, minTokenLength) && !camelCaseName.matches(name); // Http5xxErrorRateTooHigh
+}
+
+/// Without the enclosing keys, any "url:" may be that of a webhook.
+bool followsWebhookKey(std::string_view text, std::size_t offset)
+{
+    static const Regex key = *Regex::compile(R"((?:^|\W|api_|webhook_)url["']?: *["']?$)");
+    return key.matches(lineBefore(text, offset));
+}
+
+} // namespace
+
+std::string TextRedactor::replaceSecret(std::string_view secret)
+{
+    if (m_policy.scope == Scope::Recognized && isReference(secret))
+        return std::string(secret);
+    auto replacement =
+        m_policy.usesStandIns() && startsWithPasswordHash(secret) ? std::string(standInHash) : m_policy.replacement();
+    m_secrets.add(secret, replacement, m_source);
+    return replacement;
+}
+
+std::string TextRedactor::redactValue(const Field& field, std::string_view value)
+{
+    const auto strictness =
+        m_policy.scope == Scope::Recognized || field.holdsCode() ? Strictness::Recognized : Strictness::Suspected;
+    if (field.holdsWebhookUrl() && value.find("://") != notFound)
+        return m_secrets.replaceDistinctiveIn(redactUrl(value, true, strictness));
+    if (field.isSecret(value, m_policy.scope) && value.find(pemBegin) == notFound)
+        return replaceSecret(value);
+    return redactText(value, strictness);
+}
+
+/// A stand-in key needs the stand-in certificate, because the servers check that the two belong together.
+std::string TextRedactor::redactPemBlock(std::string_view block)
+{
+    const bool isCertificate = block.substr(pemBegin.size()).starts_with("CERTIFICATE");
+    auto standIn = trimSpace(isCertificate ? standInCertificate : standInKey);
+    if (!isCertificate)
+        for (const auto& line : splitAt(block, '\n'))
+            if (line.find("-----") == notFound && standIn.find(trimSpace(line)) == notFound)
+                replaceSecret(line);
+    if (m_policy.usesStandIns())
+        return standIn;
+    return isCertificate ? std::string(block) : m_policy.placeholder + lineBreaksOf(block);
+}
+
+std::string TextRedactor::redactText(std::string_view text, Strictness strictness)
+{
+    constexpr std::string_view pemEnd = "-----END ", dashes = "-----";
+    std::string out;
+    for (auto begin = text.find(pemBegin); begin != notFound; begin = text.find(pemBegin)) {
+        const auto lastLine = std::min(text.find(pemEnd, begin), text.size());
+        const auto end =
+            std::min(text.find(dashes, lastLine + pemEnd.size()), text.size() - dashes.size()) + dashes.size();
+        out += redactWords(text.substr(0, begin), strictness);
+        out += redactPemBlock(text.substr(begin, end - begin));
+        text.remove_prefix(end);
+    }
+    return out + redactWords(text, strictness);
+}
+
+std::string TextRedactor::redactComment(std::string_view comment) const
+{
+    TextRedactor scratch({.scope = m_policy.scope, .placeholder = m_policy.replacement()});
+    return m_secrets.replaceDistinctiveIn(scratch.redactText(comment, Strictness::Suspected));
+}
+
+std::string TextRedactor::redactWords(std::string_view text, Strictness strictness)
+{
+    std::string out;
+    for (Range word; word.begin < text.size(); word.begin = word.end) {
+        while (word.end < text.size() && isWordCharacter(text[word.end]))
+            ++word.end;
+        if (startsWithPasswordHash(text.substr(word.begin)) || isToken(text, word, strictness)) {
+            if (word.empty() || word.in(text).starts_with("eyJ")) // hashes and JSON web tokens contain punctuation
+                word.end = findOrEnd(text, " \t\r\n\"'`,&)]}", word.begin);
+            out += replaceSecret(word.in(text));
+        } else if (word.empty()) {
+            out += text[word.end++];
+        } else if (text.substr(word.end).starts_with("://")) {
+            word.end = findUrlEnd(text, word.end);
+            out += redactUrl(
+                word.in(text), strictness == Strictness::Unparsed || followsWebhookKey(text, word.begin), strictness);
+        } else {
+            out += word.in(text);
+            const auto secret = findSecretAfter(text, word, strictness);
+            if (secret.empty() || (word.in(text).ends_with("url") && secret.in(text).starts_with("http")))
+                continue; // a later iteration redacts the URL, and keeps it valid
+            out.append(Range{word.end, secret.begin}.in(text)).append(text[secret.begin - 1] == ':' ? " " : "");
+            out += replaceSecret(secret.in(text)) + lineBreaksOf(secret.in(text));
+            word.end = secret.end;
+        }
+    }
+    return m_secrets.replaceDistinctiveIn(out);
+}
+
+} // namespace halab::redact

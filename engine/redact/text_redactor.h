@@ -1,0 +1,60 @@
+#pragma once
+
+#include "redact/field.h"
+#include "redact/policy.h"
+#include "redact/secret_set.h"
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace halab::redact {
+
+/// Redacts single values and unstructured text, and collects what it removes. Redactor applies it to whole files.
+class TextRedactor {
+public:
+    /// How readily a part of a text is taken for a secret.
+    enum class Strictness {
+        Recognized, ///< See Scope.
+        Suspected,
+        Unparsed, ///< For YAML with a syntax error: also every URL path, anchored value and suspicious name.
+    };
+
+    explicit TextRedactor(Policy policy)
+        : m_policy(std::move(policy))
+    {
+    }
+
+    const Policy& policy() const { return m_policy; }
+    const SecretSet& secrets() const { return m_secrets; }
+    /// Sets the name of the file or node that the following texts come from.
+    void setSource(std::string source) { m_source = std::move(source); }
+
+    std::string redactValue(const Field& field, std::string_view value);
+    /// Redacts URLs, PEM blocks, tokens and assignments such as "password=…".
+    std::string redactText(std::string_view text, Strictness strictness);
+    /// Redacts suspected secrets, but does not collect them: a guess about a comment must not change other text.
+    std::string redactComment(std::string_view comment) const;
+    /// Redacts user information, path and query. The path and query of a webhook's URL are secret whatever they look
+    /// like.
+    std::string redactUrl(std::string_view url, bool isWebhook, Strictness strictness);
+
+    /// Returns the end of the URL whose "://" is at `separator`.
+    static std::size_t findUrlEnd(std::string_view text, std::size_t separator);
+
+private:
+    std::string replaceSecret(std::string_view secret);
+    std::string redactWords(std::string_view text, Strictness strictness);
+    std::string redactPemBlock(std::string_view block);
+    std::string redactUserInfo(std::string_view userInfo);
+    std::string redactPath(const std::string& host, const std::string& path);
+    std::string redactQuery(std::string_view query, bool isWebhook, Strictness strictness);
+
+    Policy m_policy;
+    SecretSet m_secrets;
+    std::string m_source;
+    std::map<std::string, std::size_t> m_pathNumbers; ///< Keeps different webhooks distinct.
+};
+
+} // namespace halab::redact

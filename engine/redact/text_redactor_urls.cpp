@@ -1,0 +1,138 @@
+// The part of TextRedactor that redacts URLs. It does not use parseUrl(), because invalid URLs hold secrets, too.
+
+#include "base/ascii.h"
+#include "base/text.h"
+#include "base/url.h"
+#include "redact/patterns.h"
+#include "redact/text_redactor.h"
+
+#include <algorithm>
+
+namespace halab::redact {
+
+namespace {
+
+constexpr std::size_t minTokenLengthInUrl = 10;
+
+/// Returns whether the URL has the form of a chat webhook or a heartbeat, whichever field it is in.
+bool isKnownWebhook(const std::string& host, const std::string& path)
+{
+    if (host.starts_with("hooks.") || host.find(".webhook.") != std::string::npos ||
+        isListed(" hc-ping.com nosnch.in ntfy.sh api.telegram.org ", host))
+        return true;
+    bool isBelowHooks = false;
+    for (const auto& segment : splitAt(path, '/')) {
+        if ((isBelowHooks && isDistinctive(segment)) || hasTokenPrefix(segment))
+            return true;
+        isBelowHooks = isBelowHooks || isListed(" hook hooks webhook webhookb2 webhooks ", segment);
+    }
+    return false;
+}
+
+/// A host without a dot is a node of a lab or a service next to the servers.
+bool isLocalHost(const std::string& host) { return host.find_first_of(".[") == std::string::npos; }
+
+bool isSecretPath(const std::string& host, const std::string& path, bool isWebhook, bool includesSuspected)
+{
+    constexpr std::size_t minMixedLength = 4; // longer than "v2"
+    if (path.size() <= 1 || path == "/api/chat.postMessage") // Slack's public API, which needs a token
+        return false;
+    if (isKnownWebhook(host, path) || (isWebhook && (!isLocalHost(host) || isDistinctive(path))))
+        return true;
+    return includesSuspected &&
+        (looksGenerated(path, isWebhook ? minMixedLength : minTokenLengthInUrl) ||
+            (isWebhook && path != lowerAscii(path)) || path.find('@') != std::string::npos);
+}
+
+bool isSecretParameter(const std::string& name, const std::string& value, bool includesSuspected)
+{
+    const bool hasAt = value.find('@') != std::string::npos;
+    if (isSecretName("_" + name) || isListed(" auth key sig ", lowerAscii(name)) || hasTokenPrefix(value) ||
+        (hasAt && value.find(':') < value.find('@')))
+        return true;
+    if (includesSuspected)
+        return suggestsSecret(name) || name == "p" || hasAt || looksGenerated(value, minTokenLengthInUrl);
+    return (suggestsSecret(name) || name == "p") && isDistinctive(value); // "p" is InfluxDB's password
+}
+
+} // namespace
+
+std::size_t TextRedactor::findUrlEnd(std::string_view text, std::size_t separator)
+{
+    const auto end = std::min(text.find_first_of(" \t\r\n\"`<>{}|", separator), text.size());
+    return text.find_last_not_of("')],.;\\$", end - 1) + 1;
+}
+
+std::string TextRedactor::redactUserInfo(std::string_view userInfo)
+{
+    const auto secret = userInfo.substr(userInfo.find(':') + 1); // all of it, if there is no colon
+    if (isReference(secret) && m_policy.scope == Scope::Recognized)
+        return std::string(userInfo);
+    replaceSecret(secret.empty() ? userInfo.substr(0, userInfo.size() - 1) : secret);
+    auto replacement =
+        m_policy.usesStandIns() ? m_policy.replacement() + ":" + m_policy.replacement() : m_policy.placeholder;
+    m_secrets.add(std::string(userInfo) + "@", replacement + "@", m_source);
+    return replacement;
+}
+
+std::string TextRedactor::redactPath(const std::string& host, const std::string& path)
+{
+    auto replacement = "/" + m_policy.replacement();
+    if (path.starts_with(replacement))
+        return path;
+    if (m_policy.usesStandIns())
+        replacement += "-" + std::to_string(m_pathNumbers.emplace(path, m_pathNumbers.size() + 1).first->second);
+    m_secrets.add(host + path, host + replacement, m_source);
+    m_secrets.add(path, replacement, m_source);
+    // Earlier segments, such as the ID of a Slack workspace, also occur in public links.
+    if (const auto lastSegment = fileNameOf(path); looksGenerated(lastSegment, minTokenLengthInUrl))
+        replaceSecret(lastSegment);
+    return replacement;
+}
+
+/// `query` starts with its "?" or "#", and may include the fragment.
+std::string TextRedactor::redactQuery(std::string_view query, bool isWebhook, Strictness strictness)
+{
+    std::string out;
+    for (std::size_t begin = 0, end = 0; begin < query.size(); begin = end) {
+        end = std::min(query.find_first_of("&#", begin + 1), query.size());
+        const auto parameter = query.substr(begin + 1, end - begin - 1);
+        const auto valueOffset = parameter.find('=') + 1; // 0 if there is no name
+        const auto value = parameter.substr(valueOffset);
+        const std::string name(parameter.substr(0, std::max<std::size_t>(valueOffset, 1) - 1));
+        const bool isSecret = isSecretParameter(name, percentDecode(value), strictness != Strictness::Recognized);
+        out.append(query.substr(begin, valueOffset + 1));
+        if (value.empty() || !(isSecret || isWebhook)) {
+            out.append(value);
+            continue;
+        }
+        const auto replacement = isSecret ? replaceSecret(value) : m_policy.replacement();
+        m_secrets.add(parameter, std::string(parameter.substr(0, valueOffset)) + replacement, m_source);
+        out.append(replacement);
+    }
+    return out;
+}
+
+std::string TextRedactor::redactUrl(std::string_view url, bool isWebhook, Strictness strictness)
+{
+    constexpr auto npos = std::string_view::npos;
+    const bool includesSuspected = strictness != Strictness::Recognized;
+    std::string out(url.substr(0, url.find("://") + 3));
+    url.remove_prefix(out.size());
+    // If the port is not a number, it is the start of a password with a "/" or "#" in it.
+    const auto authority = url.substr(0, url.find_first_of("/?#"));
+    const auto colon = authority.rfind(':');
+    const bool hasInvalidPort = colon != npos && authority.find_first_not_of("0123456789]", colon + 1) != npos;
+    if (const auto at = (hasInvalidPort && authority.find('@') == npos ? url : authority).rfind('@'); at != npos) {
+        out += redactUserInfo(url.substr(0, at)) + "@";
+        url.remove_prefix(at + 1);
+    }
+    const auto pathBegin = std::min(url.find_first_of("/?#"), url.size());
+    const auto queryBegin = std::min(url.find_first_of("?#", pathBegin), url.size());
+    const std::string host(url.substr(0, pathBegin)), path(url.substr(pathBegin, queryBegin - pathBegin));
+    out += host + (isSecretPath(host, path, isWebhook, includesSuspected) ? redactPath(host, path) : path);
+    return out +
+        redactQuery(url.substr(queryBegin), isWebhook && (includesSuspected || !isLocalHost(host)), strictness);
+}
+
+} // namespace halab::redact

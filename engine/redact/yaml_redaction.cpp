@@ -1,0 +1,288 @@
+#include "redact/yaml_redaction.h"
+
+#include "base/json.h"
+#include "base/text.h"
+#include "base/utf8.h"
+#include "base/yaml_syntax.h"
+#include "redact/patterns.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+#include <utility>
+
+namespace halab::redact {
+
+namespace {
+
+using NodeKind = yaml::SyntaxNode::Kind;
+
+/// Returns a "# halab: allow" directive without the explanation after it, and "#" for any other comment.
+std::string stripComment(std::string_view comment)
+{
+    constexpr std::string_view directive = "# halab: allow ";
+    const auto end = comment.find_first_not_of("abcdefghijklmnopqrstuvwxyz-,", directive.size());
+    return std::string(comment.starts_with(directive) ? comment.substr(0, end) : "#");
+}
+
+/// Converts ascending line and column numbers to byte offsets.
+class OffsetCursor {
+public:
+    explicit OffsetCursor(std::string_view text)
+        : m_text(text)
+    {
+    }
+
+    /// Returns where a scalar starts, after its anchor and tag.
+    std::size_t beginOf(const yaml::SyntaxNode& node)
+    {
+        for (; m_offset < m_text.size() && m_position < std::pair(node.line, node.column); ++m_position.second) {
+            if (m_text[m_offset] == '\n' || (m_text[m_offset] == '\r' && !m_text.substr(m_offset).starts_with("\r\n")))
+                m_position = {m_position.first + 1, 0};
+            m_offset += decodeUtf8(m_text.substr(m_offset)).size;
+        }
+        auto begin = m_offset;
+        while (begin < m_text.size() && (m_text[begin] == '&' || m_text[begin] == '!'))
+            begin = m_text.find_first_not_of(asciiSpace, m_text.find_first_of(asciiSpace, begin));
+        return std::min(begin, m_text.size());
+    }
+
+private:
+    std::string_view m_text;
+    std::size_t m_offset = 0;
+    std::pair<int, int> m_position{1, 1};
+};
+
+/// Returns the range of the scalar that starts at `begin`, without the header of a block scalar, which may have a
+/// comment.
+std::pair<std::size_t, std::size_t> findScalarContent(
+    const std::string& text, std::size_t begin, const yaml::SyntaxNode& node)
+{
+    auto end = begin;
+    if (const char quote = text[begin]; !node.isPlain && (quote == '"' || quote == '\'')) {
+        for (++end; end < text.size() && (text[end] != quote || text.compare(end, 2, "''") == 0); ++end)
+            end += text[end] == (quote == '"' ? '\\' : '\'') ? 1 : 0;
+        return {begin, std::min(end + 1, text.size())};
+    }
+    if (text[begin] == '|' || text[begin] == '>')
+        end = begin = std::min(text.find('\n', begin), text.size());
+    for (const char c : node.text)
+        if (asciiSpace.find(c) == std::string::npos)
+            end = std::min(text.find_first_not_of(asciiSpace, end), text.size() - 1) + 1;
+    return {begin, end};
+}
+
+/// Applies a change to the source of a scalar line by line. Returns std::nullopt if the source spells a line
+/// differently.
+std::optional<std::string> editScalarSource(std::string source, const std::string& before, const std::string& after)
+{
+    const auto oldLines = splitAt(before, '\n'), newLines = splitAt(after, '\n');
+    if (oldLines.size() != newLines.size())
+        return std::nullopt;
+    for (std::size_t i = 0, offset = 0; i < oldLines.size(); offset += newLines[i++].size()) {
+        offset = source.find(oldLines[i], offset);
+        if (offset == std::string::npos)
+            return std::nullopt;
+        source.replace(offset, oldLines[i].size(), newLines[i]);
+    }
+    return source;
+}
+
+class YamlRedaction {
+public:
+    YamlRedaction(const std::string& text, TextRedactor& redactor)
+        : m_text(text)
+        , m_redactor(redactor)
+    {
+    }
+
+    RedactedDocument run()
+    {
+        if (!redactParsed())
+            redactUnparsed();
+        return std::move(m_result);
+    }
+
+private:
+    enum class Style { Original, DoubleQuoted };
+
+    struct Replacement {
+        std::string key, text;
+    };
+
+    bool redactParsed()
+    {
+        auto tree = yaml::parseSyntax(m_text, yaml::Dialect::GoV3);
+        if (!tree)
+            return false;
+        m_tree = std::move(*tree);
+        if (!m_tree.empty())
+            m_pending.emplace_back(0, Field());
+        for (std::size_t visits = 0; !m_pending.empty(); ++visits) {
+            if (visits > 2 * yaml::nodesMax) // aliases can multiply the work
+                return false;
+            const auto [index, field] = std::move(m_pending.back());
+            m_pending.pop_back();
+            visit(index, field);
+        }
+        m_hasSecrets = !m_replacements.empty();
+        if (!write(Style::Original) && !write(Style::DoubleQuoted))
+            return false;
+        for (const auto& [index, replacement] : m_replacements)
+            m_result.changes.push_back({.line = m_tree[index].line, .key = replacement.key});
+        for (std::size_t i = 0; i < m_tree.size(); ++i)
+            m_result.values.append(valueOf(i)).append("\n");
+        return true;
+    }
+
+    void redactUnparsed()
+    {
+        constexpr auto strictness = TextRedactor::Strictness::Unparsed;
+        m_hasSecrets = m_redactor.redactText(m_text, strictness) != m_text;
+        const auto withoutComments = redactComments(m_text);
+        m_result.values = m_result.text = m_redactor.redactText(withoutComments, strictness);
+        m_result.changedUnparsedText = m_result.text != withoutComments;
+    }
+
+    const std::string& valueOf(std::size_t index) const
+    {
+        const auto replacement = m_replacements.find(index);
+        return replacement == m_replacements.end() ? m_tree[index].text : replacement->second.text;
+    }
+
+    /// Children are queued in reverse, so that they are visited in document order.
+    void visit(std::size_t index, const Field& field)
+    {
+        const auto& node = m_tree[index];
+        if (node.kind == NodeKind::Alias) {
+            if (m_visitedAliases.emplace(node.target, field).second)
+                m_pending.emplace_back(node.target, field);
+        } else if (node.kind == NodeKind::Scalar) {
+            if (auto text = m_redactor.redactValue(field, valueOf(index)); text != valueOf(index))
+                m_replacements[index] = {.key = field.key(), .text = std::move(text)};
+        } else if (node.kind == NodeKind::Sequence) {
+            for (auto i = node.children.size(); i > 0; --i)
+                m_pending.emplace_back(node.children[i - 1], field);
+        } else {
+            const auto named = findNamedField(node);
+            for (auto i = node.children.size(); i >= 2; i -= 2) {
+                const auto& key = m_tree[node.children[i - 2]].text;
+                const bool isNamedValue = named && isListed(" value replacement ", key);
+                m_pending.emplace_back(node.children[i - 1],
+                    isNamedValue      ? *named
+                        : key == "<<" ? field
+                                      : field.child(key));
+            }
+        }
+    }
+
+    /// Handles maps that name their value's field: {name: DB_PASSWORD, value: …}, {target_label: __param_token,
+    /// replacement: …}.
+    std::optional<Field> findNamedField(const yaml::SyntaxNode& map) const
+    {
+        for (std::size_t i = 0; i + 1 < map.children.size(); i += 2) {
+            const auto& key = m_tree[map.children[i]].text;
+            if (isListed(" name path target_label targetLabel ", key))
+                return Field::atPath((key.starts_with("target") ? "labels." : "") + m_tree[map.children[i + 1]].text);
+        }
+        return std::nullopt;
+    }
+
+    /// Builds the redacted text. Returns whether it parses to the intended values.
+    bool write(Style style)
+    {
+        std::string out;
+        OffsetCursor cursor(m_text);
+        std::size_t copied = 0;
+        const auto copyUpTo = [&](std::size_t end) {
+            return redactComments(std::string_view(m_text).substr(copied, end - copied));
+        };
+        m_lineHasSecret = false;
+        for (std::size_t i = 0; i < m_tree.size(); ++i) {
+            const auto& node = m_tree[i];
+            if (node.kind != NodeKind::Scalar || node.text.empty())
+                continue;
+            const auto begin = std::max(copied, cursor.beginOf(node));
+            const auto [contentBegin, end] = findScalarContent(m_text, begin, node);
+            const auto source = m_text.substr(contentBegin, end - contentBegin);
+            const bool isReplaced = m_replacements.contains(i);
+            std::optional<std::string> edited = source;
+            if (isReplaced)
+                edited = style == Style::Original ? editScalarSource(source, node.text, valueOf(i)) : std::nullopt;
+            out += copyUpTo(begin);
+            copied = begin;
+            m_lineHasSecret = m_lineHasSecret || isReplaced;
+            if (edited)
+                out += copyUpTo(contentBegin) + *edited;
+            else
+                out.append(json::quotePlain(valueOf(i)))
+                    .append(static_cast<std::size_t>(std::ranges::count(source, '\n')), '\n');
+            copied = end;
+        }
+        // The parser stops at "...", and more text may follow.
+        m_result.text = out + m_redactor.redactText(copyUpTo(m_text.size()), TextRedactor::Strictness::Suspected);
+        return (!m_hasSecrets && m_result.text == m_text) || parsesAsIntended(m_result.text);
+    }
+
+    bool parsesAsIntended(const std::string& text) const
+    {
+        const auto tree = yaml::parseSyntax(text, yaml::Dialect::GoV3);
+        if (!tree || tree->size() != m_tree.size())
+            return false;
+        for (std::size_t i = 0; i < m_tree.size(); ++i)
+            if ((*tree)[i].text != valueOf(i))
+                return false;
+        return true;
+    }
+
+    std::string redactComment(std::string_view comment)
+    {
+        const Policy& policy = m_redactor.policy();
+        if (policy.publishedText.find(comment) != std::string::npos ||
+            (policy.comments == Comments::KeepProse && !m_hasSecrets && isProse(comment)))
+            return std::string(comment);
+        // People note the previous password next to the current one.
+        return policy.comments == Comments::Redact && !m_lineHasSecret ? m_redactor.redactComment(comment)
+                                                                       : stripComment(comment);
+    }
+
+    /// `text` lies between two scalars, so each "#" after white space starts a comment.
+    std::string redactComments(std::string_view text)
+    {
+        std::string out;
+        const auto copy = [&](std::string_view part) {
+            m_lineHasSecret = m_lineHasSecret && part.find('\n') == std::string::npos;
+            out.append(part);
+        };
+        for (auto begin = text.find('#'); begin != std::string::npos; begin = text.find('#')) {
+            const bool isComment = begin == 0 || asciiSpace.find(text[begin - 1]) != std::string::npos;
+            const auto comment = text.substr(begin, isComment ? text.find_first_of("\r\n", begin) - begin : 1);
+            copy(text.substr(0, begin));
+            const auto redacted = redactComment(comment);
+            m_result.changedComments = m_result.changedComments || redacted != comment;
+            out.append(redacted);
+            text.remove_prefix(begin + comment.size());
+        }
+        copy(text);
+        return out;
+    }
+
+    const std::string& m_text;
+    TextRedactor& m_redactor;
+    yaml::SyntaxTree m_tree;
+    std::vector<std::pair<std::size_t, Field>> m_pending; ///< Nodes to visit. Alias chains are too deep for recursion.
+    std::set<std::pair<std::size_t, Field>> m_visitedAliases;
+    std::map<std::size_t, Replacement> m_replacements; ///< By the index of the scalar.
+    bool m_hasSecrets = false, m_lineHasSecret = false;
+    RedactedDocument m_result;
+};
+
+} // namespace
+
+RedactedDocument redactYaml(const std::string& text, TextRedactor& redactor)
+{
+    return YamlRedaction(text, redactor).run();
+}
+
+} // namespace halab::redact

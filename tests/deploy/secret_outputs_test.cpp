@@ -1,0 +1,234 @@
+// Passes the table of secrets through every output.
+
+#include "base/gzip_stream.h"
+#include "deploy/cluster/cluster.h"
+#include "deploy/secret_table.h"
+#include "deploy/targets/target.h"
+#include "oracle/processes.h"
+#include "redact/redactor.h"
+#include "support/registry.h"
+#include "support/sample_links.h"
+#include "support/small_lab.h"
+
+using namespace halab;
+using test::secret_table::findLeak;
+
+class SecretOutputsTest : public QObject {
+    Q_OBJECT
+
+    using Texts = std::map<std::string, std::string>;
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+
+    static void addStyles()
+    {
+        QTest::addColumn<int>("unused");
+        for (const auto& [name, style] : test::secret_table::styles)
+            QTest::newRow(name.c_str()) << 0;
+    }
+    static const std::string& style() { return test::secret_table::styles.at(QTest::currentDataTag()); }
+
+    void writeInput(const Texts& files) const
+    {
+        QDir(m_folder->path()).mkpath("in/conf");
+        for (const auto& [path, text] : files)
+            test::writeFile(m_folder->filePath("in/") + path.c_str(), QByteArray::fromStdString(text));
+    }
+    test::Ran runHalab(const QString& arguments) const
+    {
+        return test::run("env",
+            QStringList{"-C", m_folder->path(), "XDG_DATA_HOME=" + m_folder->path(), test::ourProgram()} +
+                arguments.split(' '));
+    }
+    static QString leakOf(const test::Ran& ran) { return findLeak((ran.out + ran.err).toStdString()); }
+    std::string unpack(const QString& path) const
+    {
+        QFile file(m_folder->filePath(path));
+        std::string text;
+        if (file.open(QIODevice::ReadOnly))
+            (void)eachPieceOf(file.readAll().toStdString(), [&](std::string_view piece) {
+                text += piece;
+                return Status();
+            });
+        return text;
+    }
+    static Result<deploy::Export> exportTo(const Texts& files, std::string_view target)
+    {
+        return exportDeployment(deploy::readDeployment(files).deployment, *deploy::targetNamed(target), {});
+    }
+    static std::string allText(const deploy::Export& written)
+    {
+        return joined(written.files, "", [](const auto& file) { return textOf(file.lines); });
+    }
+
+private Q_SLOTS:
+    void init() { m_folder = std::make_unique<QTemporaryDir>(); }
+
+    void removesEverySecretFieldOfAlertmanager_data() { addStyles(); }
+    void removesEverySecretFieldOfAlertmanager()
+    {
+        int counter = 0;
+        auto files = test::drilledPair();
+        const auto& text = files["alertmanager.yml"] =
+            test::secret_table::render(test::secret_table::allAlertmanagerFields(), style(), counter);
+        QVERIFY(QString::fromStdString(text).count("hush") > 150);
+        const auto redacted = redact::Redactor().redactFile("alertmanager.yml", text);
+        QCOMPARE(findLeak(redacted), "");
+        QVERIFY(yaml::load(redacted, "", yaml::Dialect::GoV2));
+        QCOMPARE(std::ranges::count(redacted, '\n'), std::ranges::count(text, '\n'));
+        const auto written = exportTo(files, "compose");
+        QVERIFY2(written, written ? "" : written.error().toString().c_str());
+        QCOMPARE(findLeak(allText(*written)), "");
+    }
+
+    void exportsHaveNoSecrets_data() { addStyles(); }
+    void exportsHaveNoSecrets()
+    {
+        for (const auto& target : deploy::targets()) {
+            const auto written = exportTo(test::secret_table::deployment(style()), target.name);
+            QVERIFY2(written, written ? "" : written.error().toString().c_str());
+            QCOMPARE(findLeak(allText(*written)), "");
+            for (const auto& finding : written->findings)
+                QVERIFY2(!finding.rule.ends_with("-refused"), finding.message.c_str());
+        }
+    }
+
+    void linksHaveNoSecrets_data() { addStyles(); }
+    void linksHaveNoSecrets()
+    {
+        const auto cluster =
+            clusterOf(deploy::readDeployment(test::secret_table::deployment(style())).deployment, "pair");
+        QVERIFY(cluster);
+        const auto files = test::madeLink(links::clusterDraft("pair", cluster->files, 1)).link.files;
+        QCOMPARE(files.size(), cluster->files.size());
+        QCOMPARE(findLeak(joined(files, "", &Texts::value_type::second)), "");
+    }
+
+    void recordingsHaveNoSecretsAndContinue_data() { addStyles(); }
+    void recordingsHaveNoSecretsAndContinue()
+    {
+        writeInput(test::secret_table::deployment(style()));
+        test::writeFile(m_folder->filePath("script"), "fire DiskFull\nwait 40s\n");
+        for (const QString input : {"in", "run.halab"}) {
+            const auto ran = runHalab("run --runtime=simulated --script=script --record=run.halab " + input);
+            QVERIFY2(ran.code == 0, ran.err.constData());
+            QCOMPARE(leakOf(ran), "");
+            const auto text = unpack("run.halab");
+            QVERIFY(text.find("pager.example/removed-") != std::string::npos);
+            QCOMPARE(findLeak(text), "");
+        }
+    }
+
+    void warningsNameEveryLineWithASecret()
+    {
+        for (const auto& [path, text] : test::secret_table::deployment("<V>")) {
+            std::vector<int> expected;
+            for (int number = 1; const auto& line : splitAt(text, '\n')) {
+                if (!findLeak(line).isEmpty())
+                    expected.push_back(number);
+                ++number;
+            }
+            QCOMPARE(redact::findLinesWithSecrets(path, text), expected);
+        }
+    }
+
+    void findingsHaveNoSecrets()
+    {
+        writeInput(test::secret_table::deployment("<V>"));
+        test::writeFile(m_folder->filePath("tests.yml"),
+            "config_file: in/alertmanager.yml\ntemplate_files: [in/own.tmpl]\ntests:\n- alerts: [{labels: {alertname: "
+            "A}}]\n"
+            "  expected_notifications: [{receiver: pager, integration: email, contains: missing}]\n");
+        for (const auto& [command, shown] : std::map<QString, QByteArray>{
+                 {"check --format=json in", "alertmanager-not-told"}, {"test notifications tests.yml", "X-Api-Key"},
+                 {"drill --format=json --save=saved in", "alertmanager-1:9093"}}) {
+            const auto ran = runHalab(command);
+            QVERIFY2((ran.out + ran.err).contains(shown), (ran.out + ran.err).constData());
+            QCOMPARE(leakOf(ran), "");
+        }
+        const auto recordings = QDir(m_folder->filePath("saved")).entryList(QDir::Files);
+        QVERIFY(!recordings.isEmpty());
+        for (const auto& name : recordings)
+            QCOMPARE(findLeak(unpack("saved/" + name)), "");
+    }
+
+    void errorsHaveNoSecrets_data()
+    {
+        QTest::addColumn<int>("unused");
+        for (const char* settings : {"url: 'https://anna:hush#1@a.example/'", "url: 'https://anna:hush/1@a.example/'",
+                 "url: 'https://a.example/hush%zz'", "url: 'hush:x@a.example'",
+                 "url: 'http://a/', http_config: {basic_auth: hush}",
+                 "url: 'http://a/', http_config: {authorization: hush-and-much-more}"})
+            QTest::newRow(settings) << 0;
+    }
+    void errorsHaveNoSecrets()
+    {
+        auto files = test::drilledPair();
+        files["alertmanager.yml"] +=
+            std::string("- name: other\n  webhook_configs: [{") + QTest::currentDataTag() + "}]\n";
+        writeInput(files);
+        test::writeFile(m_folder->filePath("tests.yml"),
+            "config_file: in/alertmanager.yml\ntests: [{alerts: [{labels: {a: b}, expected_receivers: [pager]}]}]\n");
+        for (const char* command : {"check --format=sarif in", "drill --format=json in", "test notifications tests.yml",
+                 "run --runtime=simulated --script=/dev/null in", "draw --to=a.svg in", "export --to=out in"}) {
+            const auto ran = runHalab(command);
+            QVERIFY2(ran.code >= 0 && !(ran.out + ran.err).isEmpty(), command);
+            QVERIFY2(leakOf(ran).isEmpty(), qPrintable(command + leakOf(ran)));
+        }
+    }
+
+    void exercisesKeepTheirGrade()
+    {
+        QVERIFY(
+            test::writeSmallLab(m_folder->filePath("in"), "objectives: ['Open https://anna:hush@wiki.example/']\n"));
+        QCOMPARE(runHalab("run --runtime=simulated --solve --record=run.halab in").code, 0);
+        QCOMPARE(findLeak(unpack("run.halab")), "");
+        const auto graded = runHalab("grade --recording run.halab");
+        QVERIFY2(graded.code == 0 && graded.out.contains("100"), graded.out.constData());
+    }
+
+    void writesNothingIfASecretRemains()
+    {
+        auto files = test::drilledPair();
+        files["conf/prometheus.yml"] += "  bearer_token: xQ7hushZ1\n  params: {xQ7hushZ1: [a]}\n";
+        writeInput(files);
+        const auto ran = runHalab("export --no-trial --to=out in");
+        QVERIFY2(ran.code == 1 && ran.err.contains("would contain a secret from /etc/prometheus/prometheus.yml"),
+            ran.err.constData());
+        QCOMPARE(leakOf(ran), "");
+        QVERIFY(!QFile::exists(m_folder->filePath("out")));
+    }
+
+    void exportsKeepWhatOnlyResemblesASecret()
+    {
+        auto files = test::drilledPair();
+        files["conf/prometheus.yml"] += "  basic_auth: {username: anna, password: disks}\n";
+        files["conf/rules.yml"] +=
+            "  - alert: Http5xxErrorRateTooHigh\n"
+            "    expr: kube_secret_info{secret=\"tls\"} and job:token:rate5m and vault_token == 0\n"
+            "    labels: {secret: '{{ $labels.secret }}', token: btc}\n"
+            "    annotations:\n"
+            "      summary: 'Token: expired. The Bearer token is old.'\n"
+            "      graph: https://graphs.example/d/efa86fd1d0c121a26444b636a3f509a8?code=500\n";
+        const auto written = exportTo(files, "compose");
+        QVERIFY(written);
+        QCOMPARE(textOf(written->file("conf/rules.yml")->lines), files["conf/rules.yml"]);
+    }
+
+    void findsCopiesInEveryEncoding()
+    {
+        redact::Redactor redactor;
+        redactor.redactFile(
+            "a.yml", "password: 'xQ7hush&\"Z 1'\ntoken: sesame\napi_key: crew\nname: crew\nsecret: status\n");
+        const auto secrets = redactor.secrets();
+        for (const char* copy :
+            {"xQ7hush&\"Z 1", "xQ7hush\\u0026\\\"Z 1", "xQ7hush%26%22Z+1", "eFE3aHVzaCYiWiAx", "sesame"})
+            QCOMPARE(secrets.replaceIn(std::string("(") + copy + ")"), "(removed)");
+        QCOMPARE(secrets.replaceIn("crew status sesames"), "crew status sesames");
+        QCOMPARE(secrets.replaceInJson("{\"sesame\":\"a\\nsesame\"}"), "{\"sesame\":\"a\\nremoved\"}");
+    }
+};
+
+HALAB_TEST(SecretOutputsTest, "secret_outputs")
+
+#include "secret_outputs_test.moc"
