@@ -1,5 +1,6 @@
 #include "classroom/class_copy.h"
 
+#include "host/world.h"
 #include "widgets/user_file.h"
 
 #include <QDateTime>
@@ -9,7 +10,6 @@
 #include <QSettings>
 
 #include <chrono>
-#include <cstdio>
 
 namespace halab::app {
 
@@ -18,18 +18,10 @@ std::string ClassCopy::path()
     return QFileInfo(QSettings().fileName()).absolutePath().toStdString() + "/open-class.json";
 }
 
-/// Renamed as a whole, and not synced: it has to survive the program, not the machine, and nobody should wait for it.
-void ClassCopy::save(const std::string& kept)
+/// The copy only has to survive the program, so the window does not wait for a sync.
+Status ClassCopy::save(const std::string& kept)
 {
-    const auto path = ClassCopy::path(), fresh = path + ".new";
-    QFile file(QString::fromStdString(fresh));
-    if (!file.open(QIODevice::WriteOnly))
-        return;
-    file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
-    const bool isWhole = file.write(kept.data(), qint64(kept.size())) == qint64(kept.size()) && file.flush();
-    file.close();
-    if (isWhole)
-        (void)std::rename(fresh.c_str(), path.c_str());
+    return makeMachineHost()->host().disk().apply({.files = {{path(), {kept, 0600}}}, .syncs = false});
 }
 
 void ClassCopy::remove() { QFile::remove(QString::fromStdString(path())); }

@@ -14,7 +14,7 @@ namespace halab::app {
 /// mistake. It goes when the class is closed.
 class ClassCopy {
 public:
-    static void save(const std::string& kept);
+    static Status save(const std::string& kept);
     static void remove();
     /// What is left of today's class; nothing where nobody had joined it.
     static std::optional<classroom::KeptClass> load(Time now);

@@ -10,6 +10,7 @@
 #include "widgets/shown_text.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace halab::app {
 
@@ -127,7 +128,9 @@ void ClassDesk::keepCopy()
         return;
     m_copied = roster().changes();
     m_sinceCopy.restart();
-    ClassCopy::save(classroom::keptClassOf(roster(), now()));
+    const auto saved = ClassCopy::save(classroom::keptClassOf(roster(), now()));
+    if (std::exchange(m_isCopySaved, saved.has_value()) && !saved)
+        Q_EMIT copyFailed(saved.error());
 }
 
 void ClassDesk::look()

@@ -69,6 +69,8 @@ Q_SIGNALS:
     void lessonChanged();
     void planChanged();
     void closed();
+    /// Emitted when saving the recovery copy of the class starts to fail.
+    void copyFailed(const halab::Error& error);
 
 private:
     void look();
@@ -84,6 +86,7 @@ private:
     DayPlan m_plan;
     QTimer m_look;
     QElapsedTimer m_sinceCopy;
+    bool m_isCopySaved = true;
     std::uint64_t m_shown = 0, m_seen = 0, m_saved = 0, m_copied = 0;
     int m_quiet = 0; ///< looks without news
     bool m_hasLabChanged = false;

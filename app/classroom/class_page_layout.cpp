@@ -12,7 +12,9 @@
 #include "classroom/wall_view.h"
 #include "theme/theme.h"
 #include "widgets/elided_label.h"
+#include "widgets/message.h"
 #include "widgets/page_stack.h"
+#include "widgets/shown_text.h"
 #include "widgets/small_pieces.h"
 #include "widgets/wrap_label.h"
 
@@ -58,6 +60,9 @@ ClassPage::ClassPage(ClassDesk& desk, QWidget* parent)
 
     connect(&desk, &ClassDesk::opened, this, &ClassPage::beginClass);
     connect(&desk, &ClassDesk::closed, this, &ClassPage::closeWall);
+    connect(&desk, &ClassDesk::copyFailed, this, [this](const Error& error) {
+        tell(this, tr("Could not save the results: %1").arg(shownText(error.toString())));
+    });
     connect(&desk, &ClassDesk::lessonChanged, this, &ClassPage::showLesson);
     connect(&desk, &ClassDesk::changed, this, &ClassPage::refresh);
     connectSeats();

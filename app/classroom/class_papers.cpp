@@ -129,14 +129,14 @@ ClassReport classReportOf(const classroom::Roster& roster, const Lessons& lesson
 Status savePapers(Disk& disk, const std::string& folder, const classroom::Roster& roster, const Lessons& lessons)
 {
     QSet<QString> taken;
-    const auto save = [&](const QString& name, const QByteArray& pdf) {
-        const auto path = folder + '/' + fileNameOf(name, taken).toStdString();
-        return disk.replace(path, {pdf.constData(), std::size_t(pdf.size())});
+    std::map<std::string, std::string> files;
+    const auto add = [&](const QString& name, const QByteArray& pdf) {
+        files[fileNameOf(name, taken).toStdString()] = pdf.toStdString();
     };
-    HALAB_TRY(save(PapersText::tr("Report of the class"), classReportPdf(classReportOf(roster, lessons))));
+    add(PapersText::tr("Report of the class"), classReportPdf(classReportOf(roster, lessons)));
     for (const auto& certificate : certificatesOf(roster, lessons))
-        HALAB_TRY(save(certificate.name, certificatePdf(certificate)));
-    return {};
+        add(certificate.name, certificatePdf(certificate));
+    return disk.apply(FileChanges::inFolder(folder, files));
 }
 
 } // namespace halab::app

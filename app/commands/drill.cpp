@@ -154,6 +154,7 @@ Status saveRecordings(const lab::drill::Scenario& scenario, const std::string& f
 {
     const auto& findings = output.drilled.report.findings;
     std::set<std::string> taken;
+    std::vector<std::pair<std::string, std::string>> files; // path and content of each finding
     for (std::size_t i = 0; i < findings.size(); ++i) {
         showProgress(i, findings.size(), "recordings");
         const auto step = beginRecording(scenario, findings[i].run, findings[i].headline);
@@ -161,12 +162,16 @@ Status saveRecordings(const lab::drill::Scenario& scenario, const std::string& f
         while (!bytes && !wasInterrupted())
             bytes = step();
         if (!bytes)
-            return fail(ErrorKind::Io, "interrupted before all recordings were saved");
+            return fail(ErrorKind::Io, "interrupted, so no recording was saved");
         HALAB_TRY(*bytes);
-        const auto path = deploy::pathFrom(folder, fileNameFor(findings[i].id, taken));
-        HALAB_TRY(writeReportFile(path, **bytes));
-        output.recordings[i] = path;
+        files.emplace_back(deploy::pathFrom(folder, fileNameFor(findings[i].id, taken)), std::move(**bytes));
     }
+    FileChanges changes;
+    for (const auto& [path, content] : files)
+        changes.files[path] = {content};
+    HALAB_TRY(makeMachineHost()->host().disk().apply(changes));
+    for (std::size_t i = 0; i < files.size(); ++i)
+        output.recordings[i] = files[i].first;
     return {};
 }
 

@@ -16,7 +16,6 @@
 
 #include <QDir>
 #include <QFileInfo>
-#include <QSaveFile>
 
 #include <algorithm>
 
@@ -97,27 +96,18 @@ Status checkOutput(const Disk& disk, const std::string& output, bool isZip, bool
     return {};
 }
 
-Status writeWhole(const QString& path, const std::string& bytes)
-{
-    QSaveFile out(path);
-    const auto size = qint64(bytes.size());
-    QDir().mkpath(QFileInfo(path).path());
-    if (!out.open(QIODevice::WriteOnly) || out.write(bytes.data(), size) != size || !out.commit())
-        return fail(ErrorKind::Io, path.toStdString() + " cannot be written: " + out.errorString().toStdString());
-    return {};
-}
-
 /// What an earlier pack has listed, and this one does not have, is removed. Other files stay.
-Status writeFolder(const Disk& disk, const std::string& output, const std::vector<ZipEntry>& files)
+Status writeFolder(Disk& disk, const std::string& output, const std::vector<ZipEntry>& files)
 {
-    QDir folder(QString::fromStdString(output));
+    const QDir folder(QString::fromStdString(output));
     const auto earlier = QString::fromStdString(disk.read(output + "/" + std::string(packListName)).value_or(""));
-    for (const auto& file : files)
-        HALAB_TRY(writeWhole(folder.filePath(QString::fromStdString(file.name)), file.bytes));
+    FileChanges changes;
     for (const auto& name : folder.entryList(QDir::Files))
-        if (earlier.split(u'\n').contains(name) && !std::ranges::count(files, name.toStdString(), &ZipEntry::name))
-            folder.remove(name);
-    return {};
+        if (earlier.split(u'\n').contains(name))
+            changes.files[output + "/" + name.toStdString()] = {std::nullopt};
+    for (const auto& file : files)
+        changes.files[output + "/" + file.name] = {file.bytes};
+    return disk.apply(changes);
 }
 
 Status packInto(const std::string& output, CoursePack pack, const std::vector<std::string>& names,
@@ -128,7 +118,7 @@ Status packInto(const std::string& output, CoursePack pack, const std::vector<st
             "this installation has no web page. Unpack halab-VERSION-web.tar.gz of this release, or run web/build.sh "
             "in the source of HA Lab. Then name the page's folder with --folder");
     const auto machine = makeMachineHost();
-    const auto& disk = machine->host().disk();
+    auto& disk = machine->host().disk();
     HALAB_TRY(checkOutput(disk, output, pack.isScorm, mayReplace));
     for (const auto& name : names) {
         auto lab = readForPack(disk, name);
@@ -140,8 +130,7 @@ Status packInto(const std::string& output, CoursePack pack, const std::vector<st
     }
     const auto files = packedPage(pack, disk, page);
     HALAB_TRY(files);
-    HALAB_TRY(
-        pack.isScorm ? writeWhole(QString::fromStdString(output), zipOf(*files)) : writeFolder(disk, output, *files));
+    HALAB_TRY(pack.isScorm ? disk.replace(output, zipOf(*files)) : writeFolder(disk, output, *files));
     terminal::line("Wrote " + output + " with these exercises:");
     for (const auto& lab : pack.labs)
         terminal::line("  " + lab.name + (lab.own ? " (your own)" : ""));

@@ -1,10 +1,11 @@
 #include "program/export_folder.h"
 
+#include "host/world.h"
+
 #include <QDir>
 #include <QDirIterator>
 #include <QFile>
 #include <QFileInfo>
-#include <QSaveFile>
 
 #include <algorithm>
 
@@ -17,21 +18,14 @@ tl::unexpected<Error> refuse(const std::string& folder, const std::string& why)
     return fail(ErrorKind::InvalidInput, folder + " " + why);
 }
 
-Status writeFile(const deploy::WrittenFile& file, const QDir& folder)
+Status writeFiles(const deploy::Export& what, const std::string& folder)
 {
-    const QString path = folder.filePath(QString::fromStdString(file.path));
-    if (!QDir().mkpath(QFileInfo(path).path()))
-        return fail(ErrorKind::Io, QFileInfo(path).path().toStdString() + ": this folder cannot be created");
-    const std::string text = deploy::textOf(file.lines);
-    QSaveFile out(path);
-    const auto size = static_cast<qint64>(text.size());
-    if (!out.open(QIODevice::WriteOnly) || out.write(text.data(), size) != size || !out.commit())
-        return fail(ErrorKind::Io, path.toStdString() + ": " + out.errorString().toStdString());
-    constexpr QFile::Permissions all = QFile::ReadOwner | QFile::ReadGroup | QFile::ReadOther;
-    constexpr QFile::Permissions run = QFile::ExeOwner | QFile::ExeGroup | QFile::ExeOther;
-    if (!QFile::setPermissions(path, all | QFile::WriteOwner | (file.isScript ? run : QFile::Permissions())))
-        return fail(ErrorKind::Io, path.toStdString() + ": the permissions of this file cannot be set");
-    return {};
+    std::map<std::string, std::string> texts;
+    FileChanges changes;
+    for (const deploy::WrittenFile& file : what.files) // servers in containers read them as another user
+        changes.files[folder + "/" + file.path] = {
+            texts[file.path] = deploy::textOf(file.lines), file.isScript ? 0755 : 0644};
+    return makeMachineHost()->host().disk().apply(changes);
 }
 
 } // namespace export_folder_detail
@@ -63,11 +57,7 @@ Result<Saved> saveExport(const deploy::Export& what, const std::string& folder, 
     if (state == FolderState::HoldsExport && !mayReplace)
         return detail::refuse(folder, "already contains an older export");
     const QDir dir(QDir(QString::fromStdString(folder)).absolutePath()); // a relative one knows no ways from itself
-    // The README first: what it marks as ours can be written again after a full disk.
-    if (const deploy::WrittenFile* readme = what.file("README.md"))
-        HALAB_TRY(detail::writeFile(*readme, dir));
-    for (const deploy::WrittenFile& file : what.files)
-        HALAB_TRY(detail::writeFile(file, dir));
+    HALAB_TRY(detail::writeFiles(what, dir.path().toStdString()));
     Saved out;
     QDirIterator walk(dir.path(), QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
     while (walk.hasNext())

@@ -21,7 +21,7 @@ struct Saved {
     std::vector<std::string> leftovers; ///< files of the folder that are none of this export's
 };
 
-/// Replaces an older export only if `mayReplace`. Each file is there as a whole or not at all, scripts can be run.
+/// Replaces an older export only if `mayReplace`. After an error, the folder is as it was.
 Result<Saved> saveExport(const deploy::Export& what, const std::string& folder, bool mayReplace);
 
 } // namespace halab::app

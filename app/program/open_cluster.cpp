@@ -77,11 +77,12 @@ Result<std::string> layOut(Disk& disk, const std::string& wanted, const deploy::
             return folder;
         if (!there.empty() && mark && mark.mapped() != markOf(there))
             continue;
+        const auto newMark = markOf(cluster.files);
+        auto changes = FileChanges::inFolder(folder, cluster.files);
+        changes.files[folder + "/" + markFile] = {newMark};
         for (const auto& [path, text] : there)
-            if (!cluster.files.contains(path))
-                QFile::remove(QString::fromStdString(folder + "/" + path));
-        HALAB_TRY(deploy::writeCluster(disk, folder, cluster));
-        HALAB_TRY(disk.replace(folder + "/" + markFile, markOf(cluster.files)));
+            changes.files.try_emplace(folder + "/" + path, FileChange{std::nullopt});
+        HALAB_TRY(disk.apply(changes));
         return folder;
     }
 }

@@ -68,9 +68,11 @@ Result<std::string> unpackLab(const std::string& zip)
         zipped_lab::makeRoom(parent);
     const auto name = QFileInfo(QString::fromStdString(zip)).baseName().toStdString(); // up to its first dot
     const auto folder = own + '/' + (!unzipped->top.empty() ? unzipped->top : !name.empty() ? name : "lab");
+    FileChanges changes;
     for (const auto& [path, content] : unzipped->files)
         if (const auto there = disk.read(folder + '/' + path); !there || *there != content)
-            HALAB_TRY(disk.replace(folder + '/' + path, content));
+            changes.files[folder + '/' + path] = {content};
+    HALAB_TRY(disk.apply(changes));
     return folder + *place;
 }
 

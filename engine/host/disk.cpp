@@ -144,6 +144,25 @@ Status checkGlobPattern(std::string_view pattern)
     return {};
 }
 
+FileChanges FileChanges::inFolder(const std::string& folder, const std::map<std::string, std::string>& contents)
+{
+    FileChanges changes;
+    for (const auto& [path, content] : contents)
+        changes.files[folder + "/" + path] = {content};
+    return changes;
+}
+
+Status Disk::apply(const FileChanges& changes)
+{
+    for (const auto& [path, change] : changes.files) {
+        if (change.content)
+            HALAB_TRY(replace(path, *change.content));
+        else if (exists(path))
+            HALAB_TRY(remove(path));
+    }
+    return {};
+}
+
 Result<RealFile> Disk::follow(const std::string& path) const
 {
     const auto bytes = size(path);

@@ -7,7 +7,9 @@
 #include "base/time.h"
 
 #include <cstdint>
+#include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,6 +40,20 @@ struct RealFile {
     Time modifiedAt = zeroTime; ///< zero where the disk does not know
 };
 
+struct FileChange {
+    std::optional<std::string_view> content; ///< std::nullopt removes the file.
+    std::optional<unsigned> permissions = {}; ///< By default those of the old file, or what the umask allows.
+};
+
+/// The input of Disk::apply(). It does not own the contents.
+struct FileChanges {
+    std::map<std::string, FileChange> files = {}; ///< By path.
+    bool syncs = true; ///< If false, the files survive the end of the process, but maybe not a power failure.
+
+    /// Returns changes that write `contents`, whose paths are relative to `folder`.
+    static FileChanges inFolder(const std::string& folder, const std::map<std::string, std::string>& contents);
+};
+
 class Disk {
 public:
     virtual ~Disk() = default;
@@ -49,6 +65,9 @@ public:
     /// Replaces the file: temporary file beside it, fsync, rename. After it returns a kill loses nothing.
     /// Makes missing folders.
     virtual Status replace(const std::string& path, std::string_view bytes) = 0;
+    /// Writes and removes several files. On a real file system, an error leaves all of them as they were.
+    /// The default implementation, for disks in memory, applies the changes one by one.
+    virtual Status apply(const FileChanges& changes);
 
     /// Appends without syncing: a kill may lose it from any byte on, until sync().
     virtual Status append(const std::string& path, std::string_view bytes) = 0;

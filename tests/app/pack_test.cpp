@@ -160,7 +160,7 @@ private Q_SLOTS:
         row("--output=out ghost ./broken", 1, "broken/lab.yaml:");
         row("--output=page --replace ghost", 1, "a new or empty folder");
         row("--scorm --output=mine.zip --replace ghost", 1, "another name");
-        row("--output=mine.zip/out ghost", 1, "cannot be written");
+        row("--output=mine.zip/out ghost", 1, "not a directory");
         row("--output=out ghost", 1, "has no index.html", "broken");
         row("--output=out ghost", 1, "the page of this release", "other");
     }

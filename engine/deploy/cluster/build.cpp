@@ -103,9 +103,7 @@ ClusterFiles buildCluster(const ClusterCounts& counts)
 
 Status writeCluster(Disk& disk, const std::string& folder, const ClusterFiles& files)
 {
-    for (const auto& [path, text] : files.files)
-        HALAB_TRY(disk.replace(folder + "/" + path, text));
-    return {};
+    return disk.apply(FileChanges::inFolder(folder, files.files));
 }
 
 } // namespace halab::deploy

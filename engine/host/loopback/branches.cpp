@@ -42,17 +42,6 @@ bool isOnlyThread()
     return ::stat("/proc/self/task", &tasks) == 0 && tasks.st_nlink == 3; // ".", ".." and a folder for each thread
 }
 
-bool writeAll(int pipe, std::string_view bytes)
-{
-    while (!bytes.empty()) {
-        const auto written = ::write(pipe, bytes.data(), bytes.size());
-        if (written < 0 && errno != EINTR)
-            return false;
-        bytes.remove_prefix(written < 0 ? 0 : static_cast<std::size_t>(written));
-    }
-    return true;
-}
-
 /// The whole life of a copy. Its result goes into the pipe, followed by its length. Buffers of files and what is to be
 /// done at exit belong to the parent, so it ends without them.
 [[noreturn]] void liveAsCopy(pid_t parent, Trunk& trunk, std::size_t branch, int pipe) noexcept
@@ -63,7 +52,10 @@ bool writeAll(int pipe, std::string_view bytes)
     std::signal(SIGINT, SIG_IGN); // a terminal tells all of them; the parent decides
     const std::string result = trunk.finish(branch);
     const std::size_t length = result.size();
-    ::_exit(writeAll(pipe, result) && writeAll(pipe, {reinterpret_cast<const char*>(&length), sizeof length}) ? 0 : 1);
+    ::_exit(loopback::writeAll(pipe, result) &&
+                loopback::writeAll(pipe, {reinterpret_cast<const char*>(&length), sizeof length})
+            ? 0
+            : 1);
 }
 
 /// A branch in a process of its own, which ends with this at the latest.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 namespace halab::loopback {
 
@@ -31,6 +32,12 @@ public:
 private:
     int m_fd;
 };
+
+/// Returns false, with errno set, if not all bytes could be written.
+bool writeAll(int fd, std::string_view bytes);
+
+/// Makes a file's name survive a power failure, if the file system supports that.
+void syncFolderOf(const std::string& path);
 
 /// As Go prints an errno: "address already in use".
 std::string errnoText(int error);

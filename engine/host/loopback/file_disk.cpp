@@ -1,6 +1,7 @@
 #include "host/loopback/file_disk.h"
 
 #include "host/loopback/descriptor.h"
+#include "host/loopback/file_transaction.h"
 #include "host/simulated/disk.h"
 
 #include <fcntl.h>
@@ -26,31 +27,10 @@ tl::unexpected<Error> fileError(std::string_view verb, const std::string& path, 
         std::string(verb) + " " + path + ": " + errnoText(error));
 }
 
-bool writeAll(int fd, std::string_view bytes)
-{
-    while (!bytes.empty()) {
-        const auto written = ::write(fd, bytes.data(), bytes.size());
-        if (written < 0 && errno == EINTR)
-            continue;
-        if (written < 0)
-            return false;
-        bytes.remove_prefix(static_cast<std::size_t>(written));
-    }
-    return true;
-}
-
 void makeFolderOf(const std::string& path)
 {
     std::error_code ignored; // opening the file tells
     fs::create_directories(fs::path(path).parent_path(), ignored);
-}
-
-void syncFolderOf(const std::string& path)
-{
-    const auto folder = fs::path(path).parent_path();
-    const Descriptor fd(::open(folder.empty() ? "." : folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (fd)
-        ::fsync(fd.get());
 }
 
 } // namespace
@@ -91,28 +71,14 @@ Result<std::string> FileDisk::read(const std::string& path) const
 
 bool FileDisk::exists(const std::string& path) const { return ::access(realPath(path).c_str(), F_OK) == 0; }
 
-Status FileDisk::replace(const std::string& path, std::string_view bytes)
+Status FileDisk::replace(const std::string& path, std::string_view bytes) { return apply({{{path, {bytes}}}}); }
+
+Status FileDisk::apply(const FileChanges& changes)
 {
-    const auto real = realPath(path);
-    makeFolderOf(real);
-    const auto temporary = real + ".tmp." + std::to_string(::getpid());
-    {
-        const Descriptor fd(::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644));
-        if (!fd)
-            return fileError("open", path, errno);
-        if (!writeAll(fd.get(), bytes) || ::fsync(fd.get()) != 0) {
-            const int error = errno;
-            ::unlink(temporary.c_str());
-            return fileError("write", path, error);
-        }
-    }
-    if (::rename(temporary.c_str(), real.c_str()) != 0) {
-        const int error = errno;
-        ::unlink(temporary.c_str());
-        return fileError("rename", path, error);
-    }
-    syncFolderOf(real);
-    m_synced.erase(real);
+    if (const auto error = applyFileChanges(changes, [this](const std::string& path) { return realPath(path); }))
+        return fileError(error->operation, error->path, error->number);
+    for (const auto& [path, change] : changes.files)
+        m_synced.erase(realPath(path));
     return {};
 }
 

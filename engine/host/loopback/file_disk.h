@@ -19,6 +19,7 @@ public:
     Result<std::string> read(const std::string& path) const override;
     bool exists(const std::string& path) const override;
     Status replace(const std::string& path, std::string_view bytes) override;
+    Status apply(const FileChanges& changes) override;
     Status append(const std::string& path, std::string_view bytes) override;
     Status sync(const std::string& path) override;
     Result<std::unique_ptr<AppendFile>> openAppend(const std::string& path) override;

@@ -187,14 +187,9 @@ Status LabBundle::layOut(Disk& disk, const std::string& folder) const
     return writeOver(disk, folder);
 }
 
-/// lab.yaml comes last: a folder that has it is a whole lab.
 Status LabBundle::writeOver(Disk& disk, const std::string& folder) const
 {
-    const std::string last = lab_bundle_detail::exerciseFile;
-    for (const auto& [path, text] : m_files)
-        if (path != last)
-            HALAB_TRY(disk.replace(folder + "/" + path, text));
-    return disk.replace(folder + "/" + last, m_files.at(last));
+    return disk.apply(FileChanges::inFolder(folder, m_files));
 }
 
 } // namespace halab::lab

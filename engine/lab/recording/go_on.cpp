@@ -4,8 +4,7 @@ namespace halab::lab {
 
 Result<std::string> layOutLab(Disk& disk, const std::string& folder, const RecordedLab& lab)
 {
-    for (const auto& [path, text] : layoutOf(lab))
-        HALAB_TRY(disk.replace(folder + "/" + path, text));
+    HALAB_TRY(disk.apply(FileChanges::inFolder(folder, layoutOf(lab))));
     return folder + "/" + labFolder(lab);
 }
 

@@ -1,0 +1,28 @@
+#pragma once
+
+// The one implementation of writing whole files on a real file system. Most callers use it through Disk::apply().
+
+#include "host/disk.h"
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace halab::loopback {
+
+struct FileError {
+    std::string_view operation; ///< "open", "write", "rename" or "remove"
+    std::string path; ///< As in the FileChanges.
+    int number = 0; ///< The errno.
+};
+
+/// Applies all changes or none. `resolve` maps each path to one of the real file system.
+///
+/// New content is first written to temporary files next to the targets, which are then renamed. After an error, the
+/// previous files are restored, and temporary files and new folders are removed. A SIGINT, SIGTERM or SIGHUP that would
+/// end the process is delayed until then. After SIGKILL or a power failure, each single file is either old or new.
+std::optional<FileError> applyFileChanges(
+    const FileChanges& changes, const std::function<std::string(const std::string&)>& resolve);
+
+} // namespace halab::loopback
