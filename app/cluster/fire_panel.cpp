@@ -1,5 +1,6 @@
 #include "cluster/fire_panel.h"
 
+#include "alertmanager/defaults.h"
 #include "base/durations.h"
 #include "cluster/forecast.h"
 #include "lab/runner/posted_alerts.h"
@@ -107,7 +108,7 @@ void FirePanel::askRules()
         if (isAlertmanager(node) && !std::exchange(hasTurn, true))
             m_controller.settings(QString::fromStdString(name), this, [this](const lab::NodeSettings& settings) {
                 const std::string flag = "--cluster.peer-timeout=";
-                m_turn = std::chrono::seconds{15}; // the program's own
+                m_turn = alertmanager::defaultPeerTimeout; // the program's own
                 for (const auto& one : settings.flags)
                     if (const auto turn =
                             one.starts_with(flag) ? parseGoDuration(one.substr(flag.size())) : Result<Duration>(m_turn))

@@ -2,6 +2,7 @@
 
 // "Fire an alert": by hand, like a rule, or from a payload; and what becomes of it, computed while one types.
 
+#include "alertmanager/defaults.h"
 #include "cluster/alert_texts.h"
 #include "cluster/sent_counts.h"
 #include "lab/exercise/snapshot.h"
@@ -70,7 +71,7 @@ private:
     lab::SnapshotPtr m_snapshot;
     std::vector<RuleAlert> m_rules;
     std::vector<AlertLabels> m_pasted;
-    Duration m_turn = std::chrono::seconds{15};
+    Duration m_turn = alertmanager::defaultPeerTimeout;
     QString m_nodesKey, m_firedKey;
     bool m_isWaiting = false; ///< to fire
     SentCounts m_sent;

@@ -3,6 +3,7 @@
 // The flags of `alertmanager` (spec §5.4), with the defaults of a safe program: it listens
 // on the loopback only, unless told otherwise.
 
+#include "alertmanager/defaults.h"
 #include "alertmanager/gossip/peer.h"
 #include "alertmanager/config/matcher_utf8.h"
 #include "alertmanager/traits.h"
@@ -28,7 +29,7 @@ struct Options {
     std::string like; ///< the release that the node answers as
     std::string configFile = "alertmanager.yml";
     std::string storagePath = "data/";
-    Duration retention = std::chrono::hours{120};
+    Duration retention = defaultRetention;
     Duration maintenanceInterval = std::chrono::minutes{15};
     bool snapshotsOnly = false; ///< changes are stored by maintenance and a graceful stop alone, as the original does
     Duration alertGcInterval = std::chrono::minutes{30};

@@ -1,75 +1,70 @@
 #include "deploy/alertmanager_setup.h"
 
-#include "alertmanager/config/matcher_utf8.h"
+#include "alertmanager/config/readers.h"
+#include "alertmanager/dispatch/route.h"
 #include "deploy/yaml_values.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace halab::deploy {
 
 namespace alertmanager_reader {
 
-void addMatcher(model::Matcher::Type type, const std::string& name, const std::string& value, Route& route)
+/// The parser continues after an error, so a file with placeholders or mistakes still yields its other settings.
+alertmanager::RouteConfig parseRoute(
+    const yaml::Node& node, const alertmanager::Traits& traits, bool* hasErrors = nullptr)
 {
-    if (auto matcher = model::Matcher::make(type, name, value))
-        route.matchers.push_back(std::move(*matcher));
-    else
-        route.areMatchersKnown = false;
+    alertmanager::RouteConfig config;
+    alertmanager::ConfigErrors errors({}, alertmanager::matcherModeOf(traits), traits);
+    alertmanager::readRoute(node, config, errors);
+    if (hasErrors != nullptr)
+        *hasErrors = errors.any();
+    return config;
 }
 
-/// `matchers`, and the two older ways to say the same.
-void readMatchers(const yaml::Node& node, Route& route)
+/// Returns whether the keys that decide which alerts a route takes are valid and have no placeholders.
+bool areMatchersKnown(const yaml::Node& node, const alertmanager::Traits& traits)
 {
-    for (const auto& [name, value] : textsOf(memberOf(&node, "match")))
-        addMatcher(model::Matcher::Type::Equal, name, value, route);
-    for (const auto& [name, value] : textsOf(memberOf(&node, "match_re")))
-        addMatcher(model::Matcher::Type::Regex, name, "^(?:" + value + ")$", route);
-    for (const auto& one : itemsOf(memberOf(&node, "matchers"))) {
-        const auto parsed = alertmanager::parseMatchers(one.scalar, alertmanager::MatcherMode::Fallback);
-        if (parsed)
-            route.matchers.insert(route.matchers.end(), parsed->begin(), parsed->end());
-        route.areMatchersKnown = route.areMatchersKnown && parsed && !isTemplate(one.scalar);
-    }
+    yaml::Node matching;
+    matching.kind = node.kind;
+    std::ranges::copy_if(node.members, std::back_inserter(matching.members), [](const yaml::Member& member) {
+        return member.key.scalar.starts_with("match") || member.key.scalar == "continue";
+    });
+    bool hasErrors = false;
+    parseRoute(matching, traits, &hasErrors);
+    return !hasErrors && !isTemplate(settingsOf(matching));
 }
 
-void readSpan(const yaml::Node& node, std::string_view key, const std::string& file, Duration& out, Place& place)
+/// Adds source positions to a route that the server's own code has parsed from `node`.
+Route locateRoute(const alertmanager::Route& parsed, const yaml::Node& node, const std::string& file,
+    const Text& inheritedReceiver, const alertmanager::Traits& traits)
 {
-    place = placeOf(node, file);
-    const auto* value = memberOf(&node, key);
-    if (value == nullptr)
-        return;
-    place = placeOf(*value, file);
-    if (const auto span = spanOf(value))
-        out = *span;
-}
-
-/// `inherited`: the route above, or the defaults.
-Route readRoute(const yaml::Node& node, const std::string& file, const Route& inherited)
-{
-    Route route;
-    route.place = placeOf(node, file);
+    const auto placeOfKey = [&](std::string_view key) {
+        const auto* value = memberOf(&node, key);
+        return placeOf(value != nullptr ? *value : node, file);
+    };
+    const auto& options = parsed.options();
     const auto* receiver = memberOf(&node, "receiver");
-    route.receiver = receiver != nullptr ? textOf(receiver, file) : inherited.receiver;
-    readMatchers(node, route);
-    // An empty list is one, too, since 0.31.
-    const auto* groupBy = memberOf(&node, "group_by");
-    for (const auto& label : itemsOf(groupBy))
-        route.groupBy.push_back(label.scalar);
-    if (groupBy == nullptr || groupBy->isNull())
-        route.groupBy = inherited.groupBy;
-
-    route.groupWait = inherited.groupWait;
-    route.groupInterval = inherited.groupInterval;
-    route.repeatInterval = inherited.repeatInterval;
-    readSpan(node, "group_wait", file, route.groupWait, route.groupWaitPlace);
-    readSpan(node, "group_interval", file, route.groupInterval, route.groupIntervalPlace);
-    readSpan(node, "repeat_interval", file, route.repeatInterval, route.repeatIntervalPlace);
-
-    const auto* continues = memberOf(&node, "continue");
-    route.continues = continues != nullptr && yaml::tagOf(*continues) == "!!bool" &&
-        (continues->scalar == "true" || continues->scalar == "True" || continues->scalar == "yes");
+    const bool inheritsReceiver =
+        receiver == nullptr || (receiver->kind == yaml::Node::Kind::Scalar && receiver->scalar.empty());
+    Route route{.receiver = inheritsReceiver ? inheritedReceiver : textOf(receiver, file),
+        .matchers = parsed.matchers(),
+        .areMatchersKnown = areMatchersKnown(node, traits),
+        .groupBy = options.groupByAll ? std::vector<std::string>{"..."} : options.groupBy,
+        .groupWait = options.groupWait,
+        .groupInterval = options.groupInterval,
+        .repeatInterval = options.repeatInterval,
+        .groupWaitPlace = placeOfKey("group_wait"),
+        .groupIntervalPlace = placeOfKey("group_interval"),
+        .repeatIntervalPlace = placeOfKey("repeat_interval"),
+        .continues = parsed.continues(),
+        .routes = {},
+        .place = placeOf(node, file)};
     for (const auto& child : itemsOf(memberOf(&node, "routes")))
-        route.routes.push_back(readRoute(child, file, route));
+        if (!child.isNull() && route.routes.size() < parsed.children().size()) // the parser skips null entries
+            route.routes.push_back(
+                locateRoute(*parsed.children()[route.routes.size()], child, file, route.receiver, traits));
     return route;
 }
 
@@ -102,23 +97,19 @@ Receiver readReceiver(const yaml::Node& node, const std::string& file, const yam
     return receiver;
 }
 
-/// False where it depends on something that is not known.
-bool collectRoutes(const Route& route, const model::Labels& labels, std::vector<const Route*>& out)
+/// Returns the input for the server's router, and lists the routes in the order of alertmanager::Route::index().
+/// A route with unknown matchers takes every alert, so the result shows whether an alert gets that far.
+alertmanager::RouteConfig toRouterConfig(const Route& route, std::vector<const Route*>& byIndex)
 {
-    const auto before = out.size();
-    for (const Route& child : route.routes) {
-        if (!child.areMatchersKnown)
-            return false;
-        if (!model::matchesAll(child.matchers, labels))
-            continue;
-        if (!collectRoutes(child, labels, out))
-            return false;
-        if (!child.continues)
-            break;
-    }
-    if (out.size() == before)
-        out.push_back(&route);
-    return true;
+    byIndex.push_back(&route);
+    alertmanager::RouteConfig config;
+    if (!route.areMatchersKnown)
+        return config;
+    config.matchers = route.matchers;
+    config.continues = route.continues;
+    for (const Route& child : route.routes)
+        config.routes.push_back(toRouterConfig(child, byIndex));
+    return config;
 }
 
 } // namespace alertmanager_reader
@@ -131,22 +122,24 @@ const Receiver* AlertmanagerSetup::receiver(std::string_view name) const
 
 std::vector<const Route*> AlertmanagerSetup::routesOf(const std::map<std::string, std::string>& labels) const
 {
-    std::vector<const Route*> out;
-    const auto set = model::Labels::from({labels.begin(), labels.end()});
-    if (!alertmanager_reader::collectRoutes(route, set, out))
-        out.clear();
-    return out;
+    std::vector<const Route*> byIndex, matched;
+    const auto router = alertmanager::Route::build(alertmanager_reader::toRouterConfig(route, byIndex));
+    for (const auto* match : router->match(model::Labels::from({labels.begin(), labels.end()})))
+        matched.push_back(byIndex[static_cast<std::size_t>(match->index())]);
+    return std::ranges::all_of(matched, &Route::areMatchersKnown) ? matched : std::vector<const Route*>();
 }
 
-AlertmanagerSetup readAlertmanagerSetup(const Document& document)
+AlertmanagerSetup readAlertmanagerSetup(const Document& document, const alertmanager::Traits& release)
 {
     AlertmanagerSetup setup;
     setup.place = document.place;
     const yaml::Node* root = document.root.get();
     const std::string& file = document.place.file;
     setup.route.place = document.place;
-    if (const auto* route = memberOf(root, "route"))
-        setup.route = alertmanager_reader::readRoute(*route, file, Route{});
+    if (const auto* node = memberOf(root, "route")) {
+        const auto parsed = alertmanager::Route::build(alertmanager_reader::parseRoute(*node, release));
+        setup.route = alertmanager_reader::locateRoute(*parsed, *node, file, {}, release);
+    }
     for (const auto& one : itemsOf(memberOf(root, "receivers")))
         setup.receivers.push_back(alertmanager_reader::readReceiver(one, file, memberOf(root, "global")));
     return setup;

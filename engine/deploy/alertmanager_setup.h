@@ -2,6 +2,8 @@
 
 // Whom an Alertmanager tells, and when. Takes what any version knows.
 
+#include "alertmanager/defaults.h"
+#include "alertmanager/traits.h"
 #include "base/time.h"
 #include "deploy/place.h"
 #include "model/matcher.h"
@@ -33,9 +35,9 @@ struct Route {
     std::vector<model::Matcher> matchers; ///< its own
     bool areMatchersKnown = true;
     std::vector<std::string> groupBy;
-    Duration groupWait = std::chrono::seconds{30};
-    Duration groupInterval = std::chrono::minutes{5};
-    Duration repeatInterval = std::chrono::hours{4};
+    Duration groupWait = alertmanager::defaultGroupWait;
+    Duration groupInterval = alertmanager::defaultGroupInterval;
+    Duration repeatInterval = alertmanager::defaultRepeatInterval;
     /// Where the value is written; the route's own place for a default.
     Place groupWaitPlace, groupIntervalPlace, repeatIntervalPlace;
     bool continues = false;
@@ -53,7 +55,8 @@ struct AlertmanagerSetup {
     std::vector<const Route*> routesOf(const std::map<std::string, std::string>& labels) const;
 };
 
-/// Of an alertmanager.yml of any version.
-AlertmanagerSetup readAlertmanagerSetup(const Document& document);
+/// Reads the routes with the parser of `release`, but tolerates placeholders and mistakes.
+AlertmanagerSetup readAlertmanagerSetup(
+    const Document& document, const alertmanager::Traits& release = alertmanager::newestRelease());
 
 } // namespace halab::deploy

@@ -19,6 +19,12 @@ std::vector<const Text*> Server::flagsNamed(std::string_view flagName) const
     return out;
 }
 
+const alertmanager::Traits& Server::alertmanagerRelease() const
+{
+    return version && version->major == 0 ? alertmanager::closestRelease(version->minor)
+                                          : alertmanager::newestRelease();
+}
+
 void Server::placeAsWritten()
 {
     const auto zone = environment.find(zoneVariable);

@@ -135,6 +135,8 @@ struct Server {
     const Text* flag(std::string_view flagName) const;
     std::vector<const Text*> flagsNamed(std::string_view flagName) const;
     const File* file(std::string_view path) const;
+    /// Returns the release whose parser reads the files of this Alertmanager: the newest, if its version is unknown.
+    const alertmanager::Traits& alertmanagerRelease() const;
     /// On `machine`, in the zone that its environment names.
     void placeAsWritten();
 };

@@ -1,47 +1,13 @@
 #include "deploy/prometheus_setup.h"
 
 #include "deploy/yaml_values.h"
+#include "prometheus/config/reading.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace halab::deploy {
 
 namespace prometheus_reader {
-
-/// What cannot be read (an expression of RE2's newer brothers, an action of tomorrow) is not guessed.
-std::optional<prometheus::RelabelConfig> relabelConfig(const yaml::Node& node)
-{
-    if (node.kind != yaml::Node::Kind::Map)
-        return std::nullopt;
-    prometheus::RelabelConfig config;
-    for (const auto& label : itemsOf(memberOf(&node, "source_labels")))
-        config.sourceLabels.push_back(label.scalar);
-    const auto text = [&](std::string_view key, std::string& out) {
-        if (const auto* value = node.find(key))
-            out = value->scalar;
-    };
-    text("separator", config.separator);
-    text("target_label", config.targetLabel);
-    text("replacement", config.replacement);
-    if (const auto* regex = node.find("regex")) {
-        const auto compiled = Regex::compileAnchored(regex->scalar);
-        if (!compiled)
-            return std::nullopt;
-        config.regex = *compiled;
-    }
-    if (const auto* modulus = memberOf(&node, "modulus")) {
-        const std::string& digits = modulus->scalar;
-        std::from_chars(digits.data(), digits.data() + digits.size(), config.modulus);
-    }
-    if (const auto* word = memberOf(&node, "action")) {
-        const auto action = prometheus::relabelActionFrom(word->scalar);
-        if (!action)
-            return std::nullopt;
-        config.action = *action;
-    }
-    return prometheus::checkRelabelConfig(config).empty() ? std::optional(config) : std::nullopt;
-}
 
 /// Names of type A lead to addresses; the port is written beside them. Others bring their own ports.
 void addLookedUp(const yaml::Node& list, const std::string& file, Targets& targets)
@@ -172,13 +138,10 @@ void addRule(const yaml::Node& node, const std::string& file, const std::string&
 std::optional<prometheus::RelabelConfigs> readRelabelling(const yaml::Node* list)
 {
     prometheus::RelabelConfigs out;
-    for (const auto& item : itemsOf(list)) {
-        auto config = prometheus_reader::relabelConfig(item);
-        if (!config)
-            return std::nullopt;
-        out.push_back(std::move(*config));
-    }
-    return out;
+    prometheus::Reading reading({}, prometheus::newestRelease());
+    if (list != nullptr)
+        reading.relabelConfigs(*list, "empty or null relabeling rule", out);
+    return reading.isClean() ? std::optional(std::move(out)) : std::nullopt;
 }
 
 void addRules(const yaml::Node& root, const std::string& file, PrometheusSetup& setup)

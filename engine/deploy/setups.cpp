@@ -236,7 +236,7 @@ void readSetups(Deployment& deployment)
             server.prometheus = readPrometheusSetup(file->document);
             setups::readOtherFiles(server, *file, *server.prometheus);
         } else {
-            server.alertmanager = readAlertmanagerSetup(file->document);
+            server.alertmanager = readAlertmanagerSetup(file->document, server.alertmanagerRelease());
         }
     }
 }

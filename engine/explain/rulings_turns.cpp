@@ -1,5 +1,6 @@
 // One member's turn came before the other one was done.
 
+#include "alertmanager/defaults.h"
 #include "base/words.h"
 #include "explain/rulings.h"
 #include "explain/turns.h"
@@ -30,7 +31,7 @@ std::string waitWords(const Wait& wait, const Turns& turns, bool isToBlame)
 {
     if (turns.second.looked ? wait.span == Duration{} : turns.position == 0)
         return Words::tr("did not wait");
-    const bool isShort = turns.position && wait.span + slack < peerTimeoutDefault * *turns.position;
+    const bool isShort = turns.position && wait.span + slack < alertmanager::defaultPeerTimeout * *turns.position;
     const bool isBound = wait.nearly == Words::tr("less than ", "a time");
     return filled(isToBlame && isShort && !isBound ? Words::tr("waited only %1%2 for its turn")
                                                    : Words::tr("waited %1%2 for its turn"),
@@ -74,7 +75,8 @@ Replay replayOf(const Repeat& repeat, const Turns& turns, Duration waited, Time 
     const auto& alerts = repeat.again.alerts;
     return {.members = static_cast<std::size_t>(position) + 1,
         .turn = rounded(waited / position, std::chrono::milliseconds{500}),
-        .better = needed < peerTimeoutDefault ? peerTimeoutDefault : rounded(needed + seconds{5}, seconds{5}),
+        .better = needed < alertmanager::defaultPeerTimeout ? alertmanager::defaultPeerTimeout
+                                                            : rounded(needed + seconds{5}, seconds{5}),
         .answer = rounded(turns.answer.value_or(seconds{3}), std::chrono::milliseconds{500}),
         .alert = alerts.empty() ? std::string() : alerts.front().name};
 }
@@ -85,7 +87,7 @@ std::string turnAdvice(const Turns& turns, const Wait& wait)
     static const std::string flag = "--cluster.peer-timeout";
     const auto& first = turns.first;
     const auto& second = turns.second;
-    const auto due = *second.flushed + peerTimeoutDefault * turns.position.value_or(1);
+    const auto due = *second.flushed + alertmanager::defaultPeerTimeout * turns.position.value_or(1);
     if (first.isOpen)
         return filled(Words::tr("Set %1 to more time than the receiver needs to answer."), {flag});
     if (first.at + slack < due && wait.looked + slack < due)

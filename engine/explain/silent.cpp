@@ -1,5 +1,6 @@
 #include "explain/silent.h"
 
+#include "alertmanager/defaults.h"
 #include "base/words.h"
 #include "explain/doubts.h"
 #include "explain/words.h"
@@ -144,7 +145,7 @@ Ruling startedBefore(const Case& one)
 /// Whether a log goes on until its member had to send, after a flush.
 bool hasHadItsTurn(const Case& one, const Fact& flush)
 {
-    static constexpr Duration turn = std::chrono::seconds{15};
+    static constexpr Duration turn = alertmanager::defaultPeerTimeout;
     const auto position = one.cluster.position(flush.member, flush.at).value_or(1);
     return one.record.members.at(flush.member).until > flush.at + turn * position + std::chrono::seconds{1};
 }

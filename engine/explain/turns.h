@@ -11,7 +11,6 @@
 
 namespace halab::explain {
 
-constexpr Duration peerTimeoutDefault = std::chrono::seconds{15};
 /// What timers and a busy machine are late by.
 constexpr Duration slack = std::chrono::seconds{1};
 

@@ -82,7 +82,7 @@ void describe(const SeenServer& seen, const AlertmanagerFacts& facts, Server& se
         return;
     const auto place = pageOf(seen, "/#/status");
     server.files.push_back(fileAt("/etc/alertmanager/alertmanager.yml", facts.configuration, place));
-    server.alertmanager = deploy::readAlertmanagerSetup(server.files.front().document);
+    server.alertmanager = deploy::readAlertmanagerSetup(server.files.front().document, server.alertmanagerRelease());
 }
 
 /// Who answers at its own port stands on the machine that the address names. A forwarded port and a proxy say nothing.

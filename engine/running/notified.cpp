@@ -1,5 +1,6 @@
 #include "running/notified.h"
 
+#include "alertmanager/defaults.h"
 #include "explain/evidence.h"
 #include "explain/log_events.h"
 #include "host/vocabulary.h"
@@ -14,7 +15,7 @@ namespace notified_detail {
 constexpr int eventsMax = 20; ///< of one integration between two looks
 /// An Alertmanager waits so long for each one before it, unless its flag --cluster.peer-timeout says otherwise; and
 /// then its flush may have come later than that of its peer.
-constexpr Duration usualTurn = std::chrono::seconds{15}, later = std::chrono::seconds{30};
+constexpr Duration later = std::chrono::seconds{30};
 
 int since(double before, double now, bool isRestarted)
 {
@@ -151,7 +152,7 @@ void Notified::expectPeers(const std::string& sender, const Group& group, const 
             continue;
         if (const auto told = member.told.find(group); told == member.told.end() || told->second != alerts)
             member.turns.emplace(group,
-                m_now + notified_detail::usualTurn * std::max(facts.alertmanager.position(), 0) +
+                m_now + alertmanager::defaultPeerTimeout * std::max(facts.alertmanager.position(), 0) +
                     notified_detail::later);
     }
 }

@@ -66,7 +66,7 @@ const std::vector<Room>& rooms()
             }},
         {"engine/alertmanager/", "alertmanager/",
             {
-                {"traits", "alert", "external_url", "record_wire", "timeinterval"},
+                {"traits", "defaults", "alert", "external_url", "record_wire", "timeinterval"},
                 {"config", "template", "json", "records", "record_text", "alert_log"},
                 {"gossip", "provider", "log_notice", "store_upkeep"},
                 {"inhibit", "silence", "nflog", "options"},

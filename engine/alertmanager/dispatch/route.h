@@ -4,6 +4,7 @@
 // Source: Alertmanager 0.25 dispatch/route.go (spec §3.2).
 
 #include "alertmanager/config/config.h"
+#include "alertmanager/defaults.h"
 #include "base/time.h"
 #include "model/labels.h"
 #include "model/matcher.h"
@@ -20,9 +21,9 @@ struct RouteOptions {
     std::string receiver;
     std::vector<std::string> groupBy; ///< sorted
     bool groupByAll = false;
-    Duration groupWait = std::chrono::seconds{30};
-    Duration groupInterval = std::chrono::minutes{5};
-    Duration repeatInterval = std::chrono::hours{4};
+    Duration groupWait = defaultGroupWait;
+    Duration groupInterval = defaultGroupInterval;
+    Duration repeatInterval = defaultRepeatInterval;
     std::vector<std::string> muteTimeIntervals, activeTimeIntervals; ///< not inherited
     std::map<std::string, std::string> labels; ///< templates; inherited one by one
 };

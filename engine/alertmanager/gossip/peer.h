@@ -3,6 +3,7 @@
 // Alertmanager's layer over memberlist: shared states, settling, position, reconnecting.
 // Source: Alertmanager 0.25 cluster/cluster.go (spec §1.14).
 
+#include "alertmanager/defaults.h"
 #include "base/result.h"
 #include "base/time.h"
 #include "exposition/registry.h"
@@ -27,7 +28,7 @@ struct PeerOptions {
     /// ever.
     bool forgetLeftNodes = false;
     bool allowPublicAdvertise = false; ///< where the host has no private address, a public one may be told
-    Duration peerTimeout = std::chrono::seconds{15};
+    Duration peerTimeout = defaultPeerTimeout;
     Duration gossipInterval = std::chrono::milliseconds{200};
     Duration pushPullInterval = std::chrono::minutes{1};
     Duration tcpTimeout = std::chrono::seconds{10};

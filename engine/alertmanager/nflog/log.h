@@ -3,6 +3,7 @@
 // The notification log: who was told what, and when; copied to all members of the cluster.
 // Source: Alertmanager 0.25 nflog/nflog.go (spec §2.3).
 
+#include "alertmanager/defaults.h"
 #include "alertmanager/state.pb.h"
 #include "alertmanager/store_upkeep.h"
 #include "base/result.h"
@@ -40,7 +41,7 @@ struct LogEntry {
 
 struct LogOptions {
     SnapshotFile snapshot{};
-    Duration retention = std::chrono::hours{120};
+    Duration retention = defaultRetention;
     const Traits& traits;
 };
 

@@ -3,6 +3,7 @@
 // The silence store: a map id → silence that all members of a cluster copy, merged by the
 // younger updatedAt. Source: Alertmanager 0.25 silence/silence.go (spec §2.2).
 
+#include "alertmanager/defaults.h"
 #include "alertmanager/silence/silence.h"
 #include "alertmanager/silence/silence_table.h"
 #include "alertmanager/silence/applicable_silences.h"
@@ -24,7 +25,7 @@ namespace halab::alertmanager {
 
 struct SilencesOptions {
     SnapshotFile snapshot{};
-    Duration retention = std::chrono::hours{120};
+    Duration retention = defaultRetention;
     MatcherMode matcherMode; ///< which names a matcher may have
     const Traits& traits;
     long long countMax = 0; ///< of silences that are held, expired ones included; 0 = any number. Peers' are always taken

@@ -1,5 +1,6 @@
 // The Alertmanagers have the alert: why did they notify never, late, or again?
 
+#include "alertmanager/defaults.h"
 #include "base/regex.h"
 #include "base/text.h"
 #include "base/words.h"
@@ -15,8 +16,6 @@
 namespace halab::deploy {
 
 namespace alert_sending_detail {
-
-constexpr Duration usualPeerTimeout = std::chrono::seconds{15};
 
 Duration waitOf(const Event& event)
 {
@@ -140,8 +139,8 @@ Inquiry::Found Inquiry::sentLate() const
         return std::nullopt;
     const std::string& node = (*late)->node;
     for (const Event* wait : forReceiver(kind::notifyWait)) {
-        if (wait->node != node || wait->at > (*late)->at || waitOf(*wait) <= 2 * usualPeerTimeout ||
-            wait->at + waitOf(*wait) + usualPeerTimeout < (*late)->at)
+        if (wait->node != node || wait->at > (*late)->at || waitOf(*wait) <= 2 * alertmanager::defaultPeerTimeout ||
+            wait->at + waitOf(*wait) + alertmanager::defaultPeerTimeout < (*late)->at)
             continue;
         Cause out{.keyword = "peer-timeout-long",
             .why = filled(
@@ -201,10 +200,10 @@ Inquiry::Found Inquiry::sentAgain() const
     }
     const Event* answer =
         m_seen.last(one.node, {kind::notificationSent, kind::notificationSend}, Witness::timeOf(again));
-    const auto timeout = lint::spanOfFlag(server(again.node), "cluster.peer-timeout", usualPeerTimeout);
+    const auto timeout = lint::spanOfFlag(server(again.node), "cluster.peer-timeout", alertmanager::defaultPeerTimeout);
     const Event* position = m_seen.last(again.node, {kind::clusterPosition}, Witness::timeOf(again));
     const bool isTogether = position != nullptr && position->fieldInteger("members") > 1;
-    if (isTogether && answer != nullptr && timeout && *timeout < usualPeerTimeout &&
+    if (isTogether && answer != nullptr && timeout && *timeout < alertmanager::defaultPeerTimeout &&
         (answer->kind == kind::notificationSend || again.at - one.at < std::chrono::seconds{1})) {
         Cause out{.keyword = "peer-timeout-short",
             .why = filled(Words::tr("%1 waits only %2. By then it has not heard that %3 has notified."),

@@ -2,6 +2,7 @@
 // the clock.
 
 #include "alertmanager/config/matcher_parser.h"
+#include "alertmanager/defaults.h"
 #include "base/durations.h"
 #include "base/words.h"
 #include "deploy/rules/families.h"
@@ -15,9 +16,6 @@
 namespace halab::deploy::lint {
 
 namespace notifying {
-
-constexpr Duration usualPeerTimeout = std::chrono::seconds{15};
-constexpr Duration usualRetention = std::chrono::hours{120};
 
 std::string matchersOf(const Route& route)
 {
@@ -138,7 +136,7 @@ void eachRoute(const Route& route, const Route* above, const std::function<void(
 void lookForLongRepeats(const View& view, Report& report)
 {
     for (const Server& server : view.deployment().servers) {
-        const auto retention = spanOfFlag(server, "data.retention", usualRetention);
+        const auto retention = spanOfFlag(server, "data.retention", alertmanager::defaultRetention);
         if (!server.alertmanager || !retention)
             continue;
         eachRoute(server.alertmanager->route, nullptr, [&](const Route& route, const Route* above) {
@@ -171,7 +169,7 @@ void lookForShortTimeouts(const View& view, Report& report)
     for (const Group& group : view.groups())
         for (const Server* member : group.servers) {
             const bool isInCluster = group.servers.size() > 1 || member->flag("cluster.peer") != nullptr;
-            const auto timeout = spanOfFlag(*member, "cluster.peer-timeout", usualPeerTimeout);
+            const auto timeout = spanOfFlag(*member, "cluster.peer-timeout", alertmanager::defaultPeerTimeout);
             if (member->kind != Kind::Alertmanager || !isInCluster || !timeout || isGossipOff(*member))
                 continue;
             const Text* given = member->flag("cluster.peer-timeout");
@@ -193,7 +191,7 @@ void lookForEarlyFlushes(const View& view, Report& report)
 {
     for (const Group& group : view.groups())
         for (const Server* member : group.servers) {
-            const auto timeout = spanOfFlag(*member, "cluster.peer-timeout", usualPeerTimeout);
+            const auto timeout = spanOfFlag(*member, "cluster.peer-timeout", alertmanager::defaultPeerTimeout);
             if (!member->alertmanager || !group.isCounted || !timeout || group.servers.size() < 2)
                 continue;
             const auto count = group.servers.size();

@@ -1,6 +1,7 @@
 // alertmanager.yml and its templates, as an export has them: the user's text, with timings for people who sleep, and a
 // heartbeat.
 
+#include "alertmanager/defaults.h"
 #include "base/durations.h"
 #include "base/url.h"
 #include "deploy/rules/server_facts.h"
@@ -18,7 +19,6 @@ namespace halab::deploy {
 namespace alertmanager_files_detail {
 
 using std::chrono::minutes;
-using std::chrono::seconds;
 
 struct Timing {
     std::string_view key, production, comment;
@@ -46,7 +46,7 @@ Status timingsOf(EditedYaml& file, const Plan& plan)
 {
     constexpr Duration wantedByPeople = std::chrono::hours{1};
     const std::string retention = plan.alertmanager.argument("data.retention", "120h");
-    const Duration kept = parseGoDuration(retention).value_or(std::chrono::hours{120});
+    const Duration kept = parseGoDuration(retention).value_or(alertmanager::defaultRetention);
     for (const Timing& timing : timings) {
         const YamlPath path{"route", std::string(timing.key)};
         const Duration wanted = *parseDuration(timing.production);
@@ -161,9 +161,10 @@ Result<ConfigFiles> filesFor(Plan& plan, const Server& server, bool isShared)
     HALAB_TRY(moveSecretsToFiles(*file, plan, Kind::Alertmanager, isShared ? "" : server.name, "alertmanager.yml"));
     if (!plan.answers->isAsInLab) {
         HALAB_TRY(timingsOf(*file, plan));
-        const auto timeout = parseGoDuration(plan.alertmanager.argument("cluster.peer-timeout", "15s"));
+        const auto timeout = parseGoDuration(plan.alertmanager.argument("cluster.peer-timeout", {}));
         HALAB_TRY(intervalsFrom(*file, plan, {"route"},
-            static_cast<std::int64_t>(plan.alertmanager.size() - 1) * timeout.value_or(seconds{15})));
+            static_cast<std::int64_t>(plan.alertmanager.size() - 1) *
+                timeout.value_or(alertmanager::defaultPeerTimeout)));
     }
     HALAB_TRY(notifications(*file, plan)); // first: the heartbeat is no message for a pager
     HALAB_TRY(heartbeat(*file, plan));
@@ -199,7 +200,7 @@ std::string receiverOf(const Deployment& deployment, const Plan& plan)
 
 bool hasTimeFor(const Server& alertmanager, std::size_t members)
 {
-    constexpr Duration usual = std::chrono::seconds{15};
+    constexpr Duration usual = alertmanager::defaultPeerTimeout;
     const Duration turn = static_cast<std::int64_t>(members - 1) *
         lint::spanOfFlag(alertmanager, "cluster.peer-timeout", usual).value_or(usual);
     const std::function<bool(const Route&)> fits = [&](const Route& route) {

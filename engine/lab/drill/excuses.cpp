@@ -1,5 +1,6 @@
 #include "lab/drill/excuses.h"
 
+#include "alertmanager/defaults.h"
 #include "lab/drill/words.h"
 
 #include <algorithm>
@@ -8,7 +9,6 @@ namespace halab::lab::drill {
 
 namespace excuses_detail {
 
-constexpr Duration usualPeerTimeout = std::chrono::seconds{15};
 constexpr Duration gossipTakes = std::chrono::seconds{1}; ///< five of the usual rounds
 /// A link that is first used later may fail too late for a rule to tell within the judges' patience.
 constexpr Duration firstUseMax = std::chrono::minutes{5};
@@ -125,7 +125,7 @@ Excuse Excuses::ofCopies(const Harm& harm) const
         return Excuse::SenderLost;
     if (doTurnsMeet(harm))
         return Excuse::TurnsMeet;
-    const bool isSlow = delayOf(harm.earlier.node) >= excuses_detail::usualPeerTimeout;
+    const bool isSlow = delayOf(harm.earlier.node) >= alertmanager::defaultPeerTimeout;
     return isSlow && harm.wrong.sender != harm.earlier.sender ? Excuse::SlowReceiver : Excuse::None;
 }
 

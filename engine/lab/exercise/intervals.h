@@ -1,5 +1,6 @@
 #pragma once
 
+#include "alertmanager/defaults.h"
 #include "base/time.h"
 
 namespace halab::lab {
@@ -12,7 +13,7 @@ struct Intervals {
     Duration hold{}; ///< `for` of the first alert
     Duration groupWait = std::chrono::seconds{30};
     Duration groupInterval = std::chrono::minutes{5};
-    Duration peerTimeout = std::chrono::seconds{15};
+    Duration peerTimeout = alertmanager::defaultPeerTimeout;
 
     /// Until a scrape fails and an evaluation sees it, at the longest.
     Duration seen() const { return scrape + evaluation; }

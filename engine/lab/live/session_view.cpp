@@ -1,5 +1,6 @@
 #include "lab/live/session_view.h"
 
+#include "alertmanager/defaults.h"
 #include "base/durations.h"
 #include "base/rfc3339.h"
 #include "base/words.h"
@@ -395,9 +396,9 @@ void SessionView::viewAlertmanager(const Fleet::Slot& slot, NodeView& out)
             if (cluster["peers"].at(i)["name"].text() == cluster["name"].text())
                 out.position = static_cast<int>(i);
         }
-        constexpr Duration usualTurn = std::chrono::seconds{15};
         if (out.position >= 0)
-            out.turn = out.position * seconds(flagOf(*slot.spec, "cluster.peer-timeout").value_or(usualTurn));
+            out.turn = out.position *
+                seconds(flagOf(*slot.spec, "cluster.peer-timeout").value_or(alertmanager::defaultPeerTimeout));
     }
     if (!out.clusterReady)
         out.state = NodeState::Settling;

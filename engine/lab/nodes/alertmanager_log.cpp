@@ -1,5 +1,6 @@
 #include "lab/nodes/alertmanager_log.h"
 
+#include "alertmanager/defaults.h"
 #include "base/durations.h"
 #include "base/words.h"
 #include "explain/evidence.h"
@@ -20,7 +21,6 @@ namespace alertmanager_log_detail {
 using explain::What;
 
 constexpr std::size_t groupsMax = 10'000; ///< of one Alertmanager; further ones are not concluded about
-constexpr Duration turnDefault = std::chrono::seconds{15}; ///< --cluster.peer-timeout
 /// After its turn has come an attempt follows at once, if one does.
 constexpr Duration leeway = std::chrono::seconds{1};
 
@@ -120,7 +120,7 @@ std::string AlertmanagerLog::nameOf(const std::string& peer) const
 Duration AlertmanagerLog::longestTurn() const
 {
     constexpr std::string_view flag = "--cluster.peer-timeout=";
-    Duration turn = alertmanager_log_detail::turnDefault;
+    Duration turn = alertmanager::defaultPeerTimeout;
     for (const auto& argument : m_spec.arguments)
         if (argument.starts_with(flag))
             turn = parseGoDuration(argument.substr(flag.size())).value_or(turn);

@@ -182,7 +182,12 @@ std::optional<int> numberOf(const yaml::Node* node)
     return error == std::errc{} && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
 }
 
-bool isTrue(const yaml::Node* node) { return node != nullptr && node->scalar == "true"; }
+bool isTrue(const yaml::Node* node)
+{
+    yaml::Complaints ignored({});
+    return node != nullptr &&
+        (node->scalar == "true" || yaml::toBool(*node, ignored) == true); // also in quotes, as Helm takes it
+}
 
 std::string memberText(const yaml::Node* node, std::string_view key)
 {

@@ -171,7 +171,7 @@ private:
         if (!document.root)
             return;
         m_whole = *document.root;
-        m_server.alertmanager = readAlertmanagerSetup(document);
+        m_server.alertmanager = readAlertmanagerSetup(document, m_server.alertmanagerRelease());
     }
 
     /// The operator then does not look at the Secret.

@@ -1,0 +1,77 @@
+// `halab check`, `halab test notifications` and amtool must choose the same receivers in generated routing trees.
+// HALAB_CASES and HALAB_SEED ask for more trees, and for others.
+
+#include "base/text.h"
+#include "deploy/sources/source.h"
+#include "oracle/processes.h"
+#include "support/registry.h"
+
+#include <QRandomGenerator>
+
+class RoutingTreesTest : public QObject {
+    Q_OBJECT
+
+    QRandomGenerator m_random;
+    int m_receivers = 0;
+
+    std::string pick(const std::vector<std::string>& choices) { return choices[m_random.bounded(int(choices.size()))]; }
+
+    std::string generateChildren(int depth)
+    {
+        std::vector<std::string> routes(depth == 0 ? 0 : m_random.bounded(5));
+        for (auto& route : routes) {
+            route = "{" +
+                pick({"", "match: {a: x}, ", "match: {b: 1, a: y}, ", "match: {a: ''}, ", "match_re: {a: x|y}, ",
+                    "match_re: {b: '1'}, "});
+            route += pick({"", "", "matchers: [a=x], ", "matchers: ['a != \"y\"', 'b=~1.*'], ",
+                "matchers: ['{a!~\"x|\", b=12}'], ", "matchers: [], "});
+            route += pick({"", "", "continue: true, ", "continue: TRUE, ", "continue: on, ", "continue: Y, ",
+                "continue: No, ", "continue: ~, ", "<<: {continue: yes}, "});
+            const auto own = "receiver: r" + std::to_string(++m_receivers) + ", ";
+            route += pick({"", "receiver: '', ", own, own, own});
+            route += generateChildren(depth - 1) + "}";
+        }
+        return "routes: [" + halab::joined(routes) + "]";
+    }
+
+private Q_SLOTS:
+    void allChooseTheSameReceivers()
+    {
+        using namespace halab;
+        if (test::installed("amtool").isEmpty())
+            QSKIP("amtool is not installed");
+        m_random.seed(qEnvironmentVariable("HALAB_SEED", "1").toUInt());
+        const QTemporaryDir folder;
+        const auto configFile = folder.filePath("alertmanager.yml"), testFile = folder.filePath("tests.yml");
+        for (int left = qEnvironmentVariable("HALAB_CASES", "40").toInt(); left > 0; --left) {
+            m_receivers = 0;
+            auto config = "route: {receiver: r0, " + generateChildren(3) + "}\nreceivers:\n";
+            for (int i = 0; i <= m_receivers; ++i)
+                config += "- name: r" + std::to_string(i) + "\n";
+            test::writeFile(configFile, config.c_str());
+            const auto a = pick({"x", "y", "xy"}), b = pick({"1", "12", "2"}), name = pick({"a", "a", "c"});
+
+            const auto real = test::run(test::installed("amtool"),
+                {"config", "routes", "test", "--config.file=" + configFile, (name + "=" + a).c_str(),
+                    ("b=" + b).c_str()});
+            QVERIFY2(real.code == 0, real.err.constData());
+            const auto expected = real.out.trimmed().toStdString();
+            const auto labels = "{" + name + ": '" + a + "', b: '" + b + "'}";
+
+            const auto setup = deploy::readAlertmanagerSetup(deploy::makeDocument(config, {}));
+            const auto found = joined(
+                setup.routesOf({{name, a}, {"b", b}}), ",", [](const auto* route) { return route->receiver.value; });
+            QVERIFY2(found == expected, (labels + " goes to " + expected + ", not " + found + "\n" + config).c_str());
+
+            test::writeFile(testFile,
+                ("tests: [{alerts: [{labels: " + labels + ", expected_receivers: [" + expected + "]}]}]").c_str());
+            const auto tested =
+                test::run(test::ourProgram(), {"test", "notifications", "--config.file=" + configFile, testFile});
+            QVERIFY2(tested.code == 0, (tested.err + config.c_str()).constData());
+        }
+    }
+};
+
+HALAB_TEST(RoutingTreesTest, "routing_trees")
+
+#include "routing_trees_test.moc"
