@@ -4,8 +4,8 @@
 #include "base/gotext.h"
 #include "base/words.h"
 #include "deploy/cluster/server_node.h"
-#include "deploy/rules/expressions.h"
 #include "deploy/rules/server_facts.h"
+#include "prometheus/rules/heartbeat.h"
 #include "promql/engine.h"
 #include "running/as_deployment.h"
 #include "running/signs.h"
@@ -252,7 +252,7 @@ std::set<std::string> alertsWithoutSeries(const deploy::Deployment& deployment)
         for (std::size_t i = 0; server.prometheus && i < server.prometheus->alerts.size(); ++i) {
             const deploy::AlertRule& alert = server.prometheus->alerts[i];
             const auto expression = promql::parseOfAnyRelease(alert.expression.value);
-            if (expression && deploy::lint::isConstant(*expression) && alert.group != firingGroup)
+            if (expression && prometheus::isConstant(*expression) && alert.group != firingGroup)
                 out.insert(alert.name.value);
         }
     return out;

@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "base/words.h"
 #include "base/yaml.h"
-#include "deploy/rules/expressions.h"
+#include "prometheus/rules/heartbeat.h"
 #include "promql/engine.h"
 #include "running/twin_lines.h"
 
@@ -31,7 +31,7 @@ std::string mapText(const std::string& key, const std::map<std::string, std::str
 bool alwaysFires(const AlertFact& alert)
 {
     const auto expression = promql::parseOfAnyRelease(alert.expression);
-    return expression != nullptr && deploy::lint::isConstant(*expression);
+    return expression != nullptr && prometheus::isConstant(*expression);
 }
 
 /// Beside the token of a bot, Alertmanager shows what it has made of it. A bot needs the address in the file itself.

@@ -205,6 +205,23 @@ private Q_SLOTS:
         QCOMPARE(text.find("Shorter than --data.retention") != std::string::npos, written != kept);
     }
 
+    void addsNoSecondHeartbeat()
+    {
+        for (const std::string matcher : {"alertname=StillHere", "kind=pulse"}) {
+            auto texts = deploymentWith("route:\n  receiver: crew\n  routes: [{matchers: [" + matcher +
+                    "], receiver: crew}]\nreceivers:\n- name: crew\n",
+                "rule_files: [own.yml]\n");
+            texts["eye/own.yml"] =
+                "groups:\n- name: own\n  rules:\n  - {alert: StillHere, expr: vector(1), labels: {kind: pulse}}\n";
+            for (const auto& target : deploy::targets()) {
+                const auto all = QString::fromStdString(allOf(exported(texts, std::string(target.name))));
+                QVERIFY(all.contains("alert: StillHere") && !all.contains("alert: Watchdog") &&
+                    !all.contains("name: heartbeat"));
+                QCOMPARE(all.contains("Watchdog: true"), target.name == "helm");
+            }
+        }
+    }
+
     void secretsInPassing_data()
     {
         QTest::addColumn<QString>("line");

@@ -122,20 +122,6 @@ bool asksForFewer(const promql::Binary& binary, const ScrapeJob& job)
 
 } // namespace expressions
 
-bool isConstant(const promql::Expr& expr)
-{
-    if (expr.as<promql::VectorSelector>() != nullptr || expr.as<promql::MatrixSelector>() != nullptr)
-        return false;
-    if (const auto* call = expr.as<promql::Call>()) {
-        constexpr std::array<std::string_view, 8> calendar{
-            "hour", "minute", "month", "year", "day_of_month", "day_of_week", "day_of_year", "days_in_month"};
-        if (std::ranges::find(calendar, call->function->name) != calendar.end())
-            return false;
-    }
-    return std::ranges::all_of(
-        promql::childrenOf(expr), [](const promql::ExprPtr* child) { return isConstant(**child); });
-}
-
 const promql::VectorSelector* asksWhoIsDown(const promql::Expr& expr)
 {
     using promql::Token;

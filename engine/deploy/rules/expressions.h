@@ -9,9 +9,6 @@
 
 namespace halab::deploy::lint {
 
-/// Selects nothing and does not look at the calendar: it always has a value, and the same one.
-bool isConstant(const promql::Expr& expr);
-
 /// The selector in `up == 0`, `up != 1` or `up < 1`, where that is what the alert asks; null otherwise.
 const promql::VectorSelector* asksWhoIsDown(const promql::Expr& expr);
 

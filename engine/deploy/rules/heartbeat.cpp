@@ -1,10 +1,9 @@
 // The dead man's switch: an alert that always fires, so that its silence means something.
 
-#include "model/heartbeat.h"
+#include "prometheus/rules/heartbeat.h"
 
 #include "base/durations.h"
 #include "base/words.h"
-#include "deploy/rules/expressions.h"
 #include "deploy/rules/families.h"
 #include "deploy/rules/server_facts.h"
 
@@ -14,25 +13,9 @@ namespace halab::deploy::lint {
 
 namespace heartbeat {
 
-/// Some write `up{job="prometheus"} == 1`, and say by the name what they mean.
-bool isMeant(const AlertRule& alert, const promql::Expr& expr)
-{
-    const bool isNamed = model::mentionsHeartbeat(alert.name.value);
-    const auto& inner = promql::unwrapParens(expr);
-    if (!isNamed || inner.as<promql::VectorSelector>() != nullptr)
-        return isNamed;
-    const auto* comparison = inner.as<promql::Binary>();
-    const auto* number =
-        comparison == nullptr ? nullptr : promql::unwrapParens(*comparison->right).as<promql::NumberLiteral>();
-    return number != nullptr &&
-        ((comparison->op == promql::Token::EqualEqual && number->value == 1) ||
-            (comparison->op == promql::Token::Greater && number->value == 0));
-}
-
 bool alwaysFires(const View& view, const AlertRule& alert)
 {
-    const auto* expression = view.expressionOf(alert);
-    return expression != nullptr && (isConstant(*expression) || isMeant(alert, *expression));
+    return prometheus::isHeartbeatRule(alert.name.value, view.expressionOf(alert));
 }
 
 void lookForNone(const View& view, Report& report)

@@ -3,6 +3,8 @@
 
 #include "alertmanager/defaults.h"
 #include "base/durations.h"
+#include "base/gotext.h"
+#include "base/text.h"
 #include "base/url.h"
 #include "deploy/rules/server_facts.h"
 #include "deploy/targets/plan.h"
@@ -77,7 +79,8 @@ Status intervalsFrom(EditedYaml& file, const Plan& plan, const YamlPath& route, 
     const YamlPath interval = route / "group_interval", list = route / "routes";
     const auto isHeartbeat = [&](std::string_view key) {
         const yaml::Node* matchers = file.at(route / key);
-        return matchers != nullptr && model::mentionsHeartbeat(settingsOf(*matchers));
+        return matchers != nullptr &&
+            (mentions(*matchers, plan.heartbeatAlert) || model::mentionsHeartbeat(settingsOf(*matchers)));
     };
     const bool stays = !plan.isLab && (isHeartbeat("matchers") || isHeartbeat("match") || isHeartbeat("match_re"));
     if (!stays && file.at(interval) != nullptr && spanAt(file, interval, minutes{5}) <= turn)
@@ -100,11 +103,31 @@ std::string labUrl(const EditedYaml& file, const Plan& plan)
     return "http://" + plan.receiver + ":8080/";
 }
 
+/// Returns whether the heartbeat has a route of its own: one that names it, or that none of the other alerts takes.
+bool hasHeartbeatRoute(const EditedYaml& file, const Plan& plan)
+{
+    if (mentions(*file.at({"route"}), plan.heartbeatAlert))
+        return true;
+    const Server* server = plan.prometheus.members.front().server;
+    if (server == nullptr || !server->prometheus)
+        return false;
+    const auto setup =
+        readAlertmanagerSetup({.text = {}, .place = {}, .root = std::make_shared<const yaml::Node>(file.root())});
+    std::set<const Route*> ofHeartbeat, ofOthers{&setup.route};
+    for (const AlertRule& alert : server->prometheus->alerts) {
+        auto labels = alert.labels;
+        labels["alertname"] = alert.name.value;
+        for (const Route* route : setup.routesOf(labels))
+            (alert.name.value == plan.heartbeatAlert ? ofHeartbeat : ofOthers).insert(route);
+    }
+    return !std::ranges::includes(ofOthers, ofHeartbeat);
+}
+
 Status heartbeat(EditedYaml& file, const Plan& plan)
 {
     const yaml::Node* route = file.at({"route"});
     const yaml::Node* receivers = file.at({"receivers"});
-    if (route == nullptr || receivers == nullptr || plan.prometheus.empty() || mentions(*route, "Watchdog"))
+    if (route == nullptr || receivers == nullptr || plan.prometheus.empty() || hasHeartbeatRoute(file, plan))
         return {};
     std::string name = "heartbeat";
     while (mentions(*receivers, name))
@@ -115,7 +138,9 @@ Status heartbeat(EditedYaml& file, const Plan& plan)
         url += url.ends_with('/') ? "heartbeat/" : "/heartbeat/";
     }
     const std::string interval = plan.alertmanager.size() > 4 ? "5m" : "1m"; // longer than a turn of all members
-    const std::string item = "- matchers: ['alertname = \"Watchdog\"']\n  receiver: " + name +
+    std::string matcher = "alertname = " + goQuote(plan.heartbeatAlert);
+    replaceAll(matcher, "'", "''");
+    const std::string item = "- matchers: ['" + matcher + "']\n  receiver: " + name +
         "\n  group_interval: " + interval + "\n  repeat_interval: 5m\n";
     HALAB_TRY(file.at({"route", "routes"}) != nullptr
             ? file.addItem({"route", "routes"}, item, reasons::heartbeat, EditedYaml::Where::First)

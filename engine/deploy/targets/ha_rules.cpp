@@ -27,7 +27,7 @@ constexpr std::string_view watchdog = R"(  - alert: Watchdog
 )";
 
 constexpr std::string_view stops = R"(  - alert: PrometheusDown
-    expr: @SERVERS@ == 0
+    expr: @STOPPED@
     for: @HOLDS@
     labels:
       severity: @SEVERITY@
@@ -123,15 +123,15 @@ std::string haRules(const Plan& plan, const Watch& watch)
     namespace detail = ha_rules_detail;
     const std::size_t members = plan.alertmanager.size();
     std::string out(detail::head);
-    out.append(plan.hasWatchdog || members == 0 ? "" : detail::watchdog)
+    out.append(plan.hasOwnHeartbeat || members == 0 ? "" : detail::watchdog)
         .append(watch.servers.empty() ? "" : detail::stops)
         .append(members > 1 ? detail::cluster : "")
         .append(watch.told > 0 ? detail::delivery : "");
     while (out.ends_with("\n\n"))
         out.pop_back();
     return fillBlanks(out,
-        {{"N", std::to_string(watch.told)}, {"SEVERITY", yaml::quoteScalar(plan.severity)}, {"SERVERS", watch.servers},
-            {"HOLDS", formatDuration(watch.holds)}});
+        {{"N", std::to_string(watch.told)}, {"SEVERITY", yaml::quoteScalar(plan.severity)},
+            {"STOPPED", yaml::quoteScalar(watch.servers + " == 0")}, {"HOLDS", formatDuration(watch.holds)}});
 }
 
 } // namespace halab::deploy

@@ -174,6 +174,9 @@ void writeHelm(const Plan& plan, Export& out)
             linesOf(fillBlanks(detail::stops,
                 {{"N", std::to_string(plan.prometheus.size())}, {"SEVERITY", quotedForYaml(plan.severity)}})));
     }
+    if (plan.heartbeatAlert != "Watchdog")
+        detail::append(values,
+            linesOf("\n# Your rules have a heartbeat of their own.\ndefaultRules:\n  disabled:\n    Watchdog: true\n"));
     if (!groups.empty()) {
         values.emplace_back();
         detail::append(values, linesOf(detail::rules));

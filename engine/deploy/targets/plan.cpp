@@ -7,6 +7,9 @@
 #include "deploy/setups.h"
 #include "deploy/targets/versions.h"
 #include "host/disk.h"
+#include "model/heartbeat.h"
+#include "prometheus/rules/heartbeat.h"
+#include "promql/engine.h"
 
 #include <algorithm>
 #include <charconv>
@@ -162,6 +165,20 @@ std::string pathBeside(const Manner& manner, const File& main, const std::string
 
 namespace plan_detail {
 
+/// Returns the name of the user's heartbeat alert. Of several, one with a well-known name is preferred.
+std::optional<std::string> findHeartbeat(const Fleet& fleet)
+{
+    const Server* server = fleet.empty() ? nullptr : fleet.members.front().server;
+    std::optional<std::string> name;
+    if (server == nullptr || !server->prometheus)
+        return name;
+    for (const AlertRule& alert : server->prometheus->alerts)
+        if (!(name && model::mentionsHeartbeat(*name)) &&
+            prometheus::isHeartbeatRule(alert.name.value, promql::parseOfAnyRelease(alert.expression.value).get()))
+            name = alert.name.value;
+    return name;
+}
+
 /// Of the program itself, or where it is published; other programs of the machine have other ones.
 bool isWebPort(const Server& server, const std::string& port)
 {
@@ -214,6 +231,7 @@ Result<Plan> makePlan(
     if (plan.machineCount() == 0)
         return fail(ErrorKind::InvalidInput, "there is no Prometheus and no Alertmanager to export");
     HALAB_TRY(plan_detail::planMachines(plan, answers));
+    plan.heartbeatAlert = plan_detail::findHeartbeat(plan.prometheus).value_or(plan.heartbeatAlert);
     plan.severity = severityIn(deployment);
     for (Fleet* fleet : {&plan.prometheus, &plan.alertmanager}) {
         planArguments(*fleet, manner, plan.isLab, plan.leftOut);

@@ -78,7 +78,8 @@ struct Plan {
     std::vector<Placement> designed; ///< the same machines, as a lab calls them; without a name where it has none
     std::vector<std::string> leftOut, changed, secrets; ///< see Export
     std::vector<std::string> prometheusSecrets, alertmanagerSecrets; ///< names of files
-    bool hasWatchdog = false; ///< the user has a dead man's switch already
+    std::string heartbeatAlert = "Watchdog"; ///< The name of the user's heartbeat, or of the one that the export adds.
+    bool hasOwnHeartbeat = false; ///< One of the user's exported rule files has that alert.
     std::string severity = "page"; ///< of new alerts: one that the user's routes know
     std::string stopAlert; ///< that fires when a Prometheus stops; empty = nobody would be told
 

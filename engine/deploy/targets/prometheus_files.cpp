@@ -63,7 +63,7 @@ Result<Lines> rules(const File& file, Duration holdLeast, Plan& plan, const std:
         const yaml::Node* list = text->at(path);
         for (std::size_t k = 0; list != nullptr && k < list->items.size(); ++k, list = text->at(path)) {
             const yaml::Node* name = memberOf(&list->items[k], "alert");
-            plan.hasWatchdog = plan.hasWatchdog || (name != nullptr && name->scalar == "Watchdog");
+            plan.hasOwnHeartbeat = plan.hasOwnHeartbeat || (name != nullptr && name->scalar == plan.heartbeatAlert);
             const auto span = spanOf(memberOf(&list->items[k], "for"));
             if (span && *span > Duration{} && *span < holdLeast && plan.isLab && !plan.answers->isAsInLab)
                 HALAB_TRY(text->replace(path / k / "for", formatDuration(holdLeast), reasons::hold));

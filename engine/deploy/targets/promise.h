@@ -25,6 +25,7 @@ struct TrialPlan {
     std::set<Promise> promises;
     std::string stopAlert; ///< that fires when a Prometheus stops
     std::string severity; ///< of test alerts
+    std::string heartbeatAlert = {};
 };
 
 struct Outcome {

@@ -120,7 +120,10 @@ Result<Export> exportDeployment(const Deployment& deployment, const Target& targ
     out.secrets.insert(out.secrets.end(), secretFlags.begin(), secretFlags.end());
     out.changed = plan->changed;
     out.serverCount = plan->prometheus.size() + plan->alertmanager.size();
-    out.trial = {.promises = {Promise::Start}, .stopAlert = plan->stopAlert, .severity = plan->severity};
+    out.trial = {.promises = {Promise::Start},
+        .stopAlert = plan->stopAlert,
+        .severity = plan->severity,
+        .heartbeatAlert = plan->heartbeatAlert};
     target.write(*plan, out);
     tellSeats(target, *plan, out);
     addPromises(*plan, out);

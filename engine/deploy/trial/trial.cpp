@@ -30,7 +30,7 @@ constexpr Duration step = seconds{5}; ///< waiting times are multiples of it
 constexpr Duration clusterMax = minutes{3};
 constexpr Duration stopLasts = minutes{4}; ///< at least: the last test alert begins after three
 constexpr Duration resolvingMax = minutes{40};
-constexpr char heartbeatAlert[] = "Watchdog", testAlert[] = "TryIt";
+constexpr char testAlert[] = "TryIt";
 
 Outcome failed(std::string why) { return {.verdict = Verdict::Failed, .detail = std::move(why)}; }
 Outcome notTried(std::string why) { return {.verdict = Verdict::NotTried, .detail = std::move(why)}; }
@@ -42,10 +42,10 @@ bool tells(const drill::Notification& one, const std::string& alert)
 }
 
 /// Its test alerts are those of the README's command, and no copies of the user's rules, which stay as they are.
-Result<drill::Scenario> scenarioFor(drill::Cluster cluster, const std::string& severity)
+Result<drill::Scenario> scenarioFor(drill::Cluster cluster, const TrialPlan& plan)
 {
     const std::string rule = "groups:\n- name: trial\n  interval: 5s\n  rules:\n  - {alert: " + std::string(testAlert) +
-        ", expr: try_it, labels: {severity: " + yaml::quoteScalar(severity) + "}}\n";
+        ", expr: try_it, labels: {severity: " + yaml::quoteScalar(plan.severity) + "}}\n";
     const auto hasRules = [](const std::string& text) {
         const auto root = yaml::load(text, {}, yaml::Dialect::GoV3);
         return root && root->find("groups") != nullptr;
@@ -60,7 +60,7 @@ Result<drill::Scenario> scenarioFor(drill::Cluster cluster, const std::string& s
     for (std::size_t i = 0; i < rules.size(); ++i)
         for (const auto& [path, text] : rules[i])
             out->cluster.nodes[i].files[path] = text;
-    out->heartbeats = {heartbeatAlert};
+    out->heartbeats = {plan.heartbeatAlert};
     return out;
 }
 
@@ -237,7 +237,7 @@ Outcome Trial::notify()
 {
     if (m_undisturbed)
         return *m_undisturbed;
-    auto scenario = scenarioFor(m_subject.cluster, m_plan.severity);
+    auto scenario = scenarioFor(m_subject.cluster, m_plan);
     if (!scenario)
         return *(m_undisturbed = notTried(scenario.error().message));
     const Duration at = m_scenario.emplace(std::move(*scenario)).failuresAt;
@@ -323,7 +323,7 @@ Outcome Trial::beat()
     for (const drill::Seen& seen : m_earlier) {
         std::optional<Duration> before;
         for (const drill::Notification& one : seen.notifications)
-            if (tells(one, heartbeatAlert)) {
+            if (tells(one, m_plan.heartbeatAlert)) {
                 first = first.value_or(one);
                 longest = std::max(longest, one.at - std::exchange(before, one.at).value_or(one.at));
                 watched = std::max(watched, seen.until - one.at);
@@ -333,8 +333,8 @@ Outcome Trial::beat()
         return explained({.promise = drill::Promise::Noticed,
             .run = {.failures = {}, .until = m_judges->usual().end, .end = m_judges->usual().end},
             .headline = filled(Words::tr("No notification for %1 comes within %2."),
-                {heartbeatAlert, formatDuration(m_judges->usual().end)}),
-            .alerts = {heartbeatAlert}});
+                {m_plan.heartbeatAlert, formatDuration(m_judges->usual().end)}),
+            .alerts = {m_plan.heartbeatAlert}});
     const auto text = [](Duration span) { return formatDuration(std::chrono::round<seconds>(span)); };
     return {.verdict = Verdict::Held,
         .waited = first->at,

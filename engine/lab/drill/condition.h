@@ -14,7 +14,7 @@ class Condition {
 public:
     explicit Condition(const std::string& expression);
 
-    bool isConstant() const { return !m_selects; }
+    bool selectsSeries() const { return m_selects; }
     /// Of its first selector, from which its alerts have their labels.
     const std::string& metric() const { return m_metric; }
     /// Whether the selector asks for a job or an instance.

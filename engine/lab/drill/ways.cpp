@@ -3,8 +3,9 @@
 #include "lab/drill/condition.h"
 #include "lab/drill/scenario.h"
 #include "lab/drill/words.h"
-#include "model/heartbeat.h"
+#include "prometheus/rules/heartbeat.h"
 #include "prometheus/template/expander.h"
+#include "promql/engine.h"
 
 #include <algorithm>
 #include <map>
@@ -273,10 +274,12 @@ Ways waysOf(const Servers& servers)
     std::vector<Sources> ofServices, ofServers;
     for (const Sources& rule : rulesOf(servers)) {
         const prometheus::RuleConfig& first = *rule.front().rule;
-        if (model::isHeartbeatName(first.alert) || Condition(first.expr).isConstant()) {
+        if (prometheus::isHeartbeatRule(first.alert, promql::parseOfAnyRelease(first.expr).get())) {
             addOnce(out.heartbeats, first.alert);
             continue;
         }
+        if (!Condition(first.expr).selectsSeries()) // such as a reminder at a fixed hour
+            continue;
         Subjects subjects = subjectsOf(rule, servers);
         std::ranges::move(subjects.instances, std::back_inserter(subjects.areServers ? ofServers : ofServices));
     }

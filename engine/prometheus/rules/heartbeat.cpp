@@ -1,0 +1,49 @@
+#include "prometheus/rules/heartbeat.h"
+
+#include "model/heartbeat.h"
+#include "promql/functions.h"
+
+#include <algorithm>
+#include <array>
+
+namespace halab::prometheus {
+
+namespace {
+
+/// Returns whether the expression has a result while all is well: `up`, `up == 1` or `up > 0`.
+bool firesWhileHealthy(const promql::Expr& expr)
+{
+    const auto& inner = promql::unwrapParens(expr);
+    const auto* comparison = inner.as<promql::Binary>();
+    if (comparison == nullptr)
+        return inner.as<promql::VectorSelector>() != nullptr;
+    const auto* number = promql::unwrapParens(*comparison->right).as<promql::NumberLiteral>();
+    return number != nullptr &&
+        ((comparison->op == promql::Token::EqualEqual && number->value == 1) ||
+            (comparison->op == promql::Token::Greater && number->value == 0));
+}
+
+} // namespace
+
+bool isConstant(const promql::Expr& expr)
+{
+    if (expr.as<promql::VectorSelector>() != nullptr || expr.as<promql::MatrixSelector>() != nullptr)
+        return false;
+    if (const auto* call = expr.as<promql::Call>()) {
+        constexpr std::array<std::string_view, 8> calendar{
+            "hour", "minute", "month", "year", "day_of_month", "day_of_week", "day_of_year", "days_in_month"};
+        if (std::ranges::find(calendar, call->function->name) != calendar.end())
+            return false;
+    }
+    return std::ranges::all_of(
+        promql::childrenOf(expr), [](const promql::ExprPtr* child) { return isConstant(**child); });
+}
+
+bool isHeartbeatRule(std::string_view alertName, const promql::Expr* expr)
+{
+    if (expr == nullptr)
+        return model::isHeartbeatName(alertName);
+    return isConstant(*expr) || (model::mentionsHeartbeat(alertName) && firesWhileHealthy(*expr));
+}
+
+} // namespace halab::prometheus
