@@ -1,6 +1,5 @@
 #include "cluster/alert_texts.h"
 
-#include "alertmanager/config/matcher_parser.h"
 #include "base/json.h"
 #include "base/words.h"
 #include "deploy/sources/source.h"
@@ -69,37 +68,6 @@ std::string filledIn(const std::string& text, const AlertLabels& labels)
 }
 
 } // namespace
-
-Result<AlertLabels> readLabels(const std::string& text)
-{
-    AlertLabels out;
-    int line = 0;
-    std::size_t begin = 0;
-    while (begin <= text.size()) {
-        const auto end = std::min(text.find('\n', begin), text.size());
-        auto one = text.substr(begin, end - begin);
-        begin = end + 1;
-        ++line;
-        const auto last = one.find_last_not_of(" \t\r,");
-        one.erase(last == std::string::npos ? 0 : last + 1);
-        if (one.empty())
-            continue;
-        const auto place = filled(Words::tr("line %1: "), {std::to_string(line)});
-        const auto matchers = alertmanager::parseMatchers(one);
-        if (!matchers)
-            return fail(ErrorKind::InvalidInput, place + Words::tr("write labels as name=\"value\""));
-        for (const auto& matcher : *matchers) {
-            if (matcher.type() != model::Matcher::Type::Equal)
-                return fail(ErrorKind::InvalidInput,
-                    place + Words::tr("a label needs one exact value: ") + matcher.name() + "=\"…\"");
-            out[matcher.name()] = matcher.value();
-        }
-    }
-    std::erase_if(out, [](const auto& label) { return label.second.empty(); }); // as if it was not there
-    if (out.empty())
-        return fail(ErrorKind::InvalidInput, Words::tr("an alert needs at least one label"));
-    return out;
-}
 
 QString labelsText(const AlertLabels& labels)
 {

@@ -5,6 +5,7 @@
 #include "base/result.h"
 #include "deploy/prometheus_setup.h"
 #include "lab/exercise/snapshot.h"
+#include "program/alert_labels.h"
 
 #include <QString>
 
@@ -14,11 +15,7 @@
 
 namespace halab::app {
 
-using AlertLabels = std::map<std::string, std::string>;
-
-/// `name="value"`, a line each or with commas between them. Errors name the line.
-Result<AlertLabels> readLabels(const std::string& text);
-/// The same the other way, alertname first.
+/// Returns the labels as readLabels() takes them, with alertname first.
 QString labelsText(const AlertLabels& labels);
 
 /// Its name, for people.

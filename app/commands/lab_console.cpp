@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "commands/text_chart.h"
 #include "lab/nodes/faults.h"
+#include "program/alert_labels.h"
 #include "program/export_folder.h"
 #include "program/terminal.h"
 
@@ -68,17 +69,10 @@ Said perform(lab::Session& session, const lab::Fault& fault, const std::string& 
 /// To all Alertmanagers, again and again, as a Prometheus would.
 Said fire(lab::Session& session, const std::string& rest)
 {
-    const auto words = typedWords(rest);
-    const auto wrong = [] { return refuse("Write it so: fire NAME [LABEL=VALUE …]."); };
-    if (words.empty() || words.front().empty() || words.front().find('=') != std::string::npos)
-        return wrong();
-    lab::PostedAlert alert{.nodes = {}, .labels = {{"alertname", words.front()}}};
-    for (std::size_t i = 1; i < words.size(); ++i) {
-        const auto equals = words[i].find('=');
-        if (equals == 0 || equals == std::string::npos)
-            return wrong();
-        alert.labels.emplace(words[i].substr(0, equals), words[i].substr(equals + 1));
-    }
+    const auto labels = readNamedAlert(rest);
+    if (!labels)
+        return refuse("Write it so: fire NAME [LABEL=VALUE …]. In this line, " + labels.error().message + ".");
+    lab::PostedAlert alert{.nodes = {}, .labels = *labels};
     for (const auto& node : session.exercise().nodes)
         if (node.kind == lab::NodeKind::Alertmanager)
             alert.nodes.push_back(node.name);

@@ -1,7 +1,9 @@
 #include "pages/answer_cards.h"
 
+#include "alertmanager/config/matcher_parser.h"
 #include "base/rfc3339.h"
 #include "widgets/lab_time.h"
+#include "widgets/shown_text.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -82,8 +84,10 @@ QString matchersText(const json::Value& matchers)
     QStringList parts;
     forEach(matchers, [&](const json::Value& matcher) {
         const bool regex = matcher["isRegex"].boolOr(false), equal = matcher["isEqual"].boolOr(true);
-        const QString op = regex ? (equal ? QStringLiteral("=~") : QStringLiteral("!~")) : (equal ? QStringLiteral("=") : QStringLiteral("!="));
-        parts << textOf(matcher["name"]) + op + u'"' + textOf(matcher["value"]) + u'"';
+        using enum model::Matcher::Type;
+        const auto type = regex ? (equal ? Regex : NotRegex) : (equal ? Equal : NotEqual);
+        const auto made = model::Matcher::make(type, matcher["name"].text(), matcher["value"].text());
+        parts << shownLine(made ? alertmanager::matcherText(*made) : made.error().message);
     });
     return u'{' + parts.join(QStringLiteral(", ")) + u'}';
 }

@@ -1,5 +1,7 @@
 #include "pages/silence_dialog.h"
 
+#include "alertmanager/config/matcher_parser.h"
+#include "alertmanager/config/matcher_utf8.h"
 #include "model/heartbeat.h"
 #include "base/json.h"
 #include "base/rfc3339.h"
@@ -24,6 +26,12 @@ namespace halab::app {
 constexpr int previewLines = 2;
 
 namespace silence_dialog {
+
+/// Parses the matchers of the form as amtool does.
+Result<std::vector<model::Matcher>> parseMatchers(const QString& text)
+{
+    return alertmanager::parseMatchers(text.trimmed().toStdString(), alertmanager::MatcherMode::Fallback);
+}
 
 /// Nobody wants to silence the heartbeat.
 void addMatcher(QStringList& matchers, const std::string& alert)
@@ -52,32 +60,6 @@ QStringList matchersOfRules(const lab::Snapshot& snapshot)
 }
 
 } // namespace silence_dialog
-
-bool parseFormMatchers(const QString& text, QList<FormMatcher>& matchers, QString& error)
-{
-    static const QRegularExpression one(
-        QStringLiteral("\\G\\s*([a-zA-Z_][a-zA-Z0-9_]*)\\s*(=~|!~|!=|=)\\s*(?:\"((?:[^\"\\\\]|\\\\.)*)\"|([^\\s,\"{}]*))\\s*(,|$)"));
-    matchers.clear();
-    QString rest = text.trimmed();
-    if (rest.startsWith(u'{') && rest.endsWith(u'}'))
-        rest = rest.mid(1, rest.size() - 2).trimmed();
-    qsizetype at = 0;
-    while (at < rest.size()) {
-        const auto match = one.match(rest, at);
-        if (!match.hasMatch()) {
-            error = SilenceDialog::tr("%1 is not a matcher. Write it as name=\"value\".").arg(rest.mid(at).trimmed());
-            return false;
-        }
-        const auto op = match.captured(2);
-        QString value = match.captured(3).isNull() ? match.captured(4) : match.captured(3);
-        value.replace(QStringLiteral("\\\""), QStringLiteral("\"")).replace(QStringLiteral("\\\\"), QStringLiteral("\\"));
-        matchers << FormMatcher{match.captured(1), value, op.contains(u'~'), !op.startsWith(u'!')};
-        at = match.capturedEnd();
-    }
-    if (matchers.isEmpty())
-        error = SilenceDialog::tr("A silence needs at least one matcher.");
-    return !matchers.isEmpty();
-}
 
 SilenceDialog::SilenceDialog(LabAccess& controller, const QString& node, QWidget* parent)
     : QDialog(parent)
@@ -165,18 +147,15 @@ void SilenceDialog::propose()
 
 void SilenceDialog::preview()
 {
-    QList<FormMatcher> matchers;
-    QString error;
-    const bool valid = parseFormMatchers(m_matchers->text(), matchers, error);
-    m_create->setEnabled(valid);
-    if (!valid)
-        return m_preview->setText(error);
+    const auto matchers = silence_dialog::parseMatchers(m_matchers->text());
+    m_create->setEnabled(matchers && !matchers->empty());
+    if (!matchers)
+        return m_preview->setText(tr("%1 is not a matcher. Write it as name=\"value\".").arg(m_matchers->text().trimmed()));
+    if (matchers->empty())
+        return m_preview->setText(tr("A silence needs at least one matcher."));
     QByteArray target = "/api/v2/alerts?active=true";
-    for (const auto& matcher : matchers) {
-        const QString op = matcher.isRegex ? (matcher.isEqual ? QStringLiteral("=~") : QStringLiteral("!~"))
-                                           : (matcher.isEqual ? QStringLiteral("=") : QStringLiteral("!="));
-        target += "&filter=" + QUrl::toPercentEncoding(matcher.name + op + u'"' + matcher.value + u'"');
-    }
+    for (const auto& matcher : *matchers)
+        target += "&filter=" + QByteArray::fromStdString(alertmanager::matcherText(matcher)).toPercentEncoding();
     m_controller.request(m_node, "GET", target, {}, this, [this](const LabAccess::Answer& answer) {
         const auto alerts = json::parse(answer.body.toStdString());
         if (answer.status != 200 || !alerts)
@@ -190,19 +169,17 @@ void SilenceDialog::preview()
 
 QByteArray SilenceDialog::body() const
 {
-    QList<FormMatcher> matchers;
-    QString error;
-    parseFormMatchers(m_matchers->text(), matchers, error);
+    const auto matchers = silence_dialog::parseMatchers(m_matchers->text()).value_or(std::vector<model::Matcher>());
     const auto snapshot = m_controller.snapshot();
     const Time now = snapshot ? snapshot->now : Time{};
     json::Writer writer;
     writer.beginObject().key("matchers").beginArray();
     for (const auto& matcher : matchers)
         writer.beginObject()
-            .field("name", matcher.name.toStdString())
-            .field("value", matcher.value.toStdString())
-            .field("isRegex", matcher.isRegex)
-            .field("isEqual", matcher.isEqual)
+            .field("name", matcher.name())
+            .field("value", matcher.value())
+            .field("isRegex", matcher.isRegex())
+            .field("isEqual", matcher.isEqual())
             .endObject();
     writer.endArray()
         .field("startsAt", formatRfc3339Milli(now))

@@ -39,13 +39,4 @@ private:
     QPushButton* m_create = nullptr;
 };
 
-/// One matcher of the form, as the API takes it.
-struct FormMatcher {
-    QString name, value;
-    bool isRegex = false, isEqual = true;
-};
-
-/// `alertname="X", job=~"a|b"` → matchers; an error in plain words.
-bool parseFormMatchers(const QString& text, QList<FormMatcher>& matchers, QString& error);
-
 } // namespace halab::app

@@ -63,6 +63,18 @@ class FireTest : public QObject {
     }
 
 private Q_SLOTS:
+    void readsLabelsOfScripts()
+    {
+        const AlertLabels expected{{"alertname", "Full"}, {"a", "b"}, {"team", "db, 'ops'"}};
+        for (const char* text :
+            {"Full a=b team=\"db, 'ops'\"", "Full a=\"b\", team=\"db, 'ops'\"", "Full{a=\"b\",team=\"db, 'ops'\"}",
+                "Full { a=b , team=\"db, 'ops'\" } ", "\"Full\" a=b c= \"team=db, 'ops'\""})
+            QVERIFY2(readNamedAlert(text) == expected, text);
+        for (const char* text :
+            {"", "a=b", "Full a", "Full a='b'", "Full a=“b”", "Full a=~b", "Full a!=b", "Full a=\"b"})
+            QVERIFY2(!readNamedAlert(text), text);
+    }
+
     void initTestCase() { LabWindow::useOwnSettings(); }
     void init() { QSettings().clear(); }
 

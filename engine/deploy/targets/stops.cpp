@@ -1,6 +1,7 @@
 // Whether anybody is alerted when one of the Prometheus servers stops. The rules are tried on what the others would
 // see: its `up` falls to 0.
 
+#include "base/text.h"
 #include "deploy/targets/plan.h"
 #include "deploy/yaml_values.h"
 #include "promql/engine.h"
@@ -137,16 +138,16 @@ std::string alertThatFires(const Plan& plan, const Trial& trial, const ConfigFil
     return {};
 }
 
-std::string joinedPattern(const std::set<std::string>& values)
+/// Returns a PromQL matcher for any of the values. Dots stay unescaped, so that addresses remain readable.
+std::string matcherForAny(const std::string& label, const std::set<std::string>& values)
 {
-    std::string out;
-    for (const std::string& value : values) {
-        out += out.empty() ? "" : "|";
-        for (const char c : value)
-            out.append(std::string_view("\\+*?()[]{}^$|\"").find(c) == std::string_view::npos ? "" : "\\\\")
-                .append(1, c);
-    }
-    return values.size() == 1 ? "=\"" + out + "\"" : "=~\"" + out + "\"";
+    using Type = model::Matcher::Type;
+    static const Regex special = *Regex::compile(R"([\\+*?()\[\]{}^$|])");
+    const auto pattern =
+        joined(values, "|", [](const std::string& value) { return special.replaceAll(value, "\\$0"); });
+    const auto matcher = values.size() == 1 ? model::Matcher::make(Type::Equal, label, *values.begin())
+                                            : model::Matcher::make(Type::Regex, label, pattern);
+    return matcher ? matcher->toString() : label + "!=\"\""; // only an oversized pattern fails
 }
 
 } // namespace stops_detail
@@ -177,8 +178,8 @@ std::string selectorOfServers(const Plan& plan, const yaml::Node& configuration)
         if (found != series.end())
             jobs.emplace(found->second.get("job"));
     }
-    return "up{" + (jobs.empty() ? "" : "job" + detail::joinedPattern(jobs) + ", ") + "instance" +
-        detail::joinedPattern(instances) + "}";
+    return "up{" + (jobs.empty() ? "" : detail::matcherForAny("job", jobs) + ", ") +
+        detail::matcherForAny("instance", instances) + "}";
 }
 
 } // namespace halab::deploy
