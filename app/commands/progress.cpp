@@ -1,5 +1,6 @@
 #include "commands/progress.h"
 
+#include "base/human_duration.h"
 #include "base/text.h"
 #include "base/visible.h"
 #include "host/vocabulary.h"
@@ -112,7 +113,7 @@ std::string lineOf(const lab::RoundView& round, const std::vector<lab::RoundView
     out += std::string(width - round.title.size() + 2, ' ') + std::to_string(round.told) +
         (round.told == 1 ? " notification" : " notifications");
     if (round.told > 0)
-        out += "  after " + lab::spokenDuration(round.after);
+        out += "  after " + formatHumanDuration(round.after);
     return out + (round.verdict == lab::Verdict::Fail && !round.text.empty() ? "  " + round.text : "");
 }
 

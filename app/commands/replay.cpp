@@ -1,6 +1,7 @@
 // halab replay FILE: what happened in a recorded run, and what two runs of a lab have not in common.
 
 #include "base/flags.h"
+#include "base/human_duration.h"
 #include "commands/commands.h"
 #include "commands/lab_play.h"
 #include "lab/checks/judge.h"
@@ -77,7 +78,7 @@ std::string sideText(const lab::ComparedCheck::Side& side)
 {
     const bool hasTime = side.verdict == lab::Verdict::Pass && side.elapsed > Duration::zero();
     return std::string(mark(side.verdict)) + " " + std::to_string(side.earned) +
-        (hasTime ? " (" + lab::spokenDuration(side.elapsed) + ")" : "");
+        (hasTime ? " (" + formatHumanDuration(side.elapsed) + ")" : "");
 }
 
 int tellComparison(const lab::Account& one, const lab::Account& other, const std::string& otherName)

@@ -1,6 +1,7 @@
 #include "course/way_choice.h"
 
 #include "course/measures.h"
+#include "widgets/lab_time.h"
 #include "widgets/tab_strip.h"
 #include "widgets/wrap_label.h"
 
@@ -16,13 +17,6 @@ namespace {
 const QString wayKey = QStringLiteral("course/way"), wholeCourseTab = QStringLiteral("way");
 
 QString tabOfWay(const WayInfo& way) { return wholeCourseTab + u'-' + way.id; }
-
-QString hoursAndMinutes(int minutes)
-{
-    constexpr int hour = 60;
-    return minutes < hour ? WayChoice::tr("%1 min").arg(minutes)
-                          : WayChoice::tr("%1 h %2 min").arg(minutes / hour).arg(minutes % hour);
-}
 
 } // namespace
 
@@ -80,9 +74,10 @@ void WayChoice::refresh()
         for (const auto& item : day)
             whole += item.minutes;
     if (ids.isEmpty())
-        return m_about->setText(tr("Everything takes %1. Choose how much time you have.").arg(hoursAndMinutes(own)));
+        return m_about->setText(
+            tr("Everything takes %1. Choose how much time you have.").arg(distanceText(std::chrono::minutes{own})));
     const auto takes = tr("%1 on your own, %2 in a class. You have done %3 of %4.")
-                           .arg(hoursAndMinutes(own), hoursAndMinutes(whole))
+                           .arg(distanceText(std::chrono::minutes{own}), distanceText(std::chrono::minutes{whole}))
                            .arg(done)
                            .arg(ids.size());
     m_about->setText((chosen.about + u' ' + takes).trimmed());

@@ -176,8 +176,8 @@ NodeMarks FiguresPage::marks() const
         constexpr double faintest = 0.25;
         const double late = m_figure.end > 0 ? std::min(1.0, step.after / m_figure.end) : 0;
         for (const auto& node : step.nodes)
-            out[node] = {
-                .text = isFirst ? tr("created here") : shortTime(step.after), .strength = 1 - (late * (1 - faintest))};
+            out[node] = {.text = isFirst ? tr("created here") : distanceText(step.after),
+                .strength = 1 - (late * (1 - faintest))};
     }
     return out;
 }

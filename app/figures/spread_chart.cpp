@@ -2,6 +2,7 @@
 
 #include "query/chart_scale.h"
 #include "theme/theme.h"
+#include "widgets/lab_time.h"
 #include "widgets/shown_text.h"
 
 #include <QKeyEvent>
@@ -172,7 +173,7 @@ void SpreadChart::paintOver(QPainter& painter)
         return;
     const auto& step = m_figure.steps[read];
     const auto text =
-        QStringLiteral("%1  %2").arg(shortTime(step.after), shownLine(step.nodes.join(QStringLiteral(", "))));
+        QStringLiteral("%1  %2").arg(distanceText(step.after), shownLine(step.nodes.join(QStringLiteral(", "))));
     const auto point = positionOf(read);
     const double high = QFontMetrics(Theme::mono(0.92)).height() + 8;
     paintNote(painter, {point.x(), std::min(point.y() + 8, plotArea().bottom() - high)}, text, colors.lines.value(1));

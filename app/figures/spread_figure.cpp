@@ -88,7 +88,7 @@ QString missingText(const Audience& audience, const lab::Snapshot& snapshot)
 /// "120 to 510 ms": both in the same unit.
 QString betweenText(double from, double to)
 {
-    const auto start = shortTime(from), end = shortTime(to);
+    const auto start = distanceText(from), end = distanceText(to);
     const auto unit = end.section(u' ', 1);
     return SpreadText::tr("%1 to %2").arg(start.endsWith(u' ' + unit) ? start.section(u' ', 0, 0) : start, end);
 }
@@ -98,7 +98,7 @@ QString expectedText(const SpreadTheory& theory)
     if (theory.latest.empty() || !std::isfinite(theory.soonest.back()))
         return SpreadText::tr("no reliable estimate");
     const double from = theory.soonest.back(), to = theory.latest.back();
-    return std::isfinite(to) ? betweenText(from, to) : SpreadText::tr("%1 or more").arg(shortTime(from));
+    return std::isfinite(to) ? betweenText(from, to) : SpreadText::tr("%1 or more").arg(distanceText(from));
 }
 
 QString ruleText(const std::vector<GossipMember>& members)
@@ -106,7 +106,7 @@ QString ruleText(const std::vector<GossipMember>& members)
     if (members.size() < 2)
         return {};
     const auto& one = members.front();
-    const auto every = shortTime(seconds(one.interval));
+    const auto every = distanceText(seconds(one.interval));
     if (std::ranges::any_of(members, [&](const auto& other) { return other != one; }))
         return SpreadText::tr("The Alertmanagers gossip with different settings. Compare their flags.");
     const int others = std::min(one.fanOut, int(members.size()) - 1);
@@ -149,13 +149,6 @@ QString namesText(const QStringList& names, const QString& common)
 
 } // namespace
 
-QString shortTime(double seconds)
-{
-    return seconds < 0.9995
-        ? QStringLiteral("%1 ms").arg(seconds * 1000, 0, 'f', seconds < 0.00095 && seconds > 0 ? 1 : 0)
-        : spanText(seconds);
-}
-
 SpreadFigure spreadFigure(const Spread& spread, const lab::Snapshot& snapshot, std::optional<Time> moment,
     const GossipMembers& gossip, SpreadTheories& theories)
 {
@@ -196,7 +189,7 @@ SpreadFigure spreadFigure(const Spread& spread, const lab::Snapshot& snapshot, s
         figure.summary = SpreadText::tr("There is only one Alertmanager, so it did not have to spread.");
     } else if (audience.missing.empty()) {
         const auto old = knowing - int(audience.newcomers.size());
-        const auto after = shortTime(seconds(last->at - spread.madeAt()));
+        const auto after = distanceText(seconds(last->at - spread.madeAt()));
         figure.summary = old == 1 ? SpreadText::tr("No other Alertmanager was running when it was created.")
                                   : (old == 2 ? SpreadText::tr("Both had it after %1 (expected: %2).")
                                               : SpreadText::tr("All %3 had it after %1 (expected: %2)."))
@@ -231,9 +224,9 @@ FigureTable SpreadFigure::table() const
         const auto names = isFirst ? first : namesText(step.nodes, common);
         const auto whole =
             isFirst ? SpreadText::tr("%1, created here").arg(first) : step.nodes.join(QStringLiteral(", "));
-        out.rows << FigureRow{
-            .cells = {QString::number(step.known), isFirst ? SpreadText::tr("created") : shortTime(step.after), names},
-            .toolTip = SpreadText::tr("%1 had it after %2: %3").arg(step.known).arg(shortTime(step.after), whole),
+        out.rows << FigureRow{.cells = {QString::number(step.known),
+                                  isFirst ? SpreadText::tr("created") : distanceText(step.after), names},
+            .toolTip = SpreadText::tr("%1 had it after %2: %3").arg(step.known).arg(distanceText(step.after), whole),
             .isFaint = step.isAhead};
     }
     return out;

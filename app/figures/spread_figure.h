@@ -47,7 +47,4 @@ using GossipMembers = std::map<std::string, GossipMember>;
 SpreadFigure spreadFigure(const Spread& spread, const lab::Snapshot& snapshot, std::optional<Time> moment,
     const GossipMembers& gossip, SpreadTheories& theories);
 
-/// "421 ms", "31.2 s".
-QString shortTime(double seconds);
-
 } // namespace halab::app

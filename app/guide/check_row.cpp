@@ -47,7 +47,7 @@ QString timeText(const lab::CheckView& check)
     if (!passed && check.left > Duration::zero())
         return CheckRow::tr("%1 s left").arg(decimalText(seconds(check.left)));
     if (passed)
-        return isTimed(check) ? secondsText(check.elapsed) : QString();
+        return isTimed(check) ? distanceText(check.elapsed) : QString();
     return windowText(check);
 }
 
@@ -59,7 +59,7 @@ QString timeSentence(const lab::CheckView& check)
             check.elapsed < check.windowTo; // else nothing came, and the time is that of the window
         if (!isTimed(check) || (!isWorthIt && check.sum.empty()))
             return {};
-        const auto after = CheckRow::tr("after %1").arg(secondsText(check.elapsed));
+        const auto after = CheckRow::tr("after %1").arg(distanceText(check.elapsed));
         return check.sum.empty() ? after : QStringLiteral("%1 = %2").arg(after, namedSum(check.sum));
     }
     if (!check.running || check.verdict == lab::Verdict::Fail)
@@ -99,12 +99,6 @@ QString timeTip(const lab::CheckView& check)
 }
 
 } // namespace
-
-QString secondsText(Duration time)
-{
-    const double s = seconds(time);
-    return CheckRow::tr("%1 s").arg(s, 0, 'f', s < 1 ? 2 : s < 100 ? 1 : 0);
-}
 
 int CheckRow::pointsWidth() { return qRound(1.55 * Theme::letter()); }
 

@@ -43,7 +43,4 @@ private:
     ScoreBar* m_bar = nullptr;
 };
 
-/// "0.48 s", "6.7 s", "109 s".
-QString secondsText(Duration time);
-
 } // namespace halab::app

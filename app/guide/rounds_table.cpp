@@ -3,6 +3,7 @@
 #include "guide/check_row.h"
 #include "theme/theme.h"
 #include "widgets/card_widget.h"
+#include "widgets/lab_time.h"
 #include "widgets/shown_text.h"
 #include "widgets/wrap_label.h"
 
@@ -116,7 +117,7 @@ void RoundRow::show(const lab::RoundView& round)
                             : CardRow::Mark::Todo);
     m_title->setText(shownLine(round.title));
     m_told->setText(toldText(round));
-    m_after->setText(round.told > 0 ? secondsText(round.after) : QString());
+    m_after->setText(round.told > 0 ? distanceText(round.after) : QString());
     m_both->setText(m_told->text().isEmpty() ? QString()
             : round.told == 0                ? tr("never sent")
                                              : tr("sent %1, after %2").arg(m_told->text(), m_after->text()));

@@ -1,5 +1,6 @@
 #include "program/recording_file.h"
 
+#include "base/human_duration.h"
 #include "host/world.h"
 #include "lab/checks/judge.h"
 
@@ -13,7 +14,7 @@ Result<lab::Recording> openRecording(const std::string& path)
 
 std::string aboutRun(const lab::RecordedLab& lab, Duration length)
 {
-    return lab::spokenDuration(length) + " of lab time, timing " + lab.timing + ", " + lab.runtime + ", seed " +
+    return formatHumanDuration(length) + " of lab time, timing " + lab.timing + ", " + lab.runtime + ", seed " +
         std::to_string(lab.seed);
 }
 

@@ -18,15 +18,6 @@ struct QueryText {
 
 QString counted(double number) { return QLocale(QString::fromStdString(Words::language())).toString(number, 'f', 0); }
 
-QString spanOf(double seconds)
-{
-    if (seconds < 0.001)
-        return QStringLiteral("%1 ms").arg(decimalText(seconds * 1000, 2));
-    if (seconds < 1)
-        return QStringLiteral("%1 ms").arg(decimalText(seconds * 1000, seconds < 0.01 ? 1 : 0));
-    return QStringLiteral("%1 s").arg(decimalText(seconds, 2));
-}
-
 /// The metrics that the expression names and the node does not have.
 QStringList missingMetrics(const QString& expression, const QStringList& metrics)
 {
@@ -59,7 +50,7 @@ QString summaryText(const QueryAnswer& answer)
         what = answer.type == QueryAnswer::Type::Scalar ? detail::QueryText::tr("a scalar") : detail::QueryText::tr("a string");
     else
         what = series == 1 ? detail::QueryText::tr("1 series") : detail::QueryText::tr("%1 series").arg(detail::counted(double(series)));
-    const auto time = detail::spanOf(answer.evaluationSeconds.value_or(answer.seconds));
+    const auto time = distanceText(answer.evaluationSeconds.value_or(answer.seconds));
     if (!answer.samplesTouched)
         return detail::QueryText::tr("%1 in %2").arg(what, time);
     if (*answer.samplesTouched == 1)
@@ -72,12 +63,12 @@ QString detailText(const QueryAnswer& answer)
     namespace detail = answer_texts_detail;
     QStringList lines{detail::QueryText::tr("Points in the result: %1").arg(detail::counted(double(answer.points)))};
     if (answer.evaluationSeconds)
-        lines << detail::QueryText::tr("Evaluated in %1").arg(detail::spanOf(*answer.evaluationSeconds));
+        lines << detail::QueryText::tr("Evaluated in %1").arg(distanceText(*answer.evaluationSeconds));
     if (answer.samplesTouched)
         lines << detail::QueryText::tr("Samples read: %1").arg(detail::counted(*answer.samplesTouched));
     if (answer.samplesPeak)
         lines << detail::QueryText::tr("Most samples in memory at once: %1").arg(detail::counted(*answer.samplesPeak));
-    lines << detail::QueryText::tr("Total time: %1").arg(detail::spanOf(answer.seconds));
+    lines << detail::QueryText::tr("Total time: %1").arg(distanceText(answer.seconds));
     return lines.join(u'\n');
 }
 

@@ -1,5 +1,6 @@
 #include "story/story_lanes.h"
 
+#include "base/human_duration.h"
 #include "explain/words.h"
 #include "theme/theme.h"
 #include "widgets/shown_text.h"
@@ -162,7 +163,7 @@ QString StoryLanes::tipOf(int moment) const
     if (m_chosen < 0 || m_chosen == moment)
         return text;
     const auto span = one.at - m_story.moments[std::size_t(m_chosen)].at;
-    const auto words = QString::fromStdString(explain::spanWords(std::chrono::abs(span)));
+    const auto words = QString::fromStdString(formatHumanDuration(std::chrono::abs(span)));
     return text + u'\n' +
         (span < Duration{} ? tr("%1 before the selected mark") : tr("%1 after the selected mark")).arg(words);
 }

@@ -1,5 +1,6 @@
 #include "story/story_page.h"
 
+#include "base/human_duration.h"
 #include "base/rfc3339.h"
 #include "base/words.h"
 #include "explain/files.h"
@@ -75,7 +76,7 @@ QString choiceOf(const Story& story, const Explanation& explanation)
     if (explanation.about.size() < 2)
         return StoryPage::tr("failed attempts");
     const auto at = explanation.about.back().message->cameAt();
-    const auto later = wordsOf(explain::spanWords(at - explanation.about.front().message->cameAt()));
+    const auto later = wordsOf(formatHumanDuration(at - explanation.about.front().message->cameAt()));
     if (explanation.message == 0) // it follows one of another story
         return StoryPage::tr("2, %1 apart").arg(later);
     const auto text = StoryPage::tr("%1, %2 later, %3")
@@ -317,7 +318,7 @@ QString StoryPage::clocksTold() const
         if (member.ahead != Duration{})
             out += (member.ahead > Duration{} ? tr("; the clock of %1 was %2 ahead")
                                               : tr("; the clock of %1 was %2 behind"))
-                       .arg(shownLine(name), wordsOf(explain::spanWords(std::chrono::abs(member.ahead))));
+                       .arg(shownLine(name), wordsOf(formatHumanDuration(std::chrono::abs(member.ahead))));
     if (std::ranges::any_of(m_account.members, [](const auto& member) { return member.second.isToldApart; }))
         out += tr("; the log lines have no names, so the first Alertmanager is the one that notified first");
     return out;
@@ -360,7 +361,7 @@ void StoryPage::showExplanation()
     };
     QList<CardAction> plays;
     if (ruling.replay) {
-        const auto better = tr("Replay with %1").arg(wordsOf(explain::spanWords(ruling.replay->better)));
+        const auto better = tr("Replay with %1").arg(wordsOf(formatHumanDuration(ruling.replay->better)));
         const auto again = tr("Replay unchanged");
         plays = {{.id = QStringLiteral("playBetter"), .label = better, .accessibleName = better},
             {.id = QStringLiteral("playAgain"), .label = again, .accessibleName = again}};

@@ -1,5 +1,6 @@
 #include "story/story_picture.h"
 
+#include "base/human_duration.h"
 #include "explain/words.h"
 #include "widgets/shown_text.h"
 
@@ -165,7 +166,7 @@ void StoryPicture::placeFolds(const StorySizes& sizes)
 {
     const QFontMetricsF metrics(sizes.font);
     for (const auto& fold : m_axis.folds()) {
-        const auto text = StoryText::tr("%1 left out").arg(QString::fromStdString(explain::spanWords(fold.span)));
+        const auto text = StoryText::tr("%1 left out").arg(QString::fromStdString(formatHumanDuration(fold.span)));
         const qreal length = metrics.horizontalAdvance(text);
         const qreal bottom = std::min(m_lanes.back().y + length / 2, height(sizes));
         m_folds.push_back({.text = text, .box = QRectF(fold.left, bottom - length, fold.right - fold.left, length)});
@@ -234,7 +235,7 @@ void StoryPicture::placeLate(const StorySizes& sizes)
         return;
     const qreal y = m_lanes[std::size_t(laneOf(looked->member))].y - sizes.bar * 0.5 - sizes.pitch * 0.2;
     m_late = {from, y, until, y};
-    m_lateText = StoryText::tr("%1 too late").arg(QString::fromStdString(explain::spanWords(came->at - looked->at)));
+    m_lateText = StoryText::tr("%1 too late").arg(QString::fromStdString(formatHumanDuration(came->at - looked->at)));
     m_taken.emplace_back(from, y - sizes.bar / 2, until - from, sizes.bar);
 }
 

@@ -1,5 +1,6 @@
 // What members were at between two moments of a story.
 
+#include "base/human_duration.h"
 #include "explain/words.h"
 #include "story/story_picture.h"
 #include "widgets/shown_text.h"
@@ -24,7 +25,7 @@ struct StretchText {
     Q_DECLARE_TR_FUNCTIONS(Story)
 };
 
-QString spanOf(Time from, Time until) { return QString::fromStdString(explain::spanWords(until - from)); }
+QString spanOf(Time from, Time until) { return QString::fromStdString(formatHumanDuration(until - from)); }
 
 /// What a member did since its last flush.
 struct Progress {

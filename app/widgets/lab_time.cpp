@@ -1,5 +1,6 @@
 #include "widgets/lab_time.h"
 
+#include "base/human_duration.h"
 #include "base/words.h"
 
 #include <cmath>
@@ -25,19 +26,17 @@ QString decimalText(double value, int digits) { return QString::fromStdString(Wo
 
 QString spanText(double s)
 {
-    if (s < 60)
-        return QStringLiteral("%1 s").arg(decimalText(s, s < 10 ? 1 : 0));
-    const int minutes = int(std::round(s / 60));
-    if (minutes < 60)
-        return QStringLiteral("%1 min").arg(minutes);
-    return minutes % 60 == 0 ? QStringLiteral("%1 h").arg(minutes / 60)
-                             : QStringLiteral("%1 h %2 min").arg(minutes / 60).arg(minutes % 60);
+    // Less precise for longer spans, so that a running count changes calmly.
+    const double step = s < 10 ? 0.1 : s < 120 ? 1 : 60;
+    return distanceText(std::round(s / step) * step);
 }
 
-QString distanceText(Duration span)
+QString distanceText(Duration span) { return QString::fromStdString(formatHumanDuration(span)); }
+
+QString distanceText(double s)
 {
-    const double s = seconds(span);
-    return s < 0.1 ? QStringLiteral("%1 ms").arg(decimalText(s * 1000, s < 0.01 ? 1 : 0)) : spanText(s);
+    constexpr double limit = 9e9; // of a Duration
+    return distanceText(Duration{std::llround(std::fmin(std::fmax(s, -limit), limit) * 1e9)});
 }
 
 } // namespace halab::app

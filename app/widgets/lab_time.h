@@ -18,7 +18,8 @@ QString decimalText(double value, int digits = 1);
 /// "9.1 s", "2 min", "1 h 5 min".
 QString spanText(double seconds);
 
-/// The same for what may be short: "9 ms", "3.0 s".
+/// formatHumanDuration() for the window: "9 ms", "31.2 s".
 QString distanceText(Duration span);
+QString distanceText(double seconds);
 
 } // namespace halab::app

@@ -1,5 +1,6 @@
 #include "window/lab_head.h"
 
+#include "base/human_duration.h"
 #include "cluster/design_menu.h"
 #include "guide/step_bar.h"
 #include "lab/checks/judge.h"
@@ -35,7 +36,7 @@ QString datesTold(Time now, Duration behind)
     const auto told = LabHead::tr("Time since the lab started.\nThe nodes' clock says %1, ").arg(date);
     if (std::chrono::abs(behind) < std::chrono::seconds{1})
         return told + LabHead::tr("like this machine's clock.");
-    const auto span = QString::fromStdString(lab::spokenDuration(std::chrono::abs(behind)));
+    const auto span = QString::fromStdString(formatHumanDuration(std::chrono::abs(behind)));
     return told +
         (behind > Duration::zero() ? LabHead::tr("%1 behind this machine's clock.")
                                    : LabHead::tr("%1 ahead of this machine's clock."))

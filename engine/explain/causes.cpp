@@ -1,5 +1,6 @@
 #include "explain/causes.h"
 
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "explain/rulings.h"
 #include "explain/words.h"
@@ -58,7 +59,7 @@ Ruling whatIsSeen(const Repeat& repeat)
 {
     return {.answer = filled(Words::tr("%1 came from %2, %3 after one from %4. HA Lab does not know why."),
                 {rulings::theMessage(repeat), repeat.again.member,
-                    spanWords(repeat.again.cameAt() - repeat.before.cameAt()), repeat.before.member}),
+                    formatHumanDuration(repeat.again.cameAt() - repeat.before.cameAt()), repeat.before.member}),
         .because = Words::tr("None of the causes that it knows fits the events below.")};
 }
 

@@ -1,5 +1,6 @@
 #include "explain/interrupted.h"
 
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "explain/turns.h"
 #include "explain/words.h"
@@ -83,7 +84,7 @@ private:
                 ? filled(Words::tr("%1 flushed the group, and crashed or was killed before the answer came"),
                       {flush.member})
                 : filled(Words::tr("the log of %1 ends %2 after it flushed the group"),
-                      {flush.member, spanWords(member->second.until - flush.at)})});
+                      {flush.member, formatHumanDuration(member->second.until - flush.at)})});
     }
 
     const Record& m_record;

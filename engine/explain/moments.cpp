@@ -1,5 +1,6 @@
 #include "explain/moments.h"
 
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "explain/words.h"
 
@@ -57,7 +58,7 @@ std::string momentWords(const Fact& fact)
     case What::ConfigLoaded:
         return Words::tr("loaded its configuration");
     case What::Slept:
-        return filled(Words::tr("was suspended for %1"), {spanWords(fact.took.value_or(Duration{}))});
+        return filled(Words::tr("was suspended for %1"), {formatHumanDuration(fact.took.value_or(Duration{}))});
     case What::AlertCame:
         if (!fact.peer.empty())
             return filled(
@@ -68,14 +69,16 @@ std::string momentWords(const Fact& fact)
     case What::Flushed:
         return flushWords(fact);
     case What::Waited:
-        return filled(Words::tr("started to wait for its turn: %1"), {spanWords(fact.took.value_or(Duration{}))});
+        return filled(
+            Words::tr("started to wait for its turn: %1"), {formatHumanDuration(fact.took.value_or(Duration{}))});
     case What::KeptSilent:
         return filled(Words::tr("sent nothing because of %1"), {fact.text});
     case What::Sent:
         if (fact.isOpen())
             return filled(Words::tr("%1 received the notification and has not answered yet"), {receiver});
         return filled(Words::tr("%1 accepted the notification%2%3"),
-            {receiver, (fact.took >= shortAnswer ? filled(Words::tr(", after %1"), {spanWords(*fact.took)}) : ""),
+            {receiver,
+                (fact.took >= shortAnswer ? filled(Words::tr(", after %1"), {formatHumanDuration(*fact.took)}) : ""),
                 (fact.number > 1 ? filled(Words::tr(", on attempt %1"), {std::to_string(fact.number)}) : "")});
     case What::Unconfirmed:
         return filled(Words::tr("%1 received the notification, but no confirmation came back"), {receiver});

@@ -1,3 +1,4 @@
+#include "base/human_duration.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "base/words.h"
@@ -80,8 +81,8 @@ std::string headline(const Story& story)
     const auto span = story.messages.back().at - story.messages.front().at;
     return receiverWords(story.target) + " got " + countWords(story.messages.size(), "message") + " about " +
         (others.empty() ? group : joined(others) + " and " + group) +
-        (story.messages.size() > 2          ? " within " + spanWords(span)
-                : story.messages.size() > 1 ? ", " + spanWords(span) + " apart"
+        (story.messages.size() > 2          ? " within " + formatHumanDuration(span)
+                : story.messages.size() > 1 ? ", " + formatHumanDuration(span) + " apart"
                                             : "") +
         (story.uncertain > 0 ? ", and perhaps " + std::to_string(story.uncertain) + " more" : "");
 }
@@ -205,7 +206,7 @@ void addMembers(const Account& account, Lines& lines)
             "line has a name.");
     for (const auto& [name, member] : account.members) {
         if (member.ahead != Duration{})
-            lines.push_back("The clock of " + name + " is " + spanWords(std::chrono::abs(member.ahead)) +
+            lines.push_back("The clock of " + name + " is " + formatHumanDuration(std::chrono::abs(member.ahead)) +
                 (member.ahead > Duration{} ? " ahead" : " behind") +
                 ", according to the gossip in both logs. Its times are corrected here.");
         if (member.hasLog && !member.tellsAll)

@@ -1,5 +1,6 @@
 // The sender of the later message could not know of the earlier one.
 
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "explain/rulings.h"
 #include "explain/troubles.h"
@@ -148,7 +149,7 @@ Ruling apart(const Repeat& repeat)
     if (const auto lost = repeat.cluster.lostSince(blind.member, unseen.member, began))
         return {.is = Answer::Yes,
             .answer = filled(Words::tr("%1 came because %2 had lost contact with %3 %4 earlier."),
-                {theMessage(repeat), blind.member, unseen.member, spanWords(began - *lost)}),
+                {theMessage(repeat), blind.member, unseen.member, formatHumanDuration(began - *lost)}),
             .because = withoutGossip(),
             .advice = networkAdvice()};
     const auto* failure = repeat.cluster.joinFailure(blind.member, began);

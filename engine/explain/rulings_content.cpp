@@ -1,6 +1,8 @@
 // A message that had something to say. The reason that its sender gives only counts if the sender knew of the message
 // before it: each half of a split cluster has a good reason of its own.
 
+#include "base/durations.h"
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "explain/contents.h"
 #include "explain/rulings.h"
@@ -115,15 +117,15 @@ Ruling reminder(const Repeat& repeat)
     if (isSaid || isRepeated || (interval && gap > *interval - std::chrono::seconds{1})) {
         return tellsOf(repeat,
             filled(Words::tr("is a reminder: the alerts were still firing after repeat_interval%1."),
-                {(interval ? ", " + spanWords(*interval) : std::string())}));
+                {(interval ? ", " + formatDuration(*interval) : std::string())}));
     }
     if (interval)
-        return no(filled(Words::tr("Not a reminder: repeat_interval is %1"), {spanWords(*interval)}));
+        return no(filled(Words::tr("Not a reminder: repeat_interval is %1"), {formatDuration(*interval)}));
     if (again.looked) // nodes that run here say it
         return no();
     static constexpr Duration shortest = std::chrono::seconds{30};
     return gap < shortest
-        ? no(filled(Words::tr("Not a reminder: the second came %1 after the first"), {spanWords(gap)}))
+        ? no(filled(Words::tr("Not a reminder: the second came %1 after the first"), {formatHumanDuration(gap)}))
         : unknown(Words::tr("whether repeat_interval had passed"));
 }
 

@@ -1,3 +1,4 @@
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "explain/rulings.h"
 #include "explain/turns.h"
@@ -99,7 +100,7 @@ Ruling udpBlocked(const Repeat& repeat)
         .because =
             filled(Words::tr("They see each other over TCP, but notification logs travel over UDP. %1 checked %2 "
                              "after %3 had notified, and the log entry of %3 had not arrived."),
-                {second, spanWords(lost->late), first}),
+                {second, formatHumanDuration(lost->late), first}),
         .advice = Words::tr("Open the cluster port (9094 by default) between all Alertmanagers for UDP, not only for "
                             "TCP."),
         .conclusions = {lookedInVain(lost->turns, lost->wait)}};
@@ -114,7 +115,7 @@ Ruling gossipLost(const Repeat& repeat)
     const auto& second = lost->turns.second;
     Ruling out{.is = Answer::Yes,
         .answer = filled(Words::tr("%1 came because the log entry of %2 had not reached %3 when %3 checked, %4 later."),
-            {theMessage(repeat), first.member, second.member, spanWords(lost->late)}),
+            {theMessage(repeat), first.member, second.member, formatHumanDuration(lost->late)}),
         .conclusions = {lookedInVain(lost->turns, lost->wait)}};
     gossip_detail::explainDelay(repeat, *lost, out);
     return out;

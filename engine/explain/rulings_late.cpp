@@ -1,5 +1,6 @@
 // A message that says what is no longer so, because its sender did not know better when it flushed.
 
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "explain/contents.h"
 #include "explain/rulings.h"
@@ -98,7 +99,7 @@ void explainWait(const Repeat& repeat, Duration wait, Ruling& ruling)
     const auto& again = repeat.again;
     if (const auto* last = flushBefore(repeat, *before.flush); last != nullptr && *before.flushed - last->at <= wait) {
         ruling.because = filled(Words::tr("%1 waited %2 for its turn, but %3 flushed the group again after %4."),
-            {again.member, spanWords(wait), before.member, spanWords(*before.flushed - last->at)});
+            {again.member, formatHumanDuration(wait), before.member, formatHumanDuration(*before.flushed - last->at)});
         ruling.advice = Words::tr("Make group_interval longer than the last Alertmanager waits. It waits one "
                                   "--cluster.peer-timeout for each Alertmanager before it.");
         ruling.facts = {last};
@@ -111,7 +112,7 @@ void explainWait(const Repeat& repeat, Duration wait, Ruling& ruling)
     }
     ruling.because = filled(Words::tr("The two do not flush at the same time: %1 flushed %2 after %3, which waited %4 "
                                       "for its turn."),
-        {before.member, spanWords(apart), again.member, spanWords(wait)});
+        {before.member, formatHumanDuration(apart), again.member, formatHumanDuration(wait)});
     if (const auto* restart = lastRestart(repeat)) {
         ruling.because += " " +
             filled(Words::tr("Before that, %1 had loaded its configuration, which restarts the timers of its groups."),
@@ -177,7 +178,8 @@ Ruling overtaken(const Repeat& repeat)
         ? Words::tr("%1 is out of date. %2 had flushed the group %3 earlier, before the alerts fired again.")
         : Words::tr("%1 is out of date. %2 had flushed the group %3 earlier, when the alerts were still firing.");
     Ruling out{.is = Answer::Yes,
-        .answer = filled(flushed, {theMessage(repeat), again.member, spanWords(again.cameAt() - *again.flushed)}) +
+        .answer =
+            filled(flushed, {theMessage(repeat), again.member, formatHumanDuration(again.cameAt() - *again.flushed)}) +
             " " + filled(meanwhile, {before.member, isOldEnd ? "firing" : "resolved"}),
         .because = Words::tr("A notification says what was true at its flush, however late it arrives.")};
     if (wasWaiting)

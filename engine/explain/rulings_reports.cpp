@@ -1,5 +1,6 @@
 // "Resolved" and "firing" that do not follow from what happened to the alert, but from who reported it.
 
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "explain/rulings.h"
 #include "explain/turns.h"
@@ -116,7 +117,7 @@ Ruling ranOut(const Repeat& repeat)
                 {theMessage(repeat), change.alert.name, last.member}),
             .because = filled(Words::tr("An alert counts as resolved when it is not sent again in time. %1 last "
                                         "received it %2 before its flush, from %3."),
-                {last.member, spanWords(change.flush.at - last.at), sender}),
+                {last.member, formatHumanDuration(change.flush.at - last.at), sender}),
             .facts = {&last, &change.latest}};
         if (const auto* pause = repeat.cluster.pause(last.member, last.at, change.flush.at)) {
             out.because += " " + filled(Words::tr("%1 was suspended in that time."), {last.member});

@@ -1,6 +1,7 @@
 // One member's turn came before the other one was done.
 
 #include "alertmanager/defaults.h"
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "explain/rulings.h"
 #include "explain/turns.h"
@@ -35,7 +36,7 @@ std::string waitWords(const Wait& wait, const Turns& turns, bool isToBlame)
     const bool isBound = wait.nearly == Words::tr("less than ", "a time");
     return filled(isToBlame && isShort && !isBound ? Words::tr("waited only %1%2 for its turn")
                                                    : Words::tr("waited %1%2 for its turn"),
-        {wait.nearly, spanWords(wait.span)});
+        {wait.nearly, formatHumanDuration(wait.span)});
 }
 
 std::string failureWords(const std::string& receiver, const Turns& turns)
@@ -43,7 +44,7 @@ std::string failureWords(const std::string& receiver, const Turns& turns)
     const auto& first = turns.first;
     if (turns.answer && first.attempts > 1 && !first.failure)
         return filled(Words::tr("%1 accepted the notification of %2 only after %3, on attempt %4"),
-            {receiver, memberWords(first.member), spanWords(*turns.answer), std::to_string(first.attempts)});
+            {receiver, memberWords(first.member), formatHumanDuration(*turns.answer), std::to_string(first.attempts)});
     return filled(Words::tr("an attempt of %1 to notify %2 failed"), {memberWords(first.member), receiver});
 }
 
@@ -54,14 +55,15 @@ std::string delayWords(const std::string& receiver, const Turns& turns, const Wa
     const auto member = memberWords(first.member);
     const auto flushed = *turns.second.flushed;
     if (first.flushed > wait.looked)
-        return filled(Words::tr("%1 flushed the group %2 later"), {member, spanWords(*first.flushed - flushed)});
+        return filled(
+            Words::tr("%1 flushed the group %2 later"), {member, formatHumanDuration(*first.flushed - flushed)});
     if (!turns.answer || first.isOpen)
         return filled(Words::tr("the notification of %1 was not delivered yet"), {member});
     if (*turns.answer >= wait.span && first.at > wait.looked)
-        return filled(Words::tr("%1 took %2 to answer %3"), {receiver, spanWords(*turns.answer), member});
+        return filled(Words::tr("%1 took %2 to answer %3"), {receiver, formatHumanDuration(*turns.answer), member});
     if (first.at > wait.looked)
-        return filled(
-            Words::tr("%1 answered %2 only %3 after that flush"), {receiver, member, spanWords(first.at - flushed)});
+        return filled(Words::tr("%1 answered %2 only %3 after that flush"),
+            {receiver, member, formatHumanDuration(first.at - flushed)});
     return filled(Words::tr("the log entry of %1 was still on its way"), {member});
 }
 
@@ -93,10 +95,10 @@ std::string turnAdvice(const Turns& turns, const Wait& wait)
     if (first.at + slack < due && wait.looked + slack < due)
         return filled(Words::tr("Keep the default of %1, 15s, or use a longer time if your receivers are slow. %2 "
                                 "would then have checked its log %3 after the entry was written."),
-            {flag, second.member, spanWords(due - first.at)});
+            {flag, second.member, formatHumanDuration(due - first.at)});
     return filled(Words::tr("Raise %1, so that %2 waits clearly longer than %3. The entry was written that long after "
                             "its flush."),
-        {flag, second.member, spanWords(first.at - *second.flushed)});
+        {flag, second.member, formatHumanDuration(first.at - *second.flushed)});
 }
 
 } // namespace short_turn_detail

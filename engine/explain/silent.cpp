@@ -1,6 +1,7 @@
 #include "explain/silent.h"
 
 #include "alertmanager/defaults.h"
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "explain/doubts.h"
 #include "explain/words.h"
@@ -160,7 +161,7 @@ Ruling endedBefore(const Case& one)
         return {.is = Answer::No};
     const auto until = one.record.members.at(flush->member).until;
     return because(filled(Words::tr("The log of %1 ends %2 after the flush, before a notification was sent."),
-        {flush->member, spanWords(until - flush->at)}));
+        {flush->member, formatHumanDuration(until - flush->at)}));
 }
 
 struct Cause {

@@ -1,5 +1,6 @@
 #include "explain/turns.h"
 
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "explain/words.h"
 
@@ -101,12 +102,12 @@ Wait waitOf(const Turns& turns, Time arrived)
     if (second.answered)
         return concluded(std::max(all - *second.answered, Duration{}), {},
             filled(Words::tr("from its flush to its notification, minus %1 for the receiver's answer"),
-                {spanWords(*second.answered)}));
+                {formatHumanDuration(*second.answered)}));
     if (const auto& answer = turns.answer; answer && *answer <= all)
         return concluded(all - *answer, Words::tr("about ", "a time"),
             filled(
                 Words::tr("%1 from its flush to its notification, minus %2 for the receiver's answer to the other one"),
-                {spanWords(all), spanWords(*answer)}));
+                {formatHumanDuration(all), formatHumanDuration(*answer)}));
     return concluded(std::min(arrived, second.at) - *second.flushed, Words::tr("less than ", "a time"),
         Words::tr("its notification was already on its way when the entry arrived"));
 }
@@ -117,7 +118,7 @@ Conclusion lookedInVain(const Turns& turns, const Wait& wait)
         .member = turns.second.member,
         .what = filled(Words::tr("%1waited %2%3, found no log entry"),
             {(turns.position ? filled(Words::tr("position %1: "), {std::to_string(*turns.position)}) : std::string()),
-                wait.nearly, spanWords(wait.span)}),
+                wait.nearly, formatHumanDuration(wait.span)}),
         .how = wait.how,
         .isObserved = turns.second.looked.has_value()};
 }

@@ -14,14 +14,6 @@
 
 namespace halab::explain {
 
-std::string spanWords(Duration span)
-{
-    using namespace std::chrono;
-    if (abs(span) >= minutes{1})
-        return formatDuration(round<std::chrono::seconds>(span));
-    return Words::number(goFormatF(std::round(seconds(span) * 10) / 10)) + " s";
-}
-
 std::string clockWords(Time at)
 {
     const auto text = formatRfc3339Milli(at); // 2026-12-20T01:02:39.611Z

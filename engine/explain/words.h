@@ -9,8 +9,6 @@
 
 namespace halab::explain {
 
-/// "0.4 s", "1 s", "4 s", "1m30s"
-std::string spanWords(Duration span);
 /// "03:14:12.129"
 std::string clockWords(Time at);
 /// "18 December 2026"

@@ -37,7 +37,7 @@ private Q_SLOTS:
         QCOMPARE(cards.size(), 1);
         QCOMPARE(cards[0].title, QStringLiteral("{job=\"prometheus\"} → web.hook"));
         QCOMPARE(cards[0].rows.back().mark, CardRow::Mark::Current);
-        QCOMPARE(cards[0].rows.back().right, QStringLiteral("6.0 s"));
+        QCOMPARE(cards[0].rows.back().right, QStringLiteral("6 s"));
     }
 
     void aNodeThatIsDownWaitsForNothing()
@@ -67,7 +67,7 @@ private Q_SLOTS:
         const auto waiting = std::find_if(rows.begin(), rows.end(), [](const CardRow& row) { return row.mark == CardRow::Mark::Current; });
         QVERIFY(waiting != rows.end());
         QCOMPARE(waiting->text, QStringLiteral("Position 1: waits 15 s"));
-        QCOMPARE(waiting->right, QStringLiteral("9.0 s"));
+        QCOMPARE(waiting->right, QStringLiteral("9 s"));
         QCOMPARE(rows.back().text, QStringLiteral("Send"));
     }
 

@@ -458,7 +458,7 @@ private Q_SLOTS:
         QVERIFY2(now().contains(QStringLiteral("alertmanager-2, sent: no log entry found")), qPrintable(now()));
         key(Qt::Key_Left);
         QVERIFY2(now().contains(QStringLiteral("firing, to webhook")) &&
-                now().contains(QStringLiteral("3.0 s after the previous one")),
+                now().contains(QStringLiteral("3 s after the previous one")),
             qPrintable(now()));
         key(Qt::Key_Up);
         QVERIFY2(now().contains(QStringLiteral("alertmanager-1")), qPrintable(now()));

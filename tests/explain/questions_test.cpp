@@ -80,7 +80,7 @@ private Q_SLOTS:
         row("another label", {notified("A").line(11, label), notified("B")},
             {"cluster label \"blue\"", "prevent this: Give all Alertmanagers of one cluster the same --cluster.label"});
         const auto resolved = [](Log log) { return log.flush(300, shop, fast).sentAbout(300, shop); };
-        row("it ran out", {resolved(notified().alert(60, slow))}, {"only ran out", "last received it 4m"});
+        row("it ran out", {resolved(notified().alert(60, slow))}, {"only ran out", "last received it 4 min"});
         row("the clock of Prometheus is ahead", {resolved(notified().alert(290, slow)).alert(350, fast)},
             {"are resolved", "!ran out"});
         row("it was resolved", {resolved(notified().alert(200, fast))}, {"are resolved", "!ran out"});

@@ -76,8 +76,7 @@ private Q_SLOTS:
         QCOMPARE(runner.worst(), Verdict::Unknown);
         QCOMPARE(runner.score(), 0);
         QCOMPARE(runner.view().steps[0].checks[0].text,
-            std::string(
-                "Not judged: this machine was too slow and fell 2.0 s behind. Try again when it is less busy."));
+            std::string("Not judged: this machine was too slow and fell 2 s behind. Try again when it is less busy."));
 
         world.m_late = 0s;
         stop();

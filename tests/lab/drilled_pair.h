@@ -2,6 +2,7 @@
 
 // A sound pair on two machines, for drills, and a way to give it a flaw.
 
+#include "base/human_duration.h"
 #include "base/text.h"
 #include "lab/drill/drill.h"
 #include "lab/drill/words.h"
@@ -119,7 +120,8 @@ inline QString textOf(const halab::lab::drill::Report& report)
         out += finding.id + " " + finding.headline + " (" + std::to_string(finding.rows.size()) + " rows, at " +
             std::to_string(finding.run.at.count()) + ")\n";
         for (const auto& line : finding.story)
-            out += "    " + halab::lab::drill::spanWords(line.at) + ": " + line.text + "\n";
+            out += "    " + formatHumanDuration(std::chrono::round<std::chrono::seconds>(line.at)) + ": " + line.text +
+                "\n";
     }
     return QString::fromStdString(out + joined(report.assumed, "\n") + "\n\n" + joined(report.notTried, "\n"));
 }

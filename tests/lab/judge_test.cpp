@@ -1,6 +1,7 @@
 // How a check turns what happens into pass, fail or not known yet: each temporal operator over
 // a made-up course of events.
 
+#include "base/human_duration.h"
 #include "lab/checks/judge.h"
 #include "lab/runner/time_sum.h"
 #include "support/registry.h"
@@ -537,8 +538,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<QList<double>>("arrivals");
         QTest::addColumn<QString>("text");
-        QTest::newRow("late") << QList<double>{35} << "It came too late, after 35.0 s. It was expected between 10.0 s and 30.0 s.";
-        QTest::newRow("early") << QList<double>{5} << "It came too early, after 5.0 s. It was expected between 10.0 s and 30.0 s.";
+        QTest::newRow("late") << QList<double>{35} << "It came too late, after 35 s. It was expected between 10 s and 30 s.";
+        QTest::newRow("early") << QList<double>{5} << "It came too early, after 5 s. It was expected between 10 s and 30 s.";
         QTest::newRow("two") << QList<double>{12, 13} << "2 came";
         QTest::newRow("one early, one in time") << QList<double>{5, 12} << "2 came";
         QTest::newRow("none") << QList<double>{} << "0 came";
@@ -565,11 +566,11 @@ private Q_SLOTS:
     {
         QTest::addColumn<qint64>("ms");
         QTest::addColumn<QString>("text");
-        QTest::newRow("nothing") << qint64(0) << "0 ms";
+        QTest::newRow("nothing") << qint64(0) << "0 s";
         QTest::newRow("gossip") << qint64(89) << "89 ms";
         QTest::newRow("a scrape") << qint64(20600) << "20.6 s";
         QTest::newRow("almost a second") << qint64(999) << "999 ms";
-        QTest::newRow("a notification") << qint64(109000) << "109.0 s";
+        QTest::newRow("a notification") << qint64(109000) << "1 min 49 s";
         QTest::newRow("a reminder of a reminder") << qint64(620000) << "10 min 20 s";
     }
 
@@ -577,7 +578,7 @@ private Q_SLOTS:
     {
         QFETCH(qint64, ms);
         QFETCH(QString, text);
-        QCOMPARE(QString::fromStdString(halab::lab::spokenDuration(std::chrono::milliseconds{ms})), text);
+        QCOMPARE(QString::fromStdString(halab::formatHumanDuration(std::chrono::milliseconds{ms})), text);
     }
 };
 

@@ -1,6 +1,7 @@
 // The Alertmanagers have the alert: why did they notify never, late, or again?
 
 #include "alertmanager/defaults.h"
+#include "base/human_duration.h"
 #include "base/regex.h"
 #include "base/text.h"
 #include "base/words.h"
@@ -143,8 +144,8 @@ Inquiry::Found Inquiry::sentLate() const
             wait->at + waitOf(*wait) + alertmanager::defaultPeerTimeout < (*late)->at)
             continue;
         Cause out{.keyword = "peer-timeout-long",
-            .why = filled(
-                Words::tr("%1 waits %2 for the peers before it to notify first."), {node, spanText(waitOf(*wait))}),
+            .why = filled(Words::tr("%1 waits %2 for the peers before it to notify first."),
+                {node, formatHumanDuration(std::chrono::round<std::chrono::seconds>(waitOf(*wait)))}),
             .helps = Words::tr("Use a shorter --cluster.peer-timeout. The default is 15s.")};
         setFlag(out, Kind::Alertmanager, "cluster.peer-timeout", "15s");
         return out;
@@ -154,9 +155,9 @@ Inquiry::Found Inquiry::sentLate() const
             continue;
         if ((*late)->reason == reason::newAlerts) {
             Cause out{.keyword = "shared-group",
-                .why =
-                    filled(Words::tr("%1 joins a group that has just notified, so it waits for group_interval (%2)."),
-                        {alert->name, spanText(route->groupInterval)}),
+                .why = filled(
+                    Words::tr("%1 joins a group that has just notified, so it waits for group_interval (%2)."),
+                    {alert->name, formatHumanDuration(std::chrono::round<std::chrono::seconds>(route->groupInterval))}),
                 .helps = Words::tr("Add alertname to group_by, or use a shorter group_interval.")};
             show(out, route->groupIntervalPlace);
             return out;
@@ -166,7 +167,8 @@ Inquiry::Found Inquiry::sentLate() const
                 if (its->receiver.value == m_finding.receiver && its->groupWait < route->groupWait) {
                     Cause out =
                         routesDiffer(filled(Words::tr("%1 notifies after its group_wait of %2. That of %3 is %4."),
-                            {node, spanText(route->groupWait), other, spanText(its->groupWait)}));
+                            {node, formatHumanDuration(std::chrono::round<std::chrono::seconds>(route->groupWait)),
+                                other, formatHumanDuration(std::chrono::round<std::chrono::seconds>(its->groupWait))}));
                     show(out, route->groupWaitPlace);
                     return out;
                 }
@@ -207,7 +209,7 @@ Inquiry::Found Inquiry::sentAgain() const
         (answer->kind == kind::notificationSend || again.at - one.at < std::chrono::seconds{1})) {
         Cause out{.keyword = "peer-timeout-short",
             .why = filled(Words::tr("%1 waits only %2. By then it has not heard that %3 has notified."),
-                {again.node, spanText(*timeout), one.node}),
+                {again.node, formatHumanDuration(std::chrono::round<std::chrono::seconds>(*timeout)), one.node}),
             .helps = Words::tr("Use a longer --cluster.peer-timeout. The default is 15s.")};
         setFlag(out, Kind::Alertmanager, "cluster.peer-timeout", "15s");
         return out;
@@ -233,7 +235,8 @@ Inquiry::Found Inquiry::receiverTimesOut() const
         Cause out{.keyword = "receiver-timeout",
             .why = filled(Words::tr("%1 gives up on the receiver %2 after %3, and sends the notification again. The "
                                     "receiver gets each attempt."),
-                {failed->node, failed->fieldText("receiver"), spanText(waited)}),
+                {failed->node, failed->fieldText("receiver"),
+                    formatHumanDuration(std::chrono::round<std::chrono::seconds>(waited))}),
             .helps = its->timeout ? Words::tr("Give the receiver more time with a longer timeout.")
                                   : Words::tr("Give the receiver more time with a longer group_interval.")};
         for (const std::string& node : nodes(Kind::Alertmanager)) {

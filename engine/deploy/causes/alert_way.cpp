@@ -1,6 +1,7 @@
 // From the condition of an alert to the Alertmanagers: where did it stop?
 
 #include "base/durations.h"
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "deploy/causes/edits.h"
 #include "deploy/causes/inquiry.h"
@@ -217,7 +218,7 @@ Inquiry::Found Inquiry::firesLater() const
             continue;
         Cause out{.keyword = "replica-slower",
             .why = filled(Words::tr("%1 needs at least %2 to fire %3. Its intervals are longer than those of %4."),
-                {slow, spanText(took), alert->name, node}),
+                {slow, formatHumanDuration(std::chrono::round<std::chrono::seconds>(took)), alert->name, node}),
             .helps = Words::tr("Give all replicas the same intervals, and their rules the same “for”.")};
         for (std::size_t i = 0; i < its.size(); ++i) {
             const auto* value = alert_way_detail::valueAt(server(slow), its[i].map, its[i].key);
@@ -255,7 +256,8 @@ Inquiry::Found Inquiry::sendingWaits() const
         Cause out{.keyword = "send-timeout",
             .why = filled(Words::tr("%1 waits %2 for an answer from %3. Meanwhile it sends no alerts to the other "
                                     "Alertmanagers."),
-                {post->node, spanText(end - begin), post->fieldText("to")}),
+                {post->node, formatHumanDuration(std::chrono::round<std::chrono::seconds>(end - begin)),
+                    post->fieldText("to")}),
             .helps = Words::tr("Keep the timeout below alertmanagers at 10s.")};
         for (const std::string& node : nodes(Kind::Prometheus))
             for (const auto& entry : server(node).prometheus.value_or(PrometheusSetup{}).alertmanagers)

@@ -206,6 +206,4 @@ const lint::Finding* Inquiry::addLinted(Cause& cause, std::initializer_list<std:
     return nullptr;
 }
 
-std::string Inquiry::spanText(Duration span) { return formatDuration(std::chrono::round<std::chrono::seconds>(span)); }
-
 } // namespace halab::deploy

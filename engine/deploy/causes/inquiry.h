@@ -79,7 +79,6 @@ private:
     void setFlag(Cause& cause, Kind kind, std::string_view flag, const std::string& value) const;
     /// The places, repairs and advice of the first of these rules that `check` has found; null for none.
     const lint::Finding* addLinted(Cause& cause, std::initializer_list<std::string_view> rules) const;
-    static std::string spanText(Duration span);
 
     const Subject& m_subject;
     const std::vector<lint::Finding>& m_linted;

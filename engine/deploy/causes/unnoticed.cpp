@@ -1,6 +1,7 @@
 // A failure makes no alert fire: why not?
 
 #include "base/gotext.h"
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "deploy/causes/edits.h"
 #include "deploy/causes/inquiry.h"
@@ -74,7 +75,10 @@ Inquiry::Found Inquiry::firesTooLate() const
             continue;
         Cause out{.keyword = "for-too-long",
             .why = filled(Words::tr("%1 is pending after %2, and then waits for its “for” of %3."),
-                {its->name.value, spanText(Witness::timeOf(*pending) - m_finding.run.at), spanText(*its->holds)}),
+                {its->name.value,
+                    formatHumanDuration(
+                        std::chrono::round<std::chrono::seconds>(Witness::timeOf(*pending) - m_finding.run.at)),
+                    formatHumanDuration(std::chrono::round<std::chrono::seconds>(*its->holds))}),
             .helps = Words::tr("Use a shorter “for”, or accept that you learn of the failure later.")};
         show(out, its->holdsPlace);
         return out;

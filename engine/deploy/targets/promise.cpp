@@ -1,6 +1,7 @@
 #include "deploy/targets/promise.h"
 
 #include "base/durations.h"
+#include "base/human_duration.h"
 #include "base/words.h"
 
 #include <array>
@@ -28,7 +29,7 @@ std::string sentenceOf(const Outcome& outcome)
         return filled(Words::tr("Not tried: %1"), {text});
     return outcome.waited == Duration{}
         ? filled(Words::tr("Holds: %1"), {text})
-        : filled(Words::tr("Holds after %1: %2"), {formatDuration(outcome.waited), text});
+        : filled(Words::tr("Holds after %1: %2"), {formatHumanDuration(outcome.waited), text});
 }
 
 } // namespace halab::deploy

@@ -1,6 +1,7 @@
 // README.md of an export: what it is, what it is not, and how to see that it works.
 
 #include "base/durations.h"
+#include "base/human_duration.h"
 #include "base/visible.h"
 #include "deploy/targets/reasons.h"
 #include "deploy/targets/versions.h"
@@ -131,7 +132,7 @@ void setOutcomes(Export& what, std::vector<Outcome> outcomes)
             if (proof.promise != outcome.promise)
                 continue;
             if (outcome.verdict == Outcome::Verdict::Held)
-                proof.shows += " In the trial, this took " + formatDuration(outcome.waited) + ".";
+                proof.shows += " In the trial, this took " + formatHumanDuration(outcome.waited) + ".";
             else
                 proof.shows += outcome.verdict == Outcome::Verdict::Failed ? " In the trial, this DID NOT HOLD."
                                                                            : " This could not be tried.";

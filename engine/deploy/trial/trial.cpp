@@ -1,6 +1,7 @@
 #include "deploy/trial/trial.h"
 
 #include "base/durations.h"
+#include "base/human_duration.h"
 #include "base/json.h"
 #include "base/text.h"
 #include "base/words.h"
@@ -270,7 +271,7 @@ Outcome Trial::stopPrometheus()
         return out;
     if (!m_stopTold)
         return failed(filled(Words::tr("No notification for %1 comes within %2."),
-            {m_plan.stopAlert, formatDuration(m_run.until - at)}));
+            {m_plan.stopAlert, formatHumanDuration(m_run.until - at)}));
     return {.verdict = Verdict::Held,
         .waited = m_stopTold->at - at,
         .detail = filled(Words::tr("%1 goes to the receiver %2."), {m_plan.stopAlert, m_stopTold->receiver})};
@@ -291,7 +292,7 @@ Outcome Trial::startPrometheus()
     const auto end = std::ranges::find_if(all, isEnd);
     if (end == all.end())
         return failed(filled(Words::tr("No notification for %1 comes within %2."),
-                          {m_plan.stopAlert, formatDuration(resolvingMax)}) +
+                          {m_plan.stopAlert, formatHumanDuration(resolvingMax)}) +
             " " + filled(Words::tr("Look at send_resolved of the receiver %1."), {m_stopTold->receiver}));
     const Duration waited = end->at - m_run.until;
     m_player->advance(m_run, {}); // the peers have had their turn then
@@ -333,9 +334,9 @@ Outcome Trial::beat()
         return explained({.promise = drill::Promise::Noticed,
             .run = {.failures = {}, .until = m_judges->usual().end, .end = m_judges->usual().end},
             .headline = filled(Words::tr("No notification for %1 comes within %2."),
-                {m_plan.heartbeatAlert, formatDuration(m_judges->usual().end)}),
+                {m_plan.heartbeatAlert, formatHumanDuration(m_judges->usual().end)}),
             .alerts = {m_plan.heartbeatAlert}});
-    const auto text = [](Duration span) { return formatDuration(std::chrono::round<seconds>(span)); };
+    const auto text = [](Duration span) { return formatHumanDuration(std::chrono::round<seconds>(span)); };
     return {.verdict = Verdict::Held,
         .waited = first->at,
         .detail = longest > Duration{}

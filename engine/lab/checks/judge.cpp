@@ -1,5 +1,6 @@
 #include "lab/checks/judge.h"
 
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "lab/exercise/vocabulary.h"
 #include "lab/evidence/absence.h"
@@ -50,17 +51,6 @@ Scope scopeOf(const Temporal& time, const Judge::Anchor& anchor)
 }
 
 } // namespace judge_detail
-
-std::string spokenDuration(Duration d)
-{
-    const double s = std::max(0.0, seconds(d));
-    if (s < 0.9995)
-        return Words::number(s * 1000, 0) + " ms";
-    if (s < 599.95)
-        return Words::number(s, 1) + " s";
-    const auto whole = std::lround(s);
-    return std::to_string(whole / 60) + " min " + std::to_string(whole % 60) + " s";
-}
 
 std::string spokenSpeed(double speed)
 {
@@ -134,7 +124,7 @@ void Judge::decide(Verdict verdict, Duration elapsed, bool settled)
     m_ownWords.clear();
     m_elapsed = std::max(Duration::zero(), elapsed);
     m_settled = settled;
-    m_facts["elapsed"] = spokenDuration(m_elapsed);
+    m_facts["elapsed"] = formatHumanDuration(m_elapsed);
 }
 
 void Judge::failUnless(const Now& now, Duration excuse, Duration elapsed)
@@ -143,7 +133,7 @@ void Judge::failUnless(const Now& now, Duration excuse, Duration elapsed)
         return decide(Verdict::Fail, elapsed, true);
     decide(Verdict::Unknown, elapsed, true);
     const auto speed = now.evidence.speed();
-    const auto late = spokenDuration(now.late);
+    const auto late = formatHumanDuration(now.late);
     m_ownWords = speed > 1
         ? filled(Words::tr("Not judged: this machine was too slow for %1 and fell %2 behind. Try again at %3."),
               {spokenSpeed(speed), late, spokenSpeed(judge_detail::lowerSpeed(speed))})
@@ -300,7 +290,7 @@ void Judge::count(const Now& now)
     m_counted = inside + early;
     m_facts["count"] = std::to_string(m_counted);
     m_apart = last - first;
-    m_facts["apart"] = spokenDuration(m_apart);
+    m_facts["apart"] = formatHumanDuration(m_apart);
     if (inside > time.max)
         return failUnless(now, judge_detail::excuseForCommands, now.since);
     if (early > 0 || (missed && inside < time.min)) {
@@ -311,7 +301,7 @@ void Judge::count(const Now& now)
                         : from > Duration::zero()
                         ? Words::tr("It came too late, after %1. It was expected between %2 and %3.")
                         : Words::tr("It came too late, after %1. It was expected within %3."),
-                    {spokenDuration(*missed), spokenDuration(from), spokenDuration(to)});
+                    {formatHumanDuration(*missed), formatHumanDuration(from), formatHumanDuration(to)});
         return;
     }
     if (time.apartMax > Duration::zero() && inside >= std::max(2, time.min) && !isApart(now, last - first))
@@ -343,11 +333,11 @@ void Judge::noteLater(const Evidence& evidence)
     if (std::ssize(all) <= m_counted)
         return;
     m_facts["count"] = std::to_string(all.size());
-    m_facts["apart"] = spokenDuration(all.back()->at - all.front()->at);
+    m_facts["apart"] = formatHumanDuration(all.back()->at - all.front()->at);
     const auto latest = time.to + time.tolerance, came = all.at(static_cast<std::size_t>(m_counted))->at - m_anchor.at;
     if (m_counted < time.min && came > latest)
         m_ownWords = filled(Words::tr("It came too late, after %1. It was expected within %3."),
-            {spokenDuration(came), std::string(), spokenDuration(latest)});
+            {formatHumanDuration(came), std::string(), formatHumanDuration(latest)});
 }
 
 /// One too many may still come until the window ends.
@@ -370,13 +360,13 @@ bool Judge::isApart(const Now& now, Duration distance)
     if (m_verdict == Verdict::Fail)
         m_ownWords = filled(time.apartMin > Duration::zero() ? Words::tr("They came %1 apart. Expected: %2 to %3.")
                                                              : Words::tr("They came %1 apart. Expected: at most %3."),
-            {spokenDuration(distance), spokenDuration(time.apartMin), spokenDuration(time.apartMax)});
+            {formatHumanDuration(distance), formatHumanDuration(time.apartMin), formatHumanDuration(time.apartMax)});
     return false;
 }
 
 void Judge::say(const Scope& scope, Evidence& evidence)
 {
-    m_facts["elapsed"] = spokenDuration(m_elapsed);
+    m_facts["elapsed"] = formatHumanDuration(m_elapsed);
     m_text.clear();
     if (m_verdict == Verdict::Pass) {
         m_text = fillText(m_check->pass, m_facts, evidence);

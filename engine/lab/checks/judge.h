@@ -11,9 +11,6 @@
 
 namespace halab::lab {
 
-/// "89 ms", "109.0 s", "10 min 20 s".
-std::string spokenDuration(Duration d);
-
 /// "×50", "×2.5".
 std::string spokenSpeed(double speed);
 

@@ -1,5 +1,6 @@
 #include "lab/drill/story.h"
 
+#include "base/human_duration.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "lab/drill/cues.h"
@@ -18,7 +19,8 @@ std::string tellHarm(const Scenario& scenario, const Finding& finding, const Har
 {
     const std::string alert = harm.alert ? scenario.alerts[*harm.alert].name : fewOf(finding.alerts);
     const Notification &wrong = harm.wrong, &earlier = harm.earlier;
-    const std::string late = spanWords(wrong.at - earlier.at), copies = std::to_string(harm.copies);
+    const std::string late = formatHumanDuration(std::chrono::round<std::chrono::seconds>(wrong.at - earlier.at)),
+                      copies = std::to_string(harm.copies);
     const auto say = [&](const std::string& text) {
         return filled(text, {alert, wrong.receiver, wrong.sender, earlier.sender, late, copies});
     };
@@ -116,7 +118,8 @@ std::string headlineOf(const Finding& worst)
 std::string cellTextOf(Promise promise, const Judgement& judgement, const Harm* harm)
 {
     if (promise == Promise::InTime)
-        return judgement.isJudged ? "+" + spanWords(judgement.span) : std::string();
+        return judgement.isJudged ? "+" + formatHumanDuration(std::chrono::round<std::chrono::seconds>(judgement.span))
+                                  : std::string();
     if (harm == nullptr)
         return {};
     switch (promise) {
@@ -207,7 +210,8 @@ void conclude(Report& report)
     if (report.notifiesNobody)
         report.summary = Words::tr("No failure was tried, and no promise counts as kept.");
     else if (delay)
-        report.summary = filled(Words::tr("The worst delay found is %1."), {spanWords(*delay)});
+        report.summary = filled(Words::tr("The worst delay found is %1."),
+            {formatHumanDuration(std::chrono::round<std::chrono::seconds>(*delay))});
 }
 
 } // namespace halab::lab::drill

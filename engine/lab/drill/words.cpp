@@ -2,6 +2,7 @@
 
 #include "lab/drill/words.h"
 
+#include "base/human_duration.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "lab/drill/report.h"
@@ -120,8 +121,8 @@ std::string textOf(const Failure& failure)
     if (failure.kind == Failure::Kind::MachineOff && last.starts_with("machine")) // its name says what it is
         text = Words::marked("%1 goes down");
     return filled(Words::tr(text),
-        {failure.names.size() == 1 ? last : failure.names.front(), last, spanWords(failure.span),
-            fewOf(failure.names)});
+        {failure.names.size() == 1 ? last : failure.names.front(), last,
+            formatHumanDuration(std::chrono::round<std::chrono::seconds>(failure.span)), fewOf(failure.names)});
 }
 
 std::string textOf(const std::vector<Failure>& failures)
@@ -147,13 +148,6 @@ std::string titleOf(Row::Section section)
         return Words::tr("Two failures at once");
     }
     return {};
-}
-
-std::string spanWords(Duration span)
-{
-    const auto whole = std::chrono::round<std::chrono::seconds>(span).count();
-    const std::string rest = std::to_string(whole % 60) + " s";
-    return whole < 60 ? rest : std::to_string(whole / 60) + " min" + (whole % 60 == 0 ? "" : " " + rest);
 }
 
 std::string fewOf(const std::vector<std::string>& names)

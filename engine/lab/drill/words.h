@@ -9,8 +9,6 @@
 
 namespace halab::lab::drill {
 
-/// In whole seconds: "15 s", "2 min 40 s", "11 min".
-std::string spanWords(Duration span);
 /// The first few, each once: "a, b, c, d, …".
 std::string fewOf(const std::vector<std::string>& names);
 /// Adds it unless it is there.

@@ -1,5 +1,6 @@
 #include "lab/journal/repeat.h"
 
+#include "base/human_duration.h"
 #include "host/steps.h"
 #include "lab/checks/judge.h"
 
@@ -119,7 +120,7 @@ Status follow(JournaledSession& run, const Journal& journal, const Place& until,
         HALAB_TRY(way.to(entry.place));
         if (run.place() != entry.place)
             return fail(ErrorKind::InvalidInput,
-                "the repeated run differs before " + spokenDuration(entry.place.at) +
+                "the repeated run differs before " + formatHumanDuration(entry.place.at) +
                     ", because it was made with another version of the lab or of HA Lab");
         std::visit(doing, entry.input);
     }

@@ -1,5 +1,6 @@
 #include "lab/pilot/variation_run.h"
 
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "host/vocabulary.h"
 #include "lab/loading/theory.h"
@@ -36,13 +37,13 @@ void tell(PlayedVariation& played)
                                                                   : Words::tr("“firing” after %1 from %2");
         if (times.size() <= toldMax)
             played.details += (times.size() > 1 ? " · " : "") +
-                filled(text, {spokenDuration(event.at - from), event.fieldText("from")});
+                filled(text, {formatHumanDuration(event.at - from), event.fieldText("from")});
     }
     played.details += times.size() > toldMax ? " · …" : "";
     played.summary = times.size() == 2
-        ? filled(Words::tr("2 notifications, %1 apart"), {spokenDuration(times.back() - times.front())})
+        ? filled(Words::tr("2 notifications, %1 apart"), {formatHumanDuration(times.back() - times.front())})
         : filled(Words::tr("%n notification in %1|%n notifications in %1", nullptr, static_cast<int>(times.size())),
-              {spokenDuration(played.frames.back()->now - from)});
+              {formatHumanDuration(played.frames.back()->now - from)});
 }
 
 } // namespace variation_run_detail

@@ -1,5 +1,6 @@
 #include "lab/runner/reasons.h"
 
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "host/vocabulary.h"
 #include "lab/predicates/notification.h"
@@ -102,7 +103,7 @@ std::string whyApart(const Event& first, const Event& again, const EventLog& eve
         return {};
     const auto waited = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(wait->fieldNumber("wait")));
     return filled(Words::tr("%1 sent at once, and %2 first waited %3 for its turn."),
-        {first.fieldText("from"), wait->node, spokenDuration(waited)});
+        {first.fieldText("from"), wait->node, formatHumanDuration(waited)});
 }
 
 std::string fromTrace(LaterTruth::Kind truth, const std::vector<const Event*>& all, const EventLog& events)

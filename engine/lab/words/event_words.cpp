@@ -1,5 +1,6 @@
 #include "lab/words/event_words.h"
 
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "explain/words.h"
 #include "host/reason_words.h"
@@ -113,7 +114,7 @@ std::string valueOf(const Event& event, std::string_view name)
     if (name == "value" && !event.fieldText("says").empty())
         return event.fieldText("says");
     if (name == "group_span")
-        return explain::spanWords(std::chrono::round<Duration>(std::chrono::duration<double>(
+        return formatHumanDuration(std::chrono::round<Duration>(std::chrono::duration<double>(
             std::max(event.fieldNumber("group_wait"), event.fieldNumber("start_delay")))));
     if (name == "host")
         return hostOf(event.fieldText("instance"));

@@ -1,5 +1,6 @@
 #include "lab/words/story_block.h"
 
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "explain/words.h"
 #include "host/vocabulary.h"
@@ -82,7 +83,7 @@ std::string spanOf(const StoryBlock& block, Time now)
 {
     using std::chrono::floor, std::chrono::seconds;
     const auto took = block.isOpen() ? floor<seconds>(std::max(now, block.from) - block.from) : block.to - block.from;
-    return block.isCounted && took > Duration::zero() ? explain::spanWords(took) : std::string();
+    return block.isCounted && took > Duration::zero() ? formatHumanDuration(took) : std::string();
 }
 
 } // namespace story_block_detail

@@ -2,6 +2,7 @@
 
 #include "alertmanager/notify/stages/dedup.h"
 #include "base/durations.h"
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "host/reason_words.h"
 #include "host/vocabulary.h"
@@ -36,7 +37,7 @@ std::string doubledText(const LogEntry& entry, const Notification& notification,
     return ". " +
         filled(Words::tr("%1 already sent the same reminder %2 ago. This node waits for its turn longer than "
                          "repeat_interval, so every reminder is sent twice"),
-            {entry.origin, spanText(now - entry.timestamp)});
+            {entry.origin, formatHumanDuration(now - entry.timestamp)});
 }
 
 } // namespace
@@ -94,7 +95,7 @@ StageOutcome DedupStage::covered(const Notification& notification, const LogEntr
             ? Words::tr(
                   "%1 dealt with these alerts %2 ago. All of them are still resolved, so there is nothing to send.")
             : Words::tr("%1 notified the receiver about these alerts %2 ago. The next reminder is due in %3."),
-        {who, spanText(age), spanText(std::max(left, Duration{}))});
+        {who, formatHumanDuration(age), formatHumanDuration(std::max(left, Duration{}))});
     auto outcome = endSkipped(isOwn ? reason::alreadyNotified : reason::deduplicated, std::move(text), alerts);
     outcome.end->age = age;
     outcome.end->peer = entry.origin;

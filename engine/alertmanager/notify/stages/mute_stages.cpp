@@ -3,6 +3,7 @@
 #include "alertmanager/alert_log.h"
 #include "alertmanager/notify/stages/each_alert.h"
 #include "base/gotext.h"
+#include "base/human_duration.h"
 #include "base/rfc3339.h"
 #include "base/text.h"
 #include "base/words.h"
@@ -44,7 +45,7 @@ std::string changeText(const std::optional<Time>& change, Time now)
         return {};
     auto text = formatRfc3339Nano({*change, 0}).substr(0, 16);
     text[10] = ' ';
-    return filled(Words::tr("%1 UTC, in %2"), {text, spanText(*change - now)});
+    return filled(Words::tr("%1 UTC, in %2"), {text, formatHumanDuration(*change - now)});
 }
 
 /// Who inhibits alerts, collected for the decision.

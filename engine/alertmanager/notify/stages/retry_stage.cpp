@@ -2,6 +2,7 @@
 
 #include "alertmanager/alert_log.h"
 #include "base/durations.h"
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "host/places.h"
 #include "base/text.h"
@@ -169,7 +170,7 @@ void RetryRun::answered(Notifier::Answer result)
                              "notification failed after %n attempts, and Alertmanager does not retry after this error. "
                              "The next flush tries again, after group_interval (%1). The error was: %2",
                        nullptr, m_notification.attempts),
-                {spanText(m_notification.flush.groupInterval), result.error->message}));
+                {formatHumanDuration(m_notification.flush.groupInterval), result.error->message}));
         const auto next = std::move(m_next);
         return next(std::move(outcome));
     }

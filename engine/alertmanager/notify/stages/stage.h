@@ -87,7 +87,5 @@ StageOutcome endFailed(std::string_view reason, std::string text, Error error, c
 
 /// "1 alert", "2 alerts"
 std::string countText(std::size_t count, std::string_view noun = "alert");
-/// A span for people: "0.4 s", "15 s", "2m30s".
-std::string spanText(Duration span);
 
 } // namespace halab::alertmanager

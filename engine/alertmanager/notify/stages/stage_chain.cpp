@@ -90,15 +90,6 @@ std::string countText(std::size_t count, std::string_view noun)
     return std::to_string(count) + " " + std::string(noun) + (count == 1 ? "" : "s");
 }
 
-std::string spanText(Duration span)
-{
-    if (span >= std::chrono::minutes{1})
-        return formatDuration(std::chrono::floor<std::chrono::seconds>(span));
-    char text[32];
-    std::snprintf(text, sizeof text, "%.3g s", seconds(span));
-    return Words::number(text);
-}
-
 std::string_view outcomeName(Decision::Outcome outcome)
 {
     switch (outcome) {

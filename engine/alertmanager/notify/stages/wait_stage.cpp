@@ -1,5 +1,6 @@
 #include "alertmanager/notify/stages/wait_stage.h"
 
+#include "base/human_duration.h"
 #include "base/words.h"
 #include "host/vocabulary.h"
 
@@ -60,7 +61,7 @@ std::unique_ptr<StageRun> WaitStage::start(Notification& notification, Alerts al
             {"wait", seconds(wait)}},
         {},
         filled(Words::tr("At position %1 in the cluster, it waits %2 so that the peers before it can notify first."),
-            {std::to_string(notification.position), spanText(wait)}));
+            {std::to_string(notification.position), formatHumanDuration(wait)}));
     return std::make_unique<WaitRun>(m_host, wait, notification.position, std::move(alerts), std::move(next));
 }
 

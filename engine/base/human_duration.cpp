@@ -1,0 +1,39 @@
+#include "base/human_duration.h"
+
+#include "base/words.h"
+
+#include <cmath>
+
+namespace halab {
+
+namespace {
+
+std::string formatTenths(double value)
+{
+    const auto tenths = std::llround(value * 10);
+    return Words::number(static_cast<double>(tenths) / 10, tenths % 10 == 0 ? 0 : 1);
+}
+
+std::string formatSixtieths(long long count, const std::string& largeUnit, const std::string& smallUnit)
+{
+    return std::to_string(count / 60) + largeUnit +
+        (count % 60 == 0 ? "" : " " + std::to_string(count % 60) + smallUnit);
+}
+
+} // namespace
+
+std::string formatHumanDuration(Duration duration)
+{
+    // Each limit is the first value that would round up to the next unit.
+    const double total = std::abs(seconds(duration));
+    const std::string sign = duration < Duration::zero() ? "-" : "";
+    if (total > 0 && total < 0.9995)
+        return sign + formatTenths(total < 0.01 ? total * 1000 : std::round(total * 1000)) + " ms";
+    if (total < 59.95)
+        return sign + formatTenths(total) + " s";
+    if (total < 3599.5)
+        return sign + formatSixtieths(std::llround(total), " min", " s");
+    return sign + formatSixtieths(std::llround(total / 60), " h", " min");
+}
+
+} // namespace halab
