@@ -31,6 +31,7 @@ if [ -n "$(list_tests "$folder" "${ctest_arguments[@]}" -L '^external$')" ]; the
     install_originals prometheus prometheus-alertmanager victoria-metrics
     unpack_originals trixie sid || echo "Later releases cannot be fetched: the tests against them will be skipped."
     install_packages chromium || echo "Chromium cannot be installed: the tests in a browser will be skipped."
+    install_control_plane || echo "Kubernetes cannot be installed with micromamba: the comparison with it will be skipped."
     unpack_scorm_again || echo "scorm-again cannot be fetched: the tests of SCORM packages will be skipped."
 fi
 

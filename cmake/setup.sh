@@ -173,6 +173,17 @@ unpack_scorm_again() {
     return $status
 }
 
+# install_control_plane: installs the Kubernetes programs for oracle.control_plane. Debian has no package of them.
+install_control_plane() {
+    local folder=${HALAB_ORIGINALS:-${XDG_CACHE_HOME:-$HOME/.cache}/halab/originals}/kubernetes
+    [ ! -x "$folder/bin/kube-apiserver" ] || return 0
+    command -v micromamba >/dev/null || return
+    install_packages openssl procps iproute2 || return
+    echo "Installing a Kubernetes control plane from conda-forge into $folder"
+    micromamba create --quiet --yes --prefix "$folder" --override-channels --channel conda-forge \
+        kubernetes-server=1.34 kubernetes-client=1.34 etcd
+}
+
 # configure_preset PRESET: creates or updates build/PRESET. Warnings are errors only with CI=true, so that a newer
 # compiler does not stop somebody who just wants the program.
 configure_preset() {

@@ -8,6 +8,7 @@ halab_module(host HOT DEPENDS halab::base Qt6::Network crypt)
 halab_embed(halab_host host/web/page.css host/web/page.js)
 
 halab_module(redact HOT DEPENDS halab::base)
+halab_module(kubernetes HOT DEPENDS halab::base)
 halab_module(model HOT DEPENDS halab::host)
 halab_module(exposition HOT DEPENDS halab::model)
 halab_module(gotemplate DEPENDS halab::model)
@@ -32,7 +33,7 @@ halab_embed(halab_alertmanager
     alertmanager/ui/index.html alertmanager/ui/script.js alertmanager/ui/style.css alertmanager/ui/favicon.svg)
 
 halab_module(explain DEPENDS halab::alertmanager)
-halab_module(lab HOT DEPENDS halab::explain halab::prometheus halab::receiver halab::redact)
+halab_module(lab HOT DEPENDS halab::explain halab::prometheus halab::receiver halab::redact halab::kubernetes)
 halab_embed(halab_lab conf/high_availability/prometheus.yml conf/high_availability/rules.yml
     conf/high_availability/alertmanager.yml)
 halab_module(deploy DEPENDS halab::lab)

@@ -152,6 +152,9 @@ struct Resource {
     Apart areKeptApart = Apart::Unknown; ///< on nodes of their own
     Answer mayBeDrainedTogether = Answer::Unknown; ///< no disruption budget, or one that lets all go
     bool isKubernetes = false;
+    int pendingPods = 0; ///< For which the placement rules leave no node.
+    std::optional<Place> blockingBudget = {}; ///< A disruption budget that allows no eviction at all.
+    std::optional<Text> refusedBudget = {}; ///< Why Kubernetes refuses a disruption budget for these pods.
 };
 
 /// A name that stands for several servers, or for what stands in front of them.

@@ -6099,10 +6099,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Schreib getrennte Knoten vor: in podAntiAffinity mit requiredDuringSchedulingIgnoredDuringExecution und topologyKey: kubernetes.io/hostname. Im Chart setz podAntiAffinity: hard.</translation>
     </message>
     <message>
-        <source>Add a PodDisruptionBudget with maxUnavailable: 1.</source>
-        <translation>Leg ein PodDisruptionBudget mit maxUnavailable: 1 an.</translation>
-    </message>
-    <message>
         <source>Set sessionAffinity: ClientIP, send all queries to one preferred server, or use Thanos Query.</source>
         <translation>Setz sessionAffinity: ClientIP, schick alle Abfragen an einen bevorzugten Server, oder nimm Thanos Query.</translation>
     </message>
@@ -10689,6 +10685,38 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>Nothing was written, because %1 would contain a secret from %2. Check whether the secret is also used as a name.</source>
         <translation>Es wurde nichts geschrieben, weil %1 ein Geheimnis aus %2 enthalten würde. Prüfe, ob das Geheimnis auch als Name verwendet wird.</translation>
+    </message>
+    <message>
+        <source>No %1 pod can be evicted, even if all are ready. A drain of their nodes never ends.</source>
+        <translation>Kein %1-Pod kann geräumt werden, auch wenn alle bereit sind. Ein Drain ihrer Knoten endet nie.</translation>
+    </message>
+    <message>
+        <source>Kubernetes refuses this PodDisruptionBudget (%1).</source>
+        <translation>Kubernetes lehnt dieses PodDisruptionBudget ab (%1).</translation>
+    </message>
+    <message>
+        <source>The placement rules leave no node for %1 of the %2 pods.</source>
+        <translation>Die Platzierungsregeln lassen für %1 der %2-Pods keinen Knoten übrig.</translation>
+    </message>
+    <message>
+        <source>Add a PodDisruptionBudget with maxUnavailable: 1. In the chart, only set podDisruptionBudget.enabled: true.</source>
+        <translation>Füge ein PodDisruptionBudget mit maxUnavailable: 1 hinzu. Im Chart genügt podDisruptionBudget.enabled: true.</translation>
+    </message>
+    <message>
+        <source>Use exactly one budget for these pods, and let it allow one of them to be unavailable.</source>
+        <translation>Verwende genau ein Budget für diese Pods, und erlaube darin den Ausfall eines Pods.</translation>
+    </message>
+    <message>
+        <source>Set either minAvailable or maxUnavailable, as a number or a percentage. In the chart, remove the default with minAvailable: null.</source>
+        <translation>Setze entweder minAvailable oder maxUnavailable, als Zahl oder in Prozent. Im Chart entfernt minAvailable: null die Vorgabe.</translation>
+    </message>
+    <message>
+        <source>Allow a node or zone for each pod in nodeSelector or nodeAffinity.</source>
+        <translation>Erlaube in nodeSelector oder nodeAffinity für jeden Pod einen Knoten oder eine Zone.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot judge this setting, which may affect availability (%1).</source>
+        <translation>HA Lab kann diese Einstellung nicht beurteilen; sie kann die Verfügbarkeit beeinflussen (%1).</translation>
     </message>
 </context>
 <context>
@@ -17858,14 +17886,6 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
 </context>
 <context>
     <name>halab::app::WayChoice</name>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 Min.</translation>
-    </message>
-    <message>
-        <source>%1 h %2 min</source>
-        <translation>%1 Std. %2 Min.</translation>
-    </message>
     <message>
         <source>Ways through the course</source>
         <translation>Wege durch den Kurs</translation>

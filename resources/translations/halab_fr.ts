@@ -6099,10 +6099,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>Exigez des nœuds séparés : dans podAntiAffinity, utilisez requiredDuringSchedulingIgnoredDuringExecution avec topologyKey: kubernetes.io/hostname. Dans le chart, mettez podAntiAffinity: hard.</translation>
     </message>
     <message>
-        <source>Add a PodDisruptionBudget with maxUnavailable: 1.</source>
-        <translation>Ajoutez un PodDisruptionBudget avec maxUnavailable: 1.</translation>
-    </message>
-    <message>
         <source>Set sessionAffinity: ClientIP, send all queries to one preferred server, or use Thanos Query.</source>
         <translation>Mettez sessionAffinity: ClientIP, envoyez toutes les requêtes à un serveur préféré, ou utilisez Thanos Query.</translation>
     </message>
@@ -10689,6 +10685,38 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>Nothing was written, because %1 would contain a secret from %2. Check whether the secret is also used as a name.</source>
         <translation>Rien n’a été écrit, car %1 contiendrait un secret de %2. Vérifiez si ce secret sert aussi de nom.</translation>
+    </message>
+    <message>
+        <source>No %1 pod can be evicted, even if all are ready. A drain of their nodes never ends.</source>
+        <translation>Aucun pod %1 ne peut être évincé, même si tous sont prêts. Le drainage de leurs nœuds ne finit jamais.</translation>
+    </message>
+    <message>
+        <source>Kubernetes refuses this PodDisruptionBudget (%1).</source>
+        <translation>Kubernetes refuse ce PodDisruptionBudget (%1).</translation>
+    </message>
+    <message>
+        <source>The placement rules leave no node for %1 of the %2 pods.</source>
+        <translation>Les règles de placement ne laissent aucun nœud pour %1 des pods %2.</translation>
+    </message>
+    <message>
+        <source>Add a PodDisruptionBudget with maxUnavailable: 1. In the chart, only set podDisruptionBudget.enabled: true.</source>
+        <translation>Ajoutez un PodDisruptionBudget avec maxUnavailable: 1. Dans le chart, podDisruptionBudget.enabled: true suffit.</translation>
+    </message>
+    <message>
+        <source>Use exactly one budget for these pods, and let it allow one of them to be unavailable.</source>
+        <translation>Utilisez un seul budget pour ces pods, et autorisez-y l’indisponibilité de l’un d’eux.</translation>
+    </message>
+    <message>
+        <source>Set either minAvailable or maxUnavailable, as a number or a percentage. In the chart, remove the default with minAvailable: null.</source>
+        <translation>Indiquez soit minAvailable, soit maxUnavailable, en nombre ou en pourcentage. Dans le chart, minAvailable: null retire la valeur par défaut.</translation>
+    </message>
+    <message>
+        <source>Allow a node or zone for each pod in nodeSelector or nodeAffinity.</source>
+        <translation>Autorisez un nœud ou une zone pour chaque pod dans nodeSelector ou nodeAffinity.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot judge this setting, which may affect availability (%1).</source>
+        <translation>HA Lab ne peut pas juger ce réglage, qui peut influer sur la disponibilité (%1).</translation>
     </message>
 </context>
 <context>
@@ -17858,14 +17886,6 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
 </context>
 <context>
     <name>halab::app::WayChoice</name>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 min</translation>
-    </message>
-    <message>
-        <source>%1 h %2 min</source>
-        <translation>%1 h %2 min</translation>
-    </message>
     <message>
         <source>Ways through the course</source>
         <translation>Parcours du cours</translation>

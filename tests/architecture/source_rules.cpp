@@ -17,7 +17,7 @@ namespace {
     };
 
     /// From the ground up. Folders of one floor do not know each other, but for the exceptions.
-    constexpr std::array<Folder, 18> folders{{{"base", 0}, {"host", 1}, {"redact", 1}, {"model", 2}, {"exposition", 3}, {"gotemplate", 3}, {"tsdb", 3},
+    constexpr std::array<Folder, 19> folders{{{"base", 0}, {"host", 1}, {"kubernetes", 1}, {"redact", 1}, {"model", 2}, {"exposition", 3}, {"gotemplate", 3}, {"tsdb", 3},
         {"promql", 3}, {"memberlist", 3}, {"classroom", 3}, {"receiver", 4}, {"prometheus", 4}, {"alertmanager", 4}, {"explain", 5}, {"lab", 6},
         {"deploy", 7}, {"running", 8}, {"app", 9}}};
 

@@ -89,7 +89,7 @@ private Q_SLOTS:
                 text.replace(at, before.size(), after);
         }
         const auto [rules, said] = lint(files);
-        auto expected = cleanOf(target) << QString::fromStdString(one.find("expect")->scalar);
+        auto expected = cleanOf(target) << QString::fromStdString(one.find("expect")->scalar).split(' ');
         expected.removeDuplicates();
         expected.sort();
         QVERIFY2(rules == expected, qPrintable("expected " + expected.join(' ') + ", and it said:" + said));

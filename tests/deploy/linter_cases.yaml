@@ -139,7 +139,7 @@ cases:
   edits:
   - {file: values.yaml, find: "  config:\n    global:\n", with: "  stringConfig: |\n    global:\n"}
 
-- expect: single
+- expect: single budget-blocks-drains
   in: helm
   edits:
   - {file: values.yaml, find: "    replicas: 2\n", with: ""}

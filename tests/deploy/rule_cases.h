@@ -344,6 +344,15 @@ inline const std::vector<RuleCase>& ruleCases()
         {"pods on nodes of their own", {}, podsOf(Kind::Prometheus, [](Resource&) {}), ""},
         {"pods that go together", {},
             podsOf(Kind::Prometheus, [](Resource& r) { r.mayBeDrainedTogether = Answer::Yes; }), "drained-together"},
+        {"a budget that blocks", {}, podsOf(Kind::Prometheus, [](Resource& r) { r.blockingBudget = r.place; }),
+            "budget-blocks-drains"},
+        {"an invalid budget", {},
+            podsOf(Kind::Prometheus,
+                [](Resource& r) {
+                    r.refusedBudget = {"invalid", r.place};
+                }),
+            "budget-refused"},
+        {"a pending pod", {}, podsOf(Kind::Prometheus, [](Resource& r) { r.pendingPods = 1; }), "pod-unschedulable"},
         {"an impatient probe", {},
             [](Deployment& d) {
                 serverIn(d, "prom-2").startLimit = {std::chrono::seconds{30}, "livenessProbe", {}};

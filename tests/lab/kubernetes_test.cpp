@@ -10,7 +10,7 @@
 
 namespace kubernetes_test_detail {
 
-namespace k8s = halab::lab::kubernetes;
+namespace played = halab::lab::kubernetes;
 
 /// Line 11 has what is added to the pod, line 13 what is added to its container.
 QString statefulSet(const QString& container = {}, const QString& pod = {})
@@ -104,9 +104,9 @@ private Q_SLOTS:
         using namespace kubernetes_test_detail;
         QFETCH(const QString, text);
         QFETCH(const QString, error);
-        const auto given = k8s::readManifests({{"a", statefulSet().toStdString()}});
+        const auto given = played::readManifests({{"a", statefulSet().toStdString()}});
         QVERIFY(given);
-        const auto read = k8s::readManifests({{"a", text.toStdString()}}, &*given);
+        const auto read = played::readManifests({{"a", text.toStdString()}}, &*given);
         QVERIFY(!read);
         const auto& message = read.error().message;
         QVERIFY2(QString::fromStdString(message).contains(error.section(' ', 1)), message.c_str());
@@ -120,13 +120,14 @@ private Q_SLOTS:
         const auto text = statefulSet("startupProbe: {READY}, livenessProbe: {tcpSocket: {port: 1}}", required()) +
             budget("minAvailable: 1, selector: {matchExpressions: [{key: a, operator: Exists}]}") +
             policy("podSelector: {}, ingress: [{from: [{podSelector: {}}], ports: [{port: 1, endPort: 2}]}]");
-        QVERIFY(k8s::readManifests({{"a", text.toStdString()}}));
+        QVERIFY(played::readManifests({{"a", text.toStdString()}}));
         int keys = 0;
         for (auto all = QRegularExpression("(\\w+):").globalMatch(text); all.hasNext();) {
             const auto key = all.next();
             if (key.captured(1) == "app") // a label
                 continue;
-            const auto read = k8s::readManifests({{"a", QString(text).insert(key.capturedEnd(1), 'x').toStdString()}});
+            const auto read =
+                played::readManifests({{"a", QString(text).insert(key.capturedEnd(1), 'x').toStdString()}});
             QVERIFY2(!read && read.error().message.find(key.captured(1).toStdString() + "x\"") != std::string::npos,
                 qPrintable(key.captured(1)));
             QCOMPARE(read.error().line, text.left(key.capturedStart()).count('\n') + 1);
@@ -158,13 +159,13 @@ private Q_SLOTS:
     {
         using namespace kubernetes_test_detail;
         QFETCH(const QString, text);
-        const auto objects = k8s::readManifests({{"a", (statefulSet() + text).toStdString()}});
+        const auto objects = played::readManifests({{"a", (statefulSet() + text).toStdString()}});
         QVERIFY(objects);
-        const k8s::Pod pod{.name = "p-0", .spec = objects->sets.front().pod, .machine = {}};
+        const auto pod = played::Pod{.name = "p-0", .spec = objects->sets.front().pod, .machine = {}}.toModel();
         QString found;
-        for (const auto* from : {&pod, static_cast<const k8s::Pod*>(nullptr)})
-            found += QString(objects->admits(from, pod, "TCP", 9090) ? " T" : " -") +
-                (objects->admits(from, pod, "UDP", 9090) ? "U" : "-");
+        for (const auto* from : {&pod, static_cast<const halab::k8s::Pod*>(nullptr)})
+            found += QString(allowsTraffic(objects->policies, from, pod, "TCP", 9090) ? " T" : " -") +
+                (allowsTraffic(objects->policies, from, pod, "UDP", 9090) ? "U" : "-");
         QTEST(found.trimmed(), "open");
     }
 

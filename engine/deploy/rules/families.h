@@ -26,6 +26,7 @@ extern const Rule opsgenieEnds, teamsWebhooksEnded;
 extern const Rule noDeadMansSwitch, deadMansSwitchMuted;
 // placement.cpp: what fails together
 extern const Rule oneMachine, oneZone, sameNode, single, drainedTogether, queriesTakeTurns;
+extern const Rule budgetBlocksDrains, budgetRefused, podUnschedulable;
 // storage.cpp
 extern const Rule sharedDataFolder, forgetful, fileMountedAlone, networkFileSystem, killedWhileReplaying;
 // alerts.cpp: alerts that stay quiet, or cry for nothing

@@ -185,6 +185,33 @@ void lookForDrained(const View& view, Report& report)
                     Words::tr("Draining nodes may stop all %1 pods at the same time."), {kindName(resource.kind, 1)}));
 }
 
+void findBlockingBudgets(const View& view, Report& report)
+{
+    for (const Resource& resource : view.deployment().resources)
+        if (resource.blockingBudget)
+            report.add(*resource.blockingBudget,
+                filled(Words::tr("No %1 pod can be evicted, even if all are ready. A drain of their nodes never ends."),
+                    {kindName(resource.kind, 1)}));
+}
+
+void findRefusedBudgets(const View& view, Report& report)
+{
+    for (const Resource& resource : view.deployment().resources)
+        if (resource.refusedBudget)
+            report.add(resource.refusedBudget->place,
+                filled(
+                    Words::tr("Kubernetes refuses this PodDisruptionBudget (%1)."), {resource.refusedBudget->value}));
+}
+
+void findPendingPods(const View& view, Report& report)
+{
+    for (const Resource& resource : view.deployment().resources)
+        if (resource.pendingPods > 0)
+            report.add(resource.place,
+                filled(Words::tr("The placement rules leave no node for %1 of the %2 pods."),
+                    {std::to_string(resource.pendingPods), kindName(resource.kind, 1)}));
+}
+
 void lookForTurns(const View& view, Report& report)
 {
     for (const Front& front : view.deployment().fronts) {
@@ -252,11 +279,45 @@ const Rule drainedTogether{
     .severity = Severity::Warning,
     .found = "No PodDisruptionBudget protects the pods, or the existing one allows all of them to be evicted.",
     .happens = "When the nodes are upgraded one after the other, all pods may be evicted at once.",
-    .fix = Words::marked("Add a PodDisruptionBudget with maxUnavailable: 1."),
+    .fix = Words::marked(
+        "Add a PodDisruptionBudget with maxUnavailable: 1. In the chart, only set podDisruptionBudget.enabled: true."),
     .evidence =
         "https://github.com/openshift/cluster-monitoring-operator/pull/1489 "
         "https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/values.yaml",
     .look = placement::lookForDrained,
+};
+
+const Rule budgetBlocksDrains{
+    .id = "budget-blocks-drains",
+    .severity = Severity::Warning,
+    .found = "A PodDisruptionBudget needs all pods, or has neither minAvailable nor maxUnavailable. Or several budgets "
+             "select the same pods.",
+    .happens = "Kubernetes refuses every eviction. An upgrade of the nodes hangs until somebody deletes the pods.",
+    .fix = Words::marked("Use exactly one budget for these pods, and let it allow one of them to be unavailable."),
+    .evidence = "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
+    .look = placement::findBlockingBudgets,
+};
+
+const Rule budgetRefused{
+    .id = "budget-refused",
+    .severity = Severity::Error,
+    .found = "A PodDisruptionBudget is invalid. For example, kube-prometheus-stack adds its default minAvailable to "
+             "your maxUnavailable.",
+    .happens = "The installation fails, or the pods have no budget.",
+    .fix = Words::marked("Set either minAvailable or maxUnavailable, as a number or a percentage. In the chart, remove "
+                         "the default with minAvailable: null."),
+    .evidence = "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
+    .look = placement::findRefusedBudgets,
+};
+
+const Rule podUnschedulable{
+    .id = "pod-unschedulable",
+    .severity = Severity::Error,
+    .found = "The pods must run on different nodes or in different zones, but are limited to too few of them.",
+    .happens = "Some pods never start, so there are fewer replicas than you asked for.",
+    .fix = Words::marked("Allow a node or zone for each pod in nodeSelector or nodeAffinity."),
+    .evidence = "https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/",
+    .look = placement::findPendingPods,
 };
 
 const Rule queriesTakeTurns{

@@ -81,7 +81,7 @@ void read(Reading& reading, const Cluster& cluster)
     addFronts(site);
     addPolicies(site);
     judgePlacement(site);
-    placePods(site);
+    judgeBudgets(site);
     addOperatedSetups(site);
     addOperatedFiles(site);
     findNamespaceMatchers(site);

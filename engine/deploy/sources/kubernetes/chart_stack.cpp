@@ -290,7 +290,8 @@ void addChartPrometheus(
     const Node values = withDefaults(release);
     const Node& server = mapIn(values, "prometheus");
     Node spec = mapIn(server, "prometheusSpec");
-    const std::map<std::string, std::string> labels{{"app.kubernetes.io/name", "prometheus"}, {"prometheus", name}};
+    const std::map<std::string, std::string> labels{
+        {"app.kubernetes.io/name", "prometheus"}, {"operator.prometheus.io/name", name}};
     const std::string strength = memberText(&spec, "podAntiAffinity");
     const Node where = placeFor(release, "prometheus", "prometheusSpec");
     for (yaml::Member& member : spec.members)

@@ -16,8 +16,7 @@ std::uint16_t portOf(const yaml::Node* port, const Pods& pods)
 {
     if (const auto number = numberOf(port))
         return static_cast<std::uint16_t>(*number);
-    const auto named = port == nullptr ? pods.ports.end() : pods.ports.find(port->scalar);
-    return named == pods.ports.end() ? std::uint16_t{0} : named->second;
+    return pods.portNamed(port);
 }
 
 /// Peers that are told an address of the outside come in through the Service, for both of gossip's protocols.

@@ -51,25 +51,6 @@ std::size_t findKey(std::string_view text, std::string_view key, std::size_t sta
     return std::string_view::npos;
 }
 
-Answer meets(const yaml::Node& expression, const std::map<std::string, std::string>& labels)
-{
-    const std::string operation = memberText(&expression, "operator");
-    const auto label = labels.find(memberText(&expression, "key"));
-    const bool has = label != labels.end();
-    const auto& values = itemsOf(memberOf(&expression, "values"));
-    const bool isListed =
-        has && std::ranges::any_of(values, [&](const auto& one) { return one.scalar == label->second; });
-    if (operation == "In")
-        return isListed ? Answer::Yes : Answer::No;
-    if (operation == "NotIn")
-        return isListed ? Answer::No : Answer::Yes;
-    if (operation == "Exists")
-        return has ? Answer::Yes : Answer::No;
-    if (operation == "DoesNotExist")
-        return has ? Answer::No : Answer::Yes;
-    return Answer::Unknown;
-}
-
 Document secretFile(const Document& outer, const yaml::Node& value)
 {
     const auto decoded = base64Decode(value.scalar);
@@ -141,35 +122,28 @@ std::map<std::string, Document> filesOf(const Manifest& manifest)
     return out;
 }
 
-bool mayBeSameNamespace(std::string_view a, std::string_view b) { return a == b || a.empty() || b.empty(); }
+Answer selects(const k8s::Selector& selector, const k8s::Labels& labels)
+{
+    if (selector.matches(labels))
+        return Answer::Yes;
+    auto certain = selector;
+    std::erase_if(certain.requirements, [&](const k8s::Selector::Requirement& one) {
+        return std::ranges::any_of(one.values, isTemplate) ||
+            (labels.contains(one.key) && isTemplate(labels.at(one.key)));
+    });
+    return certain.matches(labels) ? Answer::Unknown : Answer::No;
+}
+
+Answer selects(const yaml::Node* selector, const k8s::Labels& labels)
+{
+    std::vector<k8s::Mistake> mistakes;
+    const auto parsed = k8s::readSelector(k8s::Field::ofDeployment(selector, mistakes));
+    return mistakes.empty() ? selects(parsed, labels) : Answer::Unknown;
+}
 
 Answer selectsAll(const std::map<std::string, std::string>& wanted, const std::map<std::string, std::string>& labels)
 {
-    Answer answer = Answer::Yes;
-    for (const auto& [name, value] : wanted) {
-        const auto found = labels.find(name);
-        if (found != labels.end() && found->second == value)
-            continue;
-        if (!isTemplate(value) && (found == labels.end() || !isTemplate(found->second)))
-            return Answer::No;
-        answer = Answer::Unknown;
-    }
-    return answer;
-}
-
-Answer selects(const yaml::Node* selector, const std::map<std::string, std::string>& labels)
-{
-    if (selector == nullptr || selector->isNull())
-        return Answer::No;
-    Answer answer = selectsAll(textsOf(memberOf(selector, "matchLabels")), labels);
-    for (const auto& expression : itemsOf(memberOf(selector, "matchExpressions"))) {
-        const Answer one = meets(expression, labels);
-        if (one == Answer::No)
-            return Answer::No;
-        if (one == Answer::Unknown)
-            answer = answer == Answer::No ? answer : Answer::Unknown;
-    }
-    return answer;
+    return selects(k8s::Selector::ofLabels(wanted), labels);
 }
 
 std::optional<int> numberOf(const yaml::Node* node)

@@ -3,6 +3,7 @@
 // Objects of Kubernetes, as files have them.
 
 #include "deploy/sources/source.h"
+#include "kubernetes/selector.h"
 
 #include <map>
 #include <memory>
@@ -37,12 +38,12 @@ bool looksLikeManifest(std::string_view text);
 /// What resources may say is long, and tells nothing about a deployment.
 bool holdsOnlyDefinitions(std::string_view text);
 
-/// Whether one of two namespaces may be the other.
-bool mayBeSameNamespace(std::string_view a, std::string_view b);
+using k8s::mayBeSameNamespace;
 
-/// Whether a LabelSelector (`matchLabels`, `matchExpressions`) takes pods with these labels. Null takes none, an empty
-/// one takes all.
-Answer selects(const yaml::Node* selector, const std::map<std::string, std::string>& labels);
+/// Returns whether a selector matches the labels, or Answer::Unknown if that depends on a template.
+Answer selects(const k8s::Selector& selector, const k8s::Labels& labels);
+/// The same for a LabelSelector in a manifest. nullptr matches nothing, and an invalid selector is unknown.
+Answer selects(const yaml::Node* selector, const k8s::Labels& labels);
 /// The same of a plain map of labels, as a Service has it.
 Answer selectsAll(const std::map<std::string, std::string>& wanted, const std::map<std::string, std::string>& labels);
 

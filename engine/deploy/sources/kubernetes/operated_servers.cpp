@@ -255,15 +255,21 @@ void addOperated(Site& site, const Manifest& manifest, Kind kind)
     Pods pods{.nameSpace = manifest.nameSpace,
         .labels = {{"app.kubernetes.io/name", program}, {"app.kubernetes.io/instance", manifest.name},
             {"app.kubernetes.io/managed-by", "prometheus-operator"}, {program, manifest.name}},
-        .ports = {{port, isPrometheus ? webOfPrometheus : webOfAlertmanager}},
+        .ports = {{"TCP", port, isPrometheus ? webOfPrometheus : webOfAlertmanager}},
         .spec = spec,
         .servers = {},
         .resource = site.deployment.resources.size() - 1,
         .hasResource = true};
-    pods.takesPortsOfItsNode = isTrue(memberOf(spec, "hostNetwork"));
-    if (!isPrometheus)
-        for (const auto* name : {"mesh-tcp", "mesh-udp", "tcp-mesh", "udp-mesh"})
-            pods.ports[name] = gossip;
+    if (isTrue(memberOf(spec, "hostNetwork")))
+        pods.hostPorts = {pods.ports.front().number};
+    if (isPrometheus) {
+        pods.labels["operator.prometheus.io/name"] = manifest.name;
+        pods.labels["operator.prometheus.io/shard"] = "0";
+    } else {
+        pods.ports.insert(pods.ports.end(),
+            {{"TCP", "mesh-tcp", gossip}, {"UDP", "mesh-udp", gossip}, {"TCP", "tcp-mesh", gossip},
+                {"UDP", "udp-mesh", gossip}});
+    }
     pods.labels.merge(textsOf(memberAt(spec, "podMetadata.labels")));
     const int count = std::clamp(replicas.value_or(1), 0, operatedPodsMax / shards);
     Server common;

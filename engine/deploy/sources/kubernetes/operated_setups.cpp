@@ -87,8 +87,7 @@ void addTargets(const Site& site, const Manifest& owner, const yaml::Node& entry
             const Server& server = site.deployment.servers[index];
             if (std::ranges::find(front->servers, server.name) == front->servers.end())
                 continue;
-            const auto named = port == nullptr ? pods.ports.end() : pods.ports.find(port->scalar);
-            const int number = numberOf(port).value_or(named == pods.ports.end() ? 0 : named->second);
+            const int number = numberOf(port).value_or(pods.portNamed(port));
             if (number == 0 || server.names.empty()) {
                 out.targets.fixed.clear();
                 unknown();

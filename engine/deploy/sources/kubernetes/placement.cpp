@@ -1,11 +1,12 @@
-// What the scheduler and those who drain nodes are told about the pods of a resource.
+// Asks the Kubernetes model where the pods of each workload may run.
 
-#include "deploy/sources/kubernetes/site.h"
+#include "deploy/sources/kubernetes/model.h"
 #include "deploy/yaml_values.h"
+#include "kubernetes/scheduler.h"
+#include "kubernetes/worst_case.h"
 
 #include <algorithm>
-#include <charconv>
-#include <cmath>
+#include <map>
 
 namespace halab::deploy::kubernetes {
 
@@ -13,115 +14,122 @@ namespace {
 
 using Apart = Resource::Apart;
 
-Kind kindOf(const Site& site, const Pods& pods) { return site.deployment.resources[pods.resource].kind; }
+struct Workload {
+    const Pods* source;
+    Resource* resource;
+    std::vector<k8s::Pod> pods;
+    bool isKnown = true;
+};
 
-/// Whether a term keeps away from pods that stand in for these: their own kind, or one that was written separately.
-bool meansStandIns(const Site& site, const Pods& pods, const yaml::Node* selector)
+Workload readWorkload(Site& site, const Pods& pods)
 {
-    return std::ranges::any_of(site.pods, [&](const Pods& other) {
-        const bool isSingle = site.deployment.resources[pods.resource].replicas == 1;
-        return other.hasResource && kindOf(site, other) == kindOf(site, pods) && (&other == &pods) != isSingle &&
-            selects(selector, other.labels) == Answer::Yes;
-    });
+    Workload workload{
+        .source = &pods, .resource = &site.deployment.resources[pods.resource], .pods = modelPods(site, pods)};
+    std::vector<k8s::Mistake> mistakes;
+    auto rules = k8s::readSchedulingRules(k8s::Field::ofDeployment(pods.spec, mistakes));
+    addFieldGaps(site, pods, mistakes, workload.resource->place.file, Aspect::Placement);
+    for (auto& term : rules.nodeTerms)
+        std::erase_if(term.requirements, [](const auto& one) { return std::ranges::any_of(one.values, isTemplate); });
+    if (isTemplate(rules.nodeName))
+        rules.nodeName.clear();
+    rules.hostPorts = pods.hostPorts;
+    if (workload.resource->name.starts_with(
+            "daemonset/")) // one pod on each node, as if it had a port that nobody else has
+        rules.hostPorts.push_back(k8s::maxPort + 1 + static_cast<int>(pods.resource));
+    workload.isKnown = !rules.hostPorts.empty() ||
+        (!containsTemplate(memberOf(pods.spec, "affinity")) &&
+            !containsTemplate(memberOf(pods.spec, "topologySpreadConstraints")) &&
+            std::ranges::all_of(rules.antiAffinity, [&](const k8s::SeparationRule& term) {
+                return term.namespaceSelector.canDecideNamespace(pods.nameSpace) &&
+                    (term.namespaces.empty() || !pods.nameSpace.empty());
+            }));
+    for (k8s::Pod& pod : workload.pods)
+        pod.scheduling = rules;
+    return workload;
 }
 
-Apart fromAffinity(const Site& site, const Pods& pods)
+Apart separationOf(std::vector<k8s::Pod> pods)
 {
-    const auto* rules = memberAt(pods.spec, "affinity.podAntiAffinity");
-    for (const auto& term : itemsOf(memberOf(rules, "requiredDuringSchedulingIgnoredDuringExecution")))
-        if (meansStandIns(site, pods, term.find("labelSelector")))
-            return Apart::Required;
-    for (const auto& term : itemsOf(memberOf(rules, "preferredDuringSchedulingIgnoredDuringExecution")))
-        if (meansStandIns(site, pods, memberAt(&term, "podAffinityTerm.labelSelector")))
-            return Apart::Preferred;
-    return Apart::No;
+    if (!k8s::canShareNode(pods))
+        return Apart::Required;
+    for (k8s::Pod& pod : pods)
+        for (auto* rules : {&pod.scheduling.antiAffinity, &pod.scheduling.spread})
+            for (k8s::SeparationRule& rule : *rules)
+                rule.isRequired = true;
+    return k8s::canShareNode(pods) ? Apart::No : Apart::Preferred;
 }
 
-Apart fromSpreading(const Site& site, const Pods& pods)
+/// A single pod is compared with the other workloads of its kind, which stand in for it.
+Apart separationOf(const Workload& workload, const std::vector<Workload>& all)
 {
+    auto pods = workload.pods;
+    pods.resize(std::max<std::size_t>(pods.size(), 2), workload.pods.front());
+    if (workload.resource->replicas != 1 || !workload.source->hostPorts.empty())
+        return separationOf(pods);
     Apart best = Apart::No;
-    const int replicas = site.deployment.resources[pods.resource].replicas.value_or(2);
-    for (const auto& one : itemsOf(memberOf(pods.spec, "topologySpreadConstraints"))) {
-        if (!meansStandIns(site, pods, one.find("labelSelector")) ||
-            numberOf(memberOf(&one, "maxSkew")).value_or(1) >= std::max(replicas, 2))
-            continue;
-        const bool isRequired = memberText(&one, "whenUnsatisfiable") != "ScheduleAnyway";
-        best = std::max(best, isRequired ? Apart::Required : Apart::Preferred);
-    }
+    for (const Workload& other : all)
+        if (&other != &workload && other.resource->kind == workload.resource->kind)
+            best = std::max(best, separationOf({workload.pods.front(), other.pods.front()}));
     return best;
 }
 
-bool isTemplated(const yaml::Node* node)
+/// Gives each server the machine and zone of the worst case.
+void placeServers(Site& site, const std::vector<Workload>& workloads)
 {
-    if (node == nullptr)
-        return false;
-    return isTemplate(node->scalar) ||
-        std::ranges::any_of(node->items, [](const auto& one) { return isTemplated(&one); }) ||
-        std::ranges::any_of(node->members, [](const auto& one) { return isTemplated(&one.value); });
-}
-
-Apart apartOf(const Site& site, const Pods& pods)
-{
-    if (pods.takesPortsOfItsNode)
-        return Apart::Required;
-    if (isTemplated(memberOf(pods.spec, "affinity")) || isTemplated(memberOf(pods.spec, "topologySpreadConstraints")))
-        return Apart::Unknown;
-    return std::max(fromAffinity(site, pods), fromSpreading(site, pods));
-}
-
-/// How many pods "50%" or "1" are of all; nothing for a template.
-std::optional<int> amountOf(const yaml::Node* node, int replicas)
-{
-    if (node == nullptr || !node->scalar.ends_with('%'))
-        return numberOf(node);
-    int percent = 0;
-    const std::string& text = node->scalar;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size() - 1, percent);
-    if (error != std::errc{} || end != text.data() + text.size() - 1)
-        return std::nullopt;
-    return static_cast<int>(std::ceil(replicas * percent / 100.0));
-}
-
-Answer letsAllGo(const yaml::Node* budget, int replicas)
-{
-    const auto* unavailable = memberOf(budget, "maxUnavailable");
-    const auto* available = memberOf(budget, "minAvailable");
-    const auto amount = amountOf(unavailable != nullptr ? unavailable : available, replicas);
-    if (!amount)
-        return unavailable == nullptr && available == nullptr ? Answer::Yes : Answer::Unknown;
-    const bool isAll = unavailable != nullptr ? *amount >= replicas : *amount <= 0;
-    return isAll ? Answer::Yes : Answer::No;
-}
-
-Answer mayBeDrained(const Site& site, const Pods& pods)
-{
-    const int replicas = std::max(site.deployment.resources[pods.resource].replicas.value_or(2), 1);
-    bool isUnsure = !site.cluster.isWhole;
-    for (const Manifest& manifest : site.cluster.objects) {
-        if (manifest.kind != "PodDisruptionBudget" || !mayBeSameNamespace(manifest.nameSpace, pods.nameSpace))
-            continue;
-        const auto* spec = memberOf(manifest.root.get(), "spec");
-        const Answer isSelected = selects(spec == nullptr ? nullptr : spec->find("selector"), pods.labels);
-        const Answer lets = letsAllGo(spec, replicas);
-        if (isSelected == Answer::Yes && lets == Answer::No)
-            return Answer::No;
-        isUnsure = isUnsure || isSelected == Answer::Unknown || (isSelected == Answer::Yes && lets == Answer::Unknown);
+    std::vector<k8s::Pod> pods;
+    std::map<std::pair<const void*, std::size_t>, std::size_t> podByReplica; // containers of one pod share its spec
+    std::vector<std::pair<Server*, std::size_t>> servers;
+    for (const Workload& workload : workloads) {
+        const void* identity =
+            workload.source->spec != nullptr ? static_cast<const void*>(workload.source->spec) : &workload;
+        for (std::size_t i = 0; i < workload.pods.size(); ++i) {
+            const auto [entry, isNew] = podByReplica.try_emplace({identity, i}, pods.size());
+            if (isNew)
+                pods.push_back(workload.pods[i]);
+            servers.emplace_back(&site.deployment.servers[workload.source->servers[i]], entry->second);
+        }
     }
-    return isUnsure ? Answer::Unknown : Answer::Yes;
+    const auto placements = k8s::placeTogether(pods);
+    for (const auto& entry : servers) {
+        const k8s::PodPlacement& placement = placements[entry.second];
+        const auto mayJoin = [&](const auto& other) {
+            const k8s::PodPlacement& its = placements[other.second];
+            return other.second != entry.second && other.first->kind == entry.first->kind &&
+                !(placement.isNodePinned && its.isNodePinned) &&
+                (placement.node == its.node || k8s::canShareNode({pods[entry.second], pods[other.second]}));
+        };
+        entry.first->placement = {.machine = placement.node,
+            .zone = placement.zone,
+            .by = placement.isNodePinned ? Placement::By::Files : Placement::By::Scheduler,
+            .isZoneAssumed = !placement.zone.empty() && !placement.isZonePinned,
+            .mayShare = std::ranges::any_of(servers, mayJoin)};
+    }
 }
 
 } // namespace
 
 void judgePlacement(Site& site)
 {
-    for (const Pods& pods : site.pods) {
-        if (!pods.hasResource)
+    constexpr std::size_t maxPlacedServers = 200; // each is compared with all others; more get no machine
+    std::vector<Workload> workloads;
+    std::size_t serverCount = 0;
+    for (const Pods& pods : site.pods)
+        if (pods.hasResource && !pods.servers.empty())
+            serverCount += workloads.emplace_back(readWorkload(site, pods)).pods.size();
+    const bool isSmall = serverCount <= maxPlacedServers;
+    for (const Workload& workload : workloads) {
+        Resource& resource = *workload.resource;
+        if (!workload.isKnown || (!isSmall && resource.replicas == 1))
             continue;
-        Resource& resource = site.deployment.resources[pods.resource];
-        const bool isOnEachNode = resource.name.starts_with("daemonset/"); // a drain leaves them where they are
-        resource.areKeptApart = isOnEachNode ? Apart::Required : apartOf(site, pods);
-        resource.mayBeDrainedTogether = isOnEachNode ? Answer::No : mayBeDrained(site, pods);
+        resource.areKeptApart = separationOf(workload, workloads);
+        // Without a limit to named nodes or zones, the cluster may always have another one.
+        const auto& rules = workload.pods.front().scheduling;
+        if (resource.replicas && (!rules.nodeTerms.empty() || !rules.nodeName.empty()))
+            resource.pendingPods = static_cast<int>(
+                std::ranges::count_if(k8s::placeTogether(workload.pods), &k8s::PodPlacement::isPending));
     }
+    if (isSmall)
+        placeServers(site, workloads);
 }
 
 } // namespace halab::deploy::kubernetes

@@ -2,17 +2,13 @@
 
 #include "deploy/sources/kubernetes/manifest.h"
 #include "deploy/yaml_values.h"
+#include "kubernetes/probe.h"
 
 #include <algorithm>
 
 namespace halab::deploy::kubernetes {
 
 namespace {
-
-/// With Kubernetes' defaults.
-struct ProbeTimes {
-    int delay = 0, period = 10, failures = 3;
-};
 
 /// Of a Prometheus that replays its log, this answers 503, and /-/healthy answers 200.
 bool needsReadiness(const yaml::Node* probe)
@@ -23,19 +19,12 @@ bool needsReadiness(const yaml::Node* probe)
         std::ranges::any_of(itemsOf(memberAt(probe, "exec.command")), namesIt);
 }
 
-/// Until its last failure. 0 stands for the default.
-std::optional<Duration> patienceOf(const yaml::Node* probe, ProbeTimes times)
+/// Returns std::nullopt if a number is a placeholder or invalid.
+std::optional<k8s::ProbeTiming> timingOf(const yaml::Node* probe, const k8s::ProbeTiming& defaults = {})
 {
-    constexpr int numberMax = 50'000; // their product is a Duration
-    for (const auto& [key, value] : {std::pair{"initialDelaySeconds", &times.delay},
-             std::pair{"periodSeconds", &times.period}, std::pair{"failureThreshold", &times.failures}}) {
-        const auto* written = memberOf(probe, key);
-        const auto number = written != nullptr ? numberOf(written) : std::optional(0);
-        if (!number)
-            return std::nullopt;
-        *value = *number > 0 ? std::min(*number, numberMax) : *value;
-    }
-    return std::chrono::seconds{std::max(times.delay, times.period) + std::int64_t{times.failures - 1} * times.period};
+    std::vector<k8s::Mistake> mistakes;
+    const auto timing = k8s::readProbeTiming(k8s::Field::ofDeployment(probe, mistakes), defaults);
+    return mistakes.empty() ? std::optional(timing) : std::nullopt;
 }
 
 } // namespace
@@ -46,13 +35,14 @@ std::optional<StartLimit> startLimitOf(const yaml::Node& container, const std::s
     const auto *startup = memberOf(&container, "startupProbe"), *liveness = memberOf(&container, "livenessProbe");
     const bool waits = needsReadiness(startup);
     const auto* probe = waits ? startup : liveness;
-    const auto* delay = waits ? nullptr : memberOf(startup, "initialDelaySeconds");
-    const auto patience = patienceOf(probe, {});
+    const auto timing = timingOf(probe), startupTiming = timingOf(startup);
     const bool isUnclear = !waits && startup != nullptr && memberOf(startup, "tcpSocket") == nullptr &&
         !memberText(memberOf(startup, "httpGet"), "path").ends_with("/-/healthy");
-    if (!needsReadiness(probe) || !patience || isUnclear || (delay != nullptr && !numberOf(delay)))
+    if (!needsReadiness(probe) || !timing || !startupTiming || isUnclear)
         return std::nullopt;
-    return StartLimit{.time = *patience + std::chrono::seconds{numberOf(delay).value_or(0)},
+    const auto firstRun =
+        waits || startup == nullptr ? timing->firstRun() : timing->firstRunAfterStartup(startupTiming->firstRun());
+    return StartLimit{.time = timing->lastFailure(firstRun),
         .probe = waits ? "startupProbe" : "livenessProbe",
         .place = placeOf(*probe, file)};
 }
@@ -61,14 +51,14 @@ std::optional<StartLimit> startLimitOf(const yaml::Node& container, const std::s
 std::optional<StartLimit> operatedStartLimit(const yaml::Node* spec, const Place& resource)
 {
     constexpr int periodMax = 60, longest = 86'400 * 30;
-    ProbeTimes times{.period = 15, .failures = 60};
+    k8s::ProbeTiming defaults{.period = std::chrono::seconds{15}, .failureThreshold = 60};
     Place place = resource;
     if (const auto* given = memberOf(spec, "maximumStartupDurationSeconds"); given != nullptr && numberOf(given) != 0) {
         if (!numberOf(given))
             return std::nullopt;
         const int wanted = std::clamp(*numberOf(given), periodMax, longest);
-        times.failures = (wanted + periodMax - 1) / periodMax;
-        times.period = (wanted + times.failures - 1) / times.failures;
+        defaults.failureThreshold = (wanted + periodMax - 1) / periodMax;
+        defaults.period = std::chrono::seconds{(wanted + defaults.failureThreshold - 1) / defaults.failureThreshold};
         place = placeOf(*given, resource.file);
     }
     const yaml::Node* patch = nullptr;
@@ -76,11 +66,12 @@ std::optional<StartLimit> operatedStartLimit(const yaml::Node* spec, const Place
         if (memberText(&container, "name") == "prometheus")
             patch = memberOf(&container, "startupProbe");
     const bool asksElsewhere = memberAt(patch, "httpGet.path") != nullptr || memberOf(patch, "exec") != nullptr;
-    const auto patience = patienceOf(patch, times);
-    if (!patience || (asksElsewhere && !needsReadiness(patch)))
+    const auto timing = timingOf(patch, defaults);
+    if (!timing || (asksElsewhere && !needsReadiness(patch)))
         return std::nullopt;
-    return StartLimit{
-        .time = *patience, .probe = "startupProbe", .place = patch != nullptr ? placeOf(*patch, resource.file) : place};
+    return StartLimit{.time = timing->lastFailure(timing->firstRun()),
+        .probe = "startupProbe",
+        .place = patch != nullptr ? placeOf(*patch, resource.file) : place};
 }
 
 } // namespace halab::deploy::kubernetes

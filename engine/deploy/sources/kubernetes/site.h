@@ -3,6 +3,7 @@
 // A cluster on its way into the model: its servers, and what services, policies and budgets see of their pods.
 
 #include "deploy/sources/kubernetes/cluster.h"
+#include "kubernetes/pod.h"
 
 #include <cstdint>
 #include <map>
@@ -16,12 +17,15 @@ namespace halab::deploy::kubernetes {
 struct Pods {
     std::string nameSpace;
     std::map<std::string, std::string> labels;
-    std::map<std::string, std::uint16_t> ports; ///< by name
+    std::vector<k8s::ContainerPort> ports;
     const yaml::Node* spec = nullptr; ///< with `affinity` and `topologySpreadConstraints`
-    bool takesPortsOfItsNode = false; ///< two of them do not fit on one
+    std::vector<int> hostPorts = {};
     std::vector<std::size_t> servers; ///< of `Deployment::servers`
     std::size_t resource = 0; ///< of `Deployment::resources`; only where `hasResource`
     bool hasResource = false;
+
+    /// Returns the number of a named port, or 0 if there is none.
+    std::uint16_t portNamed(const yaml::Node* name) const;
 };
 
 struct Site {
@@ -60,9 +64,9 @@ void addWorkload(Site& site, const Manifest& manifest);
 void addFronts(Site& site);
 /// NetworkPolicies: what gossip gets through.
 void addPolicies(Site& site);
-/// Whether the pods of a resource may share a node, and be drained together.
+/// Decides whether the pods of each resource may share a node, and gives each server a machine and a zone.
 void judgePlacement(Site& site);
-/// Gives each server a machine, and a zone where the files ask for one.
-void placePods(Site& site);
+/// Decides whether a drain may evict all pods of a resource, or none.
+void judgeBudgets(Site& site);
 
 } // namespace halab::deploy::kubernetes

@@ -185,10 +185,12 @@ void addPods(Site& site, const Manifest& manifest, const yaml::Node& pod, const 
     const Volumes volumes(site.cluster, &pod, memberAt(manifest.root.get(), "spec.volumeClaimTemplates"), manifest);
     Pods out{.nameSpace = manifest.nameSpace, .labels = labels, .ports = {}, .spec = &pod, .servers = {}};
     for (const auto& port : itemsOf(memberOf(&container, "ports"))) {
-        if (const auto number = numberOf(memberOf(&port, "containerPort")))
-            out.ports[memberText(&port, "name")] = static_cast<std::uint16_t>(*number);
-        out.takesPortsOfItsNode =
-            out.takesPortsOfItsNode || memberOf(&port, "hostPort") != nullptr || isTrue(memberOf(&pod, "hostNetwork"));
+        const int number = numberOf(memberOf(&port, "containerPort")).value_or(0);
+        const std::string protocol = memberText(&port, "protocol");
+        out.ports.push_back(
+            {.protocol = protocol.empty() ? "TCP" : protocol, .name = memberText(&port, "name"), .number = number});
+        if (memberOf(&port, "hostPort") != nullptr || isTrue(memberOf(&pod, "hostNetwork")))
+            out.hostPorts.push_back(numberOf(memberOf(&port, "hostPort")).value_or(number));
     }
     if (kind != Kind::Other) {
         out.resource = addResource(site, manifest, kind, count);

@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "base/words.h"
+#include "kubernetes/worst_case.h"
 #include "lab/exercise/vocabulary.h"
 #include "lab/nodes/kubernetes/api_node.h"
 
@@ -108,13 +109,15 @@ const StatefulSet& Controller::setOf(const RunningPod& pod) const
     return *std::ranges::find(m_objects->sets, pod.set, &StatefulSet::name);
 }
 
-std::vector<const Pod*> Controller::podsBeside(const RunningPod& pod) const
+k8s::ClusterState Controller::clusterState() const
 {
-    std::vector<const Pod*> out;
-    for (const RunningPod& other : m_pods)
-        if (&other != &pod && other.phase != Phase::Pending)
-            out.push_back(&other);
-    return out;
+    k8s::ClusterState cluster;
+    for (const auto& machine : machines())
+        cluster.addNode(machine).isCordoned = isCordoned(machine) || m_fleet.isOff(machine);
+    for (const RunningPod& pod : m_pods)
+        if (pod.phase != Phase::Pending)
+            cluster.pods.push_back(pod.toModel());
+    return cluster;
 }
 
 std::vector<std::string> Controller::machines() const
@@ -162,12 +165,13 @@ void Controller::update(const StatefulSet& set)
 void Controller::place(RunningPod& pod)
 {
     const auto all = machines();
-    const auto others = podsBeside(pod);
+    const auto cluster = clusterState();
+    const auto model = pod.toModel();
     std::vector<std::string> fitting, closed, taken;
     for (const auto& machine : all)
-        (isCordoned(machine) || m_fleet.isOff(machine) ? closed
-                : mayRunOn(machine, pod, others, all)  ? fitting
-                                                       : taken)
+        (cluster.nodes.at(machine).isCordoned         ? closed
+                : cluster.canSchedule(model, machine) ? fitting
+                                                      : taken)
             .push_back(machine);
     if (fitting.empty()) {
         const auto words = "0/" + std::to_string(all.size()) +
@@ -179,7 +183,12 @@ void Controller::place(RunningPod& pod)
                 words);
         return;
     }
-    pod.machine = std::ranges::min(fitting, {}, [&](const std::string& one) { return crowdOn(one, pod, others); });
+    pod.machine = std::ranges::min(fitting, {}, [&](const std::string& one) {
+        // By default, the scheduler also spreads the replicas of a workload.
+        return cluster.countAvoidedPods(model, one) + std::ranges::count_if(m_pods, [&](const RunningPod& other) {
+            return other.phase != Phase::Pending && other.machine == one && other.spec.labels == pod.spec.labels;
+        });
+    });
     pod.phase = Phase::Placed;
     pod.obstacle.clear();
     std::vector<std::string> beside;
@@ -254,31 +263,18 @@ void Controller::proceed(Drain& drain)
     }
 }
 
-/// kubernetes.io/docs/concepts/scheduling-eviction/api-eviction. A pod that is not ready may go as long as the budget
-/// is met (unhealthyPodEvictionPolicy: IfHealthyBudget).
 void Controller::evict(RunningPod& pod)
 {
-    std::vector<const Budget*> budgets;
-    for (const Budget& budget : m_objects->budgets)
-        if (budget.selector.takes(pod.labels()))
-            budgets.push_back(&budget);
-    if (budgets.empty())
+    std::vector<k8s::Pod> pods;
+    std::ranges::transform(m_pods, std::back_inserter(pods), &RunningPod::toModel);
+    const auto [isAllowed, budgets, desired, healthy] = k8s::decideEviction(pod.toModel(), pods, m_objects->budgets);
+    if (isAllowed)
         return remove(pod, "Evicted");
-    int expected = 0, healthy = 0;
-    for (const RunningPod& one : m_pods) {
-        const bool isCovered = budgets.front()->selector.takes(one.labels());
-        expected += isCovered ? 1 : 0;
-        healthy += isCovered && one.isReady ? 1 : 0;
-    }
-    const auto desired = budgets.front()->desiredHealthy(expected);
-    const bool isClear = budgets.size() == 1 && desired;
-    if (isClear && (healthy > *desired || (!pod.isReady && healthy == *desired && healthy > 0)))
-        return remove(pod, "Evicted");
-    Fields fields{{"budget", joined(budgets, ", ", &Budget::name)}};
+    Fields fields{{"budget", joined(budgets, ", ", &k8s::Budget::name)}};
     std::string words = budgets.size() > 1
         ? "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support."
         : "Cannot evict pod as it would violate the pod's disruption budget.";
-    if (isClear) {
+    if (desired) {
         fields.insert(fields.end(), {{"needed", std::int64_t{*desired}}, {"ready", std::int64_t{healthy}}});
         words += " It needs " + std::to_string(*desired) + " healthy pods and has " + std::to_string(healthy) + ".";
     }
@@ -299,8 +295,8 @@ void Controller::report(const StatefulSet& set)
         updated += pod.spec == set.pod && pod.phase == Phase::Placed ? 1 : 0;
         pending += pod.phase == Phase::Pending ? 1 : 0;
         used.insert(pod.machine);
-        const Pod twin{.name = set.podName(pod.name == set.podName(0) ? 1 : 0), .spec = pod.spec, .machine = "one"};
-        isKeptApart = isKeptApart && !mayRunOn("one", pod, {&twin}, {"one", "other"});
+        const Pod twin{.name = set.podName(pod.name == set.podName(0) ? 1 : 0), .spec = pod.spec, .machine = {}};
+        isKeptApart = isKeptApart && !k8s::canShareNode({twin.toModel(), pod.toModel()});
     }
     used.erase("");
     const Fields now{{"statefulset", set.name}, {"replicas", std::int64_t{set.replicas}}, {"ready", ready},
@@ -337,7 +333,8 @@ void Controller::describe(NodeView& view) const
         view.stateText = filled(Words::tr("back-off, %1 s left"), {std::to_string(std::max<std::int64_t>(left, 0))});
     } else if (probes.at(which).failures > 0) {
         say(filled(which == Startup ? Words::tr("startup failed %1/%2") : Words::tr("liveness failed %1/%2"),
-            {std::to_string(probes.at(which).failures), std::to_string(probeOf(*pod, which)->failureThreshold)}));
+            {std::to_string(probes.at(which).failures),
+                std::to_string(probeOf(*pod, which)->timing.failureThreshold)}));
     } else if (!pod->obstacle.empty()) {
         say(Words::tr("eviction refused"));
     }

@@ -7,6 +7,7 @@
 // While that node is away, probes, restarts and policies go on, as on real machines. Nothing else does.
 
 #include "host/http/client.h"
+#include "kubernetes/scheduler.h"
 #include "lab/nodes/fleet.h"
 #include "lab/nodes/kubernetes/objects.h"
 #include "lab/nodes/wires.h"
@@ -60,7 +61,6 @@ private:
 
         std::string set;
         Phase phase = Phase::Placed;
-        bool isReady = false;
         Container container;
         Time startedAt = zeroTime;
         Duration backOff{}; ///< before the next restart
@@ -80,7 +80,8 @@ private:
     void takeObjects();
     const RunningPod* podNamed(const std::string& name) const;
     const StatefulSet& setOf(const RunningPod& pod) const;
-    std::vector<const Pod*> podsBeside(const RunningPod& pod) const;
+    /// Returns the machines and the placed pods, as the scheduler sees them.
+    k8s::ClusterState clusterState() const;
     std::vector<std::string> machines() const;
     void remove(RunningPod& pod, std::string_view reason);
     void update(const StatefulSet& set);

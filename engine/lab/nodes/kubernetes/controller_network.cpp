@@ -41,8 +41,11 @@ void Controller::readPolicies(Actor by)
             const Ends ends{from.name, pod.name};
             std::vector<std::string> open;
             LinkFaults closed;
+            const auto* sender = podNamed(from.name);
+            const auto source = sender != nullptr ? sender->toModel() : k8s::Pod();
             for (const Listener& one : listenersOf(*to, from)) {
-                if (m_objects->admits(podNamed(from.name), pod, one.protocol, one.port))
+                if (k8s::allowsTraffic(m_objects->policies, sender != nullptr ? &source : nullptr, pod.toModel(),
+                        one.protocol, one.port))
                     open.push_back(one.protocol + " " + std::to_string(one.port));
                 else if (one.isUsed && one.protocol == "UDP")
                     closed.blocksUdp = true;

@@ -42,7 +42,7 @@ void Controller::look(RunningPod& pod)
         pod.restartAt.reset();
         for (const auto which : {Startup, Liveness, Readiness})
             if (const auto& one = probeOf(pod, which))
-                container.probes.at(which).next = now + std::max(one->initialDelay, one->period);
+                container.probes.at(which).next = now + one->timing.firstRun();
     }
     if (container.killAt && *container.killAt <= now)
         return (void)m_fleet.kill(pod.name, Actor::Kubernetes);
@@ -110,7 +110,7 @@ void Controller::probe(RunningPod& pod, ProbeKind which)
     Probing& probing = pod.container.probes.at(which);
     if (!wanted || probing.call || probing.next > m_world.now())
         return;
-    probing.next = std::max(probing.next + wanted->period, m_world.now());
+    probing.next = std::max(probing.next + wanted->timing.period, m_world.now());
     const NodeSpec& spec = *m_fleet.find(pod.name)->spec;
     if (!wanted->path) { // the system accepts a connection, also for a program that hangs
         const bool isOpen = wanted->port == spec.webPort ||
@@ -152,16 +152,17 @@ void Controller::takeResult(RunningPod& pod, ProbeKind which, const std::string&
         pod.container.hasStartedUp = true;
         for (const auto other : {Liveness, Readiness})
             if (const auto& one = probeOf(pod, other))
-                pod.container.probes.at(other).next = m_world.now() + one->initialDelay;
+                pod.container.probes.at(other).next =
+                    pod.startedAt + one->timing.firstRunAfterStartup(m_world.now() - pod.startedAt);
         return;
     }
-    if (probing.failures > wanted.failureThreshold)
+    if (probing.failures > wanted.timing.failureThreshold)
         return; // of a pod that stays unready: it was told
     const std::string name = probeNames.at(which);
     const Fields fields{{"probe", name}, {"failures", std::int64_t{probing.failures}}, {"error", error}};
     const auto because =
         m_student.trace().because(tell(pod.name, kind::probeFailed, "Unhealthy", fields, name + " failed: " + error));
-    if (probing.failures < wanted.failureThreshold)
+    if (probing.failures < wanted.timing.failureThreshold)
         return;
     if (which == Readiness)
         return setReady(pod, false);

@@ -1,57 +1,31 @@
 #include "lab/nodes/kubernetes/manifests.h"
 
 #include "base/text.h"
+#include "kubernetes/scheduler.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace halab::lab::kubernetes {
 
 namespace {
 
-constexpr int portMax = 65535, countMax = 1'000'000, replicasMax = 100;
+using k8s::Field, k8s::maxCount, k8s::maxPort;
+
+constexpr int replicasMax = 100;
 constexpr std::size_t documentsMax = 100;
 
-Selector selectorIn(const Field& field)
-{
-    field.knows({"matchLabels", "matchExpressions"});
-    Selector out{.isGiven = field.isGiven()};
-    for (const auto& [key, value] : field["matchLabels"].texts())
-        out.requirements.push_back({.key = key, .values = {value}});
-    for (const Field& one : field["matchExpressions"].items()) {
-        one.knows({"key", "operator", "values"});
-        const auto how = one["operator"].required().choice({"In", "NotIn", "Exists", "DoesNotExist"});
-        Selector::Requirement requirement{
-            .key = one["key"].required().text(), .values = {}, .isNegated = how == "NotIn" || how == "DoesNotExist"};
-        for (const Field& value : one["values"].items())
-            requirement.values.push_back(value.text());
-        if (requirement.values.empty() == how.ends_with("In"))
-            one["values"].invalid("must be specified when `operator` is 'In' or 'NotIn', and only then");
-        out.requirements.push_back(std::move(requirement));
-    }
-    return out;
-}
-
-/// As in Kubernetes, 0 stands for the default.
-int orDefault(const Field& field, int usual)
-{
-    const int given = field.number(0, 0, countMax);
-    return given == 0 ? usual : given;
-}
-
-std::uint16_t probedPort(const Field& field, const std::vector<Ports>& ports)
+std::uint16_t probedPort(const Field& field, const std::vector<k8s::ContainerPort>& ports)
 {
     if (!field.required().isGiven() || field.isNumber())
-        return static_cast<std::uint16_t>(field.number(0, 1, portMax));
-    const auto found = std::ranges::find(ports, field.text(), &Ports::name);
+        return static_cast<std::uint16_t>(field.number(0, 1, maxPort));
+    const auto found = std::ranges::find(ports, field.text(), &k8s::ContainerPort::name);
     if (found != ports.end())
-        return static_cast<std::uint16_t>(found->first);
+        return static_cast<std::uint16_t>(found->number);
     field.invalid("must be a number, or the name of one of the container's ports");
     return 0;
 }
 
-/// The defaults are those of kubernetes.io/docs/reference/kubernetes-api/workload-resources/pod-v1/#Probe.
-std::optional<Probe> probeIn(const Field& field, const std::vector<Ports>& ports, int successesMax)
+std::optional<Probe> probeIn(const Field& field, const std::vector<k8s::ContainerPort>& ports, int successesMax)
 {
     using std::chrono::seconds;
     if (!field.isGiven())
@@ -69,14 +43,10 @@ std::optional<Probe> probeIn(const Field& field, const std::vector<Ports>& ports
     const auto path = http["path"].text();
     return Probe{.path = http.isGiven() ? std::optional(path.starts_with('/') ? path : "/" + path) : std::nullopt,
         .port = probedPort((http.isGiven() ? http : tcp)["port"], ports),
-        .initialDelay = seconds{orDefault(field["initialDelaySeconds"], 0)},
-        .period = seconds{orDefault(field["periodSeconds"], 10)},
-        .timeout = seconds{orDefault(field["timeoutSeconds"], 1)},
-        .failureThreshold = orDefault(field["failureThreshold"], 3),
+        .timing = readProbeTiming(field),
+        .timeout = seconds{std::max(field["timeoutSeconds"].number(1, 0, maxCount), 1)}, // 0 stands for the default
         .successThreshold = field["successThreshold"].number(1, 1, successesMax)};
 }
-
-std::string protocolIn(const Field& port) { return port["protocol"].choice({"TCP", "UDP", "SCTP"}); }
 
 void readContainer(const Field& field, PodTemplate& out)
 {
@@ -85,44 +55,12 @@ void readContainer(const Field& field, PodTemplate& out)
     out.image = field["image"].required().text();
     for (const Field& port : field["ports"].items()) {
         port.knows({"name", "containerPort", "protocol"});
-        const int number = port["containerPort"].required().number(0, 1, portMax);
-        out.ports.push_back(
-            {.protocol = protocolIn(port), .name = port["name"].text(), .first = number, .last = number});
+        const int number = port["containerPort"].required().number(0, 1, maxPort);
+        out.ports.push_back({.protocol = readProtocol(port), .name = port["name"].text(), .number = number});
     }
     out.startup = probeIn(field["startupProbe"], out.ports, 1);
     out.liveness = probeIn(field["livenessProbe"], out.ports, 1);
-    out.readiness = probeIn(field["readinessProbe"], out.ports, countMax);
-}
-
-Distance distanceIn(const Field& term, bool isRequired, int maxSkew)
-{
-    if (maxSkew == 0)
-        term.knows({"labelSelector", "topologyKey"});
-    term["topologyKey"].required().choice({"kubernetes.io/hostname"});
-    return {.selector = selectorIn(term["labelSelector"]), .isRequired = isRequired, .maxSkew = maxSkew};
-}
-
-std::vector<Distance> distancesIn(const Field& spec)
-{
-    const std::string required = "requiredDuringSchedulingIgnoredDuringExecution";
-    const std::string preferred = "preferredDuringSchedulingIgnoredDuringExecution";
-    spec["affinity"].knows({"podAntiAffinity"});
-    const Field anti = spec["affinity"]["podAntiAffinity"];
-    anti.knows({required, preferred});
-    std::vector<Distance> out;
-    for (const Field& term : anti[required].items())
-        out.push_back(distanceIn(term, true, 0));
-    for (const Field& one : anti[preferred].items()) {
-        one.knows({"weight", "podAffinityTerm"});
-        one["weight"].required().number(1, 1, 100);
-        out.push_back(distanceIn(one["podAffinityTerm"], false, 0));
-    }
-    for (const Field& one : spec["topologySpreadConstraints"].items()) {
-        one.knows({"maxSkew", "topologyKey", "whenUnsatisfiable", "labelSelector"});
-        const auto otherwise = one["whenUnsatisfiable"].required().choice({"DoNotSchedule", "ScheduleAnyway"});
-        out.push_back(distanceIn(one, otherwise == "DoNotSchedule", one["maxSkew"].required().number(1, 1, countMax)));
-    }
-    return out;
+    out.readiness = probeIn(field["readinessProbe"], out.ports, maxCount);
 }
 
 PodTemplate templateIn(const Field& field)
@@ -134,8 +72,8 @@ PodTemplate templateIn(const Field& field)
     PodTemplate out;
     out.labels = field["metadata"]["labels"].texts();
     out.annotations = field["metadata"]["annotations"].texts();
-    out.gracePeriod = std::chrono::seconds{spec["terminationGracePeriodSeconds"].number(30, 0, countMax)};
-    out.distances = distancesIn(spec);
+    out.gracePeriod = std::chrono::seconds{spec["terminationGracePeriodSeconds"].number(30, 0, maxCount)};
+    out.scheduling = readSchedulingRules(spec);
     if (const auto containers = spec["containers"].items(); containers.size() == 1)
         readContainer(containers.front(), out);
     else
@@ -168,79 +106,13 @@ void readSet(const Field& root, const std::string& name, Objects& out, const Obj
     StatefulSet set{.name = name,
         .serviceName = spec["serviceName"].text(),
         .replicas = spec["replicas"].number(1, 1, replicasMax),
-        .selector = selectorIn(spec["selector"].required()),
+        .selector = readSelector(spec["selector"].required()),
         .pod = templateIn(spec["template"].required())};
-    if (!set.selector.takes(set.pod.labels))
+    if (!set.selector.matches(set.pod.labels))
         spec["template"]["metadata"]["labels"].invalid("`selector` does not match template `labels`");
     if (given != nullptr)
         compareWithGiven(root, set, *given);
     out.sets.push_back(std::move(set));
-}
-
-std::optional<Budget::Amount> amountIn(const Field& field)
-{
-    if (!field.isGiven())
-        return std::nullopt;
-    if (field.isNumber())
-        return Budget::Amount{.number = field.number(0, 0, countMax)};
-    const auto text = field.text();
-    int percent = -1;
-    const auto read = std::from_chars(text.data(), text.data() + text.size(), percent);
-    if (std::string_view(read.ptr) != "%" || percent < 0 || percent > 100)
-        field.invalid("must be a number of pods, or a percentage from 0% to 100%");
-    return Budget::Amount{.number = percent, .isPercent = true};
-}
-
-Budget budgetIn(const Field& spec, const std::string& name)
-{
-    spec.knows({"selector", "minAvailable", "maxUnavailable"});
-    if (spec["minAvailable"].isGiven() && spec["maxUnavailable"].isGiven())
-        spec.invalid("minAvailable and maxUnavailable cannot be both set");
-    return {.name = name,
-        .selector = selectorIn(spec["selector"]),
-        .minAvailable = amountIn(spec["minAvailable"]),
-        .maxUnavailable = amountIn(spec["maxUnavailable"])};
-}
-
-Ports portsIn(const Field& field)
-{
-    field.knows({"port", "endPort", "protocol"});
-    Ports out{.protocol = protocolIn(field), .name = {}, .first = 1, .last = portMax};
-    const Field port = field["port"];
-    if (port.isNumber()) {
-        out.first = port.number(1, 1, portMax);
-        out.last = field["endPort"].number(out.first, out.first, portMax);
-        return out;
-    }
-    out.name = port.text();
-    const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
-    if (port.isGiven() &&
-        (std::ranges::none_of(out.name, isLetter) ||
-            out.name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != std::string::npos))
-        port.invalid("must be a number without quotes, or a name of the characters a-z, 0-9 and -");
-    if (field["endPort"].isGiven())
-        field["endPort"].invalid("may only be specified when `port` is a number");
-    return out;
-}
-
-NetworkPolicy policyIn(const Field& spec)
-{
-    spec.knows({"podSelector", "policyTypes", "ingress"});
-    for (const Field& type : spec["policyTypes"].items())
-        type.choice({"Ingress"});
-    NetworkPolicy out{.pods = selectorIn(spec["podSelector"]), .ingress = {}};
-    out.pods.isGiven = true; // here a missing one is an empty one
-    for (const Field& one : spec["ingress"].items()) {
-        one.knows({"from", "ports"});
-        auto& rule = out.ingress.emplace_back();
-        for (const Field& peer : one["from"].items()) {
-            peer.knows({"podSelector"});
-            rule.from.push_back(selectorIn(peer["podSelector"].required()));
-        }
-        for (const Field& port : one["ports"].items())
-            rule.ports.push_back(portsIn(port));
-    }
-    return out;
 }
 
 void readObject(const Field& root, Objects& out, const Objects* given)
@@ -259,9 +131,9 @@ void readObject(const Field& root, Objects& out, const Objects* given)
     if (kind == "StatefulSet")
         readSet(root, name, out, given);
     else if (kind == "PodDisruptionBudget")
-        out.budgets.push_back(budgetIn(root["spec"], name));
+        out.budgets.push_back(readBudget(root["spec"], name));
     else
-        out.policies.push_back(policyIn(root["spec"]));
+        out.policies.push_back(readNetworkPolicy(root["spec"]));
 }
 
 /// Each begins with as many empty lines as stand before it in the file, so that its lines keep their numbers.

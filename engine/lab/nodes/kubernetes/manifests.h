@@ -4,7 +4,7 @@
 // that somebody writes is ignored.
 
 #include "base/result.h"
-#include "lab/nodes/kubernetes/field.h"
+#include "kubernetes/field.h"
 #include "lab/nodes/kubernetes/objects.h"
 
 #include <map>
@@ -12,6 +12,8 @@
 #include <vector>
 
 namespace halab::lab::kubernetes {
+
+using k8s::Mistake;
 
 /// Adds the objects of all documents in a file. Returns its mistakes in the order of their lines. `given` has the
 /// StatefulSets as the lab was written, where they are known: the model cannot make others.

@@ -1,9 +1,12 @@
 #pragma once
 
-// The few objects of Kubernetes that a lab can play, as plain values. docs/kubernetes.md says what the model leaves
-// out.
+// The workloads that a lab can play. engine/kubernetes makes the decisions about them; docs/kubernetes.md has the
+// limits.
 
 #include "base/time.h"
+#include "kubernetes/budget.h"
+#include "kubernetes/network_policy.h"
+#include "kubernetes/probe.h"
 
 #include <cstdint>
 #include <map>
@@ -14,58 +17,25 @@
 
 namespace halab::lab::kubernetes {
 
-using Labels = std::map<std::string, std::string>;
-
-/// A LabelSelector. One that is not given takes no pod, an empty one takes all.
-struct Selector {
-    struct Requirement {
-        std::string key;
-        std::vector<std::string> values; ///< empty: any
-        bool isNegated = false;
-
-        bool operator==(const Requirement&) const = default;
-    };
-
-    bool isGiven = false;
-    std::vector<Requirement> requirements = {};
-
-    bool takes(const Labels& labels) const;
-    bool operator==(const Selector&) const = default;
-};
+using k8s::Labels;
 
 struct Probe {
     std::optional<std::string> path; ///< of httpGet; none: tcpSocket
     std::uint16_t port = 0;
-    Duration initialDelay{}, period{}, timeout{};
-    int failureThreshold = 0, successThreshold = 0;
+    k8s::ProbeTiming timing;
+    Duration timeout{};
+    int successThreshold = 0;
 
     bool operator==(const Probe&) const = default;
-};
-
-/// What keeps a pod away from the machines of others: a term of podAntiAffinity, or a topologySpreadConstraint.
-struct Distance {
-    Selector selector;
-    bool isRequired = false;
-    int maxSkew = 0; ///< 0: it is anti-affinity
-
-    bool operator==(const Distance&) const = default;
-};
-
-/// Ports from `first` to `last`. In a NetworkPolicy, one with a name stands for the pod's port of that name.
-struct Ports {
-    std::string protocol, name;
-    int first = 0, last = 0;
-
-    bool operator==(const Ports&) const = default;
 };
 
 struct PodTemplate {
     Labels labels, annotations;
     std::string container, image;
-    std::vector<Ports> ports;
+    std::vector<k8s::ContainerPort> ports;
     std::optional<Probe> startup, liveness, readiness;
     Duration gracePeriod{};
-    std::vector<Distance> distances;
+    k8s::SchedulingRules scheduling;
 
     bool operator==(const PodTemplate&) const = default;
 };
@@ -74,59 +44,35 @@ struct PodTemplate {
 struct StatefulSet {
     std::string name, serviceName;
     int replicas = 0;
-    Selector selector;
+    k8s::Selector selector;
     PodTemplate pod;
 
     std::string podName(int ordinal) const { return name + "-" + std::to_string(ordinal); }
-};
-
-struct Budget {
-    struct Amount {
-        int number = 0;
-        bool isPercent = false;
-    };
-
-    std::string name;
-    Selector selector;
-    std::optional<Amount> minAvailable, maxUnavailable;
-
-    /// How many of so many pods have to stay ready. Nothing where it does not say: then it lets none go.
-    std::optional<int> desiredHealthy(int expected) const;
-};
-
-struct NetworkPolicy {
-    struct Rule {
-        std::vector<Selector> from; ///< empty: everybody
-        std::vector<Ports> ports; ///< empty: all
-    };
-
-    Selector pods;
-    std::vector<Rule> ingress;
 };
 
 struct Pod {
     std::string name;
     PodTemplate spec;
     std::string machine;
+    bool isReady = false;
 
-    Labels labels() const;
+    k8s::Pod toModel() const
+    {
+        k8s::Pod pod{.labels = spec.labels,
+            .ports = spec.ports,
+            .scheduling = spec.scheduling,
+            .node = machine,
+            .isReady = isReady};
+        pod.labels[k8s::podNameLabel] = name;
+        return pod;
+    }
 };
 
 struct Objects {
     std::vector<StatefulSet> sets;
-    std::vector<Budget> budgets;
-    std::vector<NetworkPolicy> policies;
+    std::vector<k8s::Budget> budgets;
+    std::vector<k8s::NetworkPolicy> policies;
     std::set<std::string> names; ///< of all: "StatefulSet/prometheus"
-
-    /// Whether the policies let somebody reach a port of a pod. `from` is null for what is no pod.
-    bool admits(const Pod* from, const Pod& to, const std::string& protocol, int port) const;
 };
-
-/// Whether what the pod and the others require lets it run on one of the machines.
-bool mayRunOn(const std::string& machine, const Pod& pod, const std::vector<const Pod*>& others,
-    const std::vector<std::string>& machines);
-
-/// How many of the others on a machine it prefers to stay away from. Those with its own labels always count.
-int crowdOn(const std::string& machine, const Pod& pod, const std::vector<const Pod*>& others);
 
 } // namespace halab::lab::kubernetes

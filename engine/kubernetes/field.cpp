@@ -1,4 +1,4 @@
-#include "lab/nodes/kubernetes/field.h"
+#include "kubernetes/field.h"
 
 #include "base/text.h"
 
@@ -6,7 +6,25 @@
 #include <charconv>
 #include <set>
 
-namespace halab::lab::kubernetes {
+namespace halab::k8s {
+
+Field Field::ofDeployment(const yaml::Node* root, std::vector<Mistake>& mistakes)
+{
+    static const yaml::Node missing;
+    Field field(root != nullptr ? *root : missing, mistakes);
+    field.m_isForLab = false;
+    return field;
+}
+
+bool Field::hasTag(std::string_view tag) const
+{
+    if (!isGiven() || yaml::tagOf(*m_node) == tag)
+        return isGiven();
+    const std::string& text = m_node->scalar;
+    return !m_isForLab && m_node->kind == yaml::Node::Kind::Scalar &&
+        (tag == "!!str" ||
+            (tag == "!!int" && !text.empty() && text.find_first_not_of("0123456789") == std::string::npos));
+}
 
 Field Field::operator[](const std::string& key) const
 {
@@ -38,18 +56,21 @@ void Field::invalid(const std::string& why) const
 
 bool Field::is(std::string_view tag, const std::string& wanted) const
 {
-    if (isGiven() && yaml::tagOf(*m_node) != tag)
+    if (isGiven() && !hasTag(tag))
         invalid("must be " + wanted);
-    return isGiven() && yaml::tagOf(*m_node) == tag;
+    return hasTag(tag);
 }
 
-void Field::knows(const std::vector<std::string>& keys) const
+void Field::knows(const std::vector<std::string>& keys, const std::vector<std::string>& deploymentKeys) const
 {
     if (!is("!!map", "a map of fields, without a dash before it"))
         return;
     std::set<std::string> seen;
     for (const auto& [key, value] : m_node->members) {
         const auto name = '"' + (*this)[key.scalar].m_path + '"';
+        const bool isEmpty = value.isNull() || (value.scalar.empty() && value.members.empty() && value.items.empty());
+        if (!m_isForLab && (isEmpty || key.part != 0 || std::ranges::count(deploymentKeys, key.scalar) > 0))
+            continue;
         if (std::ranges::count(keys, key.scalar) == 0)
             m_mistakes->push_back({.line = key.line,
                 .column = key.column,
@@ -79,13 +100,21 @@ std::vector<Field> Field::items() const
             complain("Too many: this model takes at most " + std::to_string(itemsMax) + " items");
             break;
         }
-        out.emplace_back(item, *m_mistakes);
+        out.emplace_back(item, *m_mistakes).m_isForLab = m_isForLab;
         out.back().m_path = m_path + "[" + std::to_string(out.size() - 1) + "]";
     }
     return out;
 }
 
 std::string Field::text() const { return is("!!str", "a string") ? m_node->scalar : std::string(); }
+
+std::vector<std::string> Field::textItems() const
+{
+    std::vector<std::string> out;
+    for (const Field& item : items())
+        out.push_back(item.text());
+    return out;
+}
 
 std::map<std::string, std::string> Field::texts() const
 {
@@ -120,4 +149,4 @@ std::string Field::choice(const std::vector<std::string>& choices) const
     return choices.front();
 }
 
-} // namespace halab::lab::kubernetes
+} // namespace halab::k8s

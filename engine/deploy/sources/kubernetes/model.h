@@ -1,0 +1,27 @@
+#pragma once
+
+// Connects a user's manifests to the model in engine/kubernetes.
+
+#include "deploy/sources/kubernetes/site.h"
+#include "kubernetes/field.h"
+#include "kubernetes/pod.h"
+
+#include <string>
+#include <vector>
+
+namespace halab::deploy::kubernetes {
+
+/// Returns whether a value still contains a template that somebody has to fill in.
+bool containsTemplate(const yaml::Node* node);
+
+/// Returns one pod for each server of a workload, without scheduling rules.
+std::vector<k8s::Pod> modelPods(const Site& site, const Pods& pods);
+
+/// Adds a gap to each server of a workload.
+void addWorkloadGap(Site& site, const Pods& pods, const Gap& gap);
+
+/// Reports the fields of `file` that the model does not know or finds invalid.
+void addFieldGaps(
+    Site& site, const Pods& pods, const std::vector<k8s::Mistake>& mistakes, const std::string& file, Aspect aspect);
+
+} // namespace halab::deploy::kubernetes

@@ -1,0 +1,43 @@
+#pragma once
+
+// PodDisruptionBudgets and the eviction API. tests/oracle/control_plane_test.cpp compares this with a real API server.
+
+#include "kubernetes/pod.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace halab::k8s {
+
+struct Budget {
+    struct Amount {
+        int number = 0;
+        bool isPercent = false;
+    };
+
+    std::string name, nameSpace;
+    Selector selector;
+    std::optional<Amount> minAvailable, maxUnavailable;
+    bool alwaysEvictsUnhealthy = false;
+
+    bool covers(const Pod& pod) const
+    {
+        return mayBeSameNamespace(nameSpace, pod.nameSpace) && selector.matches(pod.labels);
+    }
+};
+
+Budget readBudget(const Field& spec, const std::string& name, const std::string& nameSpace = {});
+
+struct EvictionDecision {
+    bool isAllowed = true;
+    std::vector<const Budget*> budgets = {}; ///< Those that cover the pod. More than one refuses every eviction.
+    std::optional<int> desiredHealthy =
+        {}; ///< std::nullopt unless exactly one budget covers the pod and has an amount.
+    int currentHealthy = 0;
+};
+
+/// Decides whether a running pod may be evicted. `pods` holds all replicas of all workloads, including `pod`.
+EvictionDecision decideEviction(const Pod& pod, const std::vector<Pod>& pods, const std::vector<Budget>& budgets);
+
+} // namespace halab::k8s

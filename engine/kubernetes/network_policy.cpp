@@ -1,0 +1,111 @@
+#include "kubernetes/network_policy.h"
+
+#include <algorithm>
+
+namespace halab::k8s {
+
+namespace {
+
+NetworkPolicy::Port readPort(const Field& field)
+{
+    field.knows({"port", "endPort", "protocol"});
+    NetworkPolicy::Port out{
+        .protocol = readProtocol(field), .name = {}, .line = field.place().line, .column = field.place().column};
+    const Field port = field["port"];
+    if (port.isNumber()) {
+        out.first = port.number(1, 1, maxPort);
+        out.last = field["endPort"].number(out.first, out.first, maxPort);
+        return out;
+    }
+    out.name = port.text();
+    const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
+    if (port.isGiven() &&
+        (std::ranges::none_of(out.name, isLetter) ||
+            out.name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != std::string::npos))
+        port.invalid("must be a number without quotes, or a name of the characters a-z, 0-9 and -");
+    if (field["endPort"].isGiven())
+        field["endPort"].invalid("may only be specified when `port` is a number");
+    return out;
+}
+
+std::vector<NetworkPolicy::Rule> readRules(const Field& list, const std::string& peersKey)
+{
+    std::vector<NetworkPolicy::Rule> rules;
+    for (const Field& field : list.items()) {
+        field.knows({peersKey, "ports"});
+        auto& rule = rules.emplace_back();
+        for (const Field& peer : field[peersKey].items()) {
+            peer.knows({"podSelector"}, {"namespaceSelector", "ipBlock"});
+            if (!peer["namespaceSelector"].isGiven() && !peer["ipBlock"].isGiven())
+                peer["podSelector"].required();
+            rule.peers.push_back({.pods = readSelector(peer["podSelector"]),
+                .namespaces = readSelector(peer["namespaceSelector"]),
+                .isIpBlock = peer["ipBlock"].isGiven()});
+        }
+        for (const Field& port : field["ports"].items())
+            rule.ports.push_back(readPort(port));
+    }
+    return rules;
+}
+
+bool matchesPeer(const NetworkPolicy& policy, const NetworkPolicy::Peer& peer, const Pod* pod)
+{
+    return pod != nullptr && !peer.isIpBlock && (!peer.pods.isGiven || peer.pods.matches(pod->labels)) &&
+        (peer.namespaces.isGiven ? peer.namespaces.matchesNamespace(pod->nameSpace)
+                                 : mayBeSameNamespace(policy.nameSpace, pod->nameSpace));
+}
+
+} // namespace
+
+std::string readProtocol(const Field& port) { return port["protocol"].choice({"TCP", "UDP", "SCTP"}); }
+
+bool NetworkPolicy::Port::covers(const Pod& destination, int number) const
+{
+    return name.empty() ? number >= first && number <= last
+                        : std::ranges::count(destination.ports,
+                              ContainerPort{.protocol = protocol, .name = name, .number = number}) > 0;
+}
+
+NetworkPolicy readNetworkPolicy(const Field& spec, const std::string& nameSpace)
+{
+    spec.knows({"podSelector", "policyTypes", "ingress"}, {"egress"});
+    NetworkPolicy policy{.nameSpace = nameSpace,
+        .pods = readSelector(spec["podSelector"]),
+        .ingress = readRules(spec["ingress"], "from"),
+        .egress = readRules(spec["egress"], "to")};
+    policy.pods.isGiven = true; // here a missing selector is an empty one
+    std::vector<std::string> types;
+    for (const Field& type : spec["policyTypes"].items())
+        types.push_back(spec.isForLab() ? type.choice({"Ingress"}) : type.choice({"Ingress", "Egress"}));
+    if (!types.empty() && std::ranges::count(types, "Ingress") == 0)
+        policy.ingress.reset();
+    if (types.empty() ? policy.egress->empty() : std::ranges::count(types, "Egress") == 0)
+        policy.egress.reset();
+    return policy;
+}
+
+bool allowsTraffic(
+    const std::vector<NetworkPolicy>& policies, const Pod* from, const Pod& to, const std::string& protocol, int port)
+{
+    const auto isPort = [&](const NetworkPolicy::Port& one) {
+        return one.protocol == protocol && one.covers(to, port);
+    };
+    // A pod that no policy selects is open. The rules of all policies that select it add up.
+    const auto allows = [&](NetworkPolicy::Rules NetworkPolicy::*direction, const Pod& own, const Pod* remote) {
+        bool isIsolated = false;
+        for (const NetworkPolicy& policy : policies) {
+            if (!(policy.*direction) || !policy.selects(own))
+                continue;
+            isIsolated = true;
+            const auto isPeer = [&](const NetworkPolicy::Peer& peer) { return matchesPeer(policy, peer, remote); };
+            for (const auto& rule : *(policy.*direction))
+                if ((rule.peers.empty() || std::ranges::any_of(rule.peers, isPeer)) &&
+                    (rule.ports.empty() || std::ranges::any_of(rule.ports, isPort)))
+                    return true;
+        }
+        return !isIsolated;
+    };
+    return allows(&NetworkPolicy::ingress, to, from) && (from == nullptr || allows(&NetworkPolicy::egress, *from, &to));
+}
+
+} // namespace halab::k8s

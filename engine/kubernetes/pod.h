@@ -1,0 +1,59 @@
+#pragma once
+
+// The parts of a pod that matter for availability.
+
+#include "kubernetes/selector.h"
+
+#include <string>
+#include <vector>
+
+namespace halab::k8s {
+
+struct ContainerPort {
+    std::string protocol, name;
+    int number = 0;
+
+    bool operator==(const ContainerPort&) const = default;
+};
+
+/// A term of podAntiAffinity, or a topologySpreadConstraint.
+struct SeparationRule {
+    Selector selector;
+    std::string topologyKey;
+    bool isRequired = false;
+    std::vector<std::string> matchLabelKeys = {};
+
+    // Anti-affinity only. If neither is given, the term applies to the pod's own namespace.
+    std::vector<std::string> namespaces = {};
+    Selector namespaceSelector = {};
+
+    // Spread constraints only.
+    int maxSkew = 1, minDomains = 1;
+    bool honorsNodeAffinity = true, honorsTaints = false;
+
+    bool operator==(const SeparationRule&) const = default;
+};
+
+struct SchedulingRules {
+    std::vector<SeparationRule> antiAffinity = {}, spread = {};
+    /// nodeSelector and required nodeAffinity. A node must match one of these, unless there are none.
+    std::vector<Selector> nodeTerms = {};
+    std::string nodeName = {}; ///< Bypasses the scheduler.
+    std::vector<int> hostPorts = {};
+
+    bool operator==(const SchedulingRules&) const = default;
+};
+
+struct Pod {
+    std::string nameSpace = {};
+    Labels labels = {};
+    std::vector<ContainerPort> ports = {};
+    SchedulingRules scheduling = {};
+    std::string node = {}; ///< Empty while the pod is pending.
+    bool isReady = true;
+};
+
+/// The label with which a StatefulSet identifies each of its pods.
+inline constexpr char podNameLabel[] = "statefulset.kubernetes.io/pod-name";
+
+} // namespace halab::k8s

@@ -1,0 +1,37 @@
+#pragma once
+
+// The filters of kube-scheduler that keep pods apart. Resources, volumes and taints other than a cordon are not
+// modelled. tests/oracle/control_plane_test.cpp compares this with a real scheduler.
+
+#include "kubernetes/pod.h"
+
+#include <map>
+#include <string>
+#include <vector>
+
+namespace halab::k8s {
+
+inline constexpr char hostnameLabel[] = "kubernetes.io/hostname", zoneLabel[] = "topology.kubernetes.io/zone";
+
+struct Node {
+    Labels labels;
+    bool isCordoned = false;
+};
+
+/// The nodes of a cluster, and the pods that are bound to them.
+struct ClusterState {
+    std::map<std::string, Node> nodes = {};
+    std::vector<Pod> pods = {};
+
+    /// Adds a node with its hostname label.
+    Node& addNode(const std::string& name);
+    /// Returns whether a new pod may be bound to the node.
+    bool canSchedule(const Pod& pod, const std::string& node) const;
+    /// Counts the pods on the node that the pod's rules select, whether they are required or only preferred.
+    int countAvoidedPods(const Pod& pod, const std::string& node) const;
+};
+
+/// Reads everything but the host ports from the `spec` of a pod, or of a resource of the Prometheus operator.
+SchedulingRules readSchedulingRules(const Field& spec);
+
+} // namespace halab::k8s

@@ -1,0 +1,45 @@
+#pragma once
+
+// Label selectors, which all other parts of the Kubernetes model use to choose pods, nodes and namespaces.
+
+#include "kubernetes/field.h"
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace halab::k8s {
+
+using Labels = std::map<std::string, std::string>;
+
+/// A LabelSelector. A missing selector matches nothing, and an empty one matches everything.
+struct Selector {
+    struct Requirement {
+        std::string key;
+        std::vector<std::string> values; ///< If empty, the label only has to exist.
+        bool isNegated = false;
+
+        bool operator==(const Requirement&) const = default;
+    };
+
+    bool isGiven = false;
+    std::vector<Requirement> requirements = {};
+
+    static Selector ofLabels(const Labels& labels);
+
+    bool matches(const Labels& labels) const;
+    /// Treats this as a namespaceSelector. The model knows only the label that holds the namespace's name.
+    bool matchesNamespace(const std::string& name) const;
+    /// Returns whether matchesNamespace() is certain, and does not depend on labels or a name that are unknown.
+    bool canDecideNamespace(const std::string& name) const;
+
+    bool operator==(const Selector&) const = default;
+};
+
+Selector readSelector(const Field& field);
+
+/// An empty name stands for the namespace that is chosen when the manifest is applied, which may be any.
+bool mayBeSameNamespace(std::string_view a, std::string_view b);
+
+} // namespace halab::k8s
