@@ -188,6 +188,8 @@ void readNotSent(const LogLine& line, Fact& fact)
     fact.text = line.text("err");
 }
 
+void readSaveError(const LogLine& line, Fact& fact) { fact.text = line.text("err"); }
+
 void readNothing(const LogLine&, Fact&) { }
 
 struct Sentence {
@@ -215,6 +217,8 @@ constexpr std::array sentences{
     Sentence{"Received SIGTERM", What::Stopping, readNothing},
     Sentence{"Shutting down gracefully", What::Stopping, readNothing}, // since 0.34
     Sentence{"Completed loading of configuration file", What::ConfigLoaded, readNothing},
+    Sentence{"Running maintenance failed", What::SaveFailed, readSaveError},
+    Sentence{"Creating shutdown snapshot failed", What::SaveFailed, readSaveError},
     Sentence{"Error sending alert", What::AlertsNotSent, readNotSent},
     Sentence{"Alert notification queue", What::AlertsDropped, readNotSent},
     Sentence{"Alert batch larger than queue capacity", What::AlertsDropped, readNotSent},

@@ -76,6 +76,7 @@ enum class What {
     GaveUp, ///< text
     EntryCame, ///< by gossip: entry
     EntryKept, ///< in a snapshot: entry
+    SaveFailed, ///< Writing a snapshot of the silences or the notification log failed. `text` is the error.
     AlertsNotSent, ///< by a Prometheus: number; peer: the Alertmanager's URL; text: why
     AlertsDropped, ///< likewise, from its queue: number; peer, where each Alertmanager has its own
 };

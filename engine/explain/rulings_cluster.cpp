@@ -39,6 +39,12 @@ std::string crashWords()
 
 std::string restartAdvice(const Repeat& repeat, const Fact& start)
 {
+    const auto failedToSave = [&](const Fact& fact) {
+        return fact.what == What::SaveFailed && fact.member == start.member && fact.at >= repeat.before.at &&
+            fact.at <= start.at;
+    };
+    if (std::ranges::any_of(repeat.record.facts, failedToSave))
+        return saveAdvice();
     return hasCrashed(repeat, start)
         ? filled(Words::tr("Find out what ended %1, such as the memory limit of its container. In a cluster, the other "
                            "Alertmanagers keep the notification log."),

@@ -14,11 +14,21 @@ namespace reports_detail {
 
 /// An alert that one of two messages calls firing, and the other one resolved.
 struct Change {
-    const AlertMark& alert; ///< as the later message has it
+    AlertMark alert; ///< as the later message has it
     const Fact& flush; ///< that led to "resolved"
     const Fact& believed; ///< the last report before that flush
     const Fact& latest; ///< the last one before the flush of the later message
 };
+
+/// Newer releases log the alerts of a flush without their state. The gossiped log entry shows if all were resolved.
+std::vector<AlertMark> alertsOf(const Message& message)
+{
+    auto alerts = message.alerts;
+    if (message.entry && message.entry->firing.empty() && !message.entry->resolved.empty())
+        for (AlertMark& alert : alerts)
+            alert.isFiring = false;
+    return alerts;
+}
 
 /// `needsSenders`: only those of which it is known which Prometheus reported them, as no log says.
 std::vector<Change> changesOf(const Repeat& repeat, bool needsSenders)
@@ -26,9 +36,10 @@ std::vector<Change> changesOf(const Repeat& repeat, bool needsSenders)
     std::vector<Change> out;
     if (repeat.before.flush == nullptr || repeat.again.flush == nullptr)
         return out;
-    for (const auto& alert : repeat.again.alerts) {
+    const auto before = alertsOf(repeat.before);
+    for (const auto& alert : alertsOf(repeat.again)) {
         const AlertMark opposite{.name = alert.name, .id = alert.id, .isFiring = !alert.isFiring};
-        if (!std::ranges::binary_search(repeat.before.alerts, opposite))
+        if (!std::ranges::binary_search(before, opposite))
             continue;
         const auto& flush = alert.isFiring ? *repeat.before.flush : *repeat.again.flush;
         const auto* believed = repeat.reports.last(flush, alert);

@@ -116,6 +116,13 @@ Trouble troubleOf(const Lines& lines)
                 {last.member, goQuote(last.text)}),
             .because = Words::tr("If it came from an Alertmanager of another cluster, that is what the label is for."),
             .advice = joinAdvice(last)};
+    case What::SaveFailed:
+        return {.cause = "save-failed",
+            .answer = filled(
+                Words::tr("%1 could not save its silences or its notification log: %2"), {last.member, last.text}),
+            .because = Words::tr(
+                "A restart loses what no peer still has. Silenced alerts then notify, and notifications are repeated."),
+            .advice = saveAdvice()};
     case What::AlertsNotSent:
         return {.cause = "alerts-not-sent",
             .answer = filled(Words::tr("The Prometheus %1 could not send %2 to %3: %4"),
@@ -133,11 +140,16 @@ Trouble troubleOf(const Lines& lines)
 bool isTrouble(const Fact& fact)
 {
     const bool isFailure = fact.what == What::GaveUp || fact.what == What::AttemptFailed;
-    return fact.what == What::JoinFailed || fact.what == What::LabelRefused ||
+    return fact.what == What::JoinFailed || fact.what == What::LabelRefused || fact.what == What::SaveFailed ||
         (isFailure && fact.target.group.empty() && fact.perhaps.empty() && !fact.text.ends_with("context canceled"));
 }
 
 } // namespace troubles_detail
+
+std::string saveAdvice()
+{
+    return Words::tr("Make --storage.path writable for Alertmanager, and keep free space there.");
+}
 
 std::string joinAdvice(const Fact& failure)
 {

@@ -23,6 +23,8 @@ struct Trouble {
 /// `record` has gone through joinFacts(). In order of time.
 std::vector<Trouble> troublesOf(const Record& record);
 
+/// Returns the advice for a SaveFailed.
+std::string saveAdvice();
 /// What to do about a JoinFailed or a LabelRefused.
 std::string joinAdvice(const Fact& failure);
 

@@ -10718,6 +10718,18 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <source>HA Lab cannot judge this setting, which may affect availability (%1).</source>
         <translation>HA Lab kann diese Einstellung nicht beurteilen; sie kann die Verfügbarkeit beeinflussen (%1).</translation>
     </message>
+    <message>
+        <source>%1 could not save its silences or its notification log: %2</source>
+        <translation>%1 konnte seine Silences oder sein Benachrichtigungsprotokoll nicht speichern: %2</translation>
+    </message>
+    <message>
+        <source>A restart loses what no peer still has. Silenced alerts then notify, and notifications are repeated.</source>
+        <translation>Bei einem Neustart geht verloren, was kein Peer mehr hat. Dann benachrichtigen stummgeschaltete Alerts, und Benachrichtigungen kommen erneut.</translation>
+    </message>
+    <message>
+        <source>Make --storage.path writable for Alertmanager, and keep free space there.</source>
+        <translation>Mache --storage.path für Alertmanager beschreibbar, und halte dort Platz frei.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

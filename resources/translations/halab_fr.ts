@@ -10718,6 +10718,18 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <source>HA Lab cannot judge this setting, which may affect availability (%1).</source>
         <translation>HA Lab ne peut pas juger ce réglage, qui peut influer sur la disponibilité (%1).</translation>
     </message>
+    <message>
+        <source>%1 could not save its silences or its notification log: %2</source>
+        <translation>%1 n’a pas pu enregistrer ses silences ou son journal des notifications : %2</translation>
+    </message>
+    <message>
+        <source>A restart loses what no peer still has. Silenced alerts then notify, and notifications are repeated.</source>
+        <translation>Un redémarrage perd ce qu’aucun pair n’a plus. Les alertes sous silence notifient alors, et les notifications se répètent.</translation>
+    </message>
+    <message>
+        <source>Make --storage.path writable for Alertmanager, and keep free space there.</source>
+        <translation>Rendez --storage.path accessible en écriture à Alertmanager, et gardez-y de la place.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

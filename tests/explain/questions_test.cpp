@@ -81,6 +81,28 @@ private Q_SLOTS:
             {"cluster label \"blue\"", "prevent this: Give all Alertmanagers of one cluster the same --cluster.label"});
         const auto resolved = [](Log log) { return log.flush(300, shop, fast).sentAbout(300, shop); };
         row("it ran out", {resolved(notified().alert(60, slow))}, {"only ran out", "last received it 4 min"});
+        const auto stateless = "level=debug component=dispatcher msg=flushing aggrGroup=" + Log::quoted(shop) +
+            " numAlerts=1 alerts=\"Slow: 1\"";
+        row("only the peer's log entry shows that it ran out",
+            {Log().start(1, "A")
+                    .alert(5, slow)
+                    .line(10, stateless)
+                    .sentAbout(10, shop)
+                    .line(300, stateless)
+                    .sentAbout(300, shop),
+                Log()
+                    .start(1, "B")
+                    .entry(10.1, 10, shop)
+                    .entry(300.1, 300, shop, "team", "resolved_alerts:17276406486253991185 ")},
+            {"only ran out"});
+        row("the snapshot cannot be saved",
+            {notified()
+                    .line(20, "level=info msg=\"Running maintenance failed\" err=\"no space left on device\"")
+                    .start(30, "B")
+                    .alert(35, slow)
+                    .flush(40, shop, slow)
+                    .sentAbout(40, shop)},
+            {"could not save", "no space left on device", "prevent this: Make --storage.path writable"});
         row("the clock of Prometheus is ahead", {resolved(notified().alert(290, slow)).alert(350, fast)},
             {"are resolved", "!ran out"});
         row("it was resolved", {resolved(notified().alert(200, fast))}, {"are resolved", "!ran out"});
