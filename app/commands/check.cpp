@@ -15,7 +15,9 @@
 #include "deploy/rules/server_facts.h"
 #include "deploy/sources/lab.h"
 #include "deploy/sources/other_tools.h"
+#include "explain/cause_catalog.h"
 #include "host/world.h"
+#include "lab/drill/promise.h"
 #include "lab/loading/loader.h"
 #include "program/data_folder.h"
 #include "program/terminal.h"
@@ -68,15 +70,30 @@ std::string explanationOf(const deploy::lint::Rule& rule)
     return out;
 }
 
-int explain(const std::vector<std::string>& names)
+/// Returns the description of a cause that the drill or `halab explain` reports, or an empty string.
+std::string describeCause(std::string_view name)
 {
+    if (const auto* cause = halab::explain::findCause(name))
+        return std::string(cause->description);
+    return reasonOf(lab::drill::findExcuse(name));
+}
+
+int explain(std::vector<std::string> names)
+{
+    for (auto& name : names)
+        name = std::string(halab::explain::canonicalCauseName(name));
     std::string page;
     for (const deploy::lint::Rule& rule : deploy::lint::rules())
         if (names.empty() || std::ranges::find(names, rule.id) != names.end())
             page += (page.empty() ? "" : "\n") + explanationOf(rule);
-    for (const auto& name : names)
-        if (deploy::lint::findRule(name) == nullptr)
+    for (const auto& name : names) {
+        if (deploy::lint::findRule(name) != nullptr)
+            continue;
+        const auto description = describeCause(name);
+        if (description.empty())
             return complainOfCheck("there is no rule " + name + "; halab check --explain lists all rules");
+        page += (page.empty() ? "" : "\n") + name + " (cause)\n" + paragraph("   ", description);
+    }
     terminal::page(page);
     return 0;
 }
@@ -179,7 +196,8 @@ int checkDeployment(const Arguments& arguments)
     flags.choice("fail-on", failOn, {"error", "warning", "hint"},
         "End with exit code 1 if there is a finding of this level or a worse one.");
     flags.boolean("explain", isExplaining,
-        "Explain the rules that you name: what they look for, what can happen, and how to fix it. Without a name: all "
+        "Explain the rules or causes that you name: what they look for, what can happen, and how to fix it. Without a "
+        "name: all "
         "rules.");
     asking.bindTo(flags);
     flags.arguments("PATH", names,

@@ -5,6 +5,7 @@
 #include "base/visible.h"
 #include "commands/lab_play.h"
 #include "deploy/rules/formats.h"
+#include "explain/cause_catalog.h"
 
 #include <algorithm>
 #include <array>
@@ -232,7 +233,8 @@ void writeFailures(json::Writer& out, const std::vector<lab::drill::Failure>& fa
 
 void writeCause(json::Writer& out, const deploy::Cause& cause)
 {
-    out.field("cause", cause.keyword).field("why", cause.why).field("helps", cause.helps).key("places").beginArray();
+    out.field("cause", cause.keyword).field("cause_name", explain::canonicalCauseName(cause.keyword));
+    out.field("why", cause.why).field("helps", cause.helps).key("places").beginArray();
     for (const auto& [place, line] : cause.places)
         out.beginObject().field("file", place.file).field("line", place.line).field("text", line).endObject();
     out.endArray();
@@ -266,7 +268,9 @@ void writeFinding(json::Writer& out, const DrillOutput& output, std::size_t inde
             .endObject();
     out.endArray();
     if (one.isUnavoidable())
-        out.field("cause", wordOf(one.excuse)).field("why", reasonOf(one.excuse));
+        out.field("cause", wordOf(one.excuse))
+            .field("cause_name", wordOf(one.excuse))
+            .field("why", reasonOf(one.excuse));
     else if (const auto* cause = output.drilled.causeOf(index))
         writeCause(out, *cause);
     if (output.accepted.contains(index))

@@ -1,5 +1,6 @@
 #include "base/json.h"
 #include "base/rfc3339.h"
+#include "explain/cause_catalog.h"
 #include "explain/report.h"
 
 #include <utility>
@@ -20,6 +21,7 @@ void write(json::Writer& out, const Explanation& explanation)
 {
     out.beginObject()
         .field("cause", explanation.cause)
+        .field("cause_name", canonicalCauseName(explanation.cause))
         .field("expected", explanation.ruling.isExpected)
         .field("answer", explanation.ruling.answer)
         .field("because", explanation.ruling.because)
@@ -77,6 +79,7 @@ void writeHead(json::Writer& out, const Account& account, const std::vector<Trou
     for (const auto& trouble : troubles)
         out.beginObject()
             .field("cause", trouble.cause)
+            .field("cause_name", canonicalCauseName(trouble.cause))
             .field("member", trouble.member)
             .field("answer", trouble.answer)
             .field("because", trouble.because)

@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "deploy/causes/drilled.h"
 #include "deploy/causes/edits.h"
+#include "explain/cause_catalog.h"
 #include "redact/messages.h"
 #include "support/registry.h"
 
@@ -191,6 +192,7 @@ private Q_SLOTS:
         QVERIFY2(drilled.causes.size() == 1 && drilled.causeOf(0) != nullptr, drilled.report.headline.c_str());
         const deploy::Cause& cause = drilled.causes.front();
         const std::string all = causes_test::told(cause);
+        QVERIFY2(explain::findCause(cause.keyword), cause.keyword.c_str());
         QVERIFY2(cause.keyword == flaw.keyword && all.find("@" + flaw.place) != std::string::npos, all.c_str());
         QVERIFY2(all.find("s3cret") == std::string::npos, all.c_str());
         QVERIFY2(cause.repair.has_value() != flaw.repair.empty(), all.c_str());

@@ -35,6 +35,11 @@ private Q_SLOTS:
         QTest::newRow("a lab by its name")
             << QByteArray() << "check lose-one-prometheus" << 0 << "[no-dead-mans-switch]";
         QTest::newRow("a rule explained") << QByteArray() << "check --explain gossip-half-open" << 0 << "TCP";
+        QTest::newRow("the drill's name")
+            << QByteArray() << "check --explain no-cluster" << 0 << "cluster-not-connected (";
+        QTest::newRow("explain's name") << QByteArray() << "check --explain forgotten" << 0 << "forgetful (";
+        QTest::newRow("a cause without a rule") << QByteArray() << "check --explain ran-out" << 0 << "expired";
+        QTest::newRow("an unavoidable cause") << QByteArray() << "check --explain gossip-cut" << 0 << "cannot gossip";
         QTest::newRow("a rule that is none") << QByteArray() << "check --explain gossip" << 2 << "";
     }
     void itSaysWhatItFinds()

@@ -48,6 +48,7 @@ enum class Excuse {
 };
 
 std::string_view wordOf(Excuse excuse); ///< "gossip-cut"; empty for None
+Excuse findExcuse(std::string_view word); ///< Returns Excuse::None for an unknown word.
 std::string reasonOf(Excuse excuse); ///< a sentence or two, in the reader's language; empty for None
 
 } // namespace halab::lab::drill

@@ -94,6 +94,14 @@ std::optional<Promise> promiseNamed(std::string_view word)
 
 std::string_view wordOf(Excuse excuse) { return words_detail::excuseWords.at(static_cast<std::size_t>(excuse)).word; }
 
+Excuse findExcuse(std::string_view word)
+{
+    for (std::size_t i = 0; i < words_detail::excuseWords.size(); ++i)
+        if (wordOf(static_cast<Excuse>(i)) == word)
+            return static_cast<Excuse>(i);
+    return Excuse::None;
+}
+
 std::string reasonOf(Excuse excuse)
 {
     return excuse == Excuse::None ? std::string()
