@@ -10680,7 +10680,7 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     </message>
     <message>
         <source>Nothing was written, because the lab depends on a secret. Without it, the recording would not open or would get another grade.</source>
-        <translation>Es wurde nichts geschrieben, weil das Labor von einem Geheimnis abhängt. Ohne es ließe sich die Aufzeichnung nicht öffnen oder würde anders bewertet.</translation>
+        <translation>Es wurde nichts geschrieben, weil das Lab von einem Geheimnis abhängt. Ohne es ließe sich die Aufzeichnung nicht öffnen oder würde anders bewertet.</translation>
     </message>
     <message>
         <source>Nothing was written, because %1 would contain a secret from %2. Check whether the secret is also used as a name.</source>
@@ -10724,11 +10724,19 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     </message>
     <message>
         <source>A restart loses what no peer still has. Silenced alerts then notify, and notifications are repeated.</source>
-        <translation>Bei einem Neustart geht verloren, was kein Peer mehr hat. Dann benachrichtigen stummgeschaltete Alerts, und Benachrichtigungen kommen erneut.</translation>
+        <translation>Bei einem Neustart geht verloren, was kein Peer mehr hat. Dann benachrichtigen stummgeschaltete Alarme, und Benachrichtigungen kommen erneut.</translation>
     </message>
     <message>
         <source>Make --storage.path writable for Alertmanager, and keep free space there.</source>
         <translation>Mache --storage.path für Alertmanager beschreibbar, und halte dort Platz frei.</translation>
+    </message>
+    <message>
+        <source>The receiver %2 gets the alert %1 as %6 alerts in one notification.</source>
+        <translation>Der Empfänger %2 bekommt den Alarm %1 als %6 Alarme in einer Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>%1 alerts</source>
+        <translation>%1 Alarme</translation>
     </message>
 </context>
 <context>

@@ -10730,6 +10730,14 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <source>Make --storage.path writable for Alertmanager, and keep free space there.</source>
         <translation>Rendez --storage.path accessible en écriture à Alertmanager, et gardez-y de la place.</translation>
     </message>
+    <message>
+        <source>The receiver %2 gets the alert %1 as %6 alerts in one notification.</source>
+        <translation>Le destinataire %2 reçoit l’alerte %1 sous forme de %6 alertes dans une seule notification.</translation>
+    </message>
+    <message>
+        <source>%1 alerts</source>
+        <translation>%1 alertes</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

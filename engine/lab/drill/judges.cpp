@@ -42,6 +42,7 @@ std::optional<Harm> repetition(std::vector<Notification> all, Duration repeatInt
             continue;
         if (!out)
             out = Harm{.wrong = all[last], .earlier = all[first]};
+        out->notifications = std::max(out->notifications, static_cast<int>(last - first) + 1);
         out->copies = std::max(out->copies, copies);
     }
     return out;

@@ -25,6 +25,7 @@ struct Harm {
     Notification wrong = {}; ///< the late, second, false or silenced one. Of a lost alert: the one that was due
     Notification earlier = {}; ///< of a late one: the one that was due; of a second one: the first
     int copies = 0; ///< of `once`
+    int notifications = 0; ///< That carried the copies. One notification can hold several.
     bool isAfterwards = false;
     Excuse excuse = Excuse::None;
 };

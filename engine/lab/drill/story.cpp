@@ -20,7 +20,7 @@ std::string tellHarm(const Scenario& scenario, const Finding& finding, const Har
     const std::string alert = harm.alert ? scenario.alerts[*harm.alert].name : fewOf(finding.alerts);
     const Notification &wrong = harm.wrong, &earlier = harm.earlier;
     const std::string late = formatHumanDuration(std::chrono::round<std::chrono::seconds>(wrong.at - earlier.at)),
-                      copies = std::to_string(harm.copies);
+                      copies = std::to_string(harm.notifications > 1 ? harm.notifications : harm.copies);
     const auto say = [&](const std::string& text) {
         return filled(text, {alert, wrong.receiver, wrong.sender, earlier.sender, late, copies});
     };
@@ -43,7 +43,9 @@ std::string tellHarm(const Scenario& scenario, const Finding& finding, const Har
             wrong.firing > 1 ? Words::tr("%3 sends %2 the alert with different labels, as several alerts")
                              : Words::tr("%3 notifies %2 again"),
             true);
-        return say(Words::tr("The receiver %2 gets the alert %1 %6 times."));
+        return say(harm.notifications > 1
+                ? Words::tr("The receiver %2 gets the alert %1 %6 times.")
+                : Words::tr("The receiver %2 gets the alert %1 as %6 alerts in one notification."));
     case Promise::Truthful:
         add(wrong.at, Words::tr("%3 sends “resolved” to %2, but %1 is still true"), true);
         return say(Words::tr("The receiver %2 gets a false “resolved” for the alert %1."));
@@ -126,7 +128,8 @@ std::string cellTextOf(Promise promise, const Judgement& judgement, const Harm* 
     case Promise::Notified:
         return Words::tr("lost", "an alert");
     case Promise::Once:
-        return filled(Words::tr("%1 times"), {std::to_string(harm->copies)});
+        return harm->notifications > 1 ? filled(Words::tr("%1 times"), {std::to_string(harm->notifications)})
+                                       : filled(Words::tr("%1 alerts"), {std::to_string(harm->copies)});
     case Promise::Truthful:
         return Words::tr("false", "a notification");
     case Promise::Silenced:
