@@ -175,7 +175,8 @@ std::vector<lab::LintFinding> lintForGuide(const std::string& labFolder, const Q
             spec.files[path.toStdString()] = text.toStdString();
     }
     if (lab::linter())
-        std::ranges::move(lab::linter()->check(specs), std::back_inserter(out));
+        std::ranges::copy_if(lab::linter()->check(specs), std::back_inserter(out),
+            [](const lab::LintFinding& finding) { return finding.rule != lab::LintFinding::unreadable; });
     return out;
 }
 

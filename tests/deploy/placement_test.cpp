@@ -137,7 +137,7 @@ private Q_SLOTS:
             {"apart by rack", file(horns(2, avoids("horn", "rack"))), "node-1: horn-0; node-2: horn-1", ""},
             {"spread", file(horns(3, spreads(hostKey, must + "1"))), "node-1: horn-0; node-2: horn-1; node-3: horn-2",
                 ""},
-            {"skew of two", file(horns(3, spreads(hostKey, must + "2"))), "node-1: horn-0? horn-1?; node-2: horn-2",
+            {"skew of two", file(horns(3, spreads(hostKey, must + "2"))), "node-1: horn-0? horn-1?; node-2: horn-2?",
                 ""},
             {"anyway", file(horns(2, spreads(zoneKey, "whenUnsatisfiable: ScheduleAnyway, maxSkew: 1"))),
                 "node-1: horn-0? horn-1?", ""},

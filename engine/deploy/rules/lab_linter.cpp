@@ -37,7 +37,7 @@ Reading readNodes(const std::vector<lab::NodeSpec>& nodes)
 lab::LintFinding told(const lint::Finding& finding, const std::vector<lab::NodeSpec>& nodes)
 {
     using Weight = lab::LintFinding::Weight;
-    lab::LintFinding out{.rule = finding.rule,
+    lab::LintFinding out{.rule = lint::isOfLoader(finding) ? lab::LintFinding::unreadable : finding.rule,
         .weight = finding.severity == lint::Severity::Error ? Weight::Error
             : finding.severity == lint::Severity::Warning   ? Weight::Warning
                                                             : Weight::Hint,
@@ -60,8 +60,7 @@ lab::LintFinding told(const lint::Finding& finding, const std::vector<lab::NodeS
 std::vector<lab::LintFinding> check(const std::vector<lab::NodeSpec>& nodes)
 {
     std::vector<lab::LintFinding> out;
-    auto findings = lint::check(readNodes(nodes));
-    std::erase_if(findings, lint::isOfLoader); // a node says so itself
+    const auto findings = lint::check(readNodes(nodes));
     std::ranges::transform(
         findings, std::back_inserter(out), [&](const lint::Finding& finding) { return told(finding, nodes); });
     std::ranges::stable_sort(out, {}, &lab::LintFinding::weight);

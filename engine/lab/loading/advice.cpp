@@ -225,8 +225,9 @@ void flaws(const Desk& desk)
         return;
     const auto findings = linter()->check(desk.exercise.nodes);
     const auto& expected = desk.exercise.expected;
+    const LintWish unexpectedErrors{.rules = {}, .except = expected, .atLeast = LintFinding::Weight::Error};
     for (const auto& one : findings) {
-        if (one.weight == LintFinding::Weight::Error && std::ranges::find(expected, one.rule) == expected.end())
+        if (unexpectedErrors.wants(one))
             desk.say("flaw-not-expected", desk.root.find("topology"),
                 one.message + " If this is intended, add " + one.rule + " to “expect”");
     }

@@ -20,6 +20,8 @@ const Linter* linter() { return linter_detail::current; }
 
 bool LintWish::wants(const LintFinding& finding) const
 {
+    if (finding.rule == LintFinding::unreadable)
+        return false; // The node reports its own load errors.
     const auto isNamed = [&](const std::vector<std::string>& names) {
         return std::ranges::find(names, finding.rule) != names.end();
     };

@@ -51,7 +51,10 @@ public:
         if (isFaulty)
             return Finding::no();
         const auto isRefusing = [&](const NodeSpec& node) { return hasRefused(node.name, evidence); };
-        if (std::ranges::any_of(evidence.exercise().nodes, isRefusing))
+        // An invalid file hides the findings in it from the moment it is saved, before the node rejects it.
+        const bool hasInvalidFile =
+            std::ranges::any_of(*findings, [](const LintFinding& one) { return one.rule == LintFinding::unreadable; });
+        if (std::ranges::any_of(evidence.exercise().nodes, isRefusing) || (hasInvalidFile && !areRead(evidence)))
             return m_inUse ? Finding::no() : Finding::unknown();
         return m_inUse && !areRead(evidence) ? Finding::no() : Finding::yes(evidence.now());
     }
