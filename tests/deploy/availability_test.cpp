@@ -81,6 +81,18 @@ private Q_SLOTS:
                 found << "gap";
         QTEST(found.join(' '), "expected");
     }
+
+    void chartAntiAffinityIsNoGap()
+    {
+        using namespace halab::deploy;
+        for (const std::string strength : {"hard", "soft"}) {
+            const auto reading = readDeployment(std::map<std::string, std::string>{{"values.yaml",
+                "alertmanager:\n  alertmanagerSpec: {replicas: 2, podAntiAffinity: " + strength + "}\n"}});
+            QCOMPARE(reading.deployment.ofKind(Kind::Alertmanager).size(), 2U);
+            for (const auto& listed : gapsOf(reading.deployment))
+                QVERIFY2(!listed.gap.text.starts_with("HA Lab cannot judge"), listed.gap.text.c_str());
+        }
+    }
 };
 
 HALAB_TEST(AvailabilityTest, "availability")

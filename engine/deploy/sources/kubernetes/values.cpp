@@ -97,7 +97,7 @@ void setAntiAffinity(yaml::Node& pod, const std::string& strength, const std::ma
     }
     if (strength != "hard" && strength != "soft")
         return;
-    yaml::Node term = written("{labelSelector: {matchLabels: {}}}", pod);
+    yaml::Node term = written("{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {}}}", pod);
     for (const auto& [name, value] : labels)
         setText(memberFor(memberFor(memberFor(term, "labelSelector"), "matchLabels"), name), value);
     if (!topologyKey.empty())
@@ -108,7 +108,7 @@ void setAntiAffinity(yaml::Node& pod, const std::string& strength, const std::ma
         rules.members.front().value.items.front() = std::move(term);
         return;
     }
-    rules = written("{preferredDuringSchedulingIgnoredDuringExecution: [{podAffinityTerm: {}}]}", pod);
+    rules = written("{preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: {}}]}", pod);
     memberFor(rules.members.front().value.items.front(), "podAffinityTerm") = std::move(term);
 }
 
