@@ -97,7 +97,7 @@ void Twin::addPrometheus(const SeenServer& seen, Facts facts)
     if (auto firing = its.configuration.empty() || !m_keepsAlerts ? "" : rulesOfFiring(its, name, m_notes);
         !firing.empty()) {
         const std::string path = joinPath(its.folder.empty() ? "/etc/prometheus" : its.folder, "firing-now.yml");
-        its.configuration = withRuleFile(std::move(its.configuration), path);
+        its.configuration = withRuleFile(its.configuration, path);
         its.rules.push_back({.path = path, .text = std::move(firing)});
     }
     if (facts.isReloaded == false)
@@ -120,7 +120,7 @@ void Twin::addAlertmanager(const SeenServer& seen, Facts facts)
     const auto templates = missingTemplates(configuration);
     const std::string path = "/etc/alertmanager/copied.tmpl";
     if (!templates.empty())
-        configuration = withTemplateFile(std::move(configuration), path);
+        configuration = withTemplateFile(configuration, path);
     Server server = serverOf(seen, facts);
     server.name = nameOf(seen);
     server.names.clear(); // until somebody sends alerts to it

@@ -1,15 +1,14 @@
 // A twin sends its alerts where the server does and scrapes what it scrapes, and fails where it fails.
 
-#include "base/edit/line.h"
 #include "base/text.h"
 #include "base/url.h"
 #include "base/words.h"
 #include "base/yaml.h"
 #include "deploy/cluster/cluster_nodes.h"
 #include "deploy/cluster/server_node.h"
+#include "deploy/yaml_values.h"
 #include "running/address.h"
 #include "running/signs.h"
-#include "running/twin_lines.h"
 #include "running/twin_texts.h"
 
 #include <algorithm>
@@ -20,7 +19,8 @@ namespace halab::running {
 
 namespace twin_targets {
 
-using shown::Lines, shown::Part, shown::Parts;
+using edit::EditedYaml;
+using Lines = std::vector<std::string>;
 
 constexpr std::size_t targetsMax = 30; ///< of a job; a lab needs no more to show how it goes
 
@@ -34,28 +34,47 @@ std::string unreachable(const Url& url)
 }
 
 /// Then its targets are not those that it lists.
-bool isDiscovery(const Part& member) { return member.key.ends_with("_sd_configs") || member.key == "relabel_configs"; }
-
-void setTargets(Parts& members, Lines found)
+bool isDiscovery(const yaml::Member& member)
 {
-    std::erase_if(members, [](const Part& one) { return isDiscovery(one) || one.key == "static_configs"; });
-    members.push_back({.key = "static_configs", .lines = std::move(found)});
+    return member.key.scalar.ends_with("_sd_configs") || member.key.scalar == "relabel_configs";
 }
 
-/// The Alertmanager that a line of static_configs names.
-auto namedIn(const std::string& line, const std::vector<Address>& all)
+Status setTargets(EditedYaml& entry, const Lines& staticConfigs)
 {
-    const auto value = trimmed(line, " -'\"");
+    for (const yaml::Member& member : std::vector(entry.root().members))
+        if (isDiscovery(member) || member.key.scalar == "static_configs")
+            HALAB_TRY(entry.removeMember({member.key.scalar}));
+    return entry.addMembers({}, joined(staticConfigs, "\n"), {});
+}
+
+/// Returns the path and value of each static target of an entry, unless the entry uses discovery.
+std::map<edit::YamlPath, std::string> staticTargets(const yaml::Node& entry)
+{
+    std::map<edit::YamlPath, std::string> targets;
+    if (std::ranges::any_of(entry.members, isDiscovery))
+        return targets;
+    const auto& groups = deploy::itemsOf(deploy::memberOf(&entry, "static_configs"));
+    for (std::size_t group = 0; group < groups.size(); ++group) {
+        const auto& items = deploy::itemsOf(deploy::memberOf(&groups[group], "targets"));
+        for (std::size_t i = 0; i < items.size(); ++i)
+            targets[{"static_configs", std::to_string(group), "targets", std::to_string(i)}] = items[i].scalar;
+    }
+    return targets;
+}
+
+/// Finds the Alertmanager that a static target names.
+auto namedIn(const std::string& value, const std::vector<Address>& all)
+{
     return std::ranges::find_if(all, [&](const Address& one) {
         return value == placeOf(one.url) ||
             (value == one.host() && (one.url.portOrDefault() == 80 || one.url.portOrDefault() == 443));
     });
 }
 
-Lines withAlertmanagers(
-    const Lines& lines, const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes)
+Status setAlertmanagers(
+    EditedYaml& file, const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes)
 {
-    const std::string head = "  alertmanagers:";
+    const edit::YamlPath list{"alerting", "alertmanagers"};
     std::vector<Address> found, failing;
     for (const std::string& one : facts.alertmanagers)
         if (const auto address = readAddress(one)) {
@@ -67,28 +86,21 @@ Lines withAlertmanagers(
                                              "remove “%3” from its configuration and reload it."),
                 {name, one, deploy::unreachableEnding}));
         }
-    const auto eachListed = [](Parts& members, const std::function<void(std::string&)>& use) {
-        for (Part& member : members)
-            if (member.key == "static_configs" && std::ranges::none_of(members, isDiscovery))
-                std::ranges::for_each(member.lines, use);
-    };
-    shown::withItems(lines, head, [&](Parts& members) { // what is left was discovered
-        eachListed(members, [&](const std::string& line) {
-            if (const auto listed = namedIn(line, found); listed != found.end())
+    for (const yaml::Node& entry : deploy::itemsOf(file.at(list))) // The remaining addresses were discovered.
+        for (const auto& [path, target] : staticTargets(entry))
+            if (const auto listed = namedIn(target, found); listed != found.end())
                 found.erase(listed);
-        });
-    });
-    return shown::withItems(lines, head, [&](Parts& members) {
-        if (facts.areAlertmanagersKnown && std::ranges::any_of(members, isDiscovery)) {
-            Lines list{"    static_configs:", found.empty() ? "    - targets: []" : "    - targets:"};
+    return file.editItems(list, [&](EditedYaml& entry) -> Status {
+        if (facts.areAlertmanagersKnown && std::ranges::any_of(entry.root().members, isDiscovery)) {
+            Lines targets{"static_configs:", found.empty() ? "- targets: []" : "- targets:"};
             for (const Address& one : std::exchange(found, {}))
-                list.push_back("      - " + yaml::quoteScalar(placeOf(one.url)));
-            setTargets(members, std::move(list));
+                targets.push_back("  - " + yaml::quoteScalar(placeOf(one.url)));
+            HALAB_TRY(setTargets(entry, targets));
         }
-        eachListed(members, [&](std::string& line) {
-            if (const auto broken = namedIn(line, failing); broken != failing.end())
-                line = line.substr(0, line.find('-')) + "- " + unreachable(broken->url);
-        });
+        for (const auto& [path, target] : staticTargets(entry.root()))
+            if (const auto broken = namedIn(target, failing); broken != failing.end())
+                HALAB_TRY(entry.set(path, unreachable(broken->url), {}));
+        return {};
     });
 }
 
@@ -96,7 +108,7 @@ bool isDown(const TargetFact& target) { return target.health == "down"; }
 
 /// What the jobs of one server have become.
 struct Jobs {
-    std::set<std::string> fixed, down;
+    std::set<std::string> fixed, down, fromOtherFiles;
     std::vector<std::string> cut;
 
     /// With the labels that the targets have after relabelling.
@@ -108,7 +120,7 @@ struct Jobs {
             std::ranges::stable_partition(targets, isDown);
             targets.resize(targetsMax);
         }
-        Lines out{targets.empty() ? "  static_configs: []" : "  static_configs:"};
+        Lines out{targets.empty() ? "static_configs: []" : "static_configs:"};
         for (TargetFact& target : targets) {
             const auto url = parseUrl(target.url.empty() ? "http://" + target.address + path : target.url);
             const std::string address = !url ? target.address : isDown(target) ? unreachable(*url) : placeOf(*url);
@@ -120,33 +132,48 @@ struct Jobs {
                 target.labels["__metrics_path__"] = url->path;
             if (isDown(target))
                 down.insert(target.instance);
-            out.push_back("  - targets: [" + yaml::quoteScalar(address) + "]");
+            out.push_back("- targets: [" + yaml::quoteScalar(address) + "]");
             if (!target.labels.empty())
-                out.emplace_back("    labels:");
+                out.emplace_back("  labels:");
             for (const auto& [label, value] : target.labels)
-                out.push_back("      " + yaml::quoteScalar(label) + ": " + yaml::quoteScalar(value));
+                out.push_back("    " + yaml::quoteScalar(label) + ": " + yaml::quoteScalar(value));
         }
         return out;
     }
 };
 
 /// The server shows the targets of jobs that stand in other files, and not the jobs.
-void addOtherJobs(Lines& lines, const std::map<std::string, std::vector<TargetFact>>& others, Jobs& jobs)
+Status addOtherJobs(EditedYaml& file, const std::map<std::string, std::vector<TargetFact>>& others, Jobs& jobs)
 {
-    const auto first = std::ranges::find(lines, "scrape_config_files:");
-    if (first == lines.end())
-        return;
-    lines.erase(
-        first, std::find_if(first + 1, lines.end(), [](const std::string& one) { return !one.starts_with('-'); }));
-    Lines more;
+    if (!file.has({"scrape_config_files"}))
+        return {};
+    HALAB_TRY(file.removeMember({"scrape_config_files"}));
+    std::string items;
     for (const auto& [job, targets] : others) {
-        more.push_back("- job_name: " + yaml::quoteScalar(job));
-        std::ranges::move(jobs.listOf(job, "/metrics", targets), std::back_inserter(more));
+        jobs.fromOtherFiles.insert(job);
+        items += "- job_name: " + yaml::quoteScalar(job) + "\n  " +
+            joined(jobs.listOf(job, "/metrics", targets), "\n  ") + "\n";
     }
-    auto head = std::ranges::find(lines, "scrape_configs:");
-    if (head == lines.end())
-        head = lines.insert(head, "scrape_configs:");
-    lines.insert(head + 1, more.begin(), more.end());
+    return file.has({"scrape_configs"}) ? file.addItem({"scrape_configs"}, items, {}, EditedYaml::Where::First)
+                                        : file.addMembers({}, "scrape_configs:\n" + items, {});
+}
+
+Status setScrapeTargets(EditedYaml& file, std::map<std::string, std::vector<TargetFact>> targetsByJob, Jobs& jobs)
+{
+    const auto editJob = [&](EditedYaml& entry) -> Status {
+        const yaml::Node *name = entry.at({"job_name"}), *path = entry.at({"metrics_path"});
+        const std::string job = name != nullptr ? name->scalar : "";
+        const auto found = targetsByJob.extract(job);
+        const auto targets = found ? found.mapped() : std::vector<TargetFact>();
+        if (std::ranges::any_of(entry.root().members, isDiscovery))
+            jobs.fixed.insert(job);
+        if (!jobs.fixed.contains(job) && std::ranges::none_of(targets, isDown))
+            return {};
+        return setTargets(
+            entry, jobs.listOf(job, path == nullptr || path->scalar.empty() ? "/metrics" : path->scalar, targets));
+    };
+    HALAB_TRY(file.editItems({"scrape_configs"}, editJob));
+    return addOtherJobs(file, targetsByJob, jobs);
 }
 
 } // namespace twin_targets
@@ -154,25 +181,11 @@ void addOtherJobs(Lines& lines, const std::map<std::string, std::vector<TargetFa
 std::string withFoundTargets(const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes)
 {
     using namespace twin_targets;
-    Lines lines = withAlertmanagers(edit::splitLines(facts.configuration), facts, name, notes);
-    if (!facts.areTargetsKnown)
-        return shown::textOf(lines);
     Jobs jobs;
-    auto left = facts.targets;
-    lines = shown::withItems(lines, "scrape_configs:", [&](Parts& members) {
-        const std::string job = shown::valueOf(members, "job_name"), path = shown::valueOf(members, "metrics_path");
-        const auto found = left.extract(job);
-        const auto targets = found ? found.mapped() : std::vector<TargetFact>();
-        if (std::ranges::any_of(members, isDiscovery))
-            jobs.fixed.insert(job);
-        if (jobs.fixed.contains(job) || std::ranges::any_of(targets, isDown))
-            setTargets(members, jobs.listOf(job, path.empty() ? "/metrics" : path, targets));
+    auto configuration = editConfiguration(facts.configuration, [&](EditedYaml& file) -> Status {
+        HALAB_TRY(setAlertmanagers(file, facts, name, notes));
+        return facts.areTargetsKnown ? setScrapeTargets(file, facts.targets, jobs) : Status{};
     });
-    std::set<std::string> others;
-    if (std::ranges::find(lines, "scrape_config_files:") != lines.end())
-        for (const auto& entry : left)
-            others.insert(entry.first);
-    addOtherJobs(lines, left, jobs);
     if (!jobs.down.empty())
         notes.push_back(filled(Words::tr("%1 cannot scrape these targets, so they are down here, too: %2."),
             {name, deploy::someOf(jobs.down)}));
@@ -180,12 +193,12 @@ std::string withFoundTargets(const PrometheusFacts& facts, const std::string& na
         notes.push_back(filled(Words::tr("These jobs keep the targets and labels that they had when you copied them, "
                                          "without discovery and relabelling: %1."),
             {deploy::someOf(jobs.fixed)}));
-    if (!others.empty())
+    if (!jobs.fromOtherFiles.empty())
         notes.push_back(filled(Words::tr("Prometheus does not show the jobs of scrape_config_files. Here they have "
                                          "their targets, and default settings: %1."),
-            {deploy::someOf(others)}));
+            {deploy::someOf(jobs.fromOtherFiles)}));
     notes.insert(notes.end(), jobs.cut.begin(), jobs.cut.end());
-    return shown::textOf(lines);
+    return configuration;
 }
 
 } // namespace halab::running

@@ -4,9 +4,9 @@
 #include "base/text.h"
 #include "base/words.h"
 #include "base/yaml.h"
+#include "deploy/yaml_values.h"
 #include "prometheus/rules/heartbeat.h"
 #include "promql/engine.h"
-#include "running/twin_lines.h"
 
 #include <algorithm>
 #include <set>
@@ -35,14 +35,27 @@ bool alwaysFires(const AlertFact& alert)
 }
 
 /// Beside the token of a bot, Alertmanager shows what it has made of it. A bot needs the address in the file itself.
-void mendSlack(shown::Parts& members)
+Status mendSlack(edit::EditedYaml& slack)
 {
-    const auto has = [&](const std::string& key) { return !shown::valueOf(members, key).empty(); };
-    if (!has("app_token") && !has("app_token_file") && shown::valueOf(members, "update_message") != "true")
-        return;
-    std::erase_if(
-        members, [](const shown::Part& one) { return one.key.starts_with("app_") || one.key.starts_with("api_url"); });
-    members.push_back({.key = "api_url", .lines = {"    api_url: https://slack.com/api/chat.postMessage"}});
+    const auto valueOf = [&](const std::string& key) { return slack.at({key}) ? slack.at({key})->scalar : ""; };
+    if (valueOf("app_token").empty() && valueOf("app_token_file").empty() && valueOf("update_message") != "true")
+        return {};
+    for (const yaml::Member& member : std::vector(slack.root().members))
+        if (member.key.scalar.starts_with("app_") || member.key.scalar.starts_with("api_url"))
+            HALAB_TRY(slack.removeMember({member.key.scalar}));
+    return slack.addMembers({}, "api_url: https://slack.com/api/chat.postMessage", {});
+}
+
+/// Puts `path` first in the top-level list `key`.
+std::string withListedFile(const std::string& configuration, const std::string& key, const std::string& path)
+{
+    return editConfiguration(configuration, [&](edit::EditedYaml& file) -> Status {
+        const std::string item = "- " + yaml::quoteScalar(path);
+        if (!deploy::itemsOf(file.at({key})).empty())
+            return file.addItem({key}, item, {}, edit::EditedYaml::Where::First);
+        HALAB_TRY(file.removeMember({key}));
+        return file.addMembers({}, key + ":\n" + item, {});
+    });
 }
 
 } // namespace twin_texts
@@ -72,12 +85,15 @@ std::string rulesOfFiring(const PrometheusFacts& facts, const std::string& name,
             std::string(firingGroup) + "\n  rules:\n" + out;
 }
 
-std::string withRuleFile(std::string configuration, const std::string& path)
+std::string editConfiguration(const std::string& configuration, const std::function<Status(edit::EditedYaml&)>& change)
 {
-    const std::string head = "rule_files:\n", item = "- " + yaml::quoteScalar(path) + "\n";
-    if (const auto at = configuration.find("\n" + head); at != std::string::npos)
-        return configuration.insert(at + 1 + head.size(), item);
-    return configuration + head + item;
+    auto file = edit::EditedYaml::open(configuration, "configuration");
+    return file && change(*file) ? edit::textOf(file->lines()) : configuration;
+}
+
+std::string withRuleFile(const std::string& configuration, const std::string& path)
+{
+    return twin_texts::withListedFile(configuration, "rule_files", path);
 }
 
 std::string withoutIdleDefaults(const std::string& configuration)
@@ -104,8 +120,11 @@ std::string withSecretFiles(const std::string& configuration)
     constexpr std::string_view secret = "url: <secret>";
     std::string out;
     int count = 0; // each service has an address of its own
-    for (const std::string& line :
-        shown::withItems(edit::splitLines(configuration), "  slack_configs:", twin_texts::mendSlack)) {
+    const std::string withSlackUrls = editConfiguration(configuration, [](edit::EditedYaml& file) {
+        return file.editItems({"receivers"},
+            [](edit::EditedYaml& receiver) { return receiver.editItems({"slack_configs"}, twin_texts::mendSlack); });
+    });
+    for (const std::string& line : edit::splitLines(withSlackUrls)) {
         if (line.ends_with("_file: \"\"") || line.starts_with("  slack_app_token"))
             continue; // later releases print a file that is not set; each receiver has inherited the token
         const auto key = line.substr(std::min(line.find_first_not_of(" -"), line.size()));
@@ -135,14 +154,9 @@ std::string missingTemplates(const std::string& configuration)
     return out;
 }
 
-std::string withTemplateFile(std::string configuration, const std::string& path)
+std::string withTemplateFile(const std::string& configuration, const std::string& path)
 {
-    const std::string none = "\ntemplates: []\n", head = "\ntemplates:\n", item = "- " + path + "\n";
-    if (const auto at = configuration.find(none); at != std::string::npos)
-        return configuration.replace(at, none.size(), head + item);
-    if (const auto at = configuration.find(head); at != std::string::npos)
-        return configuration.insert(at + head.size(), item);
-    return configuration + head.substr(1) + item;
+    return twin_texts::withListedFile(configuration, "templates", path);
 }
 
 } // namespace halab::running

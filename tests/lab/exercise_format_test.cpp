@@ -209,6 +209,9 @@ private Q_SLOTS:
         QCOMPARE(*change("list.0.a.b"), lt::with(text, "b: 1", "b: 9s"));
         QCOMPARE(*change("global.evaluation_interval"),
             lt::with(text, "  scrape_interval", "  evaluation_interval: 9s\n  scrape_interval"));
+        QCOMPARE(*change("list.0.a.d"), lt::with(text, "{b: 1", "{d: 9s, b: 1"));
+        QCOMPARE(*halab::lab::substituteScalar("a: >\n  x\n  y\nb: 1  ", "a", "z"), std::string("a: z\nb: 1  "));
+        QCOMPARE(*halab::lab::substituteScalar("a: 'it''s'\r\nb: 1\r\n", "a", "z"), std::string("a: z\r\nb: 1\r\n"));
         QCOMPARE(change("list.1.a").error().message, std::string("the file has no “list.1.a”"));
         QCOMPARE(change("global").error().message, std::string("“global” is not a single value"));
     }

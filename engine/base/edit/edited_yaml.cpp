@@ -1,6 +1,7 @@
 #include "base/edit/edited_yaml.h"
 
 #include "base/letters.h"
+#include "base/text.h"
 
 #include <algorithm>
 #include <optional>
@@ -48,24 +49,28 @@ std::string withoutBlanksAtEnds(const std::vector<std::string>& lines)
 
 } // namespace edited_yaml_detail
 
-Result<EditedYaml> EditedYaml::open(std::string_view text, std::string file)
+Result<EditedYaml> EditedYaml::openVerbatim(std::string_view text, std::string file)
 {
     EditedYaml out;
     out.m_file = std::move(file);
-    std::string plain = toUtf8(text);
-    for (auto at = plain.find('\r'); at != std::string::npos; at = plain.find('\r', at))
-        plain.replace(at, plain.compare(at, 2, "\r\n") == 0 ? 2 : 1, "\n");
-    out.m_lines = linesOf(plain);
+    out.m_lines = linesOf(toUtf8(text));
     HALAB_TRY(out.read());
-    const std::string trimmed = edited_yaml_detail::withoutBlanksAtEnds(splitLines(plain));
-    const auto same = yaml::load(trimmed, out.m_file, yaml::Dialect::GoV2);
-    if (same && edited_yaml_detail::isSame(*same, out.m_root)) {
-        out.m_lines = linesOf(trimmed);
-        out.m_root = *same;
-    }
     out.learnStyle(out.m_root);
     out.m_step = out.m_step == 0 ? 2 : out.m_step;
     return out;
+}
+
+Result<EditedYaml> EditedYaml::open(std::string_view text, std::string file)
+{
+    std::string plain = toUtf8(text);
+    for (auto at = plain.find('\r'); at != std::string::npos; at = plain.find('\r', at))
+        plain.replace(at, plain.compare(at, 2, "\r\n") == 0 ? 2 : 1, "\n");
+    auto original = openVerbatim(plain, file);
+    HALAB_TRY(original);
+    auto trimmed = openVerbatim(edited_yaml_detail::withoutBlanksAtEnds(splitLines(plain)), std::move(file));
+    if (trimmed && edited_yaml_detail::isSame(trimmed->m_root, original->m_root))
+        return trimmed;
+    return original;
 }
 
 Status EditedYaml::read()
@@ -274,6 +279,87 @@ Status EditedYaml::removeItem(const YamlPath& item, const Reason& reason)
     }
     const auto at = m_lines.begin() + static_cast<std::ptrdiff_t>(first);
     m_lines.erase(at, at + static_cast<std::ptrdiff_t>(end - first));
+    return read();
+}
+
+Status EditedYaml::removeMember(const YamlPath& member)
+{
+    const Found found = find(member);
+    if (found.key == nullptr)
+        return {};
+    const Spot key = spotOf(*found.key);
+    if (isPathInBraces(member) || indentOf(m_lines[key.line].text) != key.byte)
+        return fail(ErrorKind::Unsupported, m_file + ": “" + member.back() + "” does not begin its line");
+    const auto first = m_lines.begin() + static_cast<std::ptrdiff_t>(key.line);
+    m_lines.erase(first, std::find_if(first + 1, m_lines.end(), [&](const Line& line) {
+        const auto indent = indentOf(line.text);
+        return !line.text.empty() &&
+            (indent < key.byte || (indent == key.byte && !isListItem(line.text.substr(indent))));
+    }));
+    return read();
+}
+
+Status EditedYaml::editItems(const YamlPath& list, const std::function<Status(EditedYaml& item)>& edit)
+{
+    const yaml::Node* node = at(list);
+    if (node == nullptr || node->anchorLine != 0 || isInBraces(*node))
+        return {};
+    Lines edited;
+    std::size_t next = 0;
+    for (const yaml::Node& item : node->items) {
+        if (item.members.empty() || item.anchorLine != 0 || isInBraces(item))
+            continue;
+        const Spot begin = spotOf(item.members.front().key);
+        const std::size_t end = endOf(item);
+        if (begin.line < next || begin.line >= end || end > m_lines.size())
+            return fail(ErrorKind::Unsupported, m_file + ": an item that begins with a merge key cannot be edited");
+        EditedYaml document;
+        document.m_file = m_file;
+        document.m_step = m_step;
+        document.m_dash = m_dash;
+        for (; next < begin.line; ++next)
+            edited.push_back(m_lines[next]);
+        for (; next < end; ++next)
+            document.m_lines.emplace_back(m_lines[next]).text.erase(0, begin.byte);
+        HALAB_TRY(document.read());
+        HALAB_TRY(edit(document));
+        Lines lines = indented(std::move(document.m_lines), begin.byte);
+        if (!lines.empty()) // Restore the dash.
+            lines.front().text.replace(0, begin.byte, m_lines[begin.line].text, 0, begin.byte);
+        edited.insert(edited.end(), lines.begin(), lines.end());
+    }
+    edited.insert(edited.end(), m_lines.begin() + static_cast<std::ptrdiff_t>(next), m_lines.end());
+    m_lines = std::move(edited);
+    return read();
+}
+
+Status EditedYaml::substitute(const YamlPath& scalar, std::string_view source)
+{
+    const std::string name = "“" + joined(scalar, ".") + "”";
+    Found found{.value = &m_root};
+    const yaml::Node* parent = nullptr;
+    bool isFlow = false;
+    for (const std::string& key : scalar) {
+        parent = found.value;
+        if (parent == nullptr)
+            break;
+        isFlow = isFlow || isInBraces(*parent);
+        found = findChild(*parent, key);
+    }
+    const bool isNew = found.value == nullptr;
+    if (isNew && (parent == nullptr || parent->members.empty()))
+        return fail(ErrorKind::NotFound, "the file has no " + name);
+    if (!isNew && found.value->kind != yaml::Node::Kind::Scalar)
+        return fail(ErrorKind::InvalidInput, name + " is not a single value");
+    const Spot begin = spotOf(isNew ? parent->members.front().key : *found.value);
+    if (begin.line >= m_lines.size())
+        return fail(ErrorKind::Unsupported, "the lines of the file do not end with line feeds");
+    if (isNew)
+        put(begin, begin,
+            scalar.back() + ": " + std::string(source) + (isFlow ? ", " : "\n" + std::string(begin.byte, ' ')), {});
+    else
+        put(begin, endOfScalar(found, isFlow), source, {});
+    m_lines = linesOf(textOf(m_lines));
     return read();
 }
 

@@ -7,6 +7,7 @@
 #include "base/result.h"
 #include "base/yaml.h"
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -34,6 +35,8 @@ public:
 
     /// Takes UTF-16 and other line ends, and drops blanks at the end of lines where they mean nothing.
     static Result<EditedYaml> open(std::string_view text, std::string file);
+    /// Like open(), but keeps line endings and trailing whitespace.
+    static Result<EditedYaml> openVerbatim(std::string_view text, std::string file);
 
     const yaml::Node& root() const { return m_root; }
     /// Null where it is missing or says nothing.
@@ -53,6 +56,14 @@ public:
     Status addItem(const YamlPath& list, std::string_view block, const Reason& reason, Where where = Where::Last);
     /// Takes an item out of a list, in braces only a scalar. Comments above it go, too; a list without any is [].
     Status removeItem(const YamlPath& item, const Reason& reason);
+    /// Removes a member of a block mapping, if it exists. Its key must be the first thing on its line.
+    Status removeMember(const YamlPath& member);
+    /// Calls `edit` with each block mapping in a list, as a document of its own. Every edit parses its document again,
+    /// so this keeps edits to all items of a long list linear.
+    Status editItems(const YamlPath& list, const std::function<Status(EditedYaml& item)>& edit);
+    /// Replaces a scalar with the YAML text `source`, which is neither quoted nor reformatted. A missing last key
+    /// becomes the first member of its mapping. The path may lead through merge keys.
+    Status substitute(const YamlPath& scalar, std::string_view source);
     /// Another value for a scalar, in the quotes that it had. Nothing happens if it has the value already.
     Status replace(const YamlPath& scalar, std::string_view value, const Reason& reason);
     /// Another key for it, too: password becomes password_file.
@@ -82,6 +93,7 @@ private:
 
     Status read();
     Found find(const YamlPath& path) const;
+    static Found findChild(const yaml::Node& parent, const std::string& name);
     Spot spotOf(const yaml::Node& node) const;
     char at(Spot spot) const;
     /// Behind anchors and tags, where the value itself begins.

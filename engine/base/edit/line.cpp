@@ -1,5 +1,7 @@
 #include "base/edit/line.h"
 
+#include "base/utf8.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -33,6 +35,14 @@ Lines linesOf(std::string_view text, Line::Origin origin, const Reason& reason)
 }
 
 std::size_t indentOf(std::string_view line) { return std::min(line.find_first_not_of(' '), line.size()); }
+
+std::size_t byteOffsetOfColumn(std::string_view line, int column)
+{
+    std::size_t offset = 0;
+    for (; column > 1 && offset < line.size(); --column)
+        offset += decodeUtf8(line.substr(offset)).size;
+    return offset;
+}
 
 bool isComment(std::string_view line)
 {

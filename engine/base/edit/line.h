@@ -31,6 +31,8 @@ std::vector<std::string> splitLines(std::string_view text);
 Lines linesOf(std::string_view text, Line::Origin origin = Line::Origin::Kept, const Reason& reason = {});
 /// How many blanks a line begins with.
 std::size_t indentOf(std::string_view line);
+/// Converts a 1-based column, counted in characters, to a byte offset. The result is at most the size of `line`.
+std::size_t byteOffsetOfColumn(std::string_view line, int column);
 bool isComment(std::string_view line);
 /// A text that begins with the dash of a list's item.
 bool isListItem(std::string_view text);

@@ -1,7 +1,6 @@
 // Where things stand in the lines of an EditedYaml.
 
 #include "base/edit/edited_yaml.h"
-#include "base/utf8.h"
 
 #include <algorithm>
 #include <charconv>
@@ -37,21 +36,23 @@ int lastBeginning(const yaml::Node& node)
 
 } // namespace yaml_places_detail
 
+/// Prefers a mapping's own member to one that a merge key has added.
+EditedYaml::Found EditedYaml::findChild(const yaml::Node& parent, const std::string& name)
+{
+    Found found{.value = yaml_places_detail::child(parent, name)};
+    for (const yaml::Member& member : parent.members)
+        if (member.key.text() == name && (found.key == nullptr || (found.key->part != 0 && member.key.part == 0)))
+            found = {.key = &member.key, .value = &member.value};
+    return found;
+}
+
 EditedYaml::Found EditedYaml::find(const YamlPath& path) const
 {
     Found found{.value = &m_root};
     for (const std::string& name : path) {
-        if (found.value->kind == yaml::Node::Kind::Map) {
-            const auto isIt = [&](const yaml::Member& one) { return one.key.part == 0 && one.key.text() == name; };
-            const auto member = std::ranges::find_if(found.value->members, isIt);
-            if (member == found.value->members.end())
-                return {};
-            found = {.key = &member->key, .value = &member->value};
-        } else {
-            found = {.value = yaml_places_detail::child(*found.value, name)};
-            if (found.value == nullptr)
-                return {};
-        }
+        found = findChild(*found.value, name);
+        if (found.value == nullptr || (found.key != nullptr && found.key->part != 0))
+            return {};
     }
     return found;
 }
@@ -66,8 +67,7 @@ EditedYaml::Spot EditedYaml::spotOf(const yaml::Node& node) const
 {
     Spot spot{.line = static_cast<std::size_t>(std::max(node.line, 1) - 1)};
     const std::string_view line = spot.line < m_lines.size() ? std::string_view(m_lines[spot.line].text) : "";
-    for (int column = 1; column < node.column && spot.byte < line.size(); ++column)
-        spot.byte += decodeUtf8(line.substr(spot.byte)).size;
+    spot.byte = byteOffsetOfColumn(line, node.column);
     return spot;
 }
 
@@ -209,10 +209,11 @@ EditedYaml::Spot EditedYaml::endOfScalar(const Found& found, bool isInBraces) co
     const bool isBlock = first == '|' || first == '>';
     for (std::size_t i = spot.line + 1; i < m_lines.size(); ++i) {
         const std::string& next = m_lines[i].text;
-        if (!next.empty() && (indentOf(next) <= indent || (!isBlock && isComment(next))))
+        if (next.find_first_not_of(" \t\r") == std::string::npos)
+            continue;
+        if (indentOf(next) <= indent || (!isBlock && isComment(next)))
             break;
-        if (!next.empty())
-            last = {.line = i, .byte = next.size()};
+        last = {.line = i, .byte = next.size()};
     }
     return last;
 }

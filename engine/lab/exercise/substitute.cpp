@@ -3,7 +3,6 @@
 #include "base/edit/edited_yaml.h"
 #include "base/letters.h"
 #include "base/text.h"
-#include "base/utf8.h"
 #include "base/yaml.h"
 
 #include <charconv>
@@ -12,38 +11,6 @@
 namespace halab::lab {
 
 namespace substitute_detail {
-
-/// Byte offset of a position (both from 1, columns in characters).
-std::size_t offsetOf(const std::string& text, int line, int column)
-{
-    std::size_t at = 0;
-    for (int i = 1; i < line; ++i) {
-        const auto next = text.find('\n', at);
-        if (next == std::string::npos)
-            return text.size();
-        at = next + 1;
-    }
-    for (int i = 1; i < column && at < text.size(); ++i)
-        at += decodeUtf8(std::string_view(text).substr(at)).size;
-    return at;
-}
-
-/// A comma or a brace ends a word only within braces: an expression has them, too.
-std::size_t endOfScalar(const std::string& text, std::size_t at, bool isInBraces)
-{
-    if (at < text.size() && (text[at] == '"' || text[at] == '\'')) {
-        const auto close = text.find(text[at], at + 1);
-        return close == std::string::npos ? text.size() : close + 1;
-    }
-    const std::string_view ends = isInBraces ? "\n,}]" : "\n";
-    auto end = at;
-    while (end < text.size() && ends.find(text[end]) == std::string_view::npos
-           && !(text[end] == '#' && end > at && text[end - 1] == ' '))
-        ++end;
-    while (end > at && text[end - 1] == ' ')
-        --end;
-    return end;
-}
 
 const yaml::Node* childOf(const yaml::Node& node, const std::string& name)
 {
@@ -72,32 +39,13 @@ const yaml::Node* valueAt(const yaml::Node& root, std::string_view path)
 
 Result<std::string> substituteScalar(const std::string& file, std::string_view path, const std::string& value)
 {
-    namespace detail = substitute_detail;
-    const auto text = toUtf8(file);
-    const auto document = yaml::load(text, "configuration", yaml::Dialect::GoV2);
-    if (!document)
-        return tl::unexpected(document.error());
-    const auto names = splitAt(path, '.');
-    const yaml::Node* node = &*document;
-    bool isInBraces = false;
-    for (std::size_t i = 0; i < names.size(); ++i) {
-        const auto begin = detail::offsetOf(text, node->line, node->column);
-        isInBraces = isInBraces || (begin < text.size() && (text[begin] == '{' || text[begin] == '['));
-        const auto* child = detail::childOf(*node, names[i]);
-        if (!child) {
-            if (i + 1 < names.size() || node->kind != yaml::Node::Kind::Map || node->members.empty())
-                return fail(ErrorKind::NotFound, "the file has no “" + std::string(path) + "”");
-            const auto& first = node->members.front().key;
-            const auto at = detail::offsetOf(text, first.line, first.column);
-            return text.substr(0, at) + names[i] + ": " + value + "\n"
-                + std::string(static_cast<std::size_t>(std::max(first.column, 1) - 1), ' ') + text.substr(at);
-        }
-        node = child;
-    }
-    if (node->kind != yaml::Node::Kind::Scalar)
-        return fail(ErrorKind::InvalidInput, "“" + std::string(path) + "” is not a single value");
-    const auto at = detail::offsetOf(text, node->line, node->column);
-    return text.substr(0, at) + value + text.substr(detail::endOfScalar(text, at, isInBraces));
+    auto edited = edit::EditedYaml::openVerbatim(file, "configuration");
+    HALAB_TRY(edited);
+    HALAB_TRY(edited->substitute(splitAt(path, '.'), value));
+    auto text = edit::textOf(edited->lines());
+    if (!toUtf8(file).ends_with('\n'))
+        text.pop_back();
+    return text;
 }
 
 Result<std::string> replaceValue(const std::string& file, std::string_view path, const std::string& value)
