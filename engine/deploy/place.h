@@ -2,6 +2,7 @@
 
 // Texts of other people's files, and where they stand.
 
+#include "base/source_location.h"
 #include "base/yaml.h"
 
 #include <memory>
@@ -9,14 +10,7 @@
 
 namespace halab::deploy {
 
-/// As a compiler names it.
-struct Place {
-    std::string file; ///< as the user named it, or below the folder that they named
-    int line = 0; ///< from 1; 0 = the file as a whole
-    int column = 0;
-
-    auto operator<=>(const Place&) const = default;
-};
+using Place = SourceLocation;
 
 /// Where a fact comes from; the surest first.
 enum class Origin {

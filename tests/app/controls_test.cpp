@@ -108,7 +108,7 @@ private Q_SLOTS:
             .message = "prometheus-1 sends no alerts to alertmanager-2. If the other Alertmanagers fail, "
                        "alertmanager-2 cannot notify anyone.",
             .fix = "List every Alertmanager below alerting in every prometheus.yml.",
-            .repair = deploy::lint::Edit{.place = {.file = "conf/prometheus.yml", .line = 10, .column = 1},
+            .repair = edit::TextEdit{.place = {.file = "conf/prometheus.yml", .line = 10, .column = 1},
                 .before = "",
                 .after = "- alertmanager-2:9093\n"}};
         QWidget window;

@@ -1,8 +1,8 @@
 // Each flaw is named with its line, and a repair is only called one when it was seen to work.
 
+#include "base/edit/text_edit.h"
 #include "base/text.h"
 #include "deploy/causes/drilled.h"
-#include "deploy/causes/edits.h"
 #include "explain/cause_catalog.h"
 #include "redact/messages.h"
 #include "support/registry.h"
@@ -19,9 +19,9 @@ using Fails = drill::Failure::Kind;
 using drill::Promise;
 
 /// A sound pair. Each server has files of its own, so that one can differ.
-deploy::FileTexts pairTexts()
+edit::FileTexts pairTexts()
 {
-    deploy::FileTexts out{{"compose.yaml", "services:\n"}};
+    edit::FileTexts out{{"compose.yaml", "services:\n"}};
     for (const std::string side : {"east", "west"}) {
         out["compose.yaml"] += "  eye-" + side + ":\n    image: prom/prometheus:v3.5.0\n    volumes: ['./" + side +
             ":/etc/prometheus', '/srv/eye-" + side + ":/prometheus']\n  horn-" + side +
@@ -48,7 +48,7 @@ deploy::FileTexts pairTexts()
 }
 
 /// The same on two machines, as a lab.
-deploy::FileTexts labTexts()
+edit::FileTexts labTexts()
 {
     auto out = pairTexts();
     out.erase("compose.yaml");

@@ -20,7 +20,7 @@ class FormatsTest : public QObject {
                     .message = "\x1b[31mred\n::error::gone <b> 100%",
                     .fix = "Mend it.",
                     .repair =
-                        deploy::lint::Edit{
+                        edit::TextEdit{
                             .place = {.file = "a,b: c.yaml", .line = 3, .column = 7}, .before = "x", .after = "yy"}},
             {.rule = "same-node",
                 .severity = deploy::lint::Severity::Error,

@@ -1,11 +1,11 @@
 // The Alertmanagers have the alert: why did they notify never, late, or again?
 
 #include "alertmanager/defaults.h"
+#include "base/edit/text_edit.h"
 #include "base/human_duration.h"
 #include "base/regex.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "deploy/causes/edits.h"
 #include "deploy/causes/inquiry.h"
 #include "deploy/rules/server_facts.h"
 #include "deploy/targets/plan.h"
@@ -121,7 +121,7 @@ Cause Inquiry::toNobody(const Event& decision) const
         const auto* labels = its == nullptr ? nullptr : memberOf(mapAt(server(node), its->place), "labels");
         if (const auto* severity = memberOf(labels, "severity"); severity != nullptr && severity->scalar != urgent) {
             show(out, placeOf(*severity, its->place.file));
-            mend(out, newValue(*severity, its->place.file, urgent));
+            mend(out, edit::newValue(*severity, its->place.file, urgent));
         }
     }
     return out;
@@ -245,7 +245,7 @@ Inquiry::Found Inquiry::receiverTimesOut() const
             const Integration* one = integration(there);
             if (const auto* value = one == nullptr ? nullptr : memberOf(mapAt(server(node), one->place), "timeout")) {
                 show(out, placeOf(*value, one->place.file));
-                mend(out, newValue(*value, one->place.file, "15s"));
+                mend(out, edit::newValue(*value, one->place.file, "15s"));
             }
         }
         for (const Route* route : its->timeout ? std::vector<const Route*>() : routes(failed->node))
@@ -287,8 +287,8 @@ Inquiry::Found Inquiry::labelsDiffer() const
                 show(out, setup->externalLabels.at(name).place);
                 mend(out,
                     setup->alerting.line > 0
-                        ? m_view.addMember(setup->alerting, "alert_relabel_configs: [" + drop + "]")
-                        : itemBefore(m_view, alert_sending_detail::firstRelabelling(server(one)), {drop}));
+                        ? m_view.files().addMember(setup->alerting, "alert_relabel_configs: [" + drop + "]")
+                        : m_view.files().insertItem(alert_sending_detail::firstRelabelling(server(one)), {drop}));
             }
     if (const AlertRule* written = rule(node, testAlert()->name); written != nullptr && out.places.empty())
         show(out, written->place);
@@ -321,7 +321,9 @@ Inquiry::Found Inquiry::notShared(const std::string& node) const
         out.why += " " + linted->message;
     if (linted != nullptr && linted->rule == "gossip-half-open" && !out.repair)
         for (const ShownPlace& port : std::vector(out.places))
-            mend(out, itemBefore(m_view, port.place, alert_sending_detail::forUdp(linesOfItem(m_view, port.place))));
+            mend(out,
+                m_view.files().insertItem(
+                    port.place, alert_sending_detail::forUdp(m_view.files().linesOfItem(port.place))));
     if (!out.repair)
         addPeers(out);
     if (out.places.empty())
@@ -352,15 +354,14 @@ void Inquiry::addPeers(Cause& cause) const
         });
         if (m_subject.lab)
             mend(cause,
-                m_view.replace(last.value.place, last.name + ":",
+                m_view.files().replace(last.value.place, last.name + ":",
                     "cluster.peer: [" + joined(peers, ", ", yaml::quoteScalar) + "]" +
-                        (m_view.lineAt(last.value.place).find('{') == std::string_view::npos ? "\n" +
+                        (m_view.files().lineAt(last.value.place).find('{') == std::string_view::npos ? "\n" +
                                     std::string(static_cast<std::size_t>(std::max(last.value.place.column, 1) - 1), ' ')
-                                                                                             : ", ") +
+                                                                                                     : ", ") +
                         last.name + ":"));
         for (const std::string& peer : m_subject.lab ? std::set<std::string>() : peers)
-            mend(cause,
-                m_view.addElement({.value = "--" + last.name, .place = last.value.place}, "--cluster.peer=" + peer));
+            mend(cause, m_view.files().addElement(last.value.place, "--" + last.name, "--cluster.peer=" + peer));
     }
 }
 
@@ -390,7 +391,7 @@ Inquiry::Found Inquiry::dataLost(Kind kind) const
         const Place& place = server(node).data.place;
         show(out, place.line > 0 ? place : server(node).place);
         if (m_subject.lab)
-            mend(out, m_view.replace(place, "volume: false", "volume: true"));
+            mend(out, m_view.files().replace(place, "volume: false", "volume: true"));
     }
     return out;
 }

@@ -1,9 +1,9 @@
 // From the condition of an alert to the Alertmanagers: where did it stop?
 
 #include "base/durations.h"
+#include "base/edit/text_edit.h"
 #include "base/human_duration.h"
 #include "base/words.h"
-#include "deploy/causes/edits.h"
 #include "deploy/causes/inquiry.h"
 #include "deploy/paths.h"
 #include "deploy/rules/server_facts.h"
@@ -160,9 +160,11 @@ Inquiry::Found Inquiry::lacks(const std::string& node, const lab::drill::TestAle
         show(out, job != nullptr ? job->place : placeOfKey(node, {"scrape_configs"}));
         show(out, model != nullptr ? model->place : Place{});
         if (job != nullptr && !job->targets.fixed.empty())
-            mend(out, m_view.addElement(job->targets.fixed.back(), alert.instance));
+            mend(out,
+                m_view.files().addElement(
+                    job->targets.fixed.back().place, job->targets.fixed.back().value, alert.instance));
         else if (job == nullptr && model != nullptr && !setup.jobs.empty())
-            mend(out, itemBefore(m_view, setup.jobs.front().place, linesOfItem(m_view, model->place)));
+            mend(out, m_view.files().insertItem(setup.jobs.front().place, m_view.files().linesOfItem(model->place)));
         return out;
     }
     Cause out{.keyword = "rule-on-one-server",
@@ -177,9 +179,9 @@ Inquiry::Found Inquiry::lacks(const std::string& node, const lab::drill::TestAle
     const auto named = std::ranges::find_if(other.prometheus->ruleFiles, names);
     if (hasFile && named != other.prometheus->ruleFiles.end() && !setup.ruleFiles.empty() &&
         std::ranges::none_of(setup.ruleFiles, names))
-        mend(out, m_view.addElement(setup.ruleFiles.back(), named->value));
+        mend(out, m_view.files().addElement(setup.ruleFiles.back().place, setup.ruleFiles.back().value, named->value));
     else if (!setup.alerts.empty())
-        mend(out, itemBefore(m_view, setup.alerts.front().place, linesOfItem(m_view, others->place)));
+        mend(out, m_view.files().insertItem(setup.alerts.front().place, m_view.files().linesOfItem(others->place)));
     return out;
 }
 
@@ -225,7 +227,7 @@ Inquiry::Found Inquiry::firesLater() const
             if (its[i].span > others[i].span)
                 show(out, value == nullptr ? its[i].map : placeOf(*value, its[i].map.file));
             if (its[i].span > others[i].span && value != nullptr)
-                mend(out, newValue(*value, its[i].map.file, formatDuration(others[i].span)));
+                mend(out, edit::newValue(*value, its[i].map.file, formatDuration(others[i].span)));
         }
         if (!out.places.empty())
             return out;
@@ -263,7 +265,7 @@ Inquiry::Found Inquiry::sendingWaits() const
             for (const auto& entry : server(node).prometheus.value_or(PrometheusSetup{}).alertmanagers)
                 if (const auto* value = alert_way_detail::valueAt(server(node), entry.place, "timeout")) {
                     show(out, placeOf(*value, entry.place.file));
-                    mend(out, newValue(*value, entry.place.file, "10s"));
+                    mend(out, edit::newValue(*value, entry.place.file, "10s"));
                 }
         return out;
     }
@@ -347,7 +349,7 @@ Inquiry::Found Inquiry::dropped(const std::string& node) const
                     {node, fired->fieldText("alertname")}),
                 .helps = Words::tr("Let every replica send all its alerts. Alertmanager merges equal ones.")};
             show(out, placeOf(list->items[i], map.file));
-            mend(out, withoutItem(m_view, placeOf(list->items[i], map.file)));
+            mend(out, m_view.files().removeItem(placeOf(list->items[i], map.file)));
             return out;
         }
         labels = &map == &maps.front() ? now : labels;

@@ -11,23 +11,17 @@
 
 namespace halab::deploy {
 
-/// Some of the user's lines become others. Paths of addresses and secrets are left out of them.
-struct ChangedLines {
-    Place place; ///< of the first one, as the file is now
-    std::vector<std::string> before, after; ///< one of them may be empty
-};
-
 /// An edit of the user's texts that was tried.
 struct Repair {
-    std::vector<lint::Edit> edits;
-    std::vector<ChangedLines> lines; ///< the same, to be shown
+    std::vector<edit::TextEdit> edits;
+    std::vector<edit::ChangedLines> lines; ///< the same, to be shown
     bool works = false; ///< the failures of its findings break their promises no more
     std::string tried = {}; ///< "Tried with this change (prometheus-1 is killed): the promise is kept."
 };
 
 struct ShownPlace {
     Place place;
-    std::string line; ///< as ChangedLines has them; empty where the place is a file as a whole, or an address
+    std::string line; ///< as edit::ChangedLines has them; empty where the place is a file as a whole, or an address
 };
 
 struct Cause {

@@ -1,9 +1,9 @@
 #include "deploy/causes/drilled.h"
 
 #include "base/durations.h"
+#include "base/edit/text_edit.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "deploy/causes/edits.h"
 #include "deploy/causes/inquiry.h"
 #include "deploy/rules/linter.h"
 #include "deploy/secrets.h"
@@ -71,7 +71,7 @@ void redactResult(Drilled& result, const redact::SecretSet& secrets)
             redactLine(place.line);
         if (!cause.repair)
             continue;
-        for (ChangedLines& lines : cause.repair->lines) {
+        for (edit::ChangedLines& lines : cause.repair->lines) {
             std::ranges::for_each(lines.before, redactLine);
             std::ranges::for_each(lines.after, redactLine);
         }
@@ -167,7 +167,7 @@ void DeploymentDrill::State::endRepair(Cause& cause)
     const std::string failures = m_trialOptions.only.empty()
         ? Words::tr("no failure")
         : joined(m_trialOptions.only, "; ", [](const auto& one) { return lab::drill::textOf(one); });
-    repair.lines = changedLines(subject.reading.files, repair.edits);
+    repair.lines = edit::changedLines(subject.reading.files, repair.edits);
     repair.works = broken == after.findings.end();
     repair.tried = repair.works
         ? filled(Words::tr("Tried with this change (%1): this no longer happens."), {failures})

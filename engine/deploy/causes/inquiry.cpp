@@ -1,9 +1,9 @@
 #include "deploy/causes/inquiry.h"
 
 #include "base/durations.h"
+#include "base/edit/text_edit.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "deploy/causes/edits.h"
 #include "deploy/targets/plan.h"
 #include "deploy/yaml_values.h"
 #include "host/vocabulary.h"
@@ -11,6 +11,37 @@
 #include <algorithm>
 
 namespace halab::deploy {
+
+namespace {
+
+const yaml::Node* mapIn(const yaml::Node& node, const Place& place)
+{
+    if (node.kind == yaml::Node::Kind::Map && node.line == place.line && node.column == place.column)
+        return &node;
+    const yaml::Node* out = nullptr;
+    for (std::size_t i = 0; i < node.items.size() && out == nullptr; ++i)
+        out = mapIn(node.items[i], place);
+    for (std::size_t i = 0; i < node.members.size() && out == nullptr; ++i)
+        out = mapIn(node.members[i].value, place);
+    return out;
+}
+
+} // namespace
+
+const yaml::Node* mapAt(const Server& server, const Place& place)
+{
+    std::vector<const Document*> documents;
+    documents.reserve(server.files.size());
+    for (const File& file : server.files)
+        documents.push_back(&file.document);
+    for (std::size_t i = 0; server.prometheus && i < server.prometheus->ruleResources.size(); ++i)
+        documents.push_back(&server.prometheus->ruleResources[i]);
+    for (const Document* document : documents)
+        if (document->root && document->place.file == place.file)
+            if (const auto* found = mapIn(*document->root, place))
+                return found;
+    return nullptr;
+}
 
 Inquiry::Inquiry(const Subject& subject, const std::vector<lint::Finding>& linted, const lab::drill::Scenario& scenario,
     const lab::drill::Finding& finding, const Witness& seen)
@@ -166,11 +197,11 @@ void Inquiry::show(Cause& cause, const Place& place) const
     };
     if (place.file.empty() || cause.places.size() >= placesMax || std::ranges::any_of(cause.places, isIt))
         return;
-    const auto line = trimmed(m_view.lineAt(place));
+    const auto line = trimmed(m_view.files().lineAt(place));
     cause.places.push_back({.place = place, .line = line.size() > lineBytesMax ? "" : std::string(line)});
 }
 
-void Inquiry::mend(Cause& cause, std::optional<lint::Edit> edit)
+void Inquiry::mend(Cause& cause, std::optional<edit::TextEdit> edit)
 {
     if (edit && !cause.repair)
         cause.repair = Repair{};
@@ -185,7 +216,7 @@ void Inquiry::setFlag(Cause& cause, Kind kind, std::string_view flag, const std:
         if (const Text* given = server(node).flag(flag)) {
             show(cause, given->place);
             for (const std::string& name : {std::string(flag) + "=", std::string(flag) + ": "})
-                mend(cause, m_view.replace(given->place, name + given->value, name + value));
+                mend(cause, m_view.files().replace(given->place, name + given->value, name + value));
         }
 }
 

@@ -16,6 +16,9 @@
 
 namespace halab::deploy {
 
+/// Returns the mapping that begins at `place` in one of the server's files, or nullptr.
+const yaml::Node* mapAt(const Server& server, const Place& place);
+
 /// All that it is given outlives it.
 class Inquiry {
 public:
@@ -75,7 +78,7 @@ private:
     Place placeOfKey(const std::string& node, std::initializer_list<std::string_view> path) const;
 
     void show(Cause& cause, const Place& place) const;
-    static void mend(Cause& cause, std::optional<lint::Edit> edit);
+    static void mend(Cause& cause, std::optional<edit::TextEdit> edit);
     void setFlag(Cause& cause, Kind kind, std::string_view flag, const std::string& value) const;
     /// The places, repairs and advice of the first of these rules that `check` has found; null for none.
     const lint::Finding* addLinted(Cause& cause, std::initializer_list<std::string_view> rules) const;

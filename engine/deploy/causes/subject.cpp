@@ -1,7 +1,7 @@
 #include "deploy/causes/subject.h"
 
+#include "base/edit/text_edit.h"
 #include "base/words.h"
-#include "deploy/causes/edits.h"
 #include "deploy/paths.h"
 #include "deploy/rules/server_facts.h"
 #include "deploy/sources/lab.h"
@@ -94,7 +94,7 @@ Result<Subject> ofExercise(Result<lab::Exercise> exercise, const std::string& fo
     return out;
 }
 
-Result<Subject> ofTexts(const FileTexts& texts, const Subject::Lab& lab)
+Result<Subject> ofTexts(const edit::FileTexts& texts, const Subject::Lab& lab)
 {
     const auto world = makeSimulatedWorld();
     Disk& disk = world->addHost({.name = "reader"}).disk();
@@ -160,9 +160,9 @@ Result<Subject> subjectOfLab(const std::map<std::string, std::string>& files, co
     return subject_detail::ofTexts(files, {.folder = {}, .timing = timing});
 }
 
-Result<Subject> repaired(const Subject& subject, const std::vector<lint::Edit>& edits)
+Result<Subject> repaired(const Subject& subject, const std::vector<edit::TextEdit>& edits)
 {
-    auto texts = withEdits(subject.reading.files, edits);
+    auto texts = edit::withEdits(subject.reading.files, edits);
     HALAB_TRY(texts);
     if (subject.lab)
         return subject_detail::ofTexts(*texts, *subject.lab);

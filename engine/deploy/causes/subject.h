@@ -38,6 +38,6 @@ Result<Subject> subjectOfLab(const Disk& disk, const std::string& folder, const 
 Result<Subject> subjectOfLab(const std::map<std::string, std::string>& files, const std::string& timing = {});
 
 /// With the edits of a repair done to its texts, and read again. No file is written.
-Result<Subject> repaired(const Subject& subject, const std::vector<lint::Edit>& edits);
+Result<Subject> repaired(const Subject& subject, const std::vector<edit::TextEdit>& edits);
 
 } // namespace halab::deploy

@@ -1,9 +1,9 @@
 // A failure makes no alert fire: why not?
 
+#include "base/edit/text_edit.h"
 #include "base/gotext.h"
 #include "base/human_duration.h"
 #include "base/words.h"
-#include "deploy/causes/edits.h"
 #include "deploy/causes/inquiry.h"
 #include "deploy/targets/plan.h"
 #include "host/vocabulary.h"

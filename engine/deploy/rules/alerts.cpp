@@ -109,7 +109,7 @@ void checkAlert(const View& view, const PrometheusSetup& setup, const AlertRule&
     Finding& finding = report.add(isWritten ? alert.holdsPlace : alert.expression.place,
         filled(text, {alert.name.value, formatDuration(holds), formatDuration(interval)}));
     if (isWritten)
-        finding.repair = view.replace(alert.holdsPlace, formatDuration(holds), formatDuration(2 * interval));
+        finding.repair = view.files().replace(alert.holdsPlace, formatDuration(holds), formatDuration(2 * interval));
 }
 
 /// Series end when nothing new came for the lookback; a long interval leaves no room for one failure.

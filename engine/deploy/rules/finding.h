@@ -2,6 +2,7 @@
 
 // What the linter says about a deployment.
 
+#include "base/edit/text_edit.h"
 #include "deploy/gaps.h"
 #include "deploy/place.h"
 
@@ -21,19 +22,13 @@ enum class Severity {
 /// "error", "warning", "hint"
 std::string_view severityName(Severity severity);
 
-/// Some text in a file becomes another one.
-struct Edit {
-    Place place; ///< where `before` stands, or where `after` comes in if that is empty
-    std::string before, after;
-};
-
 struct Finding {
     std::string rule; ///< "replica-label-in-alerts"
     Severity severity = Severity::Warning;
     Place place;
     std::string message;
     std::string fix;
-    std::optional<Edit> repair; ///< where it is certain; `before` was seen at its place
+    std::optional<edit::TextEdit> repair; ///< where it is certain; `before` was seen at its place
     std::vector<std::string> servers = {}; ///< whose facts it rests on; empty = those of all
     std::optional<Aspect> aspect = {}; ///< that it is about, where its rule compares several
 };

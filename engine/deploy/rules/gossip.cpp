@@ -155,7 +155,7 @@ void lookForParts(const View& view, Report& report)
         finding.fix = fix;
         if (!lost.reach.servers.empty() && isOpen(*lost.member, *lost.reach.servers.front())) {
             const auto host = lost.peer->value.substr(0, lost.peer->value.rfind(':'));
-            finding.repair = view.replace(lost.peer->place, lost.peer->value,
+            finding.repair = view.files().replace(lost.peer->place, lost.peer->value,
                 host + ":" + std::to_string(gossipPortOf(*lost.reach.servers.front())));
         }
     }
@@ -224,7 +224,8 @@ void lookForSwitchedOff(const View& view, Report& report)
             report
                 .add({member}, place,
                     filled(Words::tr("Gossip is switched off on %1, so notifications arrive twice."), {member->name}))
-                .repair = view.replace(place, "--cluster.listen-address=", "--cluster.listen-address=0.0.0.0:9094");
+                .repair =
+                view.files().replace(place, "--cluster.listen-address=", "--cluster.listen-address=0.0.0.0:9094");
         }
     }
 }

@@ -15,7 +15,7 @@ bool isAllowed(const View& view, const Finding& finding)
 {
     const int line = std::max(finding.place.line, 1);
     const auto allowsAt = [&](int at) {
-        return allows(view.lineAt({.file = finding.place.file, .line = at}), finding.rule);
+        return allows(view.files().lineAt({.file = finding.place.file, .line = at}), finding.rule);
     };
     return allowsAt(line) || allowsAt(line - 1);
 }

@@ -73,7 +73,7 @@ void lookForNames(const View& view, Report& report)
         const auto address =
             std::ranges::find_if(server.names, [](const std::string& name) { return isAddress(name); });
         if (address != server.names.end())
-            finding.repair = view.replace(given->place, "--cluster.advertise-address=" + given->value,
+            finding.repair = view.files().replace(given->place, "--cluster.advertise-address=" + given->value,
                 "--cluster.advertise-address=" + *address + ":" + std::to_string(port));
     }
 }
@@ -172,7 +172,7 @@ void lookForUnreachable(const View& view, Report& report)
                     {member->name, told->value, reason}));
             const auto colon = told->value.rfind(':');
             if (fault == Unreachable::WebPort || fault == Unreachable::OtherPort)
-                finding.repair = view.replace(told->place, "--cluster.advertise-address=" + told->value,
+                finding.repair = view.files().replace(told->place, "--cluster.advertise-address=" + told->value,
                     "--cluster.advertise-address=" + told->value.substr(0, colon + 1) + port);
         }
 }
@@ -229,8 +229,8 @@ void lookForOtherLabels(const View& view, Report& report)
                              "arrive twice."),
                 {first.name, other.name}));
         if (others != nullptr && its != nullptr)
-            finding.repair =
-                view.replace(others->place, "--cluster.label=" + others->value, "--cluster.label=" + its->value);
+            finding.repair = view.files().replace(
+                others->place, "--cluster.label=" + others->value, "--cluster.label=" + its->value);
         return true;
     });
 }

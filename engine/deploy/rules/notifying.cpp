@@ -182,8 +182,8 @@ void lookForShortTimeouts(const View& view, Report& report)
                 filled(Words::tr("A receiver that takes longer than %1 to answer gets the notification twice."),
                     {formatDuration(*timeout)}));
             if (given != nullptr && !isSlower)
-                finding.repair =
-                    view.replace(given->place, "--cluster.peer-timeout=" + given->value, "--cluster.peer-timeout=15s");
+                finding.repair = view.files().replace(
+                    given->place, "--cluster.peer-timeout=" + given->value, "--cluster.peer-timeout=15s");
         }
 }
 
@@ -205,7 +205,7 @@ void lookForEarlyFlushes(const View& view, Report& report)
                                      "may arrive in the wrong order."),
                         {std::to_string(count), formatDuration(wait), interval}));
                 if (wait < std::chrono::minutes{5})
-                    finding.repair = view.replace(route.groupIntervalPlace, interval, "5m");
+                    finding.repair = view.files().replace(route.groupIntervalPlace, interval, "5m");
             });
         }
 }

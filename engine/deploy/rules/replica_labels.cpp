@@ -92,7 +92,7 @@ void lookForReplicaLabel(const View& view, Report& report)
                                            "[{regex: %1, action: labeldrop}]."),
                 {label});
             if (setup.alerting.line > 0)
-                finding.repair = view.addMember(
+                finding.repair = view.files().addMember(
                     setup.alerting, "alert_relabel_configs: [{regex: " + label + ", action: labeldrop}]");
             break;
         }

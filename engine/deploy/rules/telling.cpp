@@ -122,7 +122,8 @@ void lookForNotTold(const View& view, Report& report)
                     {server.name, member->name, member->name}));
             const std::string name = last == nullptr ? std::string() : nameLike(last->value, *member);
             if (!name.empty())
-                finding.repair = view.addElement(*last, name + ":" + std::to_string(webPortOf(*member)));
+                finding.repair =
+                    view.files().addElement(last->place, last->value, name + ":" + std::to_string(webPortOf(*member)));
         }
     }
 }
@@ -145,7 +146,7 @@ void lookForGossipPort(const View& view, Report& report)
             const auto right = host + ":" + std::to_string(web);
             const auto& all = told.entry.targets.fixed;
             if (std::ranges::find(all, right, &Text::value) == all.end()) // else another Alertmanager is meant
-                finding.repair = view.replace(told.target.place, told.target.value, right);
+                finding.repair = view.files().replace(told.target.place, told.target.value, right);
         }
     });
 }
@@ -178,7 +179,7 @@ void lookForPathPrefix(const View& view, Report& report)
                     std::ranges::all_of(others, [&](const Server* one) { return webPathOf(*one) == path; });
             });
             if (prefix.empty() && areAllThere)
-                finding.repair = view.addMember(told.entry.place, "path_prefix: " + path);
+                finding.repair = view.files().addMember(told.entry.place, "path_prefix: " + path);
             if (path.empty())
                 finding.fix = filled(Words::tr("Remove path_prefix from prometheus.yml, or start %1 with "
                                                "--web.route-prefix=%2."),

@@ -247,18 +247,4 @@ bool View::mayMean(const Reach& reach, const Server& server)
             view_detail::behindPublished(server, reach.port, {}) != 0);
 }
 
-std::string_view View::lineAt(const Place& place) const
-{
-    const auto file = m_reading.files.find(place.file);
-    if (file == m_reading.files.end() || place.line <= 0)
-        return {};
-    const auto [lines, isNew] = m_lines.try_emplace(file->first);
-    for (std::string_view rest = file->second; isNew && !rest.empty();) {
-        lines->second.push_back(rest.substr(0, rest.find('\n')));
-        rest.remove_prefix(std::min(lines->second.back().size() + 1, rest.size()));
-    }
-    const auto index = static_cast<std::size_t>(place.line - 1);
-    return index < lines->second.size() ? lines->second[index] : std::string_view();
-}
-
 } // namespace halab::deploy::lint

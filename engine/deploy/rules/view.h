@@ -59,17 +59,7 @@ public:
     /// Whether an address that is not known may be that server's: by its port.
     static bool mayMean(const Reach& reach, const Server& server);
 
-    /// Empty where there is none.
-    std::string_view lineAt(const Place& place) const;
-
-    // Repairs, in the form that the file has already.
-
-    /// One more element behind `last` in its list.
-    std::optional<Edit> addElement(const Text& last, const std::string& element) const;
-    /// One more member at the start of the map that stands at `map`.
-    std::optional<Edit> addMember(const Place& map, const std::string& member) const;
-    /// Nothing unless `before` stands once in the line of the place, from its column on.
-    std::optional<Edit> replace(const Place& place, const std::string& before, const std::string& after) const;
+    const edit::SourceFiles& files() const { return m_files; }
 
 private:
     using Name = std::pair<std::string_view, std::string_view>; ///< site and name
@@ -83,6 +73,7 @@ private:
     bool isNameOfPod(const std::string& site, const std::string& host) const;
 
     const Reading& m_reading;
+    edit::SourceFiles m_files{m_reading.files};
     AddressBook m_addresses; ///< of machines beyond a server's own site
     std::multimap<Name, const Server*> m_servers; ///< by their names
     std::multimap<Name, const Front*> m_fronts;
@@ -94,7 +85,6 @@ private:
     std::map<const Server*, std::size_t> m_groupOf;
     mutable std::map<std::string, promql::ExprPtr, std::less<>> m_expressions; ///< each text is parsed once
     mutable std::optional<std::vector<Refusal>> m_refusals; ///< each file is loaded once
-    mutable std::map<std::string_view, std::vector<std::string_view>> m_lines; ///< by file
 };
 
 } // namespace halab::deploy::lint

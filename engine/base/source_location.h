@@ -1,0 +1,18 @@
+#pragma once
+
+// A position in a user's file, for findings and edits.
+
+#include <compare>
+#include <string>
+
+namespace halab {
+
+struct SourceLocation {
+    std::string file; ///< The path as the user gave it, or a path below the folder that they gave.
+    int line = 0; ///< 1-based. 0 means the whole file.
+    int column = 0; ///< 1-based, in characters.
+
+    auto operator<=>(const SourceLocation&) const = default;
+};
+
+} // namespace halab
