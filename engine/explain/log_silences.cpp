@@ -1,5 +1,6 @@
 #include "explain/log_silences.h"
 
+#include "alertmanager/silence/rules.h"
 #include "base/rfc3339.h"
 #include "host/vocabulary.h"
 
@@ -25,18 +26,18 @@ Time timeOf(const json::Value& stamp)
 /// Of a silence as it is gossiped: `{alertname="AppDown"}`.
 std::string matchersOf(const json::Value& silence)
 {
-    static constexpr std::array<std::string_view, 4> operators{"=", "=~", "!=", "!~"};
     const auto& sets = silence["matcher_sets"];
     const auto& matchers = sets.size() > 0 ? sets.at(0)["matchers"] : silence["matchers"];
-    std::string out;
+    alertmanager::pb::Silence record;
     for (std::size_t i = 0; i < matchers.size(); ++i) {
-        const auto& one = matchers.at(i);
-        const auto type =
-            static_cast<std::size_t>(std::clamp(one["type"].numberOr(0), 0.0, double(operators.size() - 1)));
-        out.append(out.empty() ? "" : ", ").append(one["name"].text()).append(operators.at(type));
-        out.append("\"").append(one["pattern"].text()).append("\"");
+        const auto& logged = matchers.at(i);
+        auto& matcher = *record.add_matchers();
+        matcher.set_name(logged["name"].text());
+        matcher.set_pattern(logged["pattern"].text());
+        matcher.set_type(
+            static_cast<decltype(matcher.type())>(static_cast<int>(std::clamp(logged["type"].numberOr(0), 0.0, 3.0))));
     }
-    return "{" + out + "}";
+    return alertmanager::silencerules::matchersText(record);
 }
 
 /// The same of "alertname=AppDown,job=app".
