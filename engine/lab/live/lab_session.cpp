@@ -3,6 +3,7 @@
 #include "base/words.h"
 
 #include "host/vocabulary.h"
+#include "lab/cluster/lab_text.h"
 #include "lab/loading/loader.h"
 #include "lab/nodes/binaries.h"
 #include "lab/nodes/faults.h"
@@ -98,7 +99,7 @@ Result<std::unique_ptr<Session>> Session::open(SessionOptions options, Exercise 
 }
 
 LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_ptr<World> world)
-    : m_options(std::move(options)), m_exercise(std::move(exercise)), m_given(m_exercise.nodes), m_world(std::move(world))
+    : m_options(std::move(options)), m_exercise(std::move(exercise)), m_world(std::move(world))
 {
     m_startedAt = m_world->now();
     m_student = &m_world->addHost({.name = session_detail::studentName, .publishedPorts = {}, .mountedFiles = {}});
@@ -127,6 +128,7 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
     m_fleet->setController(m_controller.get());
     m_view = std::make_unique<SessionView>(
         *m_world, m_startedAt, static_cast<Evidence&>(*this), *m_fleet, *m_wires, *m_poller);
+    m_editor = std::make_unique<ClusterEditor>(*m_world, m_exercise, *m_fleet, *m_view);
     if (m_world->programs() != nullptr)
         m_prometheusWatch = std::make_unique<PrometheusWatch>(*m_fleet, *m_poller, m_student->clock());
     const RunnerOptions runner{.runtime = m_options.runtime,
@@ -386,7 +388,7 @@ Status LabSession::perform(const LabCommand& command, Actor by)
     if (by == Actor::Student && isResuming()) // it would spoil a step that was done already
         return fail(ErrorKind::InvalidInput, "The lab is still repeating your finished steps. Try again in a moment.");
     for (const auto& node : {command.node, command.other}) {
-        if (m_away.contains(node))
+        if (m_editor->isRemoved(node))
             return fail(ErrorKind::InvalidInput, node + " was removed from the cluster; restore it first");
     }
     HALAB_TRY(checkValue(*fault, command));
@@ -406,24 +408,10 @@ Status LabSession::perform(const LabCommand& command, Actor by)
     if (isMove && (done || state(command.node) != stateBefore))
         m_student->trace().record(kind::move, fieldsOf(command, by));
     if (done && by == Actor::Setup)
-        keepSecret(command);
+        m_editor->addToBaseline(command);
     if (done && by == Actor::Student && isVirtual())
         judge(); // time may stand still: see lookWhileItStands
     return done;
-}
-
-/// Files and flags that the lab has changed look as if they had been given so.
-void LabSession::keepSecret(const LabCommand& command)
-{
-    const auto isIt = [&](const NodeSpec& node) { return node.name == command.node; };
-    const auto given = std::ranges::find_if(m_given, isIt);
-    const auto* now = m_exercise.node(command.node);
-    if (!now || given == m_given.end())
-        return;
-    if (!command.file.empty())
-        given->files[command.file] = now->files.at(command.file);
-    if (!command.flags.empty())
-        given->arguments = now->arguments;
 }
 
 std::uint64_t LabSession::request(const std::string& node, http::Request request, Duration timeout, Answer answer)
@@ -506,18 +494,16 @@ Status LabSession::skipStep()
     return m_runner->skipStep();
 }
 
-NodeSettings LabSession::settings(const std::string& node) const
+Result<std::string> LabSession::redesign(const Redesign& change, Actor by)
 {
-    NodeSettings out;
-    const auto* now = m_exercise.node(node);
-    const auto given = std::ranges::find(m_given, node, &NodeSpec::name);
-    if (!now || given == m_given.end())
-        return out;
-    for (const auto& [path, text] : now->files)
-        out.files.push_back({.path = path, .text = text, .given = given->files.at(path)});
-    out.flags = now->arguments;
-    out.givenFlags = given->arguments;
-    return out;
+    auto name = m_editor->redesign(change, by);
+    m_isIdle = m_isIdle && !name;
+    return name;
+}
+
+std::map<std::string, std::string> LabSession::asLabFiles() const
+{
+    return labFiles({.title = m_exercise.title, .timings = {}, .site = m_exercise.site}, m_exercise.nodes);
 }
 
 std::vector<std::pair<std::string, std::string>> LabSession::configuration(const std::string& node) const

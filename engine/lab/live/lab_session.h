@@ -4,6 +4,7 @@
 
 #include "host/http/client.h"
 #include "lab/evidence/evidence.h"
+#include "lab/live/cluster_editor.h"
 #include "lab/nodes/linter.h"
 #include "lab/nodes/fleet.h"
 #include "lab/nodes/kubernetes/controller.h"
@@ -52,11 +53,11 @@ public:
     bool isResuming() const override { return !m_autopilot->resumer().isOver(); }
     std::string solveError() const override { return m_autopilot->solveError(); }
     Status skipStep() override;
-    NodeSettings settings(const std::string& node) const override;
+    NodeSettings settings(const std::string& node) const override { return m_editor->settings(node); }
     std::vector<std::pair<std::string, std::string>> configuration(const std::string& node) const override;
-    Result<std::string> addNode(NodeKind kind, Actor by) override;
-    Status removeNode(const std::string& node, Actor by) override;
-    Status restoreNode(const std::string& node, Actor by) override;
+    Result<std::string> addNode(NodeKind kind, Actor by) override { return m_editor->addNode(kind, by); }
+    Status removeNode(const std::string& node, Actor by) override { return m_editor->removeNode(node, by); }
+    Status restoreNode(const std::string& node, Actor by) override { return m_editor->restoreNode(node, by); }
     Result<std::string> redesign(const Redesign& change, Actor by) override;
     std::map<std::string, std::string> asLabFiles() const override;
     Result<std::string> recording(const std::string& journal) override;
@@ -80,11 +81,6 @@ private:
 
     std::optional<std::string> memberAt(std::size_t position) const;
 
-    Status checkCluster() const;
-    Status rearrange(const std::vector<NodeSpec>& wanted, Actor by);
-
-    Result<NodeSpec> whatItMissed(const std::string& node, std::vector<NodeSpec> past) const;
-
     void noteEvent(const Event& event);
     void lookSoon();
     void tick();
@@ -97,31 +93,12 @@ private:
     bool isVirtual() const { return m_student->clock().isVirtual(); }
     /// The newest answer of a node's API, and more of them as long as somebody wants to know.
     const Sample* said(const std::string& node, const std::string& path) const;
-    void keepSecret(const LabCommand& command);
     void watchStarting();
     void watchPace();
     void armTick();
 
-    /// A node that was taken out or added, and the others before and after that.
-    struct Removed {
-        std::size_t place = 0;
-        bool wasUp = false;
-        std::vector<NodeSpec> before, after;
-    };
-
-    /// The machines and zones before a change; by node, its machine and whether it may share it.
-    struct Design {
-        Site site;
-        std::map<std::string, std::pair<std::string, bool>> seats = {};
-    };
-
     SessionOptions m_options;
     Exercise m_exercise; ///< its nodes' files and flags are those of now
-    std::vector<NodeSpec> m_given; ///< the nodes as the lab's file has them
-    std::map<std::string, Removed> m_removed;
-    std::map<std::string, Removed> m_added; ///< receivers: the others get their files back as they were
-    std::vector<Design> m_designs; ///< the newest last
-    std::map<std::string, NodeSpec> m_away; ///< the same nodes; the fleet still knows them
     std::unique_ptr<World> m_world;
     PaceLog m_pace{*m_world};
     Host* m_student = nullptr;
@@ -136,6 +113,7 @@ private:
     std::unique_ptr<Wires> m_wires;
     std::unique_ptr<kubernetes::Controller> m_controller;
     std::unique_ptr<SessionView> m_view;
+    std::unique_ptr<ClusterEditor> m_editor;
     std::unique_ptr<PrometheusWatch> m_prometheusWatch; ///< where the real programs run
     std::unique_ptr<Recorder> m_recorder; ///< null: the run is not taken down
     std::unique_ptr<Runner> m_runner;

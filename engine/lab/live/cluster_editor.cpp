@@ -1,10 +1,10 @@
-// A cluster to play with changes while it runs.
+#include "lab/live/cluster_editor.h"
 
 #include "lab/cluster/design.h"
 #include "lab/cluster/growth.h"
-#include "lab/cluster/lab_text.h"
 #include "lab/cluster/vocabulary.h"
-#include "lab/live/lab_session.h"
+#include "lab/live/session_view.h"
+#include "lab/nodes/fleet.h"
 
 #include <algorithm>
 
@@ -38,9 +38,45 @@ std::string machineFor(NodeKind kind, const Exercise& exercise, const Fleet& fle
     return safestMachine(site, exercise.nodes, kind);
 }
 
+constexpr std::size_t undoneMax = 100;
+
+/// A machine or zone that has a fault stays as it is: the same nodes or machines, in the same zone.
+Status checkUntouched(const SiteView& now, const Exercise& before, const Site& site, const std::vector<NodeSpec>& nodes)
+{
+    const auto refusal = [](const std::string& name) {
+        return fail(ErrorKind::InvalidInput, name + " is switched off or cut off. Switch it on or reconnect it first");
+    };
+    for (const MachineView& machine : now.machines) {
+        const auto isSame = [&](const NodeSpec& a, const NodeSpec& b) {
+            return (a.machine == machine.name) == (b.machine == machine.name);
+        };
+        if ((machine.isOff || machine.isCutOff) &&
+            (site.machine(machine.name) == nullptr || !std::ranges::equal(before.nodes, nodes, isSame)))
+            return refusal(machine.name);
+    }
+    for (const ZoneView& zone : now.zones) {
+        const auto count = [&](const Site& one) {
+            return std::ranges::count(one.machines, zone.name, &MachineSpec::zone);
+        };
+        if ((zone.isOff || zone.isCutOff) &&
+            (std::ranges::find(site.zones, zone.name) == site.zones.end() || count(site) != count(before.site)))
+            return refusal(zone.name);
+    }
+    return {};
+}
+
 } // namespace session_cluster_detail
 
-Status LabSession::checkCluster() const
+ClusterEditor::ClusterEditor(World& world, Exercise& exercise, Fleet& fleet, SessionView& view)
+    : m_world(world)
+    , m_exercise(exercise)
+    , m_fleet(fleet)
+    , m_view(view)
+    , m_given(exercise.nodes)
+{
+}
+
+Status ClusterEditor::checkCluster() const
 {
     if (m_exercise.isCluster())
         return {};
@@ -49,7 +85,7 @@ Status LabSession::checkCluster() const
 }
 
 /// Others get what the change of the nodes means for them; what they were given is what they have now.
-Status LabSession::rearrange(const std::vector<NodeSpec>& wanted, Actor by)
+Status ClusterEditor::rearrange(const std::vector<NodeSpec>& wanted, Actor by)
 {
     for (const NodeSpec& one : wanted) {
         const auto* now = m_exercise.node(one.name);
@@ -62,13 +98,13 @@ Status LabSession::rearrange(const std::vector<NodeSpec>& wanted, Actor by)
         }
         if (now->arguments == given->arguments)
             given->arguments = one.arguments;
-        HALAB_TRY(m_fleet->rearrange(one, by));
+        HALAB_TRY(m_fleet.rearrange(one, by));
     }
-    m_view->rewireAll();
+    m_view.rewireAll();
     return {};
 }
 
-Result<std::string> LabSession::addNode(NodeKind kind, Actor by)
+Result<std::string> ClusterEditor::addNode(NodeKind kind, Actor by)
 {
     HALAB_TRY(checkCluster());
     if (m_exercise.nodes.size() >= session_cluster_detail::nodesMax)
@@ -76,7 +112,7 @@ Result<std::string> LabSession::addNode(NodeKind kind, Actor by)
             "the cluster already has " + std::to_string(m_exercise.nodes.size()) +
                 " nodes, which is the limit for one machine");
     std::set<std::string> taken;
-    for (const auto& name : m_world->hostNames())
+    for (const auto& name : m_world.hostNames())
         taken.insert(name);
     taken.insert(m_exercise.site.zones.begin(), m_exercise.site.zones.end());
     for (const MachineSpec& machine : m_exercise.site.machines)
@@ -87,7 +123,7 @@ Result<std::string> LabSession::addNode(NodeKind kind, Actor by)
         all.push_back(away);
     all.insert(all.end(), m_exercise.nodes.begin(), m_exercise.nodes.end());
     auto node = furtherNode(all, kind, taken);
-    node.machine = session_cluster_detail::machineFor(kind, m_exercise, *m_fleet);
+    node.machine = session_cluster_detail::machineFor(kind, m_exercise, m_fleet);
     const auto name = node.name;
     auto wanted = grown(m_exercise.nodes, std::move(node));
     HALAB_TRY(wanted);
@@ -95,9 +131,9 @@ Result<std::string> LabSession::addNode(NodeKind kind, Actor by)
         m_added[name] = {.before = m_exercise.nodes, .after = *wanted};
     m_exercise.nodes.push_back(wanted->back());
     m_given.push_back(wanted->back());
-    m_fleet->follow(m_exercise, m_away);
-    m_fleet->tell(name, kind::nodeAdded, by);
-    if (const auto started = m_fleet->start(name, by); !started) {
+    m_fleet.follow(m_exercise, m_away);
+    m_fleet.tell(name, kind::nodeAdded, by);
+    if (const auto started = m_fleet.start(name, by); !started) {
         (void)removeNode(name, by);
         return tl::unexpected(started.error());
     }
@@ -105,7 +141,7 @@ Result<std::string> LabSession::addNode(NodeKind kind, Actor by)
     return name;
 }
 
-Status LabSession::removeNode(const std::string& node, Actor by)
+Status ClusterEditor::removeNode(const std::string& node, Actor by)
 {
     HALAB_TRY(checkCluster());
     const auto spec = session_cluster_detail::named(m_exercise.nodes, node);
@@ -118,24 +154,24 @@ Status LabSession::removeNode(const std::string& node, Actor by)
         isJustAdded ? Result<std::vector<NodeSpec>>(added->second.before) : parted(m_exercise.nodes, node);
     HALAB_TRY(wanted);
     Removed removed{.place = static_cast<std::size_t>(spec - m_exercise.nodes.begin()),
-        .wasUp = m_fleet->find(node)->node != nullptr,
+        .wasUp = m_fleet.find(node)->node != nullptr,
         .before = m_exercise.nodes,
         .after = *wanted};
-    m_fleet->tell(node, kind::nodeRemoved, by);
-    if (m_fleet->isUp(node))
-        HALAB_TRY(m_fleet->stop(node, by));
-    else if (m_fleet->find(node)->state == NodeState::Paused)
-        HALAB_TRY(m_fleet->kill(node, by));
+    m_fleet.tell(node, kind::nodeRemoved, by);
+    if (m_fleet.isUp(node))
+        HALAB_TRY(m_fleet.stop(node, by));
+    else if (m_fleet.find(node)->state == NodeState::Paused)
+        HALAB_TRY(m_fleet.kill(node, by));
     m_away[node] = *spec;
     m_removed[node] = std::move(removed);
     m_exercise.nodes.erase(spec);
     std::erase_if(m_given, [&](const NodeSpec& one) { return one.name == node; });
-    m_fleet->follow(m_exercise, m_away);
+    m_fleet.follow(m_exercise, m_away);
     return rearrange(*wanted, by);
 }
 
 /// A node that was away, as it is configured now that others have come and gone.
-Result<NodeSpec> LabSession::whatItMissed(const std::string& node, std::vector<NodeSpec> past) const
+Result<NodeSpec> ClusterEditor::whatItMissed(const std::string& node, std::vector<NodeSpec> past) const
 {
     const auto before = past;
     for (const NodeSpec& one : m_exercise.nodes) {
@@ -155,7 +191,7 @@ Result<NodeSpec> LabSession::whatItMissed(const std::string& node, std::vector<N
     return *session_cluster_detail::named(past, node);
 }
 
-Status LabSession::restoreNode(const std::string& node, Actor by)
+Status ClusterEditor::restoreNode(const std::string& node, Actor by)
 {
     HALAB_TRY(checkCluster());
     const auto found = m_removed.find(node);
@@ -174,17 +210,71 @@ Status LabSession::restoreNode(const std::string& node, Actor by)
     m_exercise.nodes.insert(m_exercise.nodes.begin() + static_cast<std::ptrdiff_t>(place), spec);
     m_given.push_back(spec);
     m_exercise.site = m_exercise.site.completedBy(m_exercise.nodes); // its machine may have been removed
-    m_fleet->follow(m_exercise, m_away);
+    m_fleet.follow(m_exercise, m_away);
     m_removed.erase(found);
     m_away.erase(node);
-    m_fleet->tell(node, kind::nodeRestored, by);
+    m_fleet.tell(node, kind::nodeRestored, by);
     HALAB_TRY(rearrange(*wanted, by));
-    return removed.wasUp ? m_fleet->startSoon(node, by) : Status{};
+    return removed.wasUp ? m_fleet.startSoon(node, by) : Status{};
 }
 
-std::map<std::string, std::string> LabSession::asLabFiles() const
+Result<std::string> ClusterEditor::redesign(const Redesign& change, Actor by)
 {
-    return labFiles({.title = m_exercise.title, .timings = {}, .site = m_exercise.site}, m_exercise.nodes);
+    HALAB_TRY(checkCluster());
+    const bool isUndo = change.verb == Redesign::undo;
+    if (isUndo && m_designs.empty())
+        return fail(ErrorKind::InvalidInput, "there is no change of machines or zones to undo");
+    Design before{.site = m_exercise.site};
+    auto nodes = m_exercise.nodes;
+    for (NodeSpec& node : nodes) {
+        before.seats[node.name] = {node.machine, node.mayShareMachine};
+        if (isUndo && m_designs.back().seats.contains(node.name))
+            std::tie(node.machine, node.mayShareMachine) = m_designs.back().seats.at(node.name);
+    }
+    Site site = isUndo ? m_designs.back().site.completedBy(nodes) : m_exercise.site;
+    auto name = isUndo ? Result<std::string>(std::string()) : lab::redesign(site, nodes, change);
+    HALAB_TRY(name);
+    HALAB_TRY(session_cluster_detail::checkUntouched(m_fleet.site(), m_exercise, site, nodes));
+    if (isUndo)
+        m_designs.pop_back();
+    else
+        m_designs.push_back(before);
+    if (m_designs.size() > session_cluster_detail::undoneMax)
+        m_designs.erase(m_designs.begin());
+    m_exercise.site = std::move(site);
+    for (const NodeSpec& node : nodes)
+        if (node.machine != before.seats.at(node.name).first)
+            m_fleet.tell(node.name, kind::nodeMoved, by);
+    HALAB_TRY(rearrange(nodes, by));
+    m_fleet.followSite();
+    return name;
+}
+
+NodeSettings ClusterEditor::settings(const std::string& node) const
+{
+    NodeSettings out;
+    const auto* now = m_exercise.node(node);
+    const auto given = std::ranges::find(m_given, node, &NodeSpec::name);
+    if (!now || given == m_given.end())
+        return out;
+    for (const auto& [path, text] : now->files)
+        out.files.push_back({.path = path, .text = text, .given = given->files.at(path)});
+    out.flags = now->arguments;
+    out.givenFlags = given->arguments;
+    return out;
+}
+
+void ClusterEditor::addToBaseline(const LabCommand& command)
+{
+    const auto isIt = [&](const NodeSpec& node) { return node.name == command.node; };
+    const auto given = std::ranges::find_if(m_given, isIt);
+    const auto* now = m_exercise.node(command.node);
+    if (!now || given == m_given.end())
+        return;
+    if (!command.file.empty())
+        given->files[command.file] = now->files.at(command.file);
+    if (!command.flags.empty())
+        given->arguments = now->arguments;
 }
 
 } // namespace halab::lab
