@@ -4,7 +4,7 @@
 #include "base/edit/text_edit.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "deploy/causes/inquiry.h"
+#include "deploy/causes/root_cause.h"
 #include "deploy/rules/linter.h"
 #include "deploy/secrets.h"
 #include "host/world.h"
@@ -123,7 +123,7 @@ void DeploymentDrill::State::inquire(std::size_t finding)
     const auto seen = Witness::of(*scenario, report->findings[finding]);
     if (!seen)
         return;
-    Cause cause = Inquiry(subject, m_linted, *scenario, report->findings[finding], *seen).cause();
+    Cause cause = findRootCause({subject, m_linted, *scenario, report->findings[finding], *seen});
     auto known = std::ranges::find_if(m_causes, [&](const Cause& one) { return drilled_detail::isSame(one, cause); });
     if (known == m_causes.end())
         known = m_causes.insert(known, std::move(cause));

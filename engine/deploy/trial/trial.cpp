@@ -5,7 +5,7 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "deploy/causes/inquiry.h"
+#include "deploy/causes/root_cause.h"
 #include "deploy/cluster/server_node.h"
 #include "deploy/rules/linter.h"
 #include "host/vocabulary.h"
@@ -197,7 +197,7 @@ Outcome Trial::explained(const drill::Finding& finding) const
     const auto seen = m_isEnded ? fail(ErrorKind::NotFound, {}) : Witness::of(*m_scenario, finding);
     if (!seen)
         return failed(finding.headline);
-    const Cause cause = Inquiry(m_subject, lint::check(m_subject.reading), *m_scenario, finding, *seen).cause();
+    const Cause cause = findRootCause({m_subject, lint::check(m_subject.reading), *m_scenario, finding, *seen});
     if (cause.keyword == "receiver-not-reached") // a stand-in cannot play every service
         return notTried(cause.why);
     return failed(finding.headline + " " + cause.why + (cause.helps.empty() ? "" : " " + cause.helps));
