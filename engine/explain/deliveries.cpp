@@ -12,7 +12,7 @@ namespace halab::explain {
 
 namespace deliveries_detail {
 
-constexpr std::size_t receivedKept = 500;
+constexpr std::size_t receivedKept = 500, inFlightKept = 5000;
 
 std::string keyOf(const Event& event) { return event.fieldText("group") + "\n" + event.fieldText("receiver"); }
 
@@ -96,6 +96,7 @@ void Deliveries::clear()
 {
     m_members.clear();
     m_received.clear();
+    m_inFlight.clear();
 }
 
 const MemberState* Deliveries::member(const std::string& name) const
@@ -171,12 +172,26 @@ Deliveries::Place Deliveries::noteGroup(const Event& event)
         delivery.decision = event;
     else
         out.attempt = deliveries_detail::noteAttempt(member, delivery, event);
+    if (event.kind == kind::notificationSend)
+        m_inFlight[event.id] = delivery.attempts.back();
+    if (m_inFlight.size() > deliveries_detail::inFlightKept)
+        m_inFlight.erase(m_inFlight.begin());
     return out;
 }
 
-/// A receiver says who has sent it and for which group, and not by which integration.
+/// The cause of an arrival is its attempt. Real programs record no causes, so their attempt is found by sender and
+/// group.
 Deliveries::Place Deliveries::noteArrival(const Event& event)
 {
+    const auto inFlight = m_inFlight.extract(event.cause);
+    if (const auto attempt = inFlight ? inFlight.mapped().lock() : nullptr) {
+        attempt->arrival = event;
+        const auto& group = m_members[attempt->begin.node].groups[deliveries_detail::keyOf(attempt->begin)];
+        const auto delivery = group.deliveries.find(attempt->begin.fieldText("integration"));
+        return {.group = &group,
+            .delivery = delivery == group.deliveries.end() ? nullptr : &delivery->second,
+            .attempt = attempt};
+    }
     const auto member = m_members.find(event.fieldText("from"));
     if (member == m_members.end())
         return {};

@@ -79,6 +79,7 @@ private:
     const Event* cause(const Event& event) const;
 
     std::map<std::string, MemberState> m_members;
+    std::map<EventId, std::weak_ptr<Attempt>> m_inFlight; ///< Recent attempts that have not arrived, by first event.
     std::deque<Event> m_received; ///< recent arrivals of alerts, for the causes of flushes
 };
 

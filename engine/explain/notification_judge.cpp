@@ -1,6 +1,5 @@
 #include "explain/notification_judge.h"
 
-#include "base/words.h"
 #include "host/vocabulary.h"
 #include "model/heartbeat.h"
 
@@ -30,35 +29,6 @@ bool isListed(const std::string& list, const std::string& item)
 }
 
 } // namespace notification_judge_detail
-
-std::string wordOf(NotificationKind kind)
-{
-    switch (kind) {
-    case NotificationKind::Firing:
-        return Words::tr("firing");
-    case NotificationKind::Resolved:
-        return Words::tr("resolved");
-    case NotificationKind::Reminder:
-        return Words::tr("reminder");
-    case NotificationKind::Heartbeat:
-        return Words::tr("heartbeat");
-    case NotificationKind::Duplicate:
-        return Words::tr("duplicate");
-    case NotificationKind::Outdated:
-        return Words::tr("out of date");
-    case NotificationKind::FalseResolved:
-        return Words::tr("false “resolved”");
-    case NotificationKind::Failed:
-        break;
-    }
-    return Words::tr("failed");
-}
-
-bool isUnwanted(NotificationKind kind)
-{
-    using enum NotificationKind;
-    return kind == Duplicate || kind == Outdated || kind == FalseResolved;
-}
 
 std::optional<JudgedNotification> NotificationJudge::take(const Event& event)
 {
@@ -108,12 +78,12 @@ std::optional<JudgedNotification> NotificationJudge::arrive(const Event& event)
         .content = hashOf(event, {"alertname", "instances", "labels", "status", "firing", "resolved", "service"})};
     entry.flushed = groupOf(entry.judged.sender, entry.group).flushed;
     const auto name = event.fieldText("alertname");
-    if (entry.judged.saysResolved)
-        entry.judged.kind = isStillActive(event) ? NotificationKind::FalseResolved : NotificationKind::Resolved;
-    else if (model::isHeartbeatName(name))
-        entry.judged.kind = NotificationKind::Heartbeat;
+    entry.facts = {.saysResolved = entry.judged.saysResolved,
+        .isAlertStillActive = entry.judged.saysResolved && isStillActive(event),
+        .isHeartbeat = model::isHeartbeatName(name)};
     if (!name.empty()) // else its service does not say what it is about
         compare(entry, entries);
+    entry.judged.kind = classify(entry.facts);
     if (const auto told = event.fieldText("reason_told"); !told.empty())
         weighReason(entry, told == "repeat interval elapsed");
     entries.push_back(std::move(entry));
@@ -134,17 +104,18 @@ void NotificationJudge::compare(Entry& entry, const Entries& earlier) const
         return;
     if (before->judged.saysResolved != judged.saysResolved && !isZero(entry.flushed) &&
         entry.flushed < before->flushed) {
-        judged.kind = NotificationKind::Outdated;
+        entry.facts.isOvertaken = true;
         judged.original = before->judged.at;
     }
     if (before->content != entry.content || before->hasEnded)
         return;
     judged.original = before->judged.at;
-    // Alertmanagers that do not hear each other each send a reminder.
     const auto own = std::find_if(before, earlier.rend(),
         [&](const Entry& other) { return isOfMatter(other) && other.judged.sender == judged.sender; });
-    entry.isEcho = own != earlier.rend() && (judged.at - before->judged.at) * 2 < judged.at - own->judged.at &&
-        groupOf(judged.sender, entry.group).heard < before->judged.at;
+    entry.facts.senderKnewPrevious = groupOf(judged.sender, entry.group).heard >= before->judged.at;
+    entry.facts.sincePrevious = judged.at - before->judged.at;
+    if (own != earlier.rend())
+        entry.facts.sinceSameSender = judged.at - own->judged.at;
 }
 
 std::optional<JudgedNotification> NotificationJudge::noteReason(const Event& event)
@@ -166,12 +137,9 @@ void NotificationJudge::weighReason(Entry& entry, bool isReminder)
 {
     auto& judged = entry.judged;
     entry.hasReason = true;
-    if (isUnwanted(judged.kind))
-        return;
-    if (!isZero(judged.original) && (!isReminder || entry.isEcho))
-        judged.kind = NotificationKind::Duplicate;
-    else if (isReminder && judged.kind == NotificationKind::Firing)
-        judged.kind = NotificationKind::Reminder;
+    entry.facts.senderSaysReminder = isReminder;
+    entry.facts.repeatsPrevious = !isZero(judged.original); // Until now it might have been a reminder.
+    judged.kind = classify(entry.facts);
 }
 
 void NotificationJudge::noteGroup(const Event& event)

@@ -3,6 +3,7 @@
 // What a notification is to the person who gets it. The cards, the phone, the story of a step and the page “Why?” all
 // ask here, so that they agree. It reads the trace, and names only what that shows.
 
+#include "explain/notification_kind.h"
 #include "host/trace.h"
 
 #include <cstddef>
@@ -14,22 +15,6 @@
 #include <utility>
 
 namespace halab::explain {
-
-enum class NotificationKind {
-    Firing, ///< it has news, or nothing shows that it has none
-    Resolved,
-    Reminder, ///< its sender says that repeat_interval has passed
-    Heartbeat, ///< of an alert with one of the names that are usual for that, such as Watchdog
-    Duplicate, ///< it says the same as the one before it, and is no reminder that was due
-    Outdated, ///< it says the opposite of the one before it, but was flushed earlier
-    FalseResolved, ///< no Prometheus has resolved its alert, and one still has it pending or firing
-    Failed, ///< an attempt that its sender saw fail
-};
-
-/// "duplicate", "out of date".
-std::string wordOf(NotificationKind kind);
-/// It arrived, and should not have.
-bool isUnwanted(NotificationKind kind);
 
 struct JudgedNotification {
     NotificationKind kind = NotificationKind::Firing;
@@ -57,7 +42,7 @@ private:
         JudgedNotification judged;
         std::size_t group = 0, alerts = 0, content = 0; ///< hashes, to compare it with others
         Time flushed = zeroTime; ///< by its sender, if the trace shows it
-        bool isEcho = false; ///< another sender has just said the same, and this one had not heard of it
+        NotificationFacts facts = {};
         bool hasReason = false;
         bool hasEnded = false; ///< its alerts are resolved, perhaps without a notification
     };

@@ -5,6 +5,7 @@
 #include "base/human_duration.h"
 #include "base/words.h"
 #include "explain/contents.h"
+#include "explain/notification_kind.h"
 #include "explain/rulings.h"
 #include "explain/turns.h"
 #include "explain/words.h"
@@ -73,14 +74,13 @@ std::string newsInReason(const std::string& why)
     return why == reason::newAlerts ? Words::tr("reports new alerts in the group.") : std::string();
 }
 
-/// Members that do not hear each other each send a reminder. One that closely follows another member's is a copy of it.
-bool followsClosely(const Repeat& repeat)
+Duration sinceSameSender(const Repeat& repeat)
 {
     const auto& again = repeat.again;
     const auto* own = &again;
     while (own != repeat.history.messages.data() && (own == &again || own->member != again.member || own->failure))
         --own;
-    return (again.cameAt() - repeat.before.cameAt()) * 2 < again.cameAt() - own->cameAt();
+    return again.cameAt() - own->cameAt();
 }
 
 } // namespace content_detail
@@ -113,8 +113,13 @@ Ruling reminder(const Repeat& repeat)
     // A notification that is not confirmed does not tell its reason. Nothing else repeats what the sender knows.
     const bool isRepeated = again.looked && again.reason.empty() && knew && again.isOver == false &&
         !again.alerts.empty() && again.alerts == repeat.before.alerts;
-    const bool isSaid = again.reason == reason::repeatInterval && (knew || !followsClosely(repeat));
-    if (isSaid || isRepeated || (interval && gap > *interval - std::chrono::seconds{1})) {
+    const NotificationKind classified = classify({.repeatsPrevious = true,
+        .senderSaysReminder = again.reason == reason::repeatInterval || isRepeated,
+        .senderKnewPrevious = knew,
+        .sincePrevious = gap,
+        .sinceSameSender = sinceSameSender(repeat),
+        .repeatInterval = interval});
+    if (classified == NotificationKind::Reminder) {
         return tellsOf(repeat,
             filled(Words::tr("is a reminder: the alerts were still firing after repeat_interval%1."),
                 {(interval ? ", " + formatDuration(*interval) : std::string())}));

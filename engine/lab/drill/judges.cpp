@@ -1,5 +1,6 @@
 #include "lab/drill/judges.h"
 
+#include "explain/notification_kind.h"
 #include "lab/drill/damage.h"
 #include "lab/drill/excuses.h"
 #include "lab/drill/words.h"
@@ -29,13 +30,16 @@ bool isPassing(const Cluster& cluster, const Failure& failure)
 /// test alert has more than one alert where replicas give it different labels.
 std::optional<Harm> repetition(std::vector<Notification> all, Duration repeatInterval, Duration from, Duration to)
 {
-    constexpr Duration slack = std::chrono::seconds{1};
+    const auto isDuplicate = [&](const Notification& later, const Notification& earlier) {
+        return explain::classify({.repeatsPrevious = true,
+                   .sincePrevious = later.at - earlier.at,
+                   .repeatInterval = repeatInterval}) == explain::NotificationKind::Duplicate;
+    };
     // The alert never ends, so one that fires again after a "resolved" is a copy, too.
     std::erase_if(all, [](const Notification& one) { return one.firing == 0; });
     std::optional<Harm> out;
     for (std::size_t first = 0, last = 0; last < all.size(); ++last) {
-
-        while (first < last && all[last].at - all[first].at >= repeatInterval - slack)
+        while (first < last && !isDuplicate(all[last], all[first]))
             ++first;
         const int copies = std::max(static_cast<int>(last - first) + 1, all[last].firing);
         if (copies < 2 || all[last].at < from || all[last].at >= to)
@@ -184,8 +188,10 @@ Judgement Judges::truthful(const Run& run, const Seen& seen) const
 {
     Judgement out{.isJudged = true};
     for (const Notification& one : seen.notifications)
-        if (one.alert && *one.alert < m_scenario.alerts.size() && one.resolved > 0 && !one.node.empty() &&
-            (run.failures.empty() || one.at >= run.at))
+        if (explain::classify({.saysResolved = one.resolved > 0,
+                .isAlertStillActive = one.alert && *one.alert < m_scenario.alerts.size()}) ==
+                explain::NotificationKind::FalseResolved &&
+            !one.node.empty() && (run.failures.empty() || one.at >= run.at))
             out.harms.push_back({.alert = one.alert, .wrong = one});
     return out;
 }

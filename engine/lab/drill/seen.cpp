@@ -24,11 +24,6 @@ std::optional<std::size_t> testAlertIn(std::string_view group)
     return isRead ? std::optional(number) : std::nullopt;
 }
 
-std::string pipelineOf(const Event& event)
-{
-    return event.node + "\n" + event.fieldText("group") + event.fieldText("receiver") + event.fieldText("integration");
-}
-
 /// Nanoseconds of some hours fit into a double.
 Duration spanIn(const json::Value& value) { return Duration{static_cast<Duration::rep>(value.numberOr(0))}; }
 
@@ -109,7 +104,7 @@ void Witness::hearSend(const Event& event, Duration at)
 {
     if (m_seen.notifications.size() >= notificationsMax)
         return;
-    m_byEvent[event.id] = m_newest[seen_detail::pipelineOf(event)] = m_seen.notifications.size();
+    m_byEvent[event.id] = m_seen.notifications.size();
     const std::string group = event.fieldText("group");
     const auto alert = seen_detail::testAlertIn(group);
     m_seen.notifications.push_back({.at = at,
@@ -125,16 +120,17 @@ void Witness::hearSend(const Event& event, Duration at)
 void Witness::hear(const Event& event)
 {
     const Duration at = event.at - SimulatedOptions().start;
+    const auto attempt = m_deliveries.take(event).attempt;
+    const auto found = attempt ? m_byEvent.find(attempt->begin.id) : m_byEvent.end();
     if (event.kind == kind::notificationSend) {
         hearSend(event, at);
     } else if (event.kind == kind::notificationReceived) {
-        if (const auto found = m_byEvent.find(event.cause); found != m_byEvent.end()) {
+        if (found != m_byEvent.end()) {
             m_seen.notifications[found->second].node = event.node;
             m_seen.notifications[found->second].at = at;
         }
     } else if (event.kind == kind::notificationSent) {
-        const auto found = m_newest.find(seen_detail::pipelineOf(event));
-        if (found != m_newest.end() && !m_seen.notifications[found->second].alert && event.fieldInteger("firing") > 0)
+        if (found != m_byEvent.end() && !m_seen.notifications[found->second].alert && event.fieldInteger("firing") > 0)
             m_seen.notifications[found->second].names = splitAt(event.fieldText("firing_names"), ',');
     } else if (event.kind == kind::alertFiring) {
         if (event.fieldText("labels").find(testLabel) == std::string::npos)

@@ -4,6 +4,7 @@
 // the cluster.
 
 #include "base/result.h"
+#include "explain/deliveries.h"
 #include "host/trace.h"
 #include "lab/drill/failure.h"
 
@@ -52,7 +53,7 @@ private:
 
     Seen m_seen;
     std::map<EventId, std::size_t> m_byEvent; ///< places in Seen::notifications
-    std::map<std::string, std::size_t> m_newest; ///< likewise, by sender, group and integration
+    explain::Deliveries m_deliveries;
 };
 
 } // namespace halab::lab::drill

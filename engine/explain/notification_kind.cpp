@@ -1,0 +1,58 @@
+#include "explain/notification_kind.h"
+
+#include "base/words.h"
+
+namespace halab::explain {
+
+std::string wordOf(NotificationKind kind)
+{
+    switch (kind) {
+    case NotificationKind::Firing:
+        return Words::tr("firing");
+    case NotificationKind::Resolved:
+        return Words::tr("resolved");
+    case NotificationKind::Reminder:
+        return Words::tr("reminder");
+    case NotificationKind::Heartbeat:
+        return Words::tr("heartbeat");
+    case NotificationKind::Duplicate:
+        return Words::tr("duplicate");
+    case NotificationKind::Outdated:
+        return Words::tr("out of date");
+    case NotificationKind::FalseResolved:
+        return Words::tr("false “resolved”");
+    case NotificationKind::Failed:
+        break;
+    }
+    return Words::tr("failed");
+}
+
+bool isUnwanted(NotificationKind kind)
+{
+    using enum NotificationKind;
+    return kind == Duplicate || kind == Outdated || kind == FalseResolved;
+}
+
+NotificationKind classify(const NotificationFacts& facts)
+{
+    using enum NotificationKind;
+    if (facts.isOvertaken)
+        return Outdated;
+    if (facts.saysResolved && facts.isAlertStillActive)
+        return FalseResolved;
+    // In a split cluster every Alertmanager sends reminders. One that closely follows a peer's is a duplicate.
+    const bool followsPeer =
+        !facts.senderKnewPrevious && facts.sinceSameSender && facts.sincePrevious * 2 < *facts.sinceSameSender;
+    constexpr Duration deliveryJitter = std::chrono::seconds{1};
+    const bool isReminder = (facts.senderSaysReminder && !followsPeer) ||
+        (facts.repeatInterval && facts.sincePrevious >= *facts.repeatInterval - deliveryJitter);
+    if (facts.repeatsPrevious && !isReminder)
+        return Duplicate;
+    if (facts.saysResolved)
+        return Resolved;
+    if (facts.isHeartbeat)
+        return Heartbeat;
+    return isReminder ? Reminder : Firing;
+}
+
+} // namespace halab::explain
