@@ -74,7 +74,8 @@ QString choiceOf(const Story& story, const Explanation& explanation)
     if (messages.empty())
         return story.uncertain > 0 ? StoryPage::tr("none accepted") : StoryPage::tr("none sent");
     if (explanation.about.size() < 2)
-        return StoryPage::tr("failed attempts");
+        return explanation.cause == "two-alerts" ? wordsOf(explain::countWords(2, "alert"))
+                                                 : StoryPage::tr("failed attempts");
     const auto at = explanation.about.back().message->cameAt();
     const auto later = wordsOf(formatHumanDuration(at - explanation.about.front().message->cameAt()));
     if (explanation.message == 0) // it follows one of another story

@@ -48,6 +48,7 @@ struct Ruling {
     std::string text = {}; ///< of No: what excludes it; of Unknown: what is not known
     // Of Yes:
     std::string answer = {}, because = {}; ///< one sentence that names the cause, and what it means
+    std::string brief = {}; ///< One short sentence for the guide on why the sender had no log entry. May be empty.
     std::string advice = {}; ///< so that it comes once
     bool isExpected = false; ///< nothing is wrong: it had news, or was a reminder
     std::vector<Conclusion> conclusions = {};

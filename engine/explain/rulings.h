@@ -23,6 +23,8 @@ Ruling twoConfigurations(const Repeat& repeat);
 Ruling regrouped(const Repeat& repeat);
 Ruling twoAlerts(const Repeat& repeat);
 Ruling twoRoutes(const Repeat& repeat);
+/// Checks whether one notification holds an alert twice, because two Prometheus servers label it differently.
+Ruling alertCopies(const Reports& reports, const Message& message);
 
 // What happened between the members (rulings_cluster.cpp, rulings_gossip.cpp, rulings_turns.cpp).
 Ruling unconfirmed(const Repeat& repeat);

@@ -151,6 +151,7 @@ Ruling apart(const Repeat& repeat)
             .answer = filled(Words::tr("%1 came because the link from %2 to %3 was cut."),
                 {theMessage(repeat), before.member, again.member}),
             .because = withoutGossip(),
+            .brief = Words::tr("The link between them was cut."),
             .advice = networkAdvice()};
     if (const auto lost = repeat.cluster.lostSince(blind.member, unseen.member, began))
         return {.is = Answer::Yes,

@@ -69,9 +69,11 @@ void explainDelay(const Repeat& repeat, const Lost& lost, Ruling& ruling)
         ruling.because = filled(link->isCut ? Words::tr("The link from %1 to %2 was cut.")
                                             : Words::tr("The link from %1 to %2 was degraded."),
             {writer, reader});
+        ruling.brief = link->isCut ? Words::tr("The link between them was cut.") : ruling.because;
         ruling.advice = link->isCut ? networkAdvice() : std::string();
     } else if (pause != nullptr) {
         ruling.because = filled(Words::tr("%1 was suspended in that time."), {pause->member});
+        ruling.brief = ruling.because;
         ruling.facts = {pause};
     } else if (cluster.wasDown(writer, looked)) {
         ruling.because = filled(Words::tr("%1 was stopped or killed in that time."), {writer});

@@ -27,6 +27,13 @@ bool hasBothGroups(const Repeat& repeat, const Message& message)
         hasGroup(repeat, repeat.history, message.member, message.at);
 }
 
+std::string labelDropAdvice(const std::string& names)
+{
+    return filled(Words::tr("If %1 only says which Prometheus sent the alert, remove it in Prometheus: "
+                            "alert_relabel_configs with action labeldrop."),
+        {names});
+}
+
 } // namespace groups_detail
 
 Ruling newReceiver(const Repeat& repeat)
@@ -122,10 +129,41 @@ Ruling twoAlerts(const Repeat& repeat)
                 {names, then.labels, now.labels}),
         .because = Words::tr("For Alertmanager, alerts with different labels are different alerts, and group_by puts "
                              "them into different groups."),
-        .advice = filled(Words::tr("If %1 only says which Prometheus sent the alert, remove it in Prometheus: "
-                                   "alert_relabel_configs with action labeldrop."),
-            {names}),
+        .advice = groups_detail::labelDropAdvice(names),
         .isExpected = !std::ranges::all_of(differ, namesItsSender)};
+}
+
+Ruling alertCopies(const Reports& reports, const Message& message)
+{
+    if (message.flush == nullptr || message.alerts.size() < 2)
+        return no();
+    const auto labelsOf = [](const Fact* report) { return readGroupKey(":" + report->text); };
+    std::map<std::string, const Fact*> firstReports; // By alert name, job and instance.
+    for (const AlertMark& alert : message.alerts) {
+        const auto received = reports.before(*message.flush, alert);
+        const auto hasSameSender = [&](const Fact* report) {
+            return !report->peer.empty() && report->peer == received.front()->peer;
+        };
+        if (!alert.isFiring || received.empty() || !std::ranges::all_of(received, hasSameSender))
+            continue;
+        const Fact* report = received.front();
+        auto labels = labelsOf(report).values;
+        const Fact* other =
+            firstReports.try_emplace(alert.name + "\n" + labels["job"] + "\n" + labels["instance"], report)
+                .first->second;
+        if (other->peer == report->peer)
+            continue;
+        const auto names = joined(differingLabels(labelsOf(other), labelsOf(report)));
+        return {.is = Answer::Yes,
+            .answer =
+                filled(Words::tr("%1 and %2 send the alert with different values of %3. For Alertmanager these are two "
+                                 "alerts, which begin and end separately."),
+                    {std::min(other->peer, report->peer), std::max(other->peer, report->peer), names}),
+            .because = Words::tr("Both are in the same group, so one notification lists the alert twice."),
+            .advice = groups_detail::labelDropAdvice(names),
+            .facts = {other, report}};
+    }
+    return no();
 }
 
 Ruling twoRoutes(const Repeat& repeat)

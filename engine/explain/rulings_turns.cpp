@@ -137,6 +137,8 @@ Ruling shortTurn(const Repeat& repeat)
                                     "sent its own notification: two are better than none."),
             {second.member, memberWords(first.member)}),
         .conclusions = {lookedInVain(turns, wait)}};
+    if (!first.to.empty() && (first.failure || first.at > wait.looked))
+        out.brief = filled(Words::tr("%1 had not accepted any notification yet, so there was no entry."), {first.to});
     if (isFailing) {
         out.advice =
             Words::tr("A receiver can be down for longer than any --cluster.peer-timeout.") + " " + expectDuplicates();

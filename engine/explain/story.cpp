@@ -5,6 +5,7 @@
 #include "explain/links.h"
 #include "explain/matters.h"
 #include "explain/moments.h"
+#include "explain/rulings.h"
 #include "explain/silent.h"
 
 #include <algorithm>
@@ -56,6 +57,13 @@ std::optional<Explanation> explainMessage(const Findings& findings, const Place&
     const auto* original = findings.matters.original(*again.message);
     if (original != nullptr && (!out || out->ruling.isExpected))
         out = explainPair(findings, *original, again, index);
+    if (out && out->cause != "news")
+        return out;
+    if (auto copies = rulings::alertCopies(findings.reports, *again.message); copies.is == Answer::Yes)
+        return Explanation{.cause = "two-alerts",
+            .message = index,
+            .about = out ? out->about : std::vector{again},
+            .ruling = std::move(copies)};
     return out;
 }
 

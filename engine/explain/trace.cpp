@@ -72,6 +72,13 @@ public:
             m_record.facts.push_back(std::move(fact));
     }
 
+    static std::vector<std::string_view> kinds()
+    {
+        std::vector<std::string_view> out(readers.size());
+        std::ranges::transform(readers, out.begin(), [](const auto& reader) { return reader.first; });
+        return out;
+    }
+
     Record finish()
     {
         for (auto& one : m_tries)
@@ -262,6 +269,7 @@ private:
     bool received(const Event& event, Fact& fact)
     {
         fact.what = What::AlertCame;
+        fact.text = event.fieldText("labels");
         fact.alerts = {m_alerts[event.node].received(event)};
         if (const auto from = event.fieldText("from"); m_servers.contains(from))
             fact.peer = from;
@@ -418,6 +426,29 @@ Record readTrace(std::span<const Event> events)
     for (const auto& event : events)
         reader.take(event);
     return reader.finish();
+}
+
+std::vector<std::string_view> traceKinds() { return trace_detail::Reader::kinds(); }
+
+std::optional<NotificationCause> findNotificationCause(std::span<const Event> events, const std::string& sender,
+    Time arrived, const std::function<bool(const Target&)>& isWanted)
+{
+    const Account account = explain(readTrace(events));
+    for (const Story& story : account.stories)
+        for (const Explanation& explanation : story.explanations) {
+            const auto& about = explanation.about;
+            if (about.empty() || about.back().message->cameAt() != arrived || !isWanted(about.back().history->target))
+                continue;
+            // Two notifications that arrive at the same instant may be listed in either order.
+            const Message &first = *about.front().message, &last = *about.back().message;
+            if (last.member == sender || (first.member == sender && first.cameAt() == arrived))
+                return NotificationCause{.name = explanation.cause,
+                    .answer = explanation.ruling.answer,
+                    .brief = explanation.ruling.brief,
+                    .advice = explanation.ruling.advice,
+                    .previousSender = last.member == sender ? first.member : last.member};
+        }
+    return std::nullopt;
 }
 
 Account explainTrace(std::span<const Event> events)

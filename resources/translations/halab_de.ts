@@ -8679,10 +8679,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Die Verbindung zwischen ihnen war getrennt.</translation>
     </message>
     <message>
-        <source>It was paused when the entry was written.</source>
-        <translation>Er war angehalten, als der Eintrag geschrieben wurde.</translation>
-    </message>
-    <message>
         <source>%1 had not accepted any notification yet, so there was no entry.</source>
         <translation>%1 hatte noch keine Benachrichtigung angenommen, also gab es keinen Eintrag.</translation>
     </message>
@@ -10737,6 +10733,10 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>%1 alerts</source>
         <translation>%1 Alarme</translation>
+    </message>
+    <message>
+        <source>Both are in the same group, so one notification lists the alert twice.</source>
+        <translation>Beide sind in derselben Gruppe, daher nennt eine Benachrichtigung den Alarm zweimal.</translation>
     </message>
 </context>
 <context>

@@ -8679,10 +8679,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>La liaison entre eux était coupée.</translation>
     </message>
     <message>
-        <source>It was paused when the entry was written.</source>
-        <translation>Il était en pause quand l&apos;entrée a été écrite.</translation>
-    </message>
-    <message>
         <source>%1 had not accepted any notification yet, so there was no entry.</source>
         <translation>%1 n&apos;avait encore accepté aucune notification : il n&apos;y avait donc pas d&apos;entrée.</translation>
     </message>
@@ -10737,6 +10733,10 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>%1 alerts</source>
         <translation>%1 alertes</translation>
+    </message>
+    <message>
+        <source>Both are in the same group, so one notification lists the alert twice.</source>
+        <translation>Les deux sont dans le même groupe, donc une notification cite l’alerte deux fois.</translation>
     </message>
 </context>
 <context>

@@ -4,6 +4,8 @@
 #include "base/text.h"
 #include "deploy/causes/drilled.h"
 #include "explain/cause_catalog.h"
+#include "explain/trace.h"
+#include "host/world.h"
 #include "redact/messages.h"
 #include "support/registry.h"
 
@@ -102,6 +104,8 @@ std::vector<Flaw> flaws()
             "    - targets: [horn-east:9093, horn-west:9093]"},
         {"replica label", "", relabel + drop, "", {}, Promise::Once, "labels-differ", "east/prometheus.yml",
             "  alert_relabel_configs: [{regex: side, action: labeldrop}]"},
+        {"two groupings", "west", "[alertname]", "[alertname, job]", {}, Promise::Once, "routes-differ",
+            "west/horn.yml"},
         {"send timeout", "", "timeout: 10s", "timeout: 6m", {{.kind = Fails::Pause, .names = {"horn-east"}}},
             Promise::InTime, "send-timeout", "east/prometheus.yml: - timeout: 6m", "  - timeout: 10s"},
         {"slow replica", "west", "evaluation_interval: 1m", "evaluation_interval: 7m", {kill("eye-east")},
@@ -169,6 +173,41 @@ std::string told(const deploy::Cause& cause)
     return out + (cause.repair ? cause.repair->tried : "");
 }
 
+/// Returns the story that *Why?* tells about the test alert and receiver of a finding.
+explain::Story storyOf(const explain::Account& account, const drill::Finding& finding)
+{
+    const std::string label = std::string(drill::numberLabel) + "=\"" + std::to_string(finding.alert.value()) + "\"";
+    for (const explain::Story& story : account.stories)
+        if (story.target.receiver == finding.receiver && story.target.group.find(label) != std::string::npos)
+            return story;
+    return {};
+}
+
+void verifyWhyAgrees(const drill::Scenario& scenario, const drill::Finding& finding, const deploy::Cause& cause)
+{
+    std::vector<Event> events;
+    QVERIFY(drill::repeat(scenario, finding.run, [&](const Event& event) { events.push_back(event); }));
+    const auto account = explain::explainTrace(events);
+    const auto story = storyOf(account, finding);
+    const Time start = SimulatedOptions{}.start, harm = start + finding.harmAt;
+    const auto count = std::ranges::count_if(story.messages,
+        [&](const explain::Delivered& message) { return !message.isOver && message.at < start + finding.run.until; });
+    if (finding.promise == Promise::Notified) {
+        QCOMPARE(count, 0);
+        return;
+    }
+    QVERIFY(std::ranges::find(story.messages, harm, &explain::Delivered::at) != story.messages.end());
+    const auto answer = story.answerAbout(harm);
+    const std::string name = answer ? story.explanations[*answer].cause : "no answer";
+    if (finding.promise == Promise::Truthful) // The drill goes on to name why the alert was not renewed.
+        QCOMPARE(name.c_str(), "ran-out");
+    if (finding.promise != Promise::Once)
+        return;
+    QVERIFY2(explain::findCause(name) == explain::findCause(cause.keyword), name.c_str());
+    const std::string counted = count == 1 ? " in one notification." : " " + std::to_string(count) + " times.";
+    QVERIFY2(finding.headline.ends_with(counted), (finding.headline + counted).c_str());
+}
+
 } // namespace causes_test
 
 class CausesTest : public QObject {
@@ -198,6 +237,8 @@ private Q_SLOTS:
         QVERIFY2(cause.repair.has_value() != flaw.repair.empty(), all.c_str());
         if (cause.repair)
             QVERIFY2(cause.repair->works && all.find("\n" + flaw.repair + "\n") != std::string::npos, all.c_str());
+        if (flaw.promise != causes_test::Promise::Noticed)
+            causes_test::verifyWhyAgrees(*drill.scenario(), drilled.report.findings.front(), cause);
     }
 
     /// The server that lacks the rule also drops its alerts.

@@ -7,6 +7,7 @@
 #include "deploy/causes/cause_detectors.h"
 #include "deploy/causes/repairs.h"
 #include "deploy/rules/server_facts.h"
+#include "explain/cause_catalog.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
@@ -149,46 +150,41 @@ std::optional<Cause> sentLate(const FindingContext& context)
     return std::nullopt;
 }
 
+/// The cause of a duplicate is the one that *Why?* gives. The drill adds the user's lines and a repair if it has them.
 std::optional<Cause> sentAgain(const FindingContext& context)
 {
-    using namespace alert_sending_detail;
-    for (const auto look : {receiverTimesOut, labelsDiffer})
-        if (auto out = look(context))
-            return out;
-    if (auto out = dataLost(context, Kind::Alertmanager))
-        return out;
-    auto sends = context.forReceiver(kind::notificationSend);
-    std::erase_if(sends,
-        [&](const Event* one) { return Witness::timeOf(*one) > context.finding.harmAt + std::chrono::seconds{1}; });
-    const auto second = std::find_if(
-        sends.rbegin(), sends.rend(), [&](const Event* one) { return one->node == context.finding.sender; });
-    const auto first =
-        std::find_if(second, sends.rend(), [&](const Event* one) { return one->node != context.finding.sender; });
-    if (first == sends.rend())
+    const auto& diagnosis = context.trace.duplicateCause();
+    const explain::CauseInfo* info = diagnosis ? explain::findCause(diagnosis->name) : nullptr;
+    if (info == nullptr || info->name == "unknown")
         return std::nullopt;
-    const Event &one = **first, &again = **second;
-    if (one.fieldText("group") != again.fieldText("group")) {
-        Cause out = routesDiffer(filled(
-            Words::tr("%1 and %2 put the alert into different groups, so each notifies."), {one.node, again.node}));
+    const std::string& sender = context.finding.sender;
+    Cause out{.keyword = std::string(info->drillAlias.empty() ? info->name : info->drillAlias),
+        .why = diagnosis->answer,
+        .helps = diagnosis->advice};
+    if (info->name == "unconfirmed")
+        return receiverTimesOut(context).value_or(out);
+    if (info->name == "replica-label-in-alerts")
+        return labelsDiffer(context).value_or(out);
+    if (info->name == "forgetful")
+        return dataLost(context, Kind::Alertmanager).value_or(out);
+    if (info->name == "cluster-not-connected" || info->name == "gossip-lost")
+        return gossipCause(context, sender, info->name == "cluster-not-connected");
+    if (info->name == "alertmanager-configs-differ") {
+        out = alert_sending_detail::routesDiffer(
+            filled(Words::tr("%1 and %2 put the alert into different groups, so each notifies."),
+                {diagnosis->previousSender, sender}));
         addLinted(context, out, {"alertmanager-configs-differ"});
-        return out;
     }
-    const Event* answer =
-        context.trace.last(one.node, {kind::notificationSent, kind::notificationSend}, Witness::timeOf(again));
     const auto timeout =
-        lint::spanOfFlag(context.server(again.node), "cluster.peer-timeout", alertmanager::defaultPeerTimeout);
-    const Event* position = context.trace.last(again.node, {kind::clusterPosition}, Witness::timeOf(again));
-    const bool isTogether = position != nullptr && position->fieldInteger("members") > 1;
-    if (isTogether && answer != nullptr && timeout && *timeout < alertmanager::defaultPeerTimeout &&
-        (answer->kind == kind::notificationSend || again.at - one.at < std::chrono::seconds{1})) {
-        Cause out{.keyword = "peer-timeout-short",
-            .why = filled(Words::tr("%1 waits only %2. By then it has not heard that %3 has notified."),
-                {again.node, formatHumanDuration(std::chrono::round<std::chrono::seconds>(*timeout)), one.node}),
-            .helps = Words::tr("Use a longer --cluster.peer-timeout. The default is 15s.")};
+        lint::spanOfFlag(context.server(sender), "cluster.peer-timeout", alertmanager::defaultPeerTimeout);
+    if (info->name == "peer-timeout-too-short" && timeout && *timeout < alertmanager::defaultPeerTimeout) {
+        out.why = filled(Words::tr("%1 waits only %2. By then it has not heard that %3 has notified."),
+            {sender, formatHumanDuration(std::chrono::round<std::chrono::seconds>(*timeout)),
+                diagnosis->previousSender});
+        out.helps = Words::tr("Use a longer --cluster.peer-timeout. The default is 15s.");
         setFlag(context, out, Kind::Alertmanager, "cluster.peer-timeout", "15s");
-        return out;
     }
-    return notShared(context, again.node);
+    return out;
 }
 
 /// The request has arrived, and the Alertmanager gives up before the answer does.
@@ -252,18 +248,20 @@ std::optional<Cause> labelsDiffer(const FindingContext& context)
     return out;
 }
 
-/// It has not heard by gossip of the notification, or of the silence.
+/// It has not heard by gossip of the silence.
 std::optional<Cause> notShared(const FindingContext& context, const std::string& node)
 {
-    const bool isSilence = context.finding.promise == lab::drill::Promise::Silenced;
     const Event* position = context.trace.last(node, {kind::clusterPosition}, context.finding.harmAt);
     const auto members = position == nullptr ? 1 : position->fieldInteger("members");
-    const Event* heard = isSilence
-        ? context.trace.last(node, {kind::silenceMerged, kind::silenceCreated}, context.finding.harmAt)
-        : context.trace.last(node, {kind::nflogMerged}, context.finding.harmAt);
+    const Event* heard = context.trace.last(node, {kind::silenceMerged, kind::silenceCreated}, context.finding.harmAt);
     const bool isApart = members < std::ssize(context.left(Kind::Alertmanager));
     if (node.empty() || (!isApart && heard != nullptr))
         return labelsDiffer(context);
+    return gossipCause(context, node, isApart);
+}
+
+Cause gossipCause(const FindingContext& context, const std::string& node, bool isApart)
+{
     Cause out{.keyword = isApart ? "no-cluster" : "gossip-lost",
         .why = filled(isApart ? Words::tr("%1 does not see all the other Alertmanagers, so it misses their "
                                           "notification log and their silences.")

@@ -28,6 +28,7 @@ std::optional<Cause> receiverTimesOut(const FindingContext& context);
 std::optional<Cause> labelsDiffer(const FindingContext& context);
 std::optional<Cause> notShared(const FindingContext& context, const std::string& node);
 std::optional<Cause> dataLost(const FindingContext& context, Kind kind);
+Cause gossipCause(const FindingContext& context, const std::string& node, bool isApart);
 Cause toNobody(const FindingContext& context, const Event& decision);
 
 // A failure for which no alert fires (unnoticed.cpp).

@@ -28,8 +28,7 @@ const std::map<std::string_view, About>& kinds()
         {kind::clusterPosition, Node}, {kind::silenceCreated, Node}, {kind::silenceMerged, Node},
         {kind::alertPending, Alert}, {kind::alertFiring, Alert}, {kind::alertResolved, Alert},
         {kind::alertReceived, Alert}, {kind::notifyWait, Group}, {kind::decision, Group},
-        {kind::notificationSend, Group}, {kind::notificationSent, Group}, {kind::notificationFailed, Group},
-        {kind::nflogMerged, Group}};
+        {kind::notificationSend, Group}, {kind::notificationSent, Group}, {kind::notificationFailed, Group}};
     return all;
 }
 
@@ -68,16 +67,24 @@ Result<Witness> Witness::of(const lab::drill::Scenario& scenario, const lab::dri
     using namespace witness_detail;
     Witness out;
     std::map<std::string, model::Labels> received;
+    const auto isGroupOfFinding = [&](const std::string& key) {
+        const auto group = labelsIn(key);
+        return std::ranges::any_of(received, [&](const auto& alert) { return holds(group, alert.second); });
+    };
     const auto isKept = [&](const Event& event, About about) {
         if (event.kind == kind::notificationFailed && finding.promise == drill::Promise::Noticed &&
             finding.alerts.empty())
             return true; // a sign that a rule could see
         if (about != About::Group)
             return about == About::Node || isOfFinding(scenario, finding, event);
-        const auto group = labelsIn(event.fieldText("group"));
-        return std::ranges::any_of(received, [&](const auto& alert) { return holds(group, alert.second); });
+        return isGroupOfFinding(event.fieldText("group"));
     };
+    const auto diagnosedKinds = explain::traceKinds();
+    std::vector<Event> diagnosed;
     HALAB_TRY(drill::repeat(scenario, finding.run, [&](const Event& event) {
+        if (finding.promise == drill::Promise::Once && diagnosed.size() < eventsMax &&
+            isAmong(diagnosedKinds, event.kind))
+            diagnosed.push_back(event);
         const auto about = kinds().find(event.kind);
         if (about == kinds().end())
             return;
@@ -91,6 +98,10 @@ Result<Witness> Witness::of(const lab::drill::Scenario& scenario, const lab::dri
             received[labels] = labelsIn(labels);
         out.m_events.push_back(event);
     }));
+    out.m_duplicateCause = explain::findNotificationCause(
+        diagnosed, finding.sender, SimulatedOptions{}.start + finding.harmAt, [&](const explain::Target& target) {
+            return target.receiver == finding.receiver && isGroupOfFinding(target.group);
+        });
     return out;
 }
 

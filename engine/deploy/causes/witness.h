@@ -3,6 +3,7 @@
 // What the trace of a finding's run says about its alert, and about the nodes on the alert's way.
 
 #include "base/result.h"
+#include "explain/trace.h"
 #include "host/trace.h"
 #include "lab/drill/report.h"
 #include "lab/drill/scenario.h"
@@ -29,6 +30,8 @@ public:
     const Event* last(const std::string& node, std::initializer_list<std::string_view> kinds, Duration to) const;
     bool isAway(const std::string& node, Duration at) const; ///< stopped, killed or paused
     Duration lastHeartbeat() const { return m_lastHeartbeat; } ///< that a receiver took; 0 = none
+    /// For a finding about a duplicate, returns the cause that *Why?* gives for it.
+    const std::optional<explain::NotificationCause>& duplicateCause() const { return m_duplicateCause; }
 
     static Duration timeOf(const Event& event);
     /// Of an event's field `labels`, or of a group's key.
@@ -37,6 +40,7 @@ public:
 private:
     std::vector<Event> m_events;
     Duration m_lastHeartbeat{};
+    std::optional<explain::NotificationCause> m_duplicateCause;
 };
 
 } // namespace halab::deploy

@@ -2,10 +2,12 @@
 
 #include "base/human_duration.h"
 #include "base/words.h"
+#include "explain/trace.h"
 #include "host/vocabulary.h"
 #include "lab/predicates/notification.h"
 
 #include <algorithm>
+#include <array>
 
 namespace halab::lab {
 
@@ -32,14 +34,6 @@ bool isOwn(const Event& event, const Event& arrival)
     return event.node == arrival.fieldText("from") && event.fieldText("group") == arrival.fieldText("group");
 }
 
-/// Its first attempt, just before which the sender looked into its notification log.
-const Event* lookOf(const Event& arrival, const EventLog& events)
-{
-    return events.last(kind::notificationSend, [&](const Event& event) {
-        return event.id < arrival.id && isOwn(event, arrival) && event.fieldInteger("attempt") == 1;
-    });
-}
-
 /// Null where its sender did not wait for a peer.
 const Event* waitOf(const Event& arrival, const EventLog& events)
 {
@@ -49,40 +43,22 @@ const Event* waitOf(const Event& arrival, const EventLog& events)
     return flush && wait && wait->id > flush->id ? wait : nullptr;
 }
 
-/// What kept the entry of the first notification from the sender of the second; empty where the trace does not say it.
-std::string whyNoEntry(const Event& first, const Event& again, const Event& look, const EventLog& events)
+std::string whyAgain(const Event& again, const EventLog& events)
 {
-    const auto writer = first.fieldText("from"), reader = again.fieldText("from");
-    const auto* link = events.last(kind::linkChanged, [&](const Event& event) {
-        return event.id < look.id && event.fieldText("from") == writer && event.fieldText("to") == reader;
-    });
-    if (link && link->id < first.id && link->fieldText("state") == "cut")
-        return Words::tr("The link between them was cut.");
-    if (events.first(
-            kind::nodeResumed, first.id, [&](const Event& one) { return one.node == reader && one.id < look.id; }))
-        return Words::tr("It was paused when the entry was written.");
-    const auto* taken =
-        events.first(kind::notificationSent, first.id, [&](const Event& one) { return isOwn(one, first); });
-    const bool tookTurns = waitOf(first, events) || waitOf(again, events);
-    return tookTurns && (!taken || taken->id > look.id)
-        ? filled(Words::tr("%1 had not accepted any notification yet, so there was no entry."), {first.node})
-        : std::string();
-}
-
-std::string whyAgain(const Event& first, const Event& again, const EventLog& events)
-{
-    const auto writer = first.fieldText("from"), reader = again.fieldText("from");
-    const auto* look = lookOf(again, events);
-    if (!look || writer == reader || first.fieldText("status") != again.fieldText("status") ||
-        first.fieldText("group") != again.fieldText("group"))
+    static constexpr std::array<std::string_view, 5> missedEntry{
+        "not-connected", "udp-blocked", "gossip-lost", "short-turn", "slept"};
+    std::vector<Event> trace;
+    for (const std::string_view kind : explain::traceKinds())
+        trace.insert(trace.end(), events.of(kind).begin(), events.of(kind).end());
+    std::ranges::sort(trace, {}, &Event::id);
+    const auto sender = again.fieldText("from");
+    const auto cause = explain::findNotificationCause(trace, sender, again.at,
+        [&](const explain::Target& target) { return target.group == again.fieldText("group"); });
+    if (!cause || std::ranges::find(missedEntry, cause->name) == missedEntry.end())
         return {};
-    if (events.first(
-            kind::nflogMerged, first.id, [&](const Event& one) { return one.id < look->id && isOwn(one, again); }))
-        return {};
-    const auto text =
-        filled(Words::tr("%1 found no entry from %2 in its notification log, so it notified, too."), {reader, writer});
-    const auto cause = whyNoEntry(first, again, *look, events);
-    return cause.empty() ? text : text + " " + cause;
+    const auto text = filled(Words::tr("%1 found no entry from %2 in its notification log, so it notified, too."),
+        {sender, cause->previousSender});
+    return cause->brief.empty() ? text : text + " " + cause->brief;
 }
 
 std::string whyOnce(const Event& only, const EventLog& events)
@@ -111,7 +87,7 @@ std::string fromTrace(LaterTruth::Kind truth, const std::vector<const Event*>& a
     if (truth == LaterTruth::Kind::Count && all.size() == 1)
         return whyOnce(*all.front(), events);
     if (truth == LaterTruth::Kind::Count && all.size() == 2)
-        return whyAgain(*all.front(), *all.back(), events);
+        return whyAgain(*all.back(), events);
     if (truth == LaterTruth::Kind::Apart && all.size() == 2)
         return whyApart(*all.front(), *all.back(), events);
     return {};
