@@ -4,7 +4,7 @@
 #include "base/utf8.h"
 #include "deploy/paths.h"
 #include "deploy/rules/linter.h"
-#include "deploy/sources/lab.h"
+#include "deploy/sources/lab_folder.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/variants.h"
 #include "host/world.h"

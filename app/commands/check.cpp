@@ -13,7 +13,7 @@
 #include "deploy/rules/linter.h"
 #include "deploy/rules/rule.h"
 #include "deploy/rules/server_facts.h"
-#include "deploy/sources/lab.h"
+#include "deploy/sources/lab_folder.h"
 #include "deploy/sources/other_tools.h"
 #include "explain/cause_catalog.h"
 #include "host/world.h"

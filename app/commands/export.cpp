@@ -5,7 +5,7 @@
 #include "commands/lab_play.h"
 #include "deploy/cluster/pictured_export.h"
 #include "deploy/cluster/server_node.h"
-#include "deploy/sources/lab.h"
+#include "deploy/sources/lab_folder.h"
 #include "deploy/sources/variants.h"
 #include "deploy/trial/tried_export.h"
 #include "host/world.h"

@@ -3,7 +3,7 @@
 
 #include "deploy/cluster/cluster.h"
 #include "deploy/rules/linter.h"
-#include "deploy/sources/lab.h"
+#include "deploy/sources/lab_folder.h"
 #include "deploy/targets/target.h"
 #include "host/vocabulary.h"
 #include "lab/exercise/snapshot.h"

@@ -2,7 +2,7 @@
 
 // What the tests of exports share: labs as deployments, texts, and folders.
 
-#include "deploy/sources/lab.h"
+#include "deploy/sources/lab_folder.h"
 #include "deploy/sources/source.h"
 #include "deploy/targets/target.h"
 #include "host/world.h"

@@ -3,8 +3,6 @@
 #include "deploy/paths.h"
 #include "deploy/sources/programs.h"
 #include "deploy/sources/source.h"
-#include "lab/cluster/workshop.h"
-#include "lab/loading/loader.h"
 #include "lab/nodes/release.h"
 
 #include <optional>
@@ -80,22 +78,6 @@ Server serverOf(const lab::NodeSpec& node, const std::string& folder, const lab:
 }
 
 } // namespace lab_source_detail
-
-Result<Deployment> readLabFolder(const Disk& disk, const std::string& folder)
-{
-    const auto nodes = lab::loadNodes(disk, folder);
-    HALAB_TRY(nodes);
-    const auto exercise = lab::loadExercise(disk, folder);
-    auto out = deploymentOf(*nodes, folder, exercise ? exercise->site : lab::Site{});
-    if (exercise)
-        out.isLab = hasLabTimings(*exercise);
-    return out;
-}
-
-bool hasLabTimings(const lab::Exercise& exercise)
-{
-    return !exercise.isCluster() || exercise.title == lab::workshopTitle;
-}
 
 Deployment deploymentOf(const std::vector<lab::NodeSpec>& nodes, const std::string& folder, const lab::Site& site)
 {

@@ -1,7 +1,7 @@
 #include "deploy/sources/running_lab.h"
 
 #include "base/yaml.h"
-#include "deploy/sources/lab.h"
+#include "deploy/sources/lab_folder.h"
 #include "host/world.h"
 #include "lab/exercise/substitute.h"
 #include "lab/loading/loader.h"

@@ -18,16 +18,6 @@ void useLinter(const Linter& linter) { linter_detail::current = &linter; }
 
 const Linter* linter() { return linter_detail::current; }
 
-bool LintWish::wants(const LintFinding& finding) const
-{
-    if (finding.rule == LintFinding::unreadable)
-        return false; // The node reports its own load errors.
-    const auto isNamed = [&](const std::vector<std::string>& names) {
-        return std::ranges::find(names, finding.rule) != names.end();
-    };
-    return finding.weight <= atLeast && (rules.empty() || isNamed(rules)) && !isNamed(except);
-}
-
 const std::vector<LintFinding>* LintedNodes::look(const std::vector<NodeSpec>& nodes)
 {
     const auto* const asked = linter();

@@ -4,7 +4,7 @@
 // a bounded rate, and sooner when something happened at a node.
 
 #include "host/http/client.h"
-#include "lab/evidence/evidence.h"
+#include "lab/exercise/api_sample.h"
 #include "lab/exercise/cluster_view.h"
 
 #include <functional>
