@@ -1,7 +1,7 @@
 # The command line: all that needs no display.
 file(GLOB command_sources CONFIGURE_DEPENDS
-    ${CMAKE_CURRENT_SOURCE_DIR}/commands/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/commands/*.h
-    ${CMAKE_CURRENT_SOURCE_DIR}/program/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/program/*.h)
+    ${CMAKE_CURRENT_SOURCE_DIR}/cli/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/cli/*.h
+    ${CMAKE_CURRENT_SOURCE_DIR}/common/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/common/*.h)
 halab_choose_sources(command_sources)
 add_library(halab_commands STATIC ${command_sources})
 set_target_properties(halab_commands PROPERTIES LINKER_LANGUAGE CXX)

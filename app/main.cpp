@@ -1,13 +1,13 @@
 // The program: `halab [LAB]` and `halab FILE…` open the window, `halab SUBCOMMAND …` works on the command line.
 
-#include "commands/asking.h"
-#include "commands/commands.h"
-#include "commands/draw.h"
-#include "commands/lab_play.h"
+#include "cli/asking.h"
+#include "cli/commands.h"
+#include "cli/draw.h"
+#include "cli/lab_play.h"
 #include "commit.h"
-#include "program/data_folder.h"
-#include "program/link_file.h"
-#include "program/terminal.h"
+#include "common/data_folder.h"
+#include "common/link_file.h"
+#include "common/terminal.h"
 #include "deploy/rules/lab_linter.h"
 
 #include <QCoreApplication>

@@ -1,10 +1,10 @@
 // `halab-window`: the window. People start it as `halab`, which becomes this program when it is asked for a window, or
 // for a report or a PNG, which only this one can draw.
 
-#include "program/terminal.h"
-#include "report/write_reports.h"
-#include "topology/picture_file.h"
-#include "window/run_window.h"
+#include "common/terminal.h"
+#include "gui/learn/report/write_reports.h"
+#include "gui/views/topology/picture_file.h"
+#include "gui/shell/run_window.h"
 
 int main(int argc, char** argv)
 {

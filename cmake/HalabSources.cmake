@@ -6,8 +6,8 @@ set(halab_desktop_sources
     "/engine/host/tls/(connection|context|openssl|pem|rsa_signature|session|words)\\.cpp" # OpenSSL
     "/engine/host/aside\\.cpp" # threads
     "/engine/base/zones\\.cpp" # Qt's time zones
-    "/app/commands/(alertmanager|prometheus|receiver|run_node|startup_pages)\\.cpp" # nodes as programs of their own
-    /app/platform/desktop/)
+    "/app/cli/(alertmanager|prometheus|receiver|run_node|startup_pages)\\.cpp" # nodes as programs of their own
+    /app/gui/kit/platform/desktop/)
 set(halab_shared_sources "/engine/host/loopback/(descriptor|file_disk|file_transaction)\\.cpp")
 
 # halab_choose_sources(VARIABLE): takes out of this list of files what belongs to the other kind of build.

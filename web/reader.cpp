@@ -1,7 +1,7 @@
 // What web/page/reader.js calls: the windows as elements for a screen reader, and what it does to them.
 
-#include "accessibility/page_actions.h"
-#include "accessibility/page_news.h"
+#include "gui/views/accessibility/page_actions.h"
+#include "gui/views/accessibility/page_news.h"
 
 #include <QJsonDocument>
 

@@ -3,7 +3,7 @@
 // The language in which the program speaks to its reader, and the way of the engine's own sentences into it.
 //
 // The English text is the key. Qt's `lupdate` finds the calls of Words::tr by themselves, in the context "Words"; the
-// window brings the translations (app/program/language.h). Where nobody has, as on the command line, texts stay as
+// window brings the translations (app/common/language.h). Where nobody has, as on the command line, texts stay as
 // they are written.
 
 #include <initializer_list>

@@ -1,13 +1,13 @@
 // The window for everybody: strong contrast, large targets, less motion; what a screen reader is told, and F1.
 
-#include "accessibility/announcer.h"
-#include "accessibility/here.h"
-#include "accessibility/teller.h"
 #include "app/lab_window.h"
 #include "app/sample_snapshot.h"
+#include "gui/kit/widgets/number_field.h"
+#include "gui/views/accessibility/announcer.h"
+#include "gui/views/accessibility/here.h"
+#include "gui/views/accessibility/teller.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
-#include "widgets/number_field.h"
 
 #include <QAbstractButton>
 #include <QDialog>

@@ -2,9 +2,9 @@
 // it, and each text stands out from its ground.
 
 #include "app/lab_window.h"
-#include "events/events_panel.h"
+#include "gui/views/events/events_panel.h"
 #include "support/registry.h"
-#include "panes/history_panel.h"
+#include "gui/workspace/panes/history_panel.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>

@@ -1,7 +1,7 @@
 // What an address asks for, and what is said of its mistakes.
 
+#include "gui/shell/asked_address.h"
 #include "support/registry.h"
-#include "window/asked_address.h"
 
 #include <QTest>
 

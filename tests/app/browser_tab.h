@@ -3,8 +3,8 @@
 // The window as it is in a browser's tab, with a history that outlives it.
 
 #include "app/lab_window.h"
-#include "window/navigation.h"
-#include "window/notice_bar.h"
+#include "gui/shell/navigation.h"
+#include "gui/shell/notice_bar.h"
 
 namespace halab::test {
 

@@ -1,8 +1,8 @@
 // The first exercise with the screen switched off: everything is found, read and pressed through the accessibility
 // interface alone, as a screen reader does it.
 
-#include "accessibility/announcer.h"
 #include "app/lab_window.h"
+#include "gui/views/accessibility/announcer.h"
 #include "support/registry.h"
 
 #include <QAccessible>

@@ -2,13 +2,13 @@
 // and how everything else is brought back.
 
 #include "app/lab_window.h"
-#include "configuration/configuration_page.h"
-#include "configuration/file_editor.h"
-#include "guide/step_bar.h"
-#include "panes/history_panel.h"
-#include "panes/lab_panes.h"
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/configuration/file_editor.h"
+#include "gui/learn/guide/step_bar.h"
+#include "gui/shell/main_menu.h"
+#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/lab_panes.h"
 #include "support/registry.h"
-#include "window/main_menu.h"
 
 #include <QAbstractButton>
 #include <QAbstractSpinBox>

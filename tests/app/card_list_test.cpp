@@ -3,9 +3,9 @@
 
 #include "app/painted_texts.h"
 #include "app/waiting.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/card_list.h"
 #include "support/registry.h"
-#include "theme/theme.h"
-#include "widgets/card_list.h"
 
 using namespace halab;
 using namespace halab::app;

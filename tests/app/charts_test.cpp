@@ -1,11 +1,11 @@
 // Charts are drawn by Qt Charts on a desktop, and by a painter of our own in a browser. Both say the same.
 
 #include "app/lab_window.h"
-#include "charts/painted_chart.h"
-#include "figures/cost_chart.h"
-#include "figures/spread_chart.h"
-#include "platform/charts.h"
-#include "query/range_chart.h"
+#include "gui/inspector/figures/cost_chart.h"
+#include "gui/inspector/figures/spread_chart.h"
+#include "gui/inspector/query/range_chart.h"
+#include "gui/kit/charts/painted_chart.h"
+#include "gui/kit/platform/charts.h"
 #include "support/registry.h"
 
 #include <QPainter>

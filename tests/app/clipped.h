@@ -3,7 +3,7 @@
 // What makes a window wrong and needs no eye: texts with less room than they need, and widgets that stand out of their
 // parent.
 
-#include "widgets/elided_label.h"
+#include "gui/kit/widgets/elided_label.h"
 
 #include <QAbstractButton>
 #include <QAbstractScrollArea>

@@ -2,12 +2,12 @@
 
 #include "app/lab_window.h"
 #include "app/own_cluster_files.h"
-#include "cluster/build_card.h"
-#include "cluster/cluster_page.h"
-#include "cluster/open_card.h"
-#include "cluster/recent_card.h"
+#include "gui/kit/widgets/stepper.h"
+#include "gui/operate/cluster/build_card.h"
+#include "gui/operate/cluster/cluster_page.h"
+#include "gui/operate/cluster/open_card.h"
+#include "gui/operate/cluster/recent_card.h"
 #include "support/registry.h"
-#include "widgets/stepper.h"
 
 #include <QDragEnterEvent>
 #include <QLabel>
@@ -214,4 +214,4 @@ private Q_SLOTS:
 HALAB_TEST(ClusterPageTest, "cluster_page")
 
 #include "cluster_page_test.moc"
-#include "window/lab_opener.h"
+#include "gui/shell/lab_opener.h"

@@ -1,6 +1,6 @@
 // Two members side by side: what differs is marked and stands first.
 
-#include "figures/comparison.h"
+#include "gui/inspector/figures/comparison.h"
 #include "support/registry.h"
 
 #include <QTest>

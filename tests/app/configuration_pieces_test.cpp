@@ -1,11 +1,11 @@
 // What the configuration page is made of, without a window: differences, messages at their lines, drafts.
 
-#include "configuration/draft.h"
-#include "configuration/file_completions.h"
-#include "configuration/findings.h"
-#include "configuration/likely_word.h"
-#include "configuration/line_difference.h"
-#include "configuration/typed_flag.h"
+#include "gui/inspector/configuration/draft.h"
+#include "gui/inspector/configuration/file_completions.h"
+#include "gui/inspector/configuration/findings.h"
+#include "gui/inspector/configuration/likely_word.h"
+#include "gui/inspector/configuration/line_difference.h"
+#include "gui/inspector/configuration/typed_flag.h"
 #include "support/registry.h"
 
 #include <QTest>

@@ -1,10 +1,10 @@
 // A student changes what nodes run with: files, flags, and the ways back.
 
 #include "app/lab_window.h"
-#include "configuration/configuration_page.h"
-#include "configuration/file_editor.h"
-#include "configuration/flag_list.h"
-#include "expression/completion_popup.h"
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/configuration/file_editor.h"
+#include "gui/inspector/configuration/flag_list.h"
+#include "gui/inspector/expression/completion_popup.h"
 #include "support/registry.h"
 
 #include <QDropEvent>

@@ -2,14 +2,14 @@
 // that can be copied.
 
 #include "app/lab_window.h"
-#include "events/events_panel.h"
-#include "panes/history_panel.h"
+#include "gui/kit/widgets/choice_button.h"
+#include "gui/kit/widgets/combo_box.h"
+#include "gui/kit/widgets/finding_card.h"
+#include "gui/kit/widgets/number_field.h"
+#include "gui/kit/widgets/stepper.h"
+#include "gui/views/events/events_panel.h"
+#include "gui/workspace/panes/history_panel.h"
 #include "support/registry.h"
-#include "widgets/choice_button.h"
-#include "widgets/combo_box.h"
-#include "widgets/finding_card.h"
-#include "widgets/number_field.h"
-#include "widgets/stepper.h"
 
 #include <QAbstractItemView>
 #include <QButtonGroup>

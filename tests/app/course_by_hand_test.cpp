@@ -3,8 +3,8 @@
 // killed and put to sleep.
 
 #include "app/lab_window.h"
-#include "configuration/configuration_page.h"
-#include "configuration/file_editor.h"
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/configuration/file_editor.h"
 #include "support/registry.h"
 
 #include <QPushButton>

@@ -3,13 +3,13 @@
 
 #include "app/course_folder.h"
 #include "app/sample_snapshot.h"
-#include "classroom/plan_dialog.h"
-#include "course/course_list.h"
-#include "course/exercise_row.h"
-#include "course/saved_runs.h"
+#include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/course/course_list.h"
+#include "gui/learn/course/exercise_row.h"
+#include "gui/learn/course/saved_runs.h"
+#include "gui/shell/home_page.h"
+#include "gui/teach/classroom/plan_dialog.h"
 #include "support/registry.h"
-#include "widgets/wrap_label.h"
-#include "window/home_page.h"
 
 #include <QAccessible>
 #include <QComboBox>

@@ -1,6 +1,6 @@
 // The formats and exit codes of `halab drill`, of a report that is written here.
 
-#include "commands/drill_output.h"
+#include "cli/drill_output.h"
 #include "deploy/rules/formats.h"
 #include "support/registry.h"
 

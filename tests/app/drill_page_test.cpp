@@ -3,15 +3,15 @@
 #include "app/clipped.h"
 #include "app/lab_window.h"
 #include "app/own_cluster_files.h"
-#include "cluster/cluster_start.h"
-#include "drill/drill_page.h"
-#include "drill/drill_table.h"
-#include "drill/drill_text.h"
-#include "panes/rewind.h"
-#include "recordings/recording_page.h"
+#include "gui/operate/cluster/cluster_start.h"
+#include "gui/operate/drill/drill_page.h"
+#include "gui/operate/drill/drill_table.h"
+#include "gui/operate/drill/drill_text.h"
+#include "gui/shell/lab_drill.h"
+#include "gui/workspace/panes/rewind.h"
+#include "gui/workspace/recordings/recording_page.h"
 #include "support/drilled_pair.h"
 #include "support/registry.h"
-#include "window/lab_drill.h"
 
 #include <QPushButton>
 

@@ -1,10 +1,10 @@
 // The editor of files works with lines, pasted text and PromQL as people know it from other editors.
 
 #include "app/screenshots.h"
-#include "configuration/file_editor.h"
-#include "configuration/find_bar.h"
-#include "configuration/pasted_text.h"
-#include "expression/completion_popup.h"
+#include "gui/inspector/configuration/file_editor.h"
+#include "gui/inspector/configuration/find_bar.h"
+#include "gui/inspector/configuration/pasted_text.h"
+#include "gui/inspector/expression/completion_popup.h"
 #include "support/registry.h"
 
 #include <QLabel>

@@ -3,14 +3,14 @@
 
 #include "app/clipped.h"
 #include "app/lab_window.h"
-#include "configuration/configuration_page.h"
-#include "configuration/file_editor.h"
-#include "configuration/flag_list.h"
-#include "pages/silence_tools.h"
-#include "panes/history_panel.h"
-#include "panes/lab_panes.h"
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/configuration/file_editor.h"
+#include "gui/inspector/configuration/flag_list.h"
+#include "gui/inspector/pages/silence_tools.h"
+#include "gui/kit/widgets/term_label.h"
+#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/lab_panes.h"
 #include "support/registry.h"
-#include "widgets/term_label.h"
 
 #include <QClipboard>
 #include <QDialog>

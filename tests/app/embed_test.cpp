@@ -2,14 +2,14 @@
 
 #include "app/clipped.h"
 #include "app/lab_window.h"
-#include "guide/guide_panel.h"
-#include "panes/lab_panes.h"
-#include "panes/run_head.h"
-#include "platform/frame.h"
+#include "gui/kit/platform/frame.h"
+#include "gui/kit/widgets/tab_ends.h"
+#include "gui/kit/widgets/tab_strip.h"
+#include "gui/learn/guide/guide_panel.h"
+#include "gui/shell/links.h"
+#include "gui/workspace/panes/lab_panes.h"
+#include "gui/workspace/panes/run_head.h"
 #include "support/registry.h"
-#include "widgets/tab_ends.h"
-#include "widgets/tab_strip.h"
-#include "window/links.h"
 
 #include <QMenuBar>
 

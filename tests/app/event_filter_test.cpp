@@ -1,6 +1,6 @@
 // The event table's filter: words that must all hold.
 
-#include "events/event_filter.h"
+#include "gui/views/events/event_filter.h"
 
 #include "app/sample_snapshot.h"
 #include "support/registry.h"

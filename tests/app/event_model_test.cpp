@@ -1,7 +1,7 @@
 // The event table shows the youngest events and stays within its bounds, by number and by memory.
 
 #include "app/sample_snapshot.h"
-#include "events/event_model.h"
+#include "gui/views/events/event_model.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
 

@@ -1,6 +1,6 @@
 // An event as a sentence: what stands in the events' table.
 
-#include "link/event_text.h"
+#include "gui/session/event_text.h"
 
 #include "app/sample_snapshot.h"
 #include "support/registry.h"

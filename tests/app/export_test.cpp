@@ -1,10 +1,10 @@
 // Export… in the window: questions, files with their reasons, and a folder that is written only where nothing is lost.
 
 #include "app/lab_window.h"
-#include "export/export_page.h"
-#include "export/export_questions.h"
-#include "export/pair_list.h"
-#include "export/reasoned_text.h"
+#include "gui/operate/export/export_page.h"
+#include "gui/operate/export/export_questions.h"
+#include "gui/operate/export/pair_list.h"
+#include "gui/operate/export/reasoned_text.h"
 #include "support/registry.h"
 
 #include <QClipboard>

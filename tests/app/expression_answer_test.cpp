@@ -1,13 +1,13 @@
 // What the expression page makes of a text, of times and of a node's answers: all without a window.
 
-#include "expression/expression_fault.h"
-#include "expression/expression_history.h"
-#include "query/answer_model.h"
-#include "query/answer_texts.h"
-#include "query/chart_legend.h"
-#include "query/chart_pieces.h"
-#include "query/chart_scale.h"
-#include "query/query_range.h"
+#include "gui/inspector/expression/expression_fault.h"
+#include "gui/inspector/expression/expression_history.h"
+#include "gui/inspector/query/answer_model.h"
+#include "gui/inspector/query/answer_texts.h"
+#include "gui/inspector/query/chart_legend.h"
+#include "gui/inspector/query/chart_pieces.h"
+#include "gui/inspector/query/chart_scale.h"
+#include "gui/inspector/query/query_range.h"
 #include "support/registry.h"
 
 #include <QSettings>

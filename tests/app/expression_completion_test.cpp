@@ -1,9 +1,9 @@
 // What is offered at each place of an expression, and what accepting it writes. In the tables | is the cursor.
 
-#include "expression/completion_context.h"
-#include "expression/completions.h"
-#include "expression/expression_words.h"
-#include "expression/function_help.h"
+#include "gui/inspector/expression/completion_context.h"
+#include "gui/inspector/expression/completions.h"
+#include "gui/inspector/expression/expression_words.h"
+#include "gui/inspector/expression/function_help.h"
 #include "promql/functions.h"
 #include "support/registry.h"
 

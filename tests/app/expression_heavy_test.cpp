@@ -3,7 +3,7 @@
 
 #include "app/expression_lab.h"
 #include "app/thread_watch.h"
-#include "query/answer_texts.h"
+#include "gui/inspector/query/answer_texts.h"
 #include "support/real_time.h"
 
 #include <QHeaderView>

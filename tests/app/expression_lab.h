@@ -3,12 +3,12 @@
 // A lab whose first Prometheus shows its expression page.
 
 #include "app/lab_window.h"
-#include "expression/completion_popup.h"
-#include "expression/expression_editor.h"
-#include "query/answer_table.h"
-#include "query/query_page.h"
-#include "query/range_chart.h"
-#include "panes/lab_panes.h"
+#include "gui/inspector/expression/completion_popup.h"
+#include "gui/inspector/expression/expression_editor.h"
+#include "gui/inspector/query/answer_table.h"
+#include "gui/inspector/query/query_page.h"
+#include "gui/inspector/query/range_chart.h"
+#include "gui/workspace/panes/lab_panes.h"
 
 #include <QLabel>
 #include <QLineEdit>

@@ -1,11 +1,11 @@
 // Faults as people cause them: typed into `halab run`, from a script, and by the window's menus.
 
+#include "gui/kit/widgets/wrap_label.h"
+#include "gui/shell/fault_menu.h"
 #include "lab/placed_pair.h"
 #include "screenshots.h"
 #include "support/registry.h"
 #include "waiting.h"
-#include "widgets/wrap_label.h"
-#include "window/fault_menu.h"
 
 #include <QDialog>
 #include <QFile>

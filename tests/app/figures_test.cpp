@@ -3,14 +3,14 @@
 
 #include "app/lab_window.h"
 #include "app/sample_snapshot.h"
-#include "figures/compare_page.h"
-#include "figures/figure_view.h"
-#include "figures/figures_page.h"
-#include "figures/spread_chart.h"
-#include "panes/lab_panes.h"
-#include "panes/rewind.h"
+#include "gui/inspector/figures/compare_page.h"
+#include "gui/inspector/figures/figure_view.h"
+#include "gui/inspector/figures/figures_page.h"
+#include "gui/inspector/figures/spread_chart.h"
+#include "gui/views/topology/node_table.h"
+#include "gui/workspace/panes/lab_panes.h"
+#include "gui/workspace/panes/rewind.h"
 #include "support/registry.h"
-#include "topology/node_table.h"
 
 #include <QClipboard>
 #include <QComboBox>

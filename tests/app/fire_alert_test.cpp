@@ -2,11 +2,11 @@
 
 #include "app/lab_window.h"
 #include "app/own_cluster_files.h"
-#include "cluster/alert_texts.h"
-#include "cluster/cluster_start.h"
-#include "cluster/fire_panel.h"
-#include "cluster/forecast.h"
-#include "cluster/mending.h"
+#include "gui/operate/cluster/alert_texts.h"
+#include "gui/operate/cluster/cluster_start.h"
+#include "gui/operate/cluster/fire_panel.h"
+#include "gui/operate/cluster/forecast.h"
+#include "gui/operate/cluster/mending.h"
 #include "support/registry.h"
 
 #include <QClipboard>

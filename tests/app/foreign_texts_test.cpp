@@ -2,16 +2,16 @@
 
 #include "app/foreign_lab.h"
 #include "app/lab_window.h"
-#include "commands/log_printer.h"
-#include "events/events_panel.h"
-#include "panes/lab_panes.h"
-#include "query/answer_model.h"
+#include "cli/log_printer.h"
+#include "gui/inspector/query/answer_model.h"
+#include "gui/kit/widgets/card_widget.h"
+#include "gui/kit/widgets/markup.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/shell/opening_dialog.h"
+#include "gui/views/events/events_panel.h"
+#include "gui/workspace/panes/lab_panes.h"
 #include "receiver/inbox.h"
 #include "support/registry.h"
-#include "widgets/card_widget.h"
-#include "widgets/markup.h"
-#include "widgets/shown_text.h"
-#include "window/opening_dialog.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>

@@ -1,16 +1,16 @@
 // The glossary: complete in three languages, found in texts in all their forms, explained where an exercise uses a term
 // for the first time, and searched by typing.
 
-#include "accessibility/glossary_view.h"
 #include "app/lab_window.h"
-#include "guide/guide_panel.h"
-#include "guide/step_card.h"
+#include "common/glossary.h"
+#include "gui/kit/widgets/markup.h"
+#include "gui/kit/widgets/term_label.h"
+#include "gui/kit/widgets/term_marks.h"
+#include "gui/learn/guide/guide_panel.h"
+#include "gui/learn/guide/step_card.h"
+#include "gui/views/accessibility/glossary_view.h"
 #include "lab/loading/readable.h"
-#include "program/glossary.h"
 #include "support/registry.h"
-#include "widgets/markup.h"
-#include "widgets/term_label.h"
-#include "widgets/term_marks.h"
 
 #include <QDialog>
 #include <QLineEdit>

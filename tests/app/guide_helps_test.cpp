@@ -3,12 +3,12 @@
 
 #include "app/lab_window.h"
 #include "app/sample_snapshot.h"
-#include "course/saved_runs.h"
-#include "guide/guide_panel.h"
-#include "inspector/inspector_panel.h"
+#include "gui/inspector/panel/inspector_panel.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/course/saved_runs.h"
+#include "gui/learn/guide/guide_panel.h"
 #include "support/registry.h"
-#include "widgets/shown_text.h"
-#include "widgets/wrap_label.h"
 
 #include <QClipboard>
 #include <QKeyEvent>

@@ -3,13 +3,13 @@
 
 #include "app/sample_snapshot.h"
 #include "base/json.h"
-#include "inspector/inspector_panel.h"
+#include "gui/inspector/pages/answer_cards.h"
+#include "gui/inspector/panel/inspector_panel.h"
+#include "gui/kit/widgets/card_list.h"
+#include "gui/kit/widgets/tab_strip.h"
+#include "gui/session/lab_controller.h"
 #include "lab/nodes/kinds.h"
-#include "link/lab_controller.h"
-#include "pages/answer_cards.h"
 #include "support/registry.h"
-#include "widgets/card_list.h"
-#include "widgets/tab_strip.h"
 
 #include <QSet>
 #include <QToolButton>

@@ -1,5 +1,7 @@
 // What the window has to know of each kind of node, and of each fault: who forgets one is told here.
 
+#include "gui/kit/theme/kind_looks.h"
+#include "gui/session/run_mark.h"
 #include "host/vocabulary.h"
 #include "lab/exercise/exercise.h"
 #include "lab/nodes/faults.h"
@@ -7,9 +9,7 @@
 #include "lab/placed_pair.h"
 #include "lab/session.h"
 #include "lab/words/event_words.h"
-#include "link/run_mark.h"
 #include "support/registry.h"
-#include "theme/kind_looks.h"
 
 #include <QTest>
 

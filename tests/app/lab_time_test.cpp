@@ -2,9 +2,9 @@
 
 #include "app/sample_snapshot.h"
 #include "base/rfc3339.h"
-#include "pages/answer_cards.h"
+#include "gui/inspector/pages/answer_cards.h"
+#include "gui/kit/widgets/lab_time.h"
 #include "support/registry.h"
-#include "widgets/lab_time.h"
 
 using namespace halab;
 using namespace halab::app;

@@ -5,15 +5,15 @@
 
 #include "app/screenshots.h"
 #include "app/student.h"
-#include "theme/theme.h"
-#include "window/cluster_tools.h"
-#include "window/explainer.h"
-#include "window/file_opener.h"
-#include "window/lab_export.h"
-#include "window/lab_opener.h"
-#include "window/run_files.h"
-#include "window/teaching.h"
-#include "window/window_pages.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/shell/cluster_tools.h"
+#include "gui/shell/explainer.h"
+#include "gui/shell/file_opener.h"
+#include "gui/shell/lab_export.h"
+#include "gui/shell/lab_opener.h"
+#include "gui/shell/run_files.h"
+#include "gui/shell/teaching.h"
+#include "gui/shell/window_pages.h"
 
 #include <QSettings>
 #include <QTemporaryDir>

@@ -1,12 +1,12 @@
 // An answer of ten thousand series is as easy to scroll as one of ten. Only the thread's processor time counts.
 
 #include "app/thread_watch.h"
-#include "query/answer_model.h"
-#include "query/answer_table.h"
-#include "query/query_answer.h"
-#include "query/range_chart.h"
+#include "gui/inspector/query/answer_model.h"
+#include "gui/inspector/query/answer_table.h"
+#include "gui/inspector/query/query_answer.h"
+#include "gui/inspector/query/range_chart.h"
+#include "gui/kit/theme/theme.h"
 #include "support/registry.h"
-#include "theme/theme.h"
 
 #include <QScrollBar>
 

@@ -2,12 +2,12 @@
 
 #include "app/lab_window.h"
 #include "app/made_cluster.h"
+#include "gui/kit/widgets/touch.h"
+#include "gui/views/topology/figure_painting.h"
+#include "gui/views/topology/picture_file.h"
+#include "gui/views/topology/topology_view.h"
 #include "lab/picture/ways.h"
 #include "support/registry.h"
-#include "topology/figure_painting.h"
-#include "topology/picture_file.h"
-#include "topology/topology_view.h"
-#include "widgets/touch.h"
 
 #include <QAccessible>
 #include <QMenu>

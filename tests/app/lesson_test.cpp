@@ -3,13 +3,13 @@
 
 #include "app/lab_window.h"
 #include "deploy/rules/lab_linter.h"
+#include "gui/teach/present/lesson_notes.h"
+#include "gui/teach/present/notes_view.h"
+#include "gui/teach/present/presenter.h"
+#include "gui/teach/present/projector_view.h"
+#include "gui/teach/present/question_view.h"
+#include "gui/teach/present/stage.h"
 #include "lab/loading/loader.h"
-#include "present/lesson_notes.h"
-#include "present/notes_view.h"
-#include "present/presenter.h"
-#include "present/projector_view.h"
-#include "present/question_view.h"
-#include "present/stage.h"
 #include "support/registry.h"
 
 #include <QFile>

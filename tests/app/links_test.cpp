@@ -3,11 +3,11 @@
 
 #include "app/sample_snapshot.h"
 #include "app/screenshots.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/shell/fault_menu.h"
+#include "gui/views/topology/node_table.h"
+#include "gui/views/topology/topology_view.h"
 #include "support/registry.h"
-#include "theme/theme.h"
-#include "topology/node_table.h"
-#include "topology/topology_view.h"
-#include "window/fault_menu.h"
 
 #include <QContextMenuEvent>
 #include <QMenu>

@@ -1,9 +1,9 @@
 // What the linter says to the files of a lab's nodes, and the repair of it in the editor.
 
 #include "app/lab_window.h"
-#include "configuration/configuration_page.h"
-#include "configuration/file_editor.h"
-#include "configuration/linted.h"
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/configuration/file_editor.h"
+#include "gui/inspector/configuration/linted.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "support/registry.h"

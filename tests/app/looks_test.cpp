@@ -2,14 +2,14 @@
 
 #include "app/sample_snapshot.h"
 #include "app/waiting.h"
-#include "guide/guide_panel.h"
-#include "inspector/node_verbs.h"
+#include "gui/inspector/panel/node_verbs.h"
+#include "gui/kit/theme/shapes.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/combo_box.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/guide/guide_panel.h"
 #include "support/registry.h"
-#include "theme/shapes.h"
-#include "theme/theme.h"
-#include "widgets/combo_box.h"
-#include "widgets/shown_text.h"
-#include "widgets/wrap_label.h"
 
 #include <QDialog>
 #include <QScrollArea>

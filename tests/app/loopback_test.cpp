@@ -3,10 +3,10 @@
 
 #include "app/lab_window.h"
 #include "app/runs_said.h"
-#include "classroom/class_desk.h"
-#include "classroom/class_seat.h"
-#include "panes/history_panel.h"
-#include "panes/rewind.h"
+#include "gui/teach/classroom/class_desk.h"
+#include "gui/teach/classroom/class_seat.h"
+#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/rewind.h"
 #include "support/real_time.h"
 
 #include <QClipboard>

@@ -3,15 +3,15 @@
 #include "app/browser_tab.h"
 #include "app/foreign_lab.h"
 #include "app/own_cluster_files.h"
-#include "cluster/cluster_panel.h"
-#include "cluster/cluster_start.h"
-#include "configuration/configuration_page.h"
-#include "configuration/file_editor.h"
-#include "configuration/flag_list.h"
-#include "course/saved_runs.h"
-#include "platform/tab_storage.h"
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/configuration/file_editor.h"
+#include "gui/inspector/configuration/flag_list.h"
+#include "gui/kit/platform/tab_storage.h"
+#include "gui/learn/course/saved_runs.h"
+#include "gui/operate/cluster/cluster_panel.h"
+#include "gui/operate/cluster/cluster_start.h"
+#include "gui/shell/home_page.h"
 #include "support/registry.h"
-#include "window/home_page.h"
 
 #include <QCborArray>
 #include <QCborMap>

@@ -4,7 +4,7 @@
 
 #include "app/lab_window.h"
 #include "support/registry.h"
-#include "widgets/card_list.h"
+#include "gui/kit/widgets/card_list.h"
 
 #include <QDir>
 #include <QFile>

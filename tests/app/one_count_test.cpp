@@ -3,9 +3,9 @@
 
 #include "app/played_lab.h"
 #include "app/sample_snapshot.h"
-#include "pages/answer_cards.h"
+#include "gui/inspector/pages/answer_cards.h"
+#include "gui/views/topology/node_texts.h"
 #include "support/registry.h"
-#include "topology/node_texts.h"
 
 #include <QRegularExpression>
 

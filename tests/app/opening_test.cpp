@@ -1,8 +1,8 @@
 // A lab from elsewhere says what it starts before it does, and its nodes leave it only where the student agrees.
 
 #include "app/lab_window.h"
+#include "gui/shell/opening_dialog.h"
 #include "support/registry.h"
-#include "window/opening_dialog.h"
 
 #include <QCheckBox>
 #include <QFile>

@@ -2,7 +2,7 @@
 // folder in /tmp.
 
 #include "app/waiting.h"
-#include "program/report_file.h"
+#include "common/report_file.h"
 #include "support/real_time.h"
 
 #include <QDir>

@@ -1,15 +1,15 @@
 // A teacher's own labs in the window: on the start page, in the plan, and added from elsewhere.
 
 #include "app/course_folder.h"
-#include "classroom/plan_dialog.h"
-#include "course/exercise_row.h"
-#include "course/lab_list.h"
-#include "course/saved_runs.h"
+#include "common/new_lab.h"
+#include "common/own_labs.h"
+#include "gui/learn/course/exercise_row.h"
+#include "gui/learn/course/lab_list.h"
+#include "gui/learn/course/saved_runs.h"
+#include "gui/shell/opening_dialog.h"
+#include "gui/teach/classroom/plan_dialog.h"
 #include "lab/loading/lab_bundle.h"
-#include "program/new_lab.h"
-#include "program/own_labs.h"
 #include "support/registry.h"
-#include "window/opening_dialog.h"
 
 #include <QCheckBox>
 #include <QInputDialog>

@@ -1,16 +1,16 @@
 // halab pack, and what the window makes of a pack. The page is a stand-in here: tests/web has the real one.
 
 #include "app/lab_window.h"
-#include "course/lab_list.h"
-#include "course/learning_record.h"
-#include "course/saved_runs.h"
+#include "common/course_pack.h"
+#include "gui/learn/course/lab_list.h"
+#include "gui/learn/course/learning_record.h"
+#include "gui/learn/course/saved_runs.h"
+#include "gui/shell/packed_course.h"
 #include "oracle/processes.h"
-#include "program/course_pack.h"
 #include "redact/redactor.h"
 #include "support/registry.h"
 #include "support/small_lab.h"
 #include "support/zip_parts.h"
-#include "window/packed_course.h"
 
 #include <QRandomGenerator>
 #include <QXmlStreamReader>

@@ -1,15 +1,15 @@
 // What a screen reader finds in a browser, as data: the windows as elements, and what is done to these.
 
-#include "accessibility/announcer.h"
-#include "accessibility/page_actions.h"
-#include "accessibility/page_news.h"
 #include "app/lab_window.h"
-#include "guide/question_box.h"
+#include "gui/kit/widgets/button_accessible.h"
+#include "gui/kit/widgets/combo_box.h"
+#include "gui/kit/widgets/number_field.h"
+#include "gui/kit/widgets/tab_strip.h"
+#include "gui/learn/guide/question_box.h"
+#include "gui/views/accessibility/announcer.h"
+#include "gui/views/accessibility/page_actions.h"
+#include "gui/views/accessibility/page_news.h"
 #include "support/registry.h"
-#include "widgets/button_accessible.h"
-#include "widgets/combo_box.h"
-#include "widgets/number_field.h"
-#include "widgets/tab_strip.h"
 
 #include <QDialog>
 #include <QFormLayout>

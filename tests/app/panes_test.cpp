@@ -1,8 +1,8 @@
 // Where the panes stand, and what folds: the guide, the picture and the inspector above the history.
 
 #include "app/lab_window.h"
-#include "events/events_panel.h"
-#include "panes/history_panel.h"
+#include "gui/views/events/events_panel.h"
+#include "gui/workspace/panes/history_panel.h"
 #include "support/registry.h"
 
 #include <QLineEdit>

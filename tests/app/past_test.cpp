@@ -1,19 +1,19 @@
 // The past of a real run in the real window: the exercise is played by its own solution, then the student looks back.
 
 #include "app/lab_window.h"
-#include "events/event_model.h"
-#include "events/events_panel.h"
+#include "gui/kit/widgets/card_list.h"
+#include "gui/kit/widgets/wrap_label.h"
+#include "gui/views/events/event_model.h"
+#include "gui/views/events/events_panel.h"
+#include "gui/views/sequence/sequence_page.h"
+#include "gui/views/sequence/sequence_view.h"
+#include "gui/views/timeline/time_bar.h"
+#include "gui/views/timeline/time_line.h"
+#include "gui/views/topology/node_table.h"
+#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/rewind.h"
 #include "host/vocabulary.h"
-#include "panes/history_panel.h"
-#include "panes/rewind.h"
-#include "sequence/sequence_page.h"
-#include "sequence/sequence_view.h"
 #include "support/registry.h"
-#include "timeline/time_bar.h"
-#include "timeline/time_line.h"
-#include "topology/node_table.h"
-#include "widgets/card_list.h"
-#include "widgets/wrap_label.h"
 
 #include <QPushButton>
 #include <QTableView>

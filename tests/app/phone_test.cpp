@@ -3,16 +3,16 @@
 
 #include "app/clipped.h"
 #include "app/lab_window.h"
-#include "classroom/join_dialog.h"
-#include "configuration/configuration_page.h"
-#include "configuration/file_editor.h"
-#include "panes/lab_panes.h"
-#include "platform/dialog_room.h"
-#include "program/language.h"
+#include "common/language.h"
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/configuration/file_editor.h"
+#include "gui/kit/platform/dialog_room.h"
+#include "gui/kit/widgets/elided_label.h"
+#include "gui/kit/widgets/message.h"
+#include "gui/shell/home_page.h"
+#include "gui/teach/classroom/join_dialog.h"
+#include "gui/workspace/panes/lab_panes.h"
 #include "support/registry.h"
-#include "widgets/elided_label.h"
-#include "widgets/message.h"
-#include "window/home_page.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>

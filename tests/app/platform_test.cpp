@@ -1,9 +1,9 @@
 // What a desktop and a browser's tab do in different ways: files that are chosen, and keys.
 
 #include "app/lab_window.h"
-#include "platform/browser_keys.h"
-#include "platform/browser_words.h"
-#include "platform/files.h"
+#include "gui/kit/platform/browser_keys.h"
+#include "gui/kit/platform/browser_words.h"
+#include "gui/kit/platform/files.h"
 #include "support/registry.h"
 
 #include <QAction>

@@ -2,14 +2,14 @@
 
 #include "app/lab_window.h"
 #include "app/sample_snapshot.h"
-#include "present/lesson.h"
-#include "present/lesson_notes.h"
-#include "present/notes_view.h"
-#include "present/pair.h"
-#include "present/pair_view.h"
-#include "present/presenter.h"
-#include "present/projector_view.h"
-#include "present/stage.h"
+#include "gui/teach/present/lesson.h"
+#include "gui/teach/present/lesson_notes.h"
+#include "gui/teach/present/notes_view.h"
+#include "gui/teach/present/pair.h"
+#include "gui/teach/present/pair_view.h"
+#include "gui/teach/present/presenter.h"
+#include "gui/teach/present/projector_view.h"
+#include "gui/teach/present/stage.h"
 #include "support/registry.h"
 
 #include <QComboBox>

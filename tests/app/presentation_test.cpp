@@ -1,8 +1,8 @@
 // What the window shows, and when: a message lands before anything tells what it brought.
 
 #include "app/sample_snapshot.h"
+#include "gui/session/presentation.h"
 #include "host/vocabulary.h"
-#include "link/presentation.h"
 #include "support/registry.h"
 
 #include <QTest>

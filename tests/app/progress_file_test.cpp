@@ -2,13 +2,13 @@
 
 #include "app/lab_window.h"
 #include "app/own_cluster_files.h"
-#include "course/course_progress.h"
-#include "course/saved_runs.h"
-#include "expression/expression_history.h"
-#include "present/lesson_notes.h"
+#include "gui/inspector/expression/expression_history.h"
+#include "gui/learn/course/course_progress.h"
+#include "gui/learn/course/saved_runs.h"
+#include "gui/shell/progress_file.h"
+#include "gui/shell/storage_strip.h"
+#include "gui/teach/present/lesson_notes.h"
 #include "support/registry.h"
-#include "window/progress_file.h"
-#include "window/storage_strip.h"
 
 #include <QMessageBox>
 #include <QPushButton>

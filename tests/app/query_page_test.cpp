@@ -1,7 +1,7 @@
 // The expression browser of a Prometheus in a running lab: what is offered, what is answered, and how it looks.
 
 #include "app/expression_lab.h"
-#include "query/answer_texts.h"
+#include "gui/inspector/query/answer_texts.h"
 #include "support/registry.h"
 
 #include <QClipboard>

@@ -1,19 +1,19 @@
 // A run is saved in the window, and opened, looked at, compared and reported from its file.
 
 #include "app/lab_window.h"
-#include "events/event_model.h"
-#include "events/events_panel.h"
-#include "guide/finish_card.h"
+#include "gui/kit/widgets/card_list.h"
+#include "gui/learn/guide/finish_card.h"
+#include "gui/views/events/event_model.h"
+#include "gui/views/events/events_panel.h"
+#include "gui/views/sequence/sequence_page.h"
+#include "gui/views/sequence/sequence_view.h"
+#include "gui/views/topology/node_table.h"
+#include "gui/workspace/panes/rewind.h"
+#include "gui/workspace/panes/run_panes.h"
+#include "gui/workspace/recordings/recording_files.h"
+#include "gui/workspace/recordings/recording_page.h"
 #include "host/vocabulary.h"
-#include "panes/rewind.h"
-#include "panes/run_panes.h"
-#include "recordings/recording_files.h"
-#include "recordings/recording_page.h"
-#include "sequence/sequence_page.h"
-#include "sequence/sequence_view.h"
 #include "support/registry.h"
-#include "topology/node_table.h"
-#include "widgets/card_list.h"
 
 #include <QLabel>
 #include <QProcess>

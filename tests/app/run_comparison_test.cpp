@@ -1,8 +1,8 @@
 // Where two runs part, and what only one of them has.
 
+#include "gui/workspace/runs/comparison.h"
+#include "gui/workspace/runs/runs.h"
 #include "host/vocabulary.h"
-#include "runs/comparison.h"
-#include "runs/runs.h"
 #include "support/registry.h"
 
 #include <QTest>

@@ -3,8 +3,8 @@
 // What the page Runs says about two runs.
 
 #include "app/student.h"
-#include "runs/branching.h"
-#include "runs/runs_page.h"
+#include "gui/workspace/runs/branching.h"
+#include "gui/workspace/runs/runs_page.h"
 
 #include <QLabel>
 #include <QTableWidget>

@@ -2,17 +2,17 @@
 
 #include "app/lab_window.h"
 #include "app/runs_said.h"
+#include "gui/teach/present/presenter.h"
+#include "gui/teach/present/projector_view.h"
+#include "gui/teach/present/stage.h"
+#include "gui/views/timeline/time_line.h"
+#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/rewind.h"
+#include "gui/workspace/recordings/recording_page.h"
+#include "gui/workspace/runs/branching.h"
+#include "gui/workspace/runs/runs_page.h"
 #include "host/vocabulary.h"
-#include "panes/history_panel.h"
-#include "panes/rewind.h"
-#include "present/presenter.h"
-#include "present/projector_view.h"
-#include "present/stage.h"
-#include "recordings/recording_page.h"
-#include "runs/branching.h"
-#include "runs/runs_page.h"
 #include "support/registry.h"
-#include "timeline/time_line.h"
 
 #include <QLabel>
 #include <QPushButton>

@@ -3,8 +3,8 @@
 // A class of 24 after half an hour, told by hand: some are stuck, some are done, one is gone.
 
 #include "app/lab_window.h"
-#include "classroom/class_desk.h"
-#include "classroom/class_page.h"
+#include "gui/teach/classroom/class_desk.h"
+#include "gui/teach/classroom/class_page.h"
 
 #include <array>
 #include <string>

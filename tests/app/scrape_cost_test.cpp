@@ -1,6 +1,6 @@
 // What double scraping costs, folded from the scrapes of the trace.
 
-#include "figures/scrape_fold.h"
+#include "gui/inspector/figures/scrape_fold.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
 

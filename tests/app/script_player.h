@@ -20,11 +20,11 @@
 //     picture NAME              also pictures: light and dark, at 1440×900 and 1366×768
 
 #include "app/lab_window.h"
-#include "configuration/configuration_page.h"
-#include "configuration/file_editor.h"
-#include "configuration/flag_list.h"
-#include "query/query_page.h"
-#include "topology/sentence_banner.h"
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/configuration/file_editor.h"
+#include "gui/inspector/configuration/flag_list.h"
+#include "gui/inspector/query/query_page.h"
+#include "gui/views/topology/sentence_banner.h"
 
 #include <QAbstractButton>
 #include <QDialog>

@@ -2,11 +2,11 @@
 // count on; no font has a code point that Unicode has not assigned.
 
 #include "app/lab_window.h"
-#include "classroom/certificate_dialog.h"
-#include "classroom/join_dialog.h"
-#include "report/boxes.h"
-#include "report/class_report.h"
-#include "report/paper.h"
+#include "gui/learn/report/boxes.h"
+#include "gui/learn/report/class_report.h"
+#include "gui/learn/report/paper.h"
+#include "gui/teach/classroom/certificate_dialog.h"
+#include "gui/teach/classroom/join_dialog.h"
 #include "support/registry.h"
 
 #include <QFontDatabase>

@@ -3,14 +3,14 @@
 #include "app/painted_texts.h"
 #include "app/sample_snapshot.h"
 #include "app/screenshots.h"
-#include "events/event_filter.h"
-#include "events/event_model.h"
-#include "link/playhead.h"
-#include "sequence/sequence_items.h"
-#include "sequence/sequence_layout.h"
-#include "sequence/sequence_view.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/session/playhead.h"
+#include "gui/views/events/event_filter.h"
+#include "gui/views/events/event_model.h"
+#include "gui/views/sequence/sequence_items.h"
+#include "gui/views/sequence/sequence_layout.h"
+#include "gui/views/sequence/sequence_view.h"
 #include "support/registry.h"
-#include "theme/theme.h"
 
 #include <QAccessible>
 #include <QSignalSpy>

@@ -1,12 +1,12 @@
 // The guide's question with several right choices: boxes to mark, and a way to the line that a choice is about.
 
 #include "app/lab_window.h"
-#include "configuration/configuration_page.h"
-#include "configuration/file_editor.h"
-#include "guide/question_box.h"
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/configuration/file_editor.h"
+#include "gui/kit/widgets/choice_button.h"
+#include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/guide/question_box.h"
 #include "support/registry.h"
-#include "widgets/choice_button.h"
-#include "widgets/wrap_label.h"
 
 #include <QSignalSpy>
 

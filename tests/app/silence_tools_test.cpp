@@ -1,10 +1,10 @@
 // The silences of an Alertmanager go into a file and come back from it, and wrong files are explained.
 
 #include "app/lab_window.h"
-#include "pages/silence_dialog.h"
-#include "pages/silence_tools.h"
+#include "gui/inspector/pages/silence_dialog.h"
+#include "gui/inspector/pages/silence_tools.h"
+#include "gui/kit/widgets/card_list.h"
 #include "support/registry.h"
-#include "widgets/card_list.h"
 
 #include <QFile>
 #include <QFileDialog>

@@ -2,10 +2,10 @@
 
 #include "app/clipped.h"
 #include "app/lab_window.h"
-#include "cluster/cluster_page.h"
-#include "course/next_card.h"
+#include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/course/next_card.h"
+#include "gui/operate/cluster/cluster_page.h"
 #include "support/registry.h"
-#include "widgets/wrap_label.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // How a silence or a log entry went through the cluster: the trace goes in, steps and sentences come out.
 
 #include "app/sample_snapshot.h"
-#include "figures/spread_figure.h"
+#include "gui/inspector/figures/spread_figure.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
 

@@ -1,7 +1,7 @@
 // What theory expects of a spread, held against Alertmanagers that gossip in the simulated world.
 
 #include "alertmanager/gossip/peer.h"
-#include "figures/spread_theory.h"
+#include "gui/inspector/figures/spread_theory.h"
 #include "host/world.h"
 #include "support/registry.h"
 

@@ -4,9 +4,9 @@
 #include "app/played_lab.h"
 #include "app/sample_snapshot.h"
 #include "base/rfc3339.h"
+#include "gui/views/topology/state_history.h"
+#include "gui/views/topology/state_texts.h"
 #include "support/registry.h"
-#include "topology/state_history.h"
-#include "topology/state_texts.h"
 
 #include <algorithm>
 

@@ -4,10 +4,10 @@
 #include "app/lab_window.h"
 #include "app/played_lab.h"
 #include "app/sample_snapshot.h"
-#include "panes/rewind.h"
-#include "recordings/recording_page.h"
+#include "gui/views/topology/state_history.h"
+#include "gui/workspace/panes/rewind.h"
+#include "gui/workspace/recordings/recording_page.h"
 #include "support/registry.h"
-#include "topology/state_history.h"
 
 #include <QAccessible>
 

@@ -2,14 +2,14 @@
 // pages of the inspector, the table, time, and a lab that cannot run.
 
 #include "app/lab_window.h"
-#include "configuration/configuration_page.h"
-#include "configuration/file_editor.h"
-#include "events/event_model.h"
-#include "events/events_panel.h"
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/configuration/file_editor.h"
+#include "gui/views/events/event_model.h"
+#include "gui/views/events/events_panel.h"
 #include "support/registry.h"
-#include "topology/node_table.h"
-#include "widgets/card_list.h"
-#include "widgets/combo_box.h"
+#include "gui/views/topology/node_table.h"
+#include "gui/kit/widgets/card_list.h"
+#include "gui/kit/widgets/combo_box.h"
 
 #include <QComboBox>
 #include <QDir>

@@ -1,10 +1,10 @@
 // The charts that a step offers: in the window they show what the exercises about stores say, and in a terminal, too.
 
 #include "app/lab_window.h"
-#include "commands/text_chart.h"
-#include "inspector/inspector_panel.h"
-#include "query/query_page.h"
-#include "query/range_chart.h"
+#include "cli/text_chart.h"
+#include "gui/inspector/panel/inspector_panel.h"
+#include "gui/inspector/query/query_page.h"
+#include "gui/inspector/query/range_chart.h"
 #include "support/registry.h"
 
 #include <QPushButton>

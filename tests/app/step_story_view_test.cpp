@@ -4,11 +4,11 @@
 #include "app/painted_texts.h"
 #include "app/sample_snapshot.h"
 #include "app/screenshots.h"
-#include "sequence/step_story.h"
-#include "sequence/step_story_view.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/elided_label.h"
+#include "gui/views/sequence/step_story.h"
+#include "gui/views/sequence/step_story_view.h"
 #include "support/registry.h"
-#include "theme/theme.h"
-#include "widgets/elided_label.h"
 
 #include <QAccessible>
 #include <QLabel>

@@ -2,19 +2,19 @@
 
 #include "app/lab_window.h"
 #include "base/rfc3339.h"
-#include "cluster/fire_panel.h"
-#include "events/event_model.h"
-#include "events/events_panel.h"
 #include "explain/alertmanager_log.h"
 #include "explain/played.h"
 #include "explain/words.h"
+#include "gui/inspector/pages/answer_cards.h"
+#include "gui/kit/widgets/card_widget.h"
+#include "gui/operate/cluster/fire_panel.h"
+#include "gui/views/events/event_model.h"
+#include "gui/views/events/events_panel.h"
+#include "gui/views/story/moment_table.h"
+#include "gui/views/story/story_lanes.h"
+#include "gui/views/story/story_page.h"
 #include "host/vocabulary.h"
-#include "pages/answer_cards.h"
-#include "story/moment_table.h"
-#include "story/story_lanes.h"
-#include "story/story_page.h"
 #include "support/registry.h"
-#include "widgets/card_widget.h"
 
 #include <QClipboard>
 #include <QComboBox>

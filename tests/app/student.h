@@ -4,18 +4,18 @@
 // happen with a deadline. Everything goes through mouse and key events.
 
 #include "app/waiting.h"
-#include "guide/guide_panel.h"
-#include "guide/step_card.h"
-#include "inspector/inspector_panel.h"
-#include "pages/card_page.h"
-#include "topology/topology_view.h"
-#include "widgets/card_list.h"
-#include "widgets/tab_strip.h"
-#include "widgets/wrap_label.h"
-#include "window/home_page.h"
-#include "link/lab_controller.h"
-#include "window/lab_page.h"
-#include "window/main_window.h"
+#include "gui/learn/guide/guide_panel.h"
+#include "gui/learn/guide/step_card.h"
+#include "gui/inspector/panel/inspector_panel.h"
+#include "gui/inspector/pages/card_page.h"
+#include "gui/views/topology/topology_view.h"
+#include "gui/kit/widgets/card_list.h"
+#include "gui/kit/widgets/tab_strip.h"
+#include "gui/kit/widgets/wrap_label.h"
+#include "gui/shell/home_page.h"
+#include "gui/session/lab_controller.h"
+#include "gui/shell/lab_page.h"
+#include "gui/shell/main_window.h"
 
 #include <QApplication>
 #include <QMenu>

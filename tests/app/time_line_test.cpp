@@ -2,11 +2,11 @@
 
 #include "app/sample_snapshot.h"
 #include "app/screenshots.h"
-#include "link/playhead.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/session/playhead.h"
+#include "gui/views/timeline/time_bar.h"
+#include "gui/views/timeline/time_line.h"
 #include "support/registry.h"
-#include "theme/theme.h"
-#include "timeline/time_bar.h"
-#include "timeline/time_line.h"
 
 #include <QAccessible>
 #include <QPushButton>

@@ -2,9 +2,9 @@
 // what it brings before it has landed. That is about real sockets: there a packet arrives although time stands still.
 
 #include "app/course_folder.h"
+#include "gui/kit/widgets/markup.h"
+#include "gui/views/topology/sentence_banner.h"
 #include "support/real_time.h"
-#include "topology/sentence_banner.h"
-#include "widgets/markup.h"
 
 #include <algorithm>
 

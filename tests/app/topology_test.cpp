@@ -1,14 +1,14 @@
 // The picture of the cluster: where nodes stand, how it is walked with keys, what travels.
 
 #include "lab/picture/ways.h"
-#include "link/message_animator.h"
-#include "topology/node_texts.h"
-#include "topology/topology_view.h"
+#include "gui/session/message_animator.h"
+#include "gui/views/topology/node_texts.h"
+#include "gui/views/topology/topology_view.h"
 
 #include "app/sample_snapshot.h"
 #include "app/screenshots.h"
 #include "support/registry.h"
-#include "theme/theme.h"
+#include "gui/kit/theme/theme.h"
 
 #include <QMenu>
 #include <QSignalSpy>

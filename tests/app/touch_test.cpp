@@ -1,12 +1,12 @@
 // A finger reaches what a mouse does: menus of the right button, tooltips, and pages that scroll.
 
 #include "app/lab_window.h"
-#include "link/lab_controller.h"
+#include "gui/kit/widgets/tab_strip.h"
+#include "gui/kit/widgets/touch.h"
+#include "gui/session/lab_controller.h"
+#include "gui/shell/lab_page.h"
+#include "gui/views/topology/topology_view.h"
 #include "support/real_time.h"
-#include "topology/topology_view.h"
-#include "widgets/tab_strip.h"
-#include "widgets/touch.h"
-#include "window/lab_page.h"
 
 #include <QLabel>
 #include <QMenu>

@@ -4,16 +4,16 @@
 #include "app/course_folder.h"
 #include "base/words.h"
 #include "base/yaml.h"
-#include "export/export_page.h"
+#include "common/language.h"
+#include "gui/kit/widgets/elided_label.h"
+#include "gui/operate/export/export_page.h"
+#include "gui/teach/present/notes_view.h"
+#include "gui/teach/present/projector_view.h"
+#include "gui/teach/present/stage.h"
+#include "gui/workspace/panes/lab_panes.h"
 #include "host/world.h"
 #include "lab/loading/translation_check.h"
-#include "panes/lab_panes.h"
-#include "present/notes_view.h"
-#include "present/projector_view.h"
-#include "present/stage.h"
-#include "program/language.h"
 #include "support/registry.h"
-#include "widgets/elided_label.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>

@@ -1,9 +1,9 @@
 // What translators may have overlooked: values that a sentence has no place for any more, letters of menus, and buttons
 // that a lab calls otherwise than the window does. What has no translation yet is counted, and stays English.
 
+#include "common/language.h"
 #include "host/world.h"
 #include "lab/loading/translation_check.h"
-#include "program/language.h"
 #include "running/watched_server.h"
 #include "support/registry.h"
 

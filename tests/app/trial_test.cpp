@@ -2,12 +2,12 @@
 // fills its table.
 
 #include "app/lab_window.h"
-#include "configuration/configuration_page.h"
-#include "configuration/file_editor.h"
-#include "guide/lint_list.h"
-#include "guide/rounds_table.h"
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/configuration/file_editor.h"
+#include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/guide/lint_list.h"
+#include "gui/learn/guide/rounds_table.h"
 #include "support/registry.h"
-#include "widgets/wrap_label.h"
 
 #include <QPushButton>
 #include <QTextBlock>

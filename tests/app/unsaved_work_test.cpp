@@ -2,15 +2,15 @@
 
 #include "app/lab_window.h"
 #include "app/own_cluster_files.h"
-#include "cluster/cluster_start.h"
-#include "configuration/configuration_page.h"
-#include "configuration/file_editor.h"
-#include "configuration/flag_list.h"
-#include "export/export_page.h"
-#include "export/pair_list.h"
-#include "export/reasoned_text.h"
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/configuration/file_editor.h"
+#include "gui/inspector/configuration/flag_list.h"
+#include "gui/operate/cluster/cluster_start.h"
+#include "gui/operate/export/export_page.h"
+#include "gui/operate/export/pair_list.h"
+#include "gui/operate/export/reasoned_text.h"
+#include "gui/shell/temporary_folder.h"
 #include "support/registry.h"
-#include "window/temporary_folder.h"
 
 #include <QFileDialog>
 #include <QLineEdit>

@@ -1,9 +1,9 @@
 // A step's slider and a “What if” in the calm view, and a step that waits until it is shown.
 
 #include "app/lab_window.h"
-#include "panes/lab_panes.h"
-#include "runs/variations.h"
-#include "sequence/step_story_view.h"
+#include "gui/views/sequence/step_story_view.h"
+#include "gui/workspace/panes/lab_panes.h"
+#include "gui/workspace/runs/variations.h"
 #include "support/registry.h"
 
 #include <QPushButton>

@@ -1,9 +1,9 @@
 // The past of a run: what is shown of a moment is what was there, and it stays within its room.
 
 #include "app/sample_snapshot.h"
-#include "link/past_moment.h"
-#include "link/view_history.h"
-#include "pages/group_cards.h"
+#include "gui/inspector/pages/group_cards.h"
+#include "gui/session/past_moment.h"
+#include "gui/session/view_history.h"
 #include "support/registry.h"
 
 #include <cmath>

@@ -2,7 +2,7 @@
 
 // How the window's tests wait: for a condition, and never for a time.
 
-#include "widgets/settled_layout.h"
+#include "gui/kit/widgets/settled_layout.h"
 
 #include <QCoreApplication>
 #include <QTest>

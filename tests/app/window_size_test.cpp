@@ -3,13 +3,13 @@
 
 #include "app/clipped.h"
 #include "app/lab_window.h"
-#include "events/events_panel.h"
-#include "panes/edge_tab.h"
-#include "panes/history_panel.h"
-#include "panes/lab_panes.h"
+#include "gui/kit/widgets/tab_strip.h"
+#include "gui/shell/window_place.h"
+#include "gui/views/events/events_panel.h"
+#include "gui/workspace/panes/edge_tab.h"
+#include "gui/workspace/panes/history_panel.h"
+#include "gui/workspace/panes/lab_panes.h"
 #include "support/registry.h"
-#include "widgets/tab_strip.h"
-#include "window/window_place.h"
 
 #include <QAbstractButton>
 #include <QLabel>

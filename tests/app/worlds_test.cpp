@@ -1,10 +1,10 @@
 // The badge in a lab's head: which world its nodes live in, and the way into another one.
 
 #include "app/lab_window.h"
+#include "gui/session/lab_controller.h"
+#include "gui/workspace/runs/worlds.h"
 #include "host/program.h"
 #include "host/world.h"
-#include "link/lab_controller.h"
-#include "runs/worlds.h"
 
 #include <QAction>
 #include <QMenu>

@@ -2,7 +2,7 @@
 // changed in one stays.
 
 #include "app/own_cluster_files.h"
-#include "program/open_cluster.h"
+#include "common/open_cluster.h"
 #include "support/registry.h"
 
 #include <QDateTime>

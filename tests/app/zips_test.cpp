@@ -3,13 +3,13 @@
 #include "app/lab_window.h"
 #include "app/own_cluster_files.h"
 #include "base/zip.h"
-#include "cluster/cluster_page.h"
-#include "cluster/missing_files.h"
-#include "cluster/open_card.h"
-#include "cluster/recent_clusters.h"
-#include "program/data_folder.h"
+#include "common/data_folder.h"
+#include "gui/operate/cluster/cluster_page.h"
+#include "gui/operate/cluster/missing_files.h"
+#include "gui/operate/cluster/open_card.h"
+#include "gui/operate/cluster/recent_clusters.h"
+#include "gui/shell/opening_dialog.h"
 #include "support/registry.h"
-#include "window/opening_dialog.h"
 
 #include <QDirIterator>
 #include <QLabel>

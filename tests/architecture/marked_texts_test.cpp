@@ -88,7 +88,7 @@ private Q_SLOTS:
                     << marked_texts::markedIn(QString::fromUtf8(marked_texts::contentOf(path)));
             }
         }
-        QVERIFY(!m_marked.value("app/window").isEmpty() && !m_marked.value("engine/running").isEmpty());
+        QVERIFY(!m_marked.value("app/gui/shell").isEmpty() && !m_marked.value("engine/running").isEmpty());
     }
 
     void noFolderIsLeftOut_data()

@@ -20,22 +20,17 @@ struct Room {
 const std::vector<Room>& rooms()
 {
     static const std::vector<Room> all{
-        {"app/", "",
-            {
-                {"theme", "program", "charts"},
-                {"platform"},
-                {"widgets", "commands"},
-                {"link", "guide", "course", "story", "main"},
-                {"topology", "timeline", "expression", "pages", "events", "accessibility"},
-                {"configuration", "query", "sequence", "report"},
-                {"figures", "cluster", "export"},
-                {"inspector"},
-                {"panes"},
-                {"recordings", "present", "runs", "watching", "drill", "sharing"},
-                {"classroom"},
-                {"window"},
-                {"window_main"},
-            }},
+        {"app/", "", {{"common"}, {"cli"}, {"gui", "main"}, {"window_main"}}},
+        {"app/gui/", "gui/",
+            {{"kit"}, {"session"}, {"views"}, {"inspector", "learn"}, {"workspace"}, {"teach", "operate"}, {"shell"}}},
+        {"app/gui/kit/", "gui/kit/", {{"theme", "charts"}, {"platform"}, {"widgets"}}},
+        {"app/gui/views/", "gui/views/", {{"topology", "timeline", "events", "accessibility", "story"}, {"sequence"}}},
+        {"app/gui/inspector/", "gui/inspector/",
+            {{"pages", "expression"}, {"configuration", "query"}, {"figures"}, {"panel"}}},
+        {"app/gui/learn/", "gui/learn/", {{"guide", "course"}, {"report"}}},
+        {"app/gui/workspace/", "gui/workspace/", {{"panes"}, {"runs", "recordings"}}},
+        {"app/gui/teach/", "gui/teach/", {{"present"}, {"classroom"}}},
+        {"app/gui/operate/", "gui/operate/", {{"cluster", "drill", "export", "watching", "sharing"}}},
         {"engine/lab/", "lab/",
             {
                 {"exercise", "silence_file"},
@@ -93,7 +88,7 @@ const std::vector<Room>& rooms()
     return all;
 }
 
-/// "window/lab_page.cpp" → "window"; "server.h" → "server".
+/// "gui/shell/lab_page.cpp" → "window"; "server.h" → "server".
 std::string_view partOf(std::string_view path)
 {
     const auto slash = path.find('/');
@@ -119,11 +114,11 @@ std::string checkRoom(std::string_view path, std::string_view header)
         if (!from)
             return std::string(partOf(inside)) + " has no floor in " + std::string(room.folder);
         if (!header.starts_with(room.prefix))
-            return {};
+            continue;
         const auto target = header.substr(room.prefix.size());
         const auto to = floorOf(room, target);
         if (!to || partOf(inside) == partOf(target) || *to < *from)
-            return {};
+            continue;
         return std::string(inside) + " includes " + std::string(header) + ", which does not stand below it";
     }
     return {};

@@ -7,7 +7,7 @@
 
 namespace halab::test {
 
-/// What is wrong with an include; empty = nothing. `path` is that of the including file, "app/window/lab_page.cpp".
+/// What is wrong with an include; empty = nothing. `path` is that of the including file, "app/gui/shell/lab_page.cpp".
 std::string checkRoom(std::string_view path, std::string_view header);
 
 } // namespace halab::test

@@ -61,14 +61,14 @@ namespace {
         "high_resolution_clock", "std::rand", "srand", "random_device", "mt19937", "getenv", "::socket", "::bind", "gettimeofday",
         "clock_gettime", "std::time(", "sleep_for", "std::thread"};
 
-    /// Where a desktop and a browser's tab differ, which only app/platform knows. A tab waits in no loop of its own: a
+    /// Where a desktop and a browser's tab differ, which only app/gui/kit/platform knows. A tab waits in no loop of its own: a
     /// dialog or a menu is opened, and calls back. What only the command line uses may do as it likes.
     constexpr std::array<std::string_view, 8> platformWords{
         "exec(", "QFileDialog", "QProcess", "QThreadPool", "QDrag", "QChart", "__EMSCRIPTEN__", "Q_OS_WASM"};
 
     bool isPlatforms(std::string_view path)
     {
-        constexpr std::array<std::string_view, 3> places{"app/platform/", "app/commands/", "app/program/"};
+        constexpr std::array<std::string_view, 3> places{"app/gui/kit/platform/", "app/cli/", "app/common/"};
         return std::any_of(places.begin(), places.end(), [&](std::string_view place) { return path.starts_with(place); });
     }
 
@@ -238,7 +238,7 @@ std::vector<Violation> checkSource(std::string_view path, std::string_view text)
                 violations.push_back({std::string(path), number, "names " + std::string(word) + ", which only a Host may"});
         for (const auto word : platformWords)
             if (folder == "app" && !isPlatforms(path) && containsWord(line, word))
-                violations.push_back({std::string(path), number, "names " + std::string(word) + ", which only app/platform may"});
+                violations.push_back({std::string(path), number, "names " + std::string(word) + ", which only app/gui/kit/platform may"});
     }
     return violations;
 }

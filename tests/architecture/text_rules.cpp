@@ -22,7 +22,7 @@ const std::vector<Door>& doors()
             {"printf", "fprintf", "vprintf", "vfprintf", "dprintf", "puts", "fputs", "putchar", "putc", "fputc",
                 "fwrite", "perror", "std::cout", "std::cerr", "std::clog", "QTextStream", "qDebug", "qInfo", "qWarning",
                 "qCritical"},
-            {"app/program/terminal.cpp"}, "terminal.h"},
+            {"app/common/terminal.cpp"}, "terminal.h"},
         {"engine/",
             {"fprintf", "vfprintf", "dprintf", "puts", "fputs", "putchar", "fwrite", "perror", "std::cout", "std::cerr",
                 "std::clog", "qDebug", "qInfo", "qWarning", "qCritical"},
@@ -30,7 +30,7 @@ const std::vector<Door>& doors()
         {"app/",
             {"RichText", "AutoText", "MarkdownText", "setHtml", "setMarkdown", "insertHtml", "appendHtml", "toHtml",
                 "mightBeRichText", "QStaticText", "QTextBrowser", "QGraphicsTextItem", "aboutQt"},
-            {"app/widgets/markup.cpp", "app/widgets/shown_text.cpp"}, "markup.h"},
+            {"app/gui/kit/widgets/markup.cpp", "app/gui/kit/widgets/shown_text.cpp"}, "markup.h"},
     };
     return all;
 }
@@ -65,9 +65,9 @@ bool hasForeignMnemonic(std::string_view statement)
 }
 
 /// Labels of our own that come from a table or a parameter.
-constexpr std::string_view ownLabels[] = {"app/widgets/tab_strip.cpp", "app/widgets/card_widget.cpp",
-    "app/window/fault_menu.cpp", "app/panes/time_buttons.cpp", "app/window/language_menu.cpp",
-    "app/accessibility/accessibility_menu.cpp"};
+constexpr std::string_view ownLabels[] = {"app/gui/kit/widgets/tab_strip.cpp", "app/gui/kit/widgets/card_widget.cpp",
+    "app/gui/shell/fault_menu.cpp", "app/gui/workspace/panes/time_buttons.cpp", "app/gui/shell/language_menu.cpp",
+    "app/gui/views/accessibility/accessibility_menu.cpp"};
 
 void checkStatement(std::string_view path, std::string_view statement, int line, std::vector<Violation>& violations)
 {

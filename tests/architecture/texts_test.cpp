@@ -42,17 +42,17 @@ private Q_SLOTS:
     {
         rows();
         const auto row = [](const char* path, const char* text) { QTest::newRow(text) << path << text; };
-        row("app/commands/run.cpp", "std::printf(\"%s\", name.c_str());");
-        row("app/commands/run.cpp", "std::fputs(name.c_str(), stdout);");
-        row("app/window/x.cpp", "qWarning() << name;");
+        row("app/cli/run.cpp", "std::printf(\"%s\", name.c_str());");
+        row("app/cli/run.cpp", "std::fputs(name.c_str(), stdout);");
+        row("app/gui/shell/x.cpp", "qWarning() << name;");
         row("engine/lab/x.cpp", "std::cerr << name;");
-        row("app/window/x.cpp", "label->setTextFormat(Qt::RichText);");
-        row("app/window/x.cpp", "page->setHtml(text);");
-        row("app/window/x.cpp", "label->setText(QString::fromStdString(alert.name));");
-        row("app/window/x.cpp", "setToolTip(tr(\"%1 is silenced\")\n    .arg(QString::fromStdString(name)));");
-        row("app/window/x.cpp", "QMessageBox::warning(this, tr(\"Lab\"), QString::fromStdString(error));");
-        row("app/window/x.cpp", "menu->addAction(lab.title);");
-        row("app/window/x.cpp", "auto* button = new QPushButton(choice, this);");
+        row("app/gui/shell/x.cpp", "label->setTextFormat(Qt::RichText);");
+        row("app/gui/shell/x.cpp", "page->setHtml(text);");
+        row("app/gui/shell/x.cpp", "label->setText(QString::fromStdString(alert.name));");
+        row("app/gui/shell/x.cpp", "setToolTip(tr(\"%1 is silenced\")\n    .arg(QString::fromStdString(name)));");
+        row("app/gui/shell/x.cpp", "QMessageBox::warning(this, tr(\"Lab\"), QString::fromStdString(error));");
+        row("app/gui/shell/x.cpp", "menu->addAction(lab.title);");
+        row("app/gui/shell/x.cpp", "auto* button = new QPushButton(choice, this);");
         row("engine/alertmanager/ui/x.js", "row.innerHTML = alert.name;");
         row("engine/receiver/x.cpp", "send(\"text/html\", \"<p>\" + name);");
     }
@@ -67,10 +67,12 @@ private Q_SLOTS:
     {
         rows();
         const auto row = [](const char* path, const char* text) { QTest::newRow(text) << path << text; };
-        row("app/program/terminal.cpp", "std::fputs(text, stdout);");
-        row("app/commands/run.cpp", "std::snprintf(out, sizeof out, \"%d\", 1); // no printf");
-        row("app/window/x.cpp", "label->setText(shownText(alert.name)); m_key = QString::fromStdString(alert.name);");
-        row("app/window/x.cpp", "menu->addAction(tr(\"&Copy\"), this); menu->addAction(shownName(lab.title), this);");
+        row("app/common/terminal.cpp", "std::fputs(text, stdout);");
+        row("app/cli/run.cpp", "std::snprintf(out, sizeof out, \"%d\", 1); // no printf");
+        row("app/gui/shell/x.cpp",
+            "label->setText(shownText(alert.name)); m_key = QString::fromStdString(alert.name);");
+        row("app/gui/shell/x.cpp",
+            "menu->addAction(tr(\"&Copy\"), this); menu->addAction(shownName(lab.title), this);");
         row("engine/alertmanager/ui/x.js", "row.textContent = alert.name; // evaluated");
         row("engine/receiver/x.cpp", "#include \"base/html.h\"\nsend(\"text/html\", \"<p>\" + escapeHtml(name));");
     }

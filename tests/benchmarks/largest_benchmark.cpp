@@ -5,12 +5,12 @@
 //     QT_QPA_PLATFORM=offscreen benchmark_largest [loopback|simulated [nodes]]
 
 #include "benchmarks/usage.h"
-#include "link/lab_controller.h"
-#include "theme/theme.h"
-#include "topology/topology_view.h"
-#include "window/lab_opener.h"
-#include "window/lab_page.h"
-#include "window/main_window.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/session/lab_controller.h"
+#include "gui/shell/lab_opener.h"
+#include "gui/shell/lab_page.h"
+#include "gui/shell/main_window.h"
+#include "gui/views/topology/topology_view.h"
 
 #include <QApplication>
 #include <QDir>

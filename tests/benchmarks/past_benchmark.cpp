@@ -6,13 +6,13 @@
 
 #include "benchmarks/usage.h"
 #include "deploy/rules/lab_linter.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/session/lab_controller.h"
+#include "gui/shell/lab_opener.h"
+#include "gui/shell/main_window.h"
 #include "lab/exercise/exercise.h"
 #include "lab/journal/repeat.h"
 #include "lab/runner/runner.h"
-#include "link/lab_controller.h"
-#include "theme/theme.h"
-#include "window/lab_opener.h"
-#include "window/main_window.h"
 
 #include <QApplication>
 #include <QDir>

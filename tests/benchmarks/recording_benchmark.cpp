@@ -5,14 +5,14 @@
 //     benchmark_recording [MINUTES]
 
 #include "benchmarks/usage.h"
-#include "events/event_model.h"
+#include "gui/inspector/pages/group_cards.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/session/past_moment.h"
+#include "gui/session/view_history.h"
+#include "gui/views/events/event_model.h"
+#include "gui/views/topology/topology_view.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
-#include "link/past_moment.h"
-#include "link/view_history.h"
-#include "pages/group_cards.h"
-#include "theme/theme.h"
-#include "topology/topology_view.h"
 
 #include <QApplication>
 #include <QImage>

@@ -4,9 +4,9 @@
 //     QT_QPA_PLATFORM=offscreen benchmark_topology [ROUNDS]
 
 #include "host/vocabulary.h"
-#include "theme/theme.h"
-#include "link/message_animator.h"
-#include "topology/topology_view.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/session/message_animator.h"
+#include "gui/views/topology/topology_view.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

@@ -3,8 +3,8 @@
 //
 //     QT_QPA_PLATFORM=offscreen benchmark_window [TIMING]
 
-#include "link/lab_controller.h"
-#include "window/main_window.h"
+#include "gui/session/lab_controller.h"
+#include "gui/shell/main_window.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

@@ -4,9 +4,9 @@
 //     QT_QPA_PLATFORM=offscreen benchmark_running [LAB [NODE]]
 
 #include "benchmarks/usage.h"
-#include "link/lab_controller.h"
-#include "theme/theme.h"
-#include "window/main_window.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/session/lab_controller.h"
+#include "gui/shell/main_window.h"
 
 #include <QApplication>
 #include <QEventLoop>

@@ -1,5 +1,5 @@
 // The page's address, its history, and what the tab keeps over a reload. The program decides what they say:
-// app/platform/address.h and app/platform/tab_storage.h describe these two objects. They are declared with `var`, since
+// app/gui/kit/platform/address.h and app/gui/kit/platform/tab_storage.h describe these two objects. They are declared with `var`, since
 // the program looks for them in the global object.
 'use strict';
 

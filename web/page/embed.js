@@ -1,5 +1,5 @@
 // ?embed: the page is a guest in a blog or a runbook. It keeps nothing, lets the outer page scroll, and rests while it
-// is out of view. The program looks for `embedding` in the global object (app/platform/frame.h).
+// is out of view. The program looks for `embedding` in the global object (app/gui/kit/platform/frame.h).
 'use strict';
 
 var embedding = (() => {

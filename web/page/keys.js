@@ -1,5 +1,5 @@
 // The keyboard. In a frame, the program gets it only by a click or by Tab, and Tab leads out again at both ends.
-// The program looks for `keyboard` in the global object (app/platform/frame.h).
+// The program looks for `keyboard` in the global object (app/gui/kit/platform/frame.h).
 'use strict';
 
 var keyboard = (() => {

@@ -1,5 +1,5 @@
 // A page that `halab pack` has written declares `pack` in its head. The program looks for `packing` in the global
-// object (app/platform/packing.h). In a SCORM package, progress is the platform's, and none stays in the browser.
+// object (app/gui/kit/platform/packing.h). In a SCORM package, progress is the platform's, and none stays in the browser.
 'use strict';
 
 var packing = (() => {

@@ -1,5 +1,5 @@
 // Gives a screen reader the program's windows, which are only pictures in this page: as unseen elements that lie over
-// them (app/accessibility/page_tree.h), and a log of announcements. Names become text nodes and attributes, never markup.
+// them (app/gui/views/accessibility/page_tree.h), and a log of announcements. Names become text nodes and attributes, never markup.
 'use strict';
 
 /**

@@ -90,7 +90,7 @@ function beginScormVisit(api, tell, now) {
     tell('review');
   }
 
-  /** app/platform/packing.h. @param {string} reached @param {number} points @param {string} place @param {string} data */
+  /** app/gui/kit/platform/packing.h. @param {string} reached @param {number} points @param {string} place @param {string} data */
   function report(reached, points, place, data) {
     if (!isOpen || !isCounted)
       return;

@@ -1,4 +1,4 @@
-// What the browser keeps for the program (app/platform/storage.h): settings in localStorage, and the files of the home
+// What the browser keeps for the program (app/gui/kit/platform/storage.h): settings in localStorage, and the files of the home
 // folder in IndexedDB. Several tabs share both. Where the browser refuses, all stays in this tab's memory.
 'use strict';
 

@@ -1,8 +1,8 @@
 #pragma once
 
 // The kinds of nodes that a lab can have: one table, over which everything in the lab walks. A new kind needs a value
-// in NodeKind, an entry here, its program, and an entry in app/theme/kind_looks.cpp, which says how the window shows
-// it.
+// in NodeKind, an entry here, its program, and an entry in app/gui/kit/theme/kind_looks.cpp, which says how the window
+// shows it.
 
 #include "host/host.h"
 #include "host/node.h"

@@ -1,0 +1,136 @@
+// halab labs: what there is to play. A shell that completes a lab's name asks here, too.
+
+#include "base/visible.h"
+#include "cli/commands.h"
+#include "common/data_folder.h"
+#include "common/lab_names.h"
+#include "common/own_labs.h"
+#include "common/terminal.h"
+#include "host/disk.h"
+#include "host/world.h"
+#include "lab/loading/course.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+
+#include <algorithm>
+#include <iterator>
+#include <optional>
+#include <unistd.h>
+
+namespace halab::app {
+
+namespace labs_detail {
+
+/// By chapters, in teaching order.
+lab::Course wholeCourse()
+{
+    // Completion asks before a command has an event loop, and a machine's host needs one.
+    std::optional<QCoreApplication> application;
+    int argc = 1;
+    char name[] = "halab";
+    char* argv[] = {name, nullptr};
+    if (QCoreApplication::instance() == nullptr)
+        application.emplace(argc, argv);
+    const auto machine = makeMachineHost();
+    auto course = lab::findCourse(machine->host().disk(), labsFolder());
+    for (auto& chapter : course.chapters)
+        for (auto& one : chapter.exercises) // `halab run` knows a lab by its folder's name
+            one.id = QFileInfo(QString::fromStdString(one.folder)).fileName().toStdString();
+    lab::Chapter own{.title = "Your own labs", .needs = {}, .exercises = {}};
+    for (const auto& folder : ownLabFolders()) {
+        own.exercises.push_back(lab::summarizeExercise(machine->host().disk(), folder.toStdString()));
+        own.exercises.back().id = ownLabName(folder).toStdString();
+    }
+    if (!own.exercises.empty())
+        course.chapters.push_back(std::move(own));
+    return course;
+}
+
+std::vector<lab::ExerciseSummary> allLabs()
+{
+    std::vector<lab::ExerciseSummary> labs;
+    auto course = wholeCourse();
+    for (auto& chapter : course.chapters)
+        std::move(chapter.exercises.begin(), chapter.exercises.end(), std::back_inserter(labs));
+    return labs;
+}
+
+/// A line a lab: its name, and its title behind the longest name.
+void printLabs(const std::vector<lab::ExerciseSummary>& labs, std::size_t width, const std::string& indent)
+{
+    for (const auto& one : labs) {
+        const auto about =
+            one.error.empty() ? one.title : "cannot be read: " + one.error.substr(0, one.error.find('\n'));
+        auto line = indent;
+        line += one.id;
+        line.append(width + 2 - one.id.size(), ' ');
+        line += about;
+        terminal::line(line);
+    }
+}
+
+} // namespace labs_detail
+
+void offerLabs(Flags& flags, const std::vector<std::string>& given)
+{
+    const auto isGiven = [&given](const std::string& name) {
+        return std::find(given.begin(), given.end(), name) != given.end();
+    };
+    flags.offer("LAB", [isGiven] {
+        std::vector<Flags::Offer> offers;
+        for (const auto& one : labs_detail::allLabs())
+            if (!isGiven(one.id))
+                offers.push_back({one.id, visibleLine(one.title)});
+        return offers;
+    });
+    flags.offer("timing", [isGiven, &given] {
+        std::vector<Flags::Offer> offers;
+        for (const auto& one : labs_detail::allLabs()) {
+            for (const auto& timing : one.timings) {
+                const auto isTiming = [&](const Flags::Offer& offer) { return offer.word == timing; };
+                if ((given.empty() || isGiven(one.id)) && std::none_of(offers.begin(), offers.end(), isTiming))
+                    offers.push_back({visibleLine(timing), {}});
+            }
+        }
+        return offers;
+    });
+}
+
+int listLabs(const Arguments& arguments)
+{
+    Flags flags("halab labs", "Lists the labs with their names and titles. Other commands take the name.");
+    if (const auto status = flags.parse(arguments); !status) {
+        terminal::error("halab labs", status.error().toString() + ", try --help");
+        return 2;
+    }
+    if (flags.helpWanted()) {
+        terminal::page(flags.help());
+        return 0;
+    }
+    const auto course = labs_detail::wholeCourse();
+    if (course.chapters.empty()) {
+        terminal::error("halab labs",
+            "no labs found, neither next to this program nor in the data folders of this system; install HA Lab again");
+        return 1;
+    }
+    if (course.mistake)
+        terminal::error("halab labs",
+            "the labs are listed without chapters, because course.yaml cannot be read: " + course.mistake->toString());
+    std::size_t width = 0;
+    for (const auto& chapter : course.chapters)
+        for (const auto& one : chapter.exercises)
+            width = std::max(width, one.id.size());
+    const bool hasHeadings = isatty(STDOUT_FILENO) == 1 && course.chapters.size() > 1; // a script gets the labs alone
+    for (const auto& chapter : course.chapters) {
+        if (hasHeadings) {
+            if (&chapter != &course.chapters.front())
+                terminal::line("");
+            terminal::line(chapter.title.empty() ? "More exercises" : chapter.title);
+        }
+        labs_detail::printLabs(chapter.exercises, width, hasHeadings ? "  " : "");
+    }
+    return 0;
+}
+
+} // namespace halab::app

@@ -1,0 +1,67 @@
+// halab new NAME|FOLDER: writes a small lab that works.
+
+#include "base/flags.h"
+#include "cli/commands.h"
+#include "common/new_lab.h"
+#include "common/terminal.h"
+
+#include <QDir>
+#include <QRegularExpression>
+
+namespace halab::app {
+
+namespace new_command_detail {
+
+int complain(const std::string& message, int code)
+{
+    terminal::error("halab new", message);
+    return code;
+}
+
+/// As it has to be typed in a shell.
+std::string typed(const std::string& word)
+{
+    static const QRegularExpression plain(QStringLiteral("\\A[\\w./-]+\\z"));
+    auto text = QString::fromStdString(word);
+    return plain.match(text).hasMatch() ? word : "'" + text.replace(u'\'', QStringLiteral("'\\''")).toStdString() + "'";
+}
+
+} // namespace new_command_detail
+
+int newLab(const Arguments& arguments)
+{
+    namespace detail = new_command_detail;
+    std::vector<std::string> names;
+    Flags flags("halab new",
+        "Writes a small lab that works, for you to change: an app, a Prometheus, two Alertmanagers, an action and a "
+        "question. It never overwrites files. Exit code: 0 written, 1 not written, 2 wrong use.");
+    flags.arguments("NAME", names,
+        "The name of the lab, such as first-steps. It is written to your folder of own labs, and appears on the start "
+        "page. To write it somewhere else, give a path with a slash: ./first-steps.");
+    if (const auto status = flags.parse(arguments); !status)
+        return detail::complain(status.error().toString() + ", try --help", 2);
+    if (flags.helpWanted()) {
+        terminal::page(flags.help());
+        return 0;
+    }
+    if (names.size() != 1)
+        return detail::complain("give one name or folder, such as: halab new first-steps", 2);
+    const auto& name = names.front();
+    const bool isPath = name == "." || name.find('/') != std::string::npos;
+    const auto folder = isPath ? Result<std::string>(QDir(QString::fromStdString(name)).absolutePath().toStdString())
+                               : folderForNewLab(name);
+    if (!folder)
+        return detail::complain(folder.error().toString(), 2);
+    if (const auto written = writeNewLab(*folder); !written)
+        return detail::complain("the lab was not written: " + written.error().toString(), 1);
+    const auto word = detail::typed(name);
+    terminal::line("Wrote a new lab to " + *folder);
+    terminal::line("Edit its lab.yaml, then:");
+    terminal::line("  halab lint " + word + "     finds mistakes");
+    terminal::line("  halab grade " + word + "    checks that its solution works");
+    terminal::line(isPath ? "  halab " + word + "          opens it in the window"
+                          : "It is on the start page of halab, under “Your own labs”.");
+    return 0;
+}
+
+} // namespace halab::app

@@ -1,0 +1,171 @@
+// halab pack: the page with a chosen list of exercises, as a folder for a web server or as a SCORM package.
+
+#include "base/flags.h"
+#include "base/visible.h"
+#include "cli/advice.h"
+#include "cli/commands.h"
+#include "common/course_pack.h"
+#include "common/data_folder.h"
+#include "common/lab_names.h"
+#include "common/lab_opening.h"
+#include "common/own_labs.h"
+#include "common/terminal.h"
+#include "host/world.h"
+#include "lab/loading/loader.h"
+#include "redact/redactor.h"
+
+#include <QDir>
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace pack_command {
+
+constexpr char about[] =
+    "Writes HA Lab's web page with only the exercises that you name, in this order. Your own labs can be among them. "
+    "The result is a folder for any web server, or with --scorm a SCORM 1.2 package for a learning platform. Exit "
+    "code: 0 written, 1 not written, 2 wrong use.";
+
+int complain(const std::string& message, int code)
+{
+    terminal::error("halab pack", message + (code == 2 ? ", try --help" : ""));
+    return code;
+}
+
+/// Empty if nothing is.
+std::string whatIsWrong(const CoursePack& pack, const std::vector<std::string>& names, const std::string& output)
+{
+    if (names.empty())
+        return "name the labs to pack";
+    if (names.size() > CoursePack::labsMax)
+        return "at most " + std::to_string(CoursePack::labsMax) + " labs can be packed";
+    if (output.empty())
+        return pack.isScorm ? "--output=FILE.zip is needed" : "--output=FOLDER is needed";
+    if (QString::fromStdString(output).endsWith(u".zip", Qt::CaseInsensitive) != pack.isScorm)
+        return pack.isScorm ? "with --scorm, --output must end with .zip" : "--output names a .zip, so add --scorm";
+    if (visibleLine(pack.title) != pack.title ||
+        std::size_t(QString::fromStdString(pack.title).size()) > CoursePack::titleLettersMax)
+        return "--title must be one line of at most " + std::to_string(CoursePack::titleLettersMax) + " letters";
+    return {};
+}
+
+/// Prints what `halab lint` says about an own lab, and where it seems to have a secret.
+Result<CoursePack::Lab> readForPack(const Disk& disk, const std::string& name)
+{
+    const auto folder = findLab(name);
+    HALAB_TRY(folder);
+    const auto path = QDir::cleanPath(QString::fromStdString(*folder));
+    if (isProgramsOwn(*folder))
+        return CoursePack::Lab{.name = QFileInfo(path).fileName().toStdString()};
+    if (!lintLab(disk, *folder))
+        return fail(ErrorKind::InvalidInput, name + " has errors, so nothing was written");
+    if (lab::summarizeExercise(disk, *folder).isCluster)
+        return fail(ErrorKind::InvalidInput, name + " is a cluster without steps. Only exercises can be packed");
+    const auto bundle = lab::LabBundle::read(disk, *folder);
+    HALAB_TRY(bundle);
+    CoursePack::Lab lab{.name = ownLabId(path).section(u'.', 1).toStdString(), .own = bundle->withoutNotes()};
+    for (const auto& [file, text] : lab.own->files())
+        for (const int line : redact::findLinesWithSecrets(file, text))
+            terminal::line(path.toStdString() + "/" + file + ":" + std::to_string(line) +
+                ": warning: this looks like a secret, and everybody who gets the page can read it [secret]");
+    return lab;
+}
+
+/// Whether `halab pack` has written it.
+bool isEarlierPack(const Disk& disk, const std::string& output, bool isZip)
+{
+    constexpr std::size_t firstName = 30; // in a .zip
+    return isZip ? disk.readRange(output, firstName, packListName.size()).value_or("") == packListName
+                 : disk.exists(output + "/" + std::string(packListName));
+}
+
+Status checkOutput(const Disk& disk, const std::string& output, bool isZip, bool mayReplace)
+{
+    const QFileInfo there(QString::fromStdString(output));
+    const auto everything = QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot;
+    if (there.exists() ? !isZip && there.isDir() && QDir(there.filePath()).isEmpty(everything) : !there.isSymLink())
+        return {};
+    if (!isEarlierPack(disk, output, isZip))
+        return fail(ErrorKind::InvalidInput,
+            output + " is there already, and halab pack has not written it. Choose " +
+                (isZip ? "another name" : "a new or empty folder"));
+    if (!mayReplace)
+        return fail(ErrorKind::InvalidInput, output + " holds an earlier pack; add --replace to overwrite it");
+    return {};
+}
+
+/// What an earlier pack has listed, and this one does not have, is removed. Other files stay.
+Status writeFolder(Disk& disk, const std::string& output, const std::vector<ZipEntry>& files)
+{
+    const QDir folder(QString::fromStdString(output));
+    const auto earlier = QString::fromStdString(disk.read(output + "/" + std::string(packListName)).value_or(""));
+    FileChanges changes;
+    for (const auto& name : folder.entryList(QDir::Files))
+        if (earlier.split(u'\n').contains(name))
+            changes.files[output + "/" + name.toStdString()] = {std::nullopt};
+    for (const auto& file : files)
+        changes.files[output + "/" + file.name] = {file.bytes};
+    return disk.apply(changes);
+}
+
+Status packInto(const std::string& output, CoursePack pack, const std::vector<std::string>& names,
+    const std::string& page, bool mayReplace)
+{
+    if (page.empty())
+        return fail(ErrorKind::NotFound,
+            "this installation has no web page. Unpack halab-VERSION-web.tar.gz of this release, or run web/build.sh "
+            "in the source of HA Lab. Then name the page's folder with --folder");
+    const auto machine = makeMachineHost();
+    auto& disk = machine->host().disk();
+    HALAB_TRY(checkOutput(disk, output, pack.isScorm, mayReplace));
+    for (const auto& name : names) {
+        auto lab = readForPack(disk, name);
+        HALAB_TRY(lab);
+        if (std::ranges::count(pack.labs, lab->name, &CoursePack::Lab::name) > 0)
+            return fail(ErrorKind::InvalidInput,
+                "two labs are called " + lab->name + ". Name each lab once, or rename one of the folders");
+        pack.labs.push_back(std::move(*lab));
+    }
+    const auto files = packedPage(pack, disk, page);
+    HALAB_TRY(files);
+    HALAB_TRY(pack.isScorm ? disk.replace(output, zipOf(*files)) : writeFolder(disk, output, *files));
+    terminal::line("Wrote " + output + " with these exercises:");
+    for (const auto& lab : pack.labs)
+        terminal::line("  " + lab.name + (lab.own ? " (your own)" : ""));
+    terminal::line(pack.isScorm ? "Upload it to your learning platform as a SCORM 1.2 package, and try it as a learner."
+                                : "Copy the folder to a web server. To try it here: halab serve --folder " + output);
+    return {};
+}
+
+} // namespace pack_command
+
+int packPage(const Arguments& arguments)
+{
+    namespace detail = pack_command;
+    CoursePack pack;
+    std::vector<std::string> names;
+    std::string output, page;
+    bool mayReplace = false;
+    Flags flags("halab pack", detail::about);
+    flags.string("output", output, "The folder to write, which must be new or empty. With --scorm, the .zip file.");
+    flags.boolean("scorm", pack.isScorm, "Write a SCORM 1.2 package, which reports progress and points.");
+    flags.string("title", pack.title, "The title of the course, on its start page and in a learning platform.");
+    flags.boolean("replace", mayReplace, "Overwrite an earlier pack. Nothing else is ever overwritten.");
+    flags.string("folder", page, "Folder with the page. Default: the page that came with HA Lab.");
+    flags.arguments("LAB", names, "Names of labs, or the folders of your own.");
+    offerLabs(flags, names);
+    if (const auto status = flags.parse(arguments); !status)
+        return detail::complain(status.error().toString(), 2);
+    if (flags.helpWanted()) {
+        terminal::page(flags.help());
+        return 0;
+    }
+    if (const auto wrong = detail::whatIsWrong(pack, names, output); !wrong.empty())
+        return detail::complain(wrong, 2);
+    const auto packed = detail::packInto(output, pack, names, page.empty() ? webFolder() : page, mayReplace);
+    return packed ? 0 : detail::complain(packed.error().toString(), 1);
+}
+
+} // namespace halab::app

@@ -1,0 +1,341 @@
+#include "cli/progress.h"
+
+#include "base/human_duration.h"
+#include "base/text.h"
+#include "base/visible.h"
+#include "host/vocabulary.h"
+#include "lab/checks/judge.h"
+#include "lab/exercise/code_blocks.h"
+#include "lab/exercise/exercise.h"
+#include "lab/exercise/snapshot.h"
+#include "lab/runner/runner.h"
+#include "lab/words/event_words.h"
+#include "common/terminal.h"
+#include "redact/messages.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <sstream>
+#include <utility>
+
+namespace halab::app {
+
+namespace progress_detail {
+
+const char* mark(lab::Verdict verdict)
+{
+    return verdict == lab::Verdict::Pass ? "✔" : verdict == lab::Verdict::Fail ? "✖" : "○";
+}
+
+/// Fits a terminal: `width` columns of UTF-8 text.
+std::string cut(const std::string& text, std::size_t width)
+{
+    std::size_t columns = 0;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const bool begins = (static_cast<unsigned char>(text[i]) & 0xC0) != 0x80;
+        if (begins && ++columns > width)
+            return text.substr(0, i) + "…";
+    }
+    return text;
+}
+
+/// Markdown's emphasis means nothing on a terminal.
+std::string plain(const std::string& text)
+{
+    std::string out;
+    for (const char c : text) {
+        if (c != '*' && c != '`')
+            out += c;
+    }
+    return out;
+}
+
+/// A lab's text must not look like a line of ours.
+bool beginsWithOurSign(const std::string& word)
+{
+    return std::ranges::any_of(std::initializer_list<const char*>{"✔", "✖", "○", "⧗", "▶", "…"},
+        [&](const char* sign) { return word.starts_with(sign); });
+}
+
+/// Lines of at most `width` columns. A paragraph and an item of a list each begin one.
+std::string wrapped(const std::string& text, std::size_t width)
+{
+    std::string out, line;
+    for (const auto& paragraph : splitAt(text, '\n')) {
+        std::istringstream words(paragraph);
+        bool isFirst = true;
+        for (std::string word; words >> word; isFirst = false) {
+            if (!line.empty() && !beginsWithOurSign(word) && (isFirst || line.size() + 1 + word.size() > width))
+                out += std::exchange(line, {}) + "\n";
+            line += (line.empty() ? "" : " ") + word;
+        }
+    }
+    return out + line;
+}
+
+/// A lab's text for a terminal: its words wrapped, its blocks of code line by line.
+std::string laidOut(const std::string& text, std::size_t width)
+{
+    std::string out;
+    std::size_t at = 0;
+    for (const auto& block : lab::codeBlocksIn(text)) {
+        if (const auto before = wrapped(plain(text.substr(at, block.begin - at)), width); !before.empty())
+            out += before + "\n";
+        for (const auto& line : block.lines)
+            out += "    " + line + "\n";
+        at = block.end;
+    }
+    return out + wrapped(plain(text.substr(at)), width);
+}
+
+std::string whole(Duration d) { return std::to_string(static_cast<long long>(seconds(d))) + " s"; }
+
+/// "  (prometheus-1, prometheus.yml, line 8)"
+std::string placeOf(const lab::QuestionView& question, const std::string& choice)
+{
+    const auto place = question.places.find(choice);
+    if (place == question.places.end())
+        return {};
+    const auto& [node, file, line] = place->second;
+    return "  (" + node + ", " + (file.empty() ? "flags" : file.substr(file.rfind('/') + 1) + ", line " + std::to_string(line)) +
+        ")";
+}
+
+/// "✔ prometheus-1 stopped       1 notification  after 4.5 s"
+std::string lineOf(const lab::RoundView& round, const std::vector<lab::RoundView>& all)
+{
+    std::size_t width = 0;
+    for (const auto& one : all)
+        width = std::max(width, one.title.size());
+    auto out = std::string(mark(round.verdict)) + " " + round.title;
+    if (round.told < 0)
+        return out;
+    out += std::string(width - round.title.size() + 2, ' ') + std::to_string(round.told) +
+        (round.told == 1 ? " notification" : " notifications");
+    if (round.told > 0)
+        out += "  after " + formatHumanDuration(round.after);
+    return out + (round.verdict == lab::Verdict::Fail && !round.text.empty() ? "  " + round.text : "");
+}
+
+/// "prometheus-1, rules.yml, line 4"
+std::string placeOf(const lab::LintFinding& finding)
+{
+    if (finding.file.empty())
+        return finding.node + ", flags";
+    return finding.node + ", " + finding.file.substr(finding.file.rfind('/') + 1) + ", line " + std::to_string(finding.line);
+}
+
+} // namespace progress_detail
+
+Progress::Progress(lab::Session& session, bool live) : m_session(&session), m_live(live)
+{
+    subscribe();
+}
+
+Progress::~Progress()
+{
+    if (m_session)
+        leave();
+}
+
+void Progress::subscribe()
+{
+    m_subscription = m_session->world().trace().subscribe([this](const Event& event) { say(event); });
+}
+
+void Progress::leave()
+{
+    const auto guide = m_session->runner().view();
+    m_session->world().trace().unsubscribe(m_subscription);
+    m_session = nullptr;
+    if (guide.currentStep < 0)
+        return;
+    // The steps before it are known; it is told anew.
+    m_step = guide.currentStep - 1;
+    for (const auto& check : guide.steps[static_cast<std::size_t>(guide.currentStep)].checks)
+        m_checks.erase(check.id);
+    m_rounds.clear();
+    m_findings.clear();
+    m_moves.clear();
+}
+
+void Progress::goOn(lab::Session& session)
+{
+    m_session = &session;
+    subscribe();
+    if (session.isResuming())
+        terminal::line("The lab repeats the finished steps.");
+}
+
+std::string Progress::clock() const
+{
+    char out[32];
+    const double s = seconds(m_session->world().now() - m_session->startedAt());
+    std::snprintf(out, sizeof out, "%02d:%04.1f", static_cast<int>(s) / 60, s - 60 * (static_cast<int>(s) / 60));
+    return out;
+}
+
+void Progress::say(const Event& event)
+{
+    if (m_session->isSecret(event) || m_session->isResuming())
+        return;
+    if (const auto text = lab::sentenceOf(event); !text.empty())
+        terminal::line("  " + clock() + "  " + redact::redactMessage(lab::withNode(event, text), m_secrets));
+}
+
+void Progress::begin()
+{
+    m_secrets = redact::findSecretsInFiles(m_session->exercise().material);
+    const auto snapshot = m_session->snapshot();
+    terminal::line(snapshot.guide.title + "  [" + snapshot.runtime + ", timing " + snapshot.timing + ", seed " + std::to_string(snapshot.seed) + "]");
+    for (const auto& node : snapshot.nodes) {
+        const auto shown = snapshot.runtime == "simulated" ? node.address + " (in the simulated network)" : "http://" + node.address + "/";
+        terminal::line("  " + node.name + "  " + shown + (node.addressNote.empty() ? "" : "  " + node.addressNote));
+        if (node.state == lab::NodeState::Failed) // a real program, before anybody listened
+            terminal::line("    " + node.stateText);
+    }
+}
+
+void Progress::update()
+{
+    if (m_session->isResuming())
+        return;
+    const auto guide = m_session->runner().view();
+    if (!guide.ready && guide.waitingFor != m_waiting) {
+        m_waiting = guide.waitingFor;
+        if (!m_waiting.empty())
+            terminal::line("… waiting until " + m_waiting);
+    }
+    if (std::exchange(m_narrationNumber, guide.narrationNumber) != guide.narrationNumber && !guide.narration.empty())
+        terminal::line("  “" + guide.narration + "”");
+    steps(guide);
+    if (m_live)
+        liveLine(guide);
+}
+
+void Progress::steps(const lab::GuideView& guide)
+{
+    for (std::size_t i = 0; i < guide.steps.size(); ++i) {
+        const auto& step = guide.steps[i];
+        const bool begun = guide.ready && step.state != lab::StepState::Waiting;
+        if (begun && static_cast<int>(i) > m_step) {
+            m_step = static_cast<int>(i);
+            terminal::line("▶ " + std::to_string(i + 1) + " " + step.title);
+            terminal::lines("    ", progress_detail::laidOut(step.text, 96));
+            for (const auto& chart : step.charts)
+                terminal::line("    The command “chart” draws: " + chart.title);
+            for (const auto& check : step.checks) {
+                for (const auto& question : check.questions) {
+                    terminal::line("    ? " + question.ask +
+                        (question.wantsAll ? " (several answers are right; enter them one by one)" : ""));
+                    for (std::size_t c = 0; c < question.choices.size(); ++c)
+                        terminal::line("      " + std::to_string(c + 1) + ") " + question.shown(question.choices[c]) +
+                            progress_detail::placeOf(question, question.choices[c]));
+                }
+            }
+        }
+        if (begun)
+            rounds(step);
+        for (const auto& check : step.checks) {
+            if (!check.round.empty())
+                continue; // in a line of its round
+            if (static_cast<int>(i) == guide.currentStep && check.lintWish)
+                findings(check);
+            auto& before = m_checks[check.id];
+            const bool newWord = begun && (check.verdict == lab::Verdict::Unknown || step.moves) && check.text != before.second && !check.text.empty();
+            if (check.verdict != before.first || newWord) {
+                const auto end = check.text.find('\n');
+                terminal::line("  " + std::string(progress_detail::mark(check.verdict)) + " " + check.title +
+                    (check.text.empty() ? "" : ": " + check.text.substr(0, end)));
+                if (end != std::string::npos)
+                    terminal::lines("    - ", check.text.substr(end + 1));
+            }
+            before = {check.verdict, check.text};
+        }
+        if (static_cast<int>(i) == guide.currentStep)
+            moves(step);
+    }
+}
+
+void Progress::moves(const lab::StepView& step)
+{
+    if (!step.moves)
+        return;
+    if (m_moves.empty() && !step.play.empty())
+        terminal::line("    Enter “play” for “" + step.play + "”, “hint” for a hint, “again” to begin again.");
+    if (std::exchange(m_moves, step.moves->text) != step.moves->text)
+        terminal::line("    " + step.moves->text);
+    if (std::exchange(m_again, step.again) != step.again && !step.again.empty())
+        terminal::line("    Enter “again” to begin with a fresh cluster.");
+}
+
+/// Those that have come; what is mended is not said again.
+void Progress::findings(const lab::CheckView& check)
+{
+    for (const auto& one : check.findings) {
+        if (std::ranges::find(m_findings, one) == m_findings.end())
+            terminal::line("    ! " + one.message + "  (" + progress_detail::placeOf(one) + ")");
+    }
+    if (m_findings.size() > check.findings.size() && !check.findings.empty())
+        terminal::line("    Linter findings left: " + std::to_string(check.findings.size()));
+    m_findings = check.findings;
+}
+
+/// The table, a line a round as soon as it is decided.
+void Progress::rounds(const lab::StepView& step)
+{
+    for (const auto& round : step.rounds) {
+        auto& before = m_rounds[step.id + "/" + round.name];
+        if (round.verdict != before && round.verdict != lab::Verdict::Unknown)
+            terminal::line("  " + progress_detail::lineOf(round, step.rounds));
+        before = round.verdict;
+    }
+}
+
+void Progress::liveLine(const lab::GuideView& guide)
+{
+    std::string text = "⧗ " + clock();
+    if (!guide.ready) {
+        text += "  waiting until " + guide.waitingFor;
+    } else if (guide.currentStep >= 0) {
+        const auto& step = guide.steps[static_cast<std::size_t>(guide.currentStep)];
+        text += "  " + step.title;
+        for (const auto& round : step.rounds)
+            text += " " + std::string(round.running ? "⧗" : progress_detail::mark(round.verdict));
+        for (const auto& check : step.checks) {
+            if (!check.round.empty())
+                continue;
+            text += "  " + std::string(progress_detail::mark(check.verdict)) + " " + check.title;
+            if (check.running && check.windowTo > Duration::zero())
+                text += " " + progress_detail::whole(check.elapsed) + " of " + progress_detail::whole(check.windowTo);
+        }
+    } else if (guide.isCluster) {
+        text += "  the cluster is running";
+    } else {
+        text += "  waiting for the last checks";
+    }
+    terminal::live(progress_detail::cut(visibleLine(text), 118));
+}
+
+void Progress::end()
+{
+    const auto guide = m_session->runner().view();
+    update();
+    if (guide.isCluster)
+        return terminal::line("");
+    terminal::line("");
+    for (std::size_t i = 0; i < guide.steps.size(); ++i) {
+        terminal::line(
+            std::to_string(i + 1) + " " + guide.steps[i].title + (guide.steps[i].solved ? " (solved by the lab)" : ""));
+        for (const auto& round : guide.steps[i].rounds)
+            terminal::line("  " + progress_detail::lineOf(round, guide.steps[i].rounds));
+        for (const auto& check : guide.steps[i].checks)
+            if (check.round.empty())
+                terminal::line("  " + std::string(progress_detail::mark(check.verdict)) + " " + check.title + (check.text.empty() ? "" : ": " + check.text));
+    }
+    if (guide.finished)
+        terminal::lines("", progress_detail::laidOut(guide.finishText, 100));
+    terminal::line("Score " + std::to_string(guide.score) + " of " + std::to_string(guide.scoreMax));
+}
+
+} // namespace halab::app

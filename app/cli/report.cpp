@@ -1,0 +1,68 @@
+// halab report FILE…: what a recorded run has to tell, as PDF and as a web page.
+
+#include "base/flags.h"
+#include "cli/lab_play.h"
+#include "cli/report_options.h"
+#include "common/language.h"
+#include "common/terminal.h"
+
+#include <cstdlib>
+
+namespace halab::app {
+
+namespace report_command_detail {
+
+constexpr char about[] =
+    "Writes a report of a recorded run, as PDF and as a web page in a single file. The report contains the questions, "
+    "your predictions and answers, the events, the points with their reasons, and pictures of the cluster at the "
+    "important moments. No display is needed. Exit code: 0 success, 2 a report could not be written.";
+
+int complain(const std::string& message)
+{
+    terminal::error("halab report", message);
+    return exitUnknown;
+}
+
+} // namespace report_command_detail
+
+std::optional<ReportOptions> readReportOptions(const Arguments& arguments, int& code)
+{
+    namespace detail = report_command_detail;
+    ReportOptions out;
+    Flags flags("halab report", detail::about);
+    flags.arguments("FILE", out.recordings, "Recordings, saved by the window or by halab run --record.");
+    flags.choice("format", out.format, {"both", "pdf", "html"}, "Which files to write next to each recording.");
+    flags.choice("language", out.language, languageCodes(), "Language of the report.");
+    flags.string(
+        "output", out.output, "Write only this file, which must end with .pdf or .html. For a single recording.");
+    code = exitUnknown;
+    if (const auto status = flags.parse(arguments); !status) {
+        detail::complain(status.error().toString() + ", try --help");
+    } else if (flags.helpWanted()) {
+        terminal::page(flags.help());
+        code = exitPass;
+    } else if (out.recordings.empty()) {
+        detail::complain("at least one FILE is needed, try --help");
+    } else if (!out.output.empty() && out.recordings.size() > 1) {
+        detail::complain("--output takes a single recording; leave it out to write the reports next to the recordings");
+    } else if (!out.output.empty() && !out.output.ends_with(".pdf") && !out.output.ends_with(".html")) {
+        detail::complain("--output must end with .pdf or .html");
+    } else {
+        code = exitPass;
+        return out;
+    }
+    return std::nullopt;
+}
+
+int reportRuns(const Arguments& arguments)
+{
+    int code = exitPass;
+    if (!readReportOptions(arguments, code))
+        return code;
+    ::setenv("QT_QPA_PLATFORM", "offscreen", 1);
+    auto words = arguments;
+    words.insert(words.begin(), "report");
+    return openWindow(words);
+}
+
+} // namespace halab::app

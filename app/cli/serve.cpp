@@ -1,0 +1,119 @@
+// halab serve: HA Lab as a web page, for browsers on this machine or in its network.
+
+#include "base/flags.h"
+#include "cli/commands.h"
+#include "common/page_folder.h"
+#include "common/terminal.h"
+#include "host/http/listen_address.h"
+#include "host/http/server.h"
+#include "host/web/static_files.h"
+#include "host/world.h"
+
+#include <QCoreApplication>
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace halab::app {
+
+namespace serve_command {
+
+constexpr char about[] =
+    "Gives HA Lab to browsers, as a web page. The exercises run in the browser, and nothing is installed. Without an "
+    "address, only this machine can open the page. ADDRESS is an address of this machine, a port, or both: "
+    "192.168.178.23, 8080, 192.168.178.23:8080. With :8080, every address of this machine is used. The folder holds "
+    "static files, so any other web server can serve it as well.";
+constexpr std::uint16_t usualPort = 7411; ///< beside that of a class
+
+int complain(const std::string& message, int code)
+{
+    terminal::error("halab serve", message);
+    return code;
+}
+
+Result<SocketAddress> addressOf(Host& host, const std::string& typed)
+{
+    const auto local = IpAddress::v4(127, 0, 0, 1);
+    if (typed.empty())
+        return SocketAddress{local, usualPort};
+    if (const auto ip = IpAddress::parse(typed))
+        return SocketAddress{*ip, usualPort};
+    if (typed.find_first_not_of("0123456789") == std::string::npos)
+        return http::parseListenAddress(host, local.toString() + ":" + typed);
+    const bool hasPort = typed.find(':') != std::string::npos;
+    return http::parseListenAddress(host, hasPort ? typed : typed + ":" + std::to_string(usualPort));
+}
+
+/// The page of HA Lab, or the folder that was named, which may hold any page.
+Result<std::string> folderOf(const std::string& named)
+{
+    if (named.empty())
+        return findPage();
+    if (const auto checked = checkPage(named); !checked && checked.error().kind != ErrorKind::Unsupported)
+        return tl::unexpected(checked.error());
+    return named;
+}
+
+/// One line for each address that a browser can open.
+void tellWhere(Host& host, const SocketAddress& at)
+{
+    std::vector<IpAddress> addresses{at.ip};
+    if (at.ip.isUnspecified()) {
+        addresses.clear();
+        for (const auto& one : host.network().interfaces())
+            if (one.address.isV4())
+                addresses.push_back(one.address);
+    }
+    for (const auto& ip : addresses)
+        terminal::line("http://" + SocketAddress{ip, at.port}.toString() + "/  " +
+            (ip.isLoopback() ? "for browsers on this machine" : "for every machine in this network"));
+    terminal::line("Press Ctrl+C to stop.");
+}
+
+} // namespace serve_command
+
+int servePage(const Arguments& arguments)
+{
+    using namespace serve_command;
+    std::vector<std::string> addresses;
+    std::string named;
+    Flags flags("halab serve", about);
+    flags.string("folder", named,
+        "Folder with the page. Default: the page that came with HA Lab, or the one chosen for a class.");
+    flags.arguments("ADDRESS", addresses, "Where to listen. Default: 127.0.0.1:7411.");
+    if (const auto parsed = flags.parse(arguments); !parsed)
+        return complain(parsed.error().toString() + ", try --help", 2);
+    if (flags.helpWanted()) {
+        terminal::page(flags.help());
+        return 0;
+    }
+    if (addresses.size() > 1)
+        return complain("only one address is possible. With :8080, every address of this machine is used", 2);
+
+    const auto machine = makeMachineHost();
+    auto& host = machine->host();
+    const auto folder = folderOf(named);
+    if (!folder)
+        return complain(folder.error().message + " Name the folder of the page with --folder", 1);
+    const auto address = addressOf(host, addresses.empty() ? std::string() : addresses.front());
+    if (!address)
+        return complain(address.error().message, 2);
+    const web::StaticFiles files(host.disk(), *folder);
+    const http::Limits limits{.headerBytesMax = 16 * 1024,
+        .bodyBytesMax = 1024,
+        .connectionsMax = 1000,
+        .pipelineMax = 4,
+        .requestTimeout = std::chrono::seconds{10},
+        .idleTimeout = std::chrono::seconds{30}};
+    const auto server = http::Server::listen(
+        host, *address,
+        [&files](const http::Request& request, const http::Responder& responder) { files.answer(request, responder); },
+        limits);
+    if (!server)
+        return complain(server.error().message, 1);
+    tellWhere(host, (*server)->address());
+    return QCoreApplication::exec();
+}
+
+} // namespace halab::app

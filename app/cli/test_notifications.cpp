@@ -1,0 +1,68 @@
+// halab test notifications FILE…: unit tests of an Alertmanager's routes, inhibitions and templates.
+
+#include "base/flags.h"
+#include "cli/commands.h"
+#include "common/report_file.h"
+#include "common/terminal.h"
+#include "deploy/routetest/route_tests.h"
+#include "host/world.h"
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+constexpr char testNotificationsAbout[] =
+    "Runs unit tests for an Alertmanager configuration. A test file lists alerts, or series for your rules, and\n"
+    "what you expect: receivers, inhibition, muting, groups, and the text and time of notifications. A failed case\n"
+    "shows the route or rule that decided. Nothing is sent, and files of secrets are not read.\n"
+    "Exit code: 0 all tests passed, 1 a test failed or a file has an error.";
+
+} // namespace
+
+int testNotifications(const Arguments& arguments)
+{
+    const auto wrong = [](const std::string& message) {
+        terminal::error("halab test", message);
+        return 1;
+    };
+    Arguments files, run;
+    std::string configFile, junitFile, like(alertmanager::newestComparedRelease().name);
+    prometheus::Options options(prometheus::newestComparedRelease());
+    Flags flags("halab test notifications", testNotificationsAbout);
+    flags.string(
+        "config.file", configFile, "The Alertmanager configuration to test, in place of a test file's config_file.");
+    flags.choice("like", like, alertmanager::releaseNames(),
+        "The release of Alertmanager. A later one runs as the newest.", alertmanager::namesLaterRelease);
+    flags.choice("rules.like", options.like, prometheus::releaseNames(),
+        "The release of Prometheus that evaluates rule_files.", prometheus::namesLaterRelease);
+    flags.strings("run", run, "Run only cases whose name matches this regular expression. Can be repeated.");
+    flags.string("junit", junitFile, "Write the results as JUnit XML to this file.");
+    flags.arguments("FILE", files, "A test file.");
+    if (const auto status = flags.parse(arguments); !status)
+        return wrong(status.error().message + ", try --help");
+    if (flags.helpWanted()) {
+        terminal::page(flags.help());
+        return 0;
+    }
+    if (files.empty())
+        return wrong("no test file is named: halab test notifications FILE..., try --help");
+    if (const auto status = junitFile.empty() ? Status() : checkReportFile(junitFile); !status)
+        return wrong(status.error().message);
+    const auto machine = makeMachineHost();
+    const auto suites = deploy::routetest::runTests(machine->host(), files,
+        {.out = terminal::page, .error = terminal::errorPage},
+        {.configFile = configFile, .run = run, .alertmanager = alertmanager::releaseFor(like), .prometheus = options});
+    if (!suites)
+        return wrong("--run: " + suites.error().message);
+    if (const auto status = junitFile.empty() ? Status() : writeReportFile(junitFile, prometheus::junitReport(*suites));
+        !status)
+        return wrong(status.error().message);
+    if (!std::ranges::all_of(*suites, &prometheus::RuleTestSuite::isGood))
+        return 1;
+    const bool hasTested = std::ranges::any_of(*suites, [](const auto& suite) { return !suite.cases.empty(); });
+    return hasTested ? 0 : wrong("nothing was tested, because no case matches --run");
+}
+
+} // namespace halab::app

@@ -1,0 +1,132 @@
+#include "common/course_pack.h"
+
+#include "base/base64.h"
+#include "base/hash.h"
+#include "base/html.h"
+#include "base/json.h"
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace course_pack_detail {
+
+constexpr std::string_view declaration = "<script>const pack = "; ///< for web/page/pack.js
+
+/// SCORM 1.2: one item, whose resource is the whole page.
+std::string manifestOf(const std::string& title, const std::vector<ZipEntry>& files)
+{
+    const auto titled = "<title>" + escapeXml(title.empty() ? "HA Lab" : title) + "</title>\n";
+    std::string text = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
+                       "<manifest identifier=\"halab-" +
+        sha256Hex(title).substr(0, 16) +
+        "\" version=\"1\"\n"
+        "    xmlns=\"http://www.imsproject.org/xsd/imscp_rootv1p1p2\"\n"
+        "    xmlns:adlcp=\"http://www.adlnet.org/xsd/adlcp_rootv1p2\">\n"
+        "  <metadata>\n"
+        "    <schema>ADL SCORM</schema>\n"
+        "    <schemaversion>1.2</schemaversion>\n"
+        "  </metadata>\n"
+        "  <organizations default=\"course\">\n"
+        "    <organization identifier=\"course\">\n      " +
+        titled + "      <item identifier=\"exercises\" identifierref=\"page\">\n        " + titled +
+        "      </item>\n"
+        "    </organization>\n"
+        "  </organizations>\n"
+        "  <resources>\n"
+        "    <resource identifier=\"page\" type=\"webcontent\" adlcp:scormtype=\"sco\" href=\"index.html\">\n";
+    for (const auto& file : files)
+        text += "      <file href=\"" + escapeXml(file.name) + "\"/>\n";
+    return text + "    </resource>\n  </resources>\n</manifest>\n";
+}
+
+/// What belongs to the page beside index.html. Its folder may hold other files, too, and those of earlier releases.
+Result<std::vector<ZipEntry>> filesBeside(const std::string& index, const Disk& disk, const std::string& folder)
+{
+    std::vector<std::string> names{"icon.png", "service-worker.js"};
+    if (disk.exists(folder + "/copyright.txt"))
+        names.emplace_back("copyright.txt");
+    for (auto at = index.find("'halab."); at != std::string::npos; at = index.find("'halab.", at + 1)) {
+        const auto end = index.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.", at + 1);
+        if (auto name = index.substr(at + 1, end - at - 1); name.ends_with(".gz") && !std::ranges::count(names, name))
+            names.push_back(std::move(name));
+    }
+    std::vector<ZipEntry> files;
+    for (const auto& name : names) {
+        auto bytes = disk.read(folder + "/" + name);
+        if (!bytes)
+            return fail(ErrorKind::NotFound, "the page in " + folder + " is not complete: " + name + " cannot be read");
+        files.push_back({.name = name, .bytes = std::move(*bytes)});
+    }
+    return files;
+}
+
+} // namespace course_pack_detail
+
+std::string toJson(const CoursePack& pack)
+{
+    json::Writer out;
+    out.beginObject().field("title", pack.title).field("scorm", pack.isScorm).key("labs").beginArray();
+    for (const auto& lab : pack.labs) {
+        out.beginObject().field("name", lab.name);
+        if (lab.own)
+            out.field("files", base64Encode(lab.own->bytes()));
+        out.endObject();
+    }
+    return out.endArray().endObject().take();
+}
+
+Result<CoursePack> coursePackFrom(std::string_view text)
+{
+    if (text.size() > CoursePack::bytesMax)
+        return fail(ErrorKind::Limit, "the list of exercises is too large");
+    const auto value = json::parse(text);
+    HALAB_TRY(value);
+    const auto& labs = (*value)["labs"];
+    if (labs.size() == 0 || labs.size() > CoursePack::labsMax)
+        return fail(ErrorKind::InvalidInput, "the list has no exercises, or too many");
+    CoursePack pack{.title = (*value)["title"].text(), .isScorm = (*value)["scorm"].boolOr(false), .labs = {}};
+    for (std::size_t i = 0; i < labs.size(); ++i) {
+        CoursePack::Lab lab{.name = labs.at(i)["name"].text()};
+        if (lab.name.empty() || lab.name.starts_with('.') || lab.name.find('/') != std::string::npos)
+            return fail(ErrorKind::InvalidInput, "“" + lab.name + "” is not the name of a lab");
+        if (const auto* files = labs.at(i)["files"].string()) {
+            auto own = lab::LabBundle::fromBytes(base64Decode(*files).value_or(""));
+            if (!own)
+                return fail(own.error().kind, lab.name + ": " + own.error().toString());
+            lab.own = std::move(*own);
+        }
+        pack.labs.push_back(std::move(lab));
+    }
+    return pack;
+}
+
+Result<std::vector<ZipEntry>> packedPage(const CoursePack& pack, const Disk& disk, const std::string& pageFolder)
+{
+    namespace detail = course_pack_detail;
+    auto index = disk.read(pageFolder + "/index.html");
+    if (!index)
+        return fail(ErrorKind::NotFound, pageFolder + " has no index.html. Name the folder of the page with --folder");
+    if (index->find(detail::declaration) != std::string::npos)
+        return fail(ErrorKind::InvalidInput, pageFolder + " is packed already. Name the page that came with HA Lab");
+    const auto place = index->find("</head>");
+    if (place == std::string::npos || index->find("var packing = ") == std::string::npos)
+        return fail(ErrorKind::InvalidInput, pageFolder + " does not hold the page of this release of HA Lab");
+    const auto json = toJson(pack); // it has no <, which could end the script
+    if (json.size() > CoursePack::bytesMax)
+        return fail(ErrorKind::Limit,
+            "your own labs take more than " + std::to_string(CoursePack::bytesMax >> 20U) + " MiB. Pack fewer of them");
+    auto files = detail::filesBeside(*index, disk, pageFolder);
+    HALAB_TRY(files);
+    index->insert(place, std::string(detail::declaration) + json + ";</script>\n");
+    files->push_back({.name = "index.html", .bytes = std::move(*index)});
+    std::string list;
+    for (const auto& file : *files)
+        list += file.name + "\n";
+    files->insert(files->begin(), {.name = std::string(packListName), .bytes = list});
+    if (pack.isScorm)
+        files->insert(files->begin() + 1, {.name = "imsmanifest.xml", .bytes = detail::manifestOf(pack.title, *files)});
+    return files;
+}
+
+} // namespace halab::app

@@ -1,0 +1,131 @@
+#include "common/terminal.h"
+
+#include "base/visible.h"
+#include "redact/messages.h"
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <cstdio>
+#include <cstring>
+#include <fcntl.h>
+#include <unistd.h>
+#include <utility>
+
+namespace halab::app::terminal {
+
+namespace {
+
+int lostFor = 0; ///< the system's reason why standard output takes no more
+std::FILE* liveStream = nullptr; ///< where a live line stands
+
+void write(std::FILE* stream, std::string_view text)
+{
+    if (stream == stdout && lostFor != 0)
+        return;
+    errno = 0;
+    const bool taken = std::fwrite(text.data(), 1, text.size(), stream) == text.size() && std::fflush(stream) == 0;
+    if (!taken && stream == stdout)
+        lostFor = errno != 0 ? errno : EIO;
+}
+
+void clearLiveLine()
+{
+    if (auto* stream = std::exchange(liveStream, nullptr))
+        write(stream, "\r\033[K");
+}
+
+std::string indented(std::string_view first, std::string_view others, std::string_view text)
+{
+    while (text.ends_with('\n'))
+        text.remove_suffix(1);
+    std::string out;
+    for (std::size_t at = 0; at <= text.size();) {
+        const auto end = std::min(text.find('\n', at), text.size());
+        out += at == 0 ? first : others;
+        out += visibleLine(text.substr(at, end - at)) + "\n";
+        at = end + 1;
+    }
+    return out;
+}
+
+} // namespace
+
+void begin()
+{
+    for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
+        if (::fcntl(stream, F_GETFD) == -1)
+            (void)::open("/dev/null", O_RDONLY); // the lowest number that is free, which is this one
+    std::signal(SIGPIPE, SIG_IGN);
+    std::signal(SIGXFSZ, SIG_IGN); // so is a limit of this user's files
+}
+
+void line(std::string_view text)
+{
+    clearLiveLine();
+    write(stdout, visibleLine(text) + "\n");
+}
+
+void lines(std::string_view indent, std::string_view text)
+{
+    clearLiveLine();
+    write(stdout, indented(indent, indent, text));
+}
+
+void page(std::string_view text)
+{
+    clearLiveLine();
+    write(stdout, visibleText(text));
+}
+
+void live(std::string_view text)
+{
+    write(stdout, "\r\033[K" + visibleLine(text));
+    liveStream = stdout;
+}
+
+void liveError(std::string_view text)
+{
+    write(stderr, "\r\033[K" + visibleLine(text));
+    liveStream = stderr;
+}
+
+void error(std::string_view program, std::string_view message)
+{
+    clearLiveLine();
+    write(stderr, indented(std::string(program) + ": error: ", "    ", redact::redactMessage(message)));
+}
+
+void errorPage(std::string_view text)
+{
+    if (liveStream == stderr)
+        clearLiveLine();
+    write(stderr, visibleText(text));
+}
+
+void colouredErrorPage(std::string_view text)
+{
+    static constexpr std::array<std::string_view, 4> colours{"\033[0m", "\033[0;31m", "\033[0;32m", "\033[0;33m"};
+    std::string out;
+    while (!text.empty()) {
+        const auto* colour = std::ranges::find_if(colours, [text](auto one) { return text.starts_with(one); });
+        const auto length = colour != colours.end() ? colour->size() : std::min(text.find('\033', 1), text.size());
+        out += colour != colours.end() ? std::string(*colour) : visibleText(text.substr(0, length));
+        text.remove_prefix(length);
+    }
+    write(stderr, out);
+}
+
+bool isLost() { return lostFor != 0; }
+
+int finish(int code)
+{
+    clearLiveLine();
+    if (lostFor == 0)
+        return code;
+    error("halab", std::string("standard output: ") + std::strerror(lostFor));
+    return code == 0 ? 2 : code;
+}
+
+} // namespace halab::app::terminal

@@ -1,0 +1,126 @@
+#include "gui/inspector/configuration/line_commands.h"
+
+#include <QList>
+#include <QTextBlock>
+#include <QTextDocument>
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+struct TouchedLines {
+    QTextBlock first, last;
+
+    int begin() const { return first.position(); }
+    int end() const { return last.position() + last.length() - 1; } ///< without the last line's own end
+    QString text() const
+    {
+        QStringList lines;
+        for (auto line = first; line.isValid() && line.position() <= last.position(); line = line.next())
+            lines << line.text();
+        return lines.join(u'\n');
+    }
+};
+
+TouchedLines touchedLines(const QTextCursor& cursor)
+{
+    const auto* document = cursor.document();
+    const auto first = document->findBlock(cursor.selectionStart());
+    auto last = document->findBlock(cursor.selectionEnd());
+    if (last != first && cursor.selectionEnd() == last.position()) // nothing of it is selected
+        last = last.previous();
+    return {first, last};
+}
+
+int leadingBlanks(const QString& line)
+{
+    const auto text = std::find_if(line.begin(), line.end(), [](QChar c) { return !c.isSpace(); });
+    return int(text - line.begin());
+}
+
+void writeOver(const QTextCursor& cursor, int from, int to, const QString& text)
+{
+    QTextCursor edit(cursor);
+    edit.setPosition(from);
+    edit.setPosition(to, QTextCursor::KeepAnchor);
+    edit.insertText(text);
+}
+
+/// The selection as it was in lines that begin at `from`, now that they begin at `to`.
+void selectAgain(QTextCursor& cursor, int anchor, int position, int to)
+{
+    const int last = cursor.document()->characterCount() - 1;
+    cursor.setPosition(std::min(to + anchor, last));
+    cursor.setPosition(std::min(to + position, last), QTextCursor::KeepAnchor);
+}
+
+} // namespace
+
+void toggleComments(const QTextCursor& cursor)
+{
+    const auto lines = touchedLines(cursor);
+    QList<QTextBlock> written;
+    for (auto line = lines.first; line.isValid() && line.position() <= lines.end(); line = line.next())
+        if (!line.text().trimmed().isEmpty())
+            written << line;
+    if (written.isEmpty())
+        return;
+    const auto indent = [](const QTextBlock& line) { return leadingBlanks(line.text()); };
+    const bool areComments = std::all_of(
+        written.begin(), written.end(), [&](const QTextBlock& line) { return line.text()[indent(line)] == u'#'; });
+    const int column = indent(*std::min_element(written.begin(), written.end(),
+        [&](const QTextBlock& a, const QTextBlock& b) { return indent(a) < indent(b); }));
+    QTextCursor edit(cursor);
+    edit.beginEditBlock();
+    for (const auto& line : written) {
+        const int at = line.position() + (areComments ? indent(line) : column);
+        const int length = line.text().mid(indent(line)).startsWith(QStringLiteral("# ")) ? 2 : 1;
+        writeOver(edit, at, areComments ? at + length : at, areComments ? QString() : QStringLiteral("# "));
+    }
+    edit.endEditBlock();
+}
+
+void deleteLines(QTextCursor& cursor)
+{
+    const auto lines = touchedLines(cursor);
+    const int column = cursor.positionInBlock();
+    const bool hasNext = lines.last.next().isValid();
+    const int from = hasNext ? lines.begin() : std::max(0, lines.begin() - 1);
+    writeOver(cursor, from, hasNext ? lines.end() + 1 : lines.end(), {});
+    const auto line = cursor.document()->findBlock(from);
+    cursor.setPosition(line.position() + std::min(column, line.length() - 1));
+}
+
+void moveLines(QTextCursor& cursor, int by)
+{
+    const auto lines = touchedLines(cursor);
+    const auto other = by < 0 ? lines.first.previous() : lines.last.next();
+    if (!other.isValid())
+        return;
+    const int anchor = cursor.anchor() - lines.begin(), position = cursor.position() - lines.begin();
+    const auto text = lines.text(), past = other.text();
+    const int begin = by < 0 ? other.position() : lines.begin();
+    const int end = by < 0 ? lines.end() : other.position() + other.length() - 1;
+    writeOver(cursor, begin, end, by < 0 ? text + u'\n' + past : past + u'\n' + text);
+    selectAgain(cursor, anchor, position, by < 0 ? begin : begin + int(past.size()) + 1);
+}
+
+void copyLines(QTextCursor& cursor, int by)
+{
+    const auto lines = touchedLines(cursor);
+    const int begin = lines.begin(), end = lines.end();
+    const int anchor = cursor.anchor() - begin, position = cursor.position() - begin;
+    writeOver(cursor, end, end, u'\n' + lines.text());
+    selectAgain(cursor, anchor, position, by < 0 ? begin : end + 1);
+}
+
+void goToStart(QTextCursor& cursor, QTextCursor::MoveMode mode)
+{
+    const auto line = cursor.block();
+    const int first = line.position() + leadingBlanks(line.text());
+    cursor.setPosition(cursor.position() == first ? line.position() : first, mode);
+}
+
+} // namespace halab::app

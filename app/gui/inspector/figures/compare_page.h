@@ -1,0 +1,49 @@
+#pragma once
+
+#include "gui/inspector/figures/comparison.h"
+#include "gui/session/inspector_page.h"
+
+#include <optional>
+
+class QComboBox;
+class QVBoxLayout;
+
+namespace halab::app {
+
+class FigureView;
+class WrapLabel;
+
+/// Two members of the cluster side by side: silences, alerts, log entries, whom they see; or targets, rules and alerts
+/// of two Prometheus servers. What differs is marked, and stands first.
+class ComparePage : public InspectorPage {
+    Q_OBJECT
+
+public:
+    explicit ComparePage(QWidget* parent);
+
+    void show(const Inspected& what) override;
+    using QWidget::show;
+    void clear() override;
+
+    QComboBox* left() const { return m_left; }
+    QComboBox* right() const { return m_right; }
+    const QList<FigureView*>& tables() const { return m_tables; }
+    QString summary() const;
+
+private:
+    struct Aspect;
+    static QList<Aspect> aspects();
+
+    void fillChoices(const lab::Snapshot& snapshot);
+    static std::optional<QByteArray> answer(const Inspected& what, const QString& node, const QByteArray& path);
+    static Holdings holdings(const Aspect& aspect, const Inspected& what, const QString& node);
+    void showTables(const QList<Comparison>& comparisons);
+
+    QVBoxLayout* m_column;
+    QComboBox* m_left;
+    QComboBox* m_right;
+    WrapLabel* m_summary;
+    QList<FigureView*> m_tables;
+};
+
+} // namespace halab::app

@@ -1,0 +1,18 @@
+#pragma once
+
+// The notifications that an Alertmanager sent, as they went out.
+
+#include "explain/deliveries.h"
+#include "gui/kit/widgets/card.h"
+
+#include <QString>
+
+namespace halab::app {
+
+/// A card a request, the youngest first.
+QList<Card> sentCards(const explain::Deliveries& told, const QString& node, Time start);
+
+/// JSON on lines of its own, indented, its keys in the order in which they came; anything else as it is.
+QString indentJson(const QString& text);
+
+} // namespace halab::app

@@ -1,0 +1,27 @@
+#pragma once
+
+#include "gui/inspector/pages/card_page.h"
+
+namespace halab::app {
+
+class SilenceTools;
+
+/// An Alertmanager's silences, and what can be done with them.
+class SilencesPage : public AnswerPage {
+    Q_OBJECT
+
+public:
+    SilencesPage(LabAccess& controller, QWidget* parent);
+
+    void open(const Inspected& what) override;
+    void show(const Inspected& what) override;
+    void clear() override;
+
+protected:
+    void trigger(const QString& card, const QString& action) override;
+
+private:
+    SilenceTools* m_tools;
+};
+
+} // namespace halab::app

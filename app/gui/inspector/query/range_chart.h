@@ -1,0 +1,85 @@
+#pragma once
+
+// Lines of a range query over the lab's time, or areas one upon the other, drawn in the window's look. The mouse or the arrow keys
+// read values off; dragging chooses a shorter range.
+
+#include "base/time.h"
+#include "gui/inspector/query/lab_chart.h"
+#include "gui/inspector/query/query_answer.h"
+
+#include <optional>
+
+namespace halab::app {
+
+class RangeChart : public LabChart {
+    Q_OBJECT
+
+public:
+    /// More cannot be told apart; the page says how many there are.
+    static constexpr int seriesMax = 50;
+
+    explicit RangeChart(QWidget* parent = nullptr);
+
+    void show(const QueryAnswerPtr& answer, Time labStart);
+    const QueryAnswerPtr& answer() const { return m_answer; }
+    int seriesCount() const; ///< of the drawn ones
+    void setStacked(bool stacked);
+    void setSeriesShown(int series, bool shown);
+    bool isSeriesShown(int series) const { return series >= 0 && series < m_shown.size() && m_shown[series]; }
+
+    /// The line of a series; colours begin again dashed, then dotted.
+    static QPen penOf(int series, qreal width);
+
+    /// What is being read off; the time is that of the nearest point.
+    struct Reading {
+        int series = -1; ///< the nearest one
+        double time = 0;
+        bool operator==(const Reading&) const = default;
+    };
+    const std::optional<Reading>& reading() const { return m_reading; }
+    /// The value of a series at the time that is read off; nothing where it has no sample there.
+    std::optional<double> valueAt(int series, double time) const;
+    /// Where a moment and a value are drawn.
+    QPointF positionOf(double time, double value);
+
+Q_SIGNALS:
+    void readingChanged();
+    void rangeWanted(double start, double end); ///< seconds since 1970
+
+protected:
+    void draw(ChartContents& chart) override;
+    void paintOver(QPainter& painter) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void mouseReleaseEvent(QMouseEvent* event) override;
+    void mouseDoubleClickEvent(QMouseEvent* event) override;
+    void leaveEvent(QEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+    void focusOutEvent(QFocusEvent* event) override;
+
+private:
+    void setRanges(ChartContents& chart) const;
+    void setTicks(ChartContents& chart) const;
+    void drawLines(ChartContents& chart) const;
+    void drawStack(ChartContents& chart) const;
+    void paintReading(QPainter& painter);
+    double timeAt(double x);
+    void readAt(const QPointF& position);
+    void setReading(const std::optional<Reading>& reading);
+    void moveReading(int steps);
+    void changeSeries(int by);
+    qsizetype gridSize() const;
+    double gridTime(qsizetype index) const;
+    std::vector<double> stackedUpon(const std::vector<double>& below, int series) const;
+    double drawnValue(int series, double time, double value) const;
+
+    QueryAnswerPtr m_answer;
+    Time m_labStart{};
+    QList<bool> m_shown;
+    bool m_stacked = false;
+    std::optional<Reading> m_reading;
+    std::optional<QPointF> m_dragFrom;
+    QPointF m_mouse;
+};
+
+} // namespace halab::app

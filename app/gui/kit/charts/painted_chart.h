@@ -1,0 +1,26 @@
+#pragma once
+
+#include "gui/kit/charts/chart_drawing.h"
+
+namespace halab::app {
+
+/// Needs nothing but Qt's painter, and looks as Qt Charts does.
+class PaintedChart : public ChartDrawing {
+public:
+    void show(const ChartContents& contents, const QSize& size) override;
+    void paint(QPainter& painter) override;
+    QRectF plotArea() const override { return m_plot; }
+
+private:
+    QPointF placeOf(const QPointF& value) const;
+    QPolygonF placesOf(const QList<QPointF>& values) const;
+    void paintGrid(QPainter& painter) const;
+    void paintTexts(QPainter& painter) const;
+    void paintBars(QPainter& painter) const;
+    void paintLine(QPainter& painter, const ChartLine& line) const;
+
+    ChartContents m_contents;
+    QRectF m_plot;
+};
+
+} // namespace halab::app

@@ -1,0 +1,59 @@
+#include "gui/kit/platform/address.h"
+
+#include "base/words.h"
+
+#include <emscripten.h>
+#include <emscripten/val.h>
+
+// web/page/address.js has the other end.
+
+// clang-format off
+EM_JS(void, halab_watch_address, (void* bar), {
+    addressBar.watch(() => _halab_address_event(bar, 1), () => _halab_address_event(bar, 0));
+});
+// clang-format on
+
+namespace halab::app {
+
+namespace address_detail {
+
+/// It lives as long as the page.
+class BrowsersBar final : public AddressBar {
+public:
+    BrowsersBar() { halab_watch_address(static_cast<AddressBar*>(this)); }
+
+    Entry current() const override
+    {
+        const auto entry = m_bar.call<emscripten::val>("current");
+        const auto text = [&](const char* name) { return QString::fromStdString(entry[name].as<std::string>()); };
+        return {.query = text("query"), .fragment = text("fragment"), .note = text("note")};
+    }
+    void replace(const Entry& entry) override { write("replaceState", entry); }
+    bool add(const Entry& entry) override { return write("pushState", entry); }
+    bool canAdd() const override { return m_bar.call<bool>("canAdd"); }
+    bool isFramed() const override { return m_bar["isFramed"].as<bool>(); }
+    void go(int by) override { emscripten::val::global("history").call<void>("go", by); }
+
+private:
+    bool write(const std::string& how, const Entry& entry) const
+    {
+        emscripten::val::global("document")["documentElement"].set("lang", std::string(Words::language()));
+        return m_bar.call<bool>("write", how, entry.query.toStdString(), entry.fragment.toStdString(),
+            entry.note.toStdString(), entry.title.toStdString());
+    }
+
+    emscripten::val m_bar = emscripten::val::global("addressBar");
+};
+
+} // namespace address_detail
+
+std::unique_ptr<AddressBar> makeAddressBar() { return std::make_unique<address_detail::BrowsersBar>(); }
+
+} // namespace halab::app
+
+// NOLINTNEXTLINE(readability-identifier-naming): JavaScript calls it by this name
+extern "C" EMSCRIPTEN_KEEPALIVE void halab_address_event(halab::app::AddressBar* bar, int isChange)
+{
+    if (const auto& hear = isChange != 0 ? bar->changed : bar->used)
+        hear();
+}

@@ -1,0 +1,291 @@
+#include "gui/kit/platform/files.h"
+
+#include "base/zip.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QDirIterator>
+#include <QFile>
+#include <QFileInfo>
+#include <QMessageBox>
+#include <QPointer>
+#include <QRegularExpression>
+#include <QWidget>
+
+#include <emscripten.h>
+#include <map>
+#include <string>
+
+/// The browser's own dialog. What was chosen is copied to the folder `into`, in the order of the browser.
+// clang-format off
+EM_JS(void, halab_choose_files, (int question, const char* accept, int many, int folders, const char* into, double bytesMax, int filesMax), {
+    const target = UTF8ToString(into);
+    const input = document.createElement("input");
+    input.type = "file";
+    input.accept = UTF8ToString(accept);
+    input.multiple = !!many;
+    input.webkitdirectory = !!folders;
+    input.style.display = "none";
+    input.addEventListener("change", async () => {
+        const files = Array.from(input.files);
+        input.remove();
+        const bytes = files.reduce((sum, file) => sum + file.size, 0);
+        if (bytes > bytesMax || files.length > filesMax)
+            return _halab_files_chosen(question, 0);
+        for (const file of files) {
+            const path = target + "/" + (file.webkitRelativePath || file.name);
+            FS.mkdirTree(path.slice(0, path.lastIndexOf("/")));
+            FS.writeFile(path, new Uint8Array(await file.arrayBuffer()));
+        }
+        _halab_files_chosen(question, 1);
+    });
+    input.addEventListener("cancel", () => {
+        input.remove();
+        _halab_files_chosen(question, 1); // nothing
+    });
+    document.body.appendChild(input); // some browsers forget one that stands nowhere
+    input.click();
+});
+// clang-format on
+
+/// Copies what is dropped on the page to the folders 1, 2, … in `into`. Qt's own events name no file before it is
+/// dropped, and bring no folders.
+// clang-format off
+EM_JS(void, halab_take_dropped, (const char* into, double bytesMax, int filesMax), {
+    const parent = UTF8ToString(into);
+    let last = 0;
+    const filesIn = async (entry, found) => {
+        if (found.length > filesMax)
+            return;
+        if (entry.isFile) {
+            found.push({path : entry.fullPath, file : await new Promise((take, fail) => entry.file(take, fail))});
+            return;
+        }
+        const reader = entry.createReader(); // which gives some at a time
+        for (let some = [entry]; some.length > 0 && found.length <= filesMax;) {
+            some = await new Promise((take, fail) => reader.readEntries(take, fail));
+            for (const one of some)
+                await filesIn(one, found);
+        }
+    };
+    const take = async (event) => {
+        const entries = Array.from(event.dataTransfer.items, (item) => item.webkitGetAsEntry()).filter((entry) => entry);
+        const found = [];
+        for (const entry of entries)
+            await filesIn(entry, found);
+        const bytes = found.reduce((sum, one) => sum + one.file.size, 0);
+        const number = ++last;
+        if (bytes > bytesMax || found.length > filesMax)
+            return _halab_files_dropped(number, 0);
+        for (const one of found) {
+            const path = parent + "/" + number + one.path;
+            FS.mkdirTree(path.slice(0, path.lastIndexOf("/")));
+            FS.writeFile(path, new Uint8Array(await one.file.arrayBuffer()));
+        }
+        _halab_files_dropped(number, 1);
+    };
+    for (const type of ["dragenter", "dragover", "dragleave", "drop"])
+        document.addEventListener(type, (event) => {
+            if (!event.dataTransfer || !event.dataTransfer.types.includes("Files"))
+                return;
+            event.preventDefault(); // the browser would show the file instead of this page
+            event.stopPropagation();
+            if (type === "drop")
+                take(event);
+        }, true);
+});
+// clang-format on
+
+// clang-format off
+EM_JS(void, halab_download, (const char* name, const char* bytes, int size), {
+    const link = document.createElement("a");
+    link.href = URL.createObjectURL(new Blob([HEAPU8.slice(bytes, bytes + size)], {type : "application/octet-stream"}));
+    link.download = UTF8ToString(name);
+    link.click();
+    setTimeout(() => URL.revokeObjectURL(link.href), 60000);
+});
+// clang-format on
+
+namespace halab::app {
+
+namespace files_detail {
+
+constexpr double bytesMax = 256.0 * 1024 * 1024;
+constexpr int filesMax = 2000;
+
+struct FilesText {
+    Q_DECLARE_TR_FUNCTIONS(BrowserFiles)
+};
+
+struct Question {
+    QPointer<QWidget> parent;
+    QString folder;
+    TakeFiles chosen;
+};
+
+std::map<int, Question>& questions()
+{
+    static std::map<int, Question> all;
+    return all;
+}
+
+/// Whoever takes what is dropped.
+Question& dropped()
+{
+    static Question one;
+    return one;
+}
+
+/// "Logs (*.log *.txt);;All files (*)" → ".log,.txt"; without a limit where the first kind has none.
+QString endingsOf(const QString& kinds)
+{
+    static const QRegularExpression ending(QStringLiteral("\\*(\\.\\w+)"));
+    QStringList out;
+    for (auto found = ending.globalMatch(kinds.section(QStringLiteral(";;"), 0, 0)); found.hasNext();)
+        out << found.next().captured(1);
+    return out.join(u',');
+}
+
+/// The tab's own files, which go with it.
+QString newFolder(const QString& parent)
+{
+    static int last = 0;
+    const auto path = parent + u'/' + QString::number(++last);
+    QDir().mkpath(path);
+    return path;
+}
+
+void ask(QWidget* parent, const FileQuestion& question, bool many, bool folders, const TakeFiles& chosen)
+{
+    static int last = 0;
+    const auto folder = newFolder(QDir::temp().filePath(QStringLiteral("chosen")));
+    questions()[++last] = {.parent = parent, .folder = folder, .chosen = chosen};
+    halab_choose_files(last, endingsOf(question.kinds).toUtf8().constData(), many ? 1 : 0, folders ? 1 : 0,
+        folder.toUtf8().constData(), bytesMax, filesMax);
+}
+
+/// A folder that was chosen is the one that the files came with.
+void answer(const Question& question)
+{
+    QStringList paths;
+    const auto found =
+        QDir(question.folder).entryInfoList(QDir::Files | QDir::Dirs | QDir::Hidden | QDir::NoDotAndDotDot);
+    for (const auto& one : found)
+        paths << one.absoluteFilePath();
+    if (question.parent && !paths.isEmpty())
+        question.chosen(paths);
+}
+
+void refuse(QWidget* parent)
+{
+    auto* box = new QMessageBox(QMessageBox::NoIcon, FilesText::tr("HA Lab"),
+        FilesText::tr("These files are too large for a browser. Choose at most %1 files with 256 MiB in all.")
+            .arg(filesMax),
+        QMessageBox::Ok, parent);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->open();
+}
+
+void later(QWidget* parent, const QString& path, const TakeFile& chosen)
+{
+    QMetaObject::invokeMethod(
+        parent, [path, chosen] { chosen(path); }, Qt::QueuedConnection);
+}
+
+QByteArray bytesOf(const QString& path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+std::string zipOfFolder(const QString& path)
+{
+    std::vector<ZipEntry> entries;
+    const QDir root = QFileInfo(path).dir(); // the folder itself is in it
+    for (QDirIterator files(path, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories); files.hasNext();) {
+        const auto file = files.next();
+        entries.push_back({.name = root.relativeFilePath(file).toStdString(),
+            .bytes = bytesOf(file).toStdString(),
+            .isProgram = QFileInfo(file).isExecutable()});
+    }
+    return zipOf(entries);
+}
+
+} // namespace files_detail
+
+void chooseFile(QWidget* parent, const FileQuestion& question, const TakeFile& chosen)
+{
+    files_detail::ask(parent, question, false, false, [chosen](const QStringList& paths) { chosen(paths.front()); });
+}
+
+void chooseFiles(QWidget* parent, const FileQuestion& question, const TakeFiles& chosen)
+{
+    files_detail::ask(parent, question, true, false, chosen);
+}
+
+void chooseFolder(QWidget* parent, const FileQuestion& question, const TakeFile& chosen)
+{
+    files_detail::ask(parent, question, false, true, [chosen](const QStringList& paths) { chosen(paths.front()); });
+}
+
+void takeDropped(QWidget* window, const TakeFiles& dropped)
+{
+    using namespace files_detail;
+    const auto folder = QDir::temp().filePath(QStringLiteral("dropped"));
+    if (files_detail::dropped().folder.isEmpty())
+        halab_take_dropped(folder.toUtf8().constData(), bytesMax, filesMax);
+    files_detail::dropped() = {.parent = window, .folder = folder, .chosen = dropped};
+}
+
+/// The browser asks where a download goes, or has a folder for them.
+void chooseNewFile(QWidget* parent, const FileQuestion& question, const TakeFile& chosen)
+{
+    using namespace files_detail;
+    const auto folder = newFolder(QDir::temp().filePath(QStringLiteral("written")));
+    later(parent, folder + u'/' + QFileInfo(question.place).fileName(), chosen);
+}
+
+void chooseNewFolder(QWidget* parent, const FileQuestion& question, const TakeFile& chosen)
+{
+    using namespace files_detail;
+    const bool isKept = QFileInfo(question.place).isAbsolute();
+    const auto proposed =
+        isKept ? question.place : newFolder(QDir::temp().filePath(QStringLiteral("written"))) + u'/' + question.place;
+    auto path = proposed;
+    for (int number = 2; QFileInfo::exists(path); ++number)
+        path = proposed + u'-' + QString::number(number);
+    later(parent, path, chosen);
+}
+
+void handOver(const QString& path)
+{
+    const QFileInfo info(path);
+    const auto bytes = info.isDir() ? files_detail::zipOfFolder(path) : files_detail::bytesOf(path).toStdString();
+    const auto name = info.fileName() + (info.isDir() ? QStringLiteral(".zip") : QString());
+    halab_download(name.toUtf8().constData(), bytes.data(), int(bytes.size()));
+}
+
+} // namespace halab::app
+
+extern "C" EMSCRIPTEN_KEEPALIVE void halab_files_chosen(int number, int fits)
+{
+    using namespace halab::app::files_detail;
+    const auto question = questions().extract(number);
+    if (question.empty())
+        return;
+    if (fits == 0 && question.mapped().parent)
+        refuse(question.mapped().parent);
+    else
+        answer(question.mapped());
+}
+
+extern "C" EMSCRIPTEN_KEEPALIVE void halab_files_dropped(int number, int fits)
+{
+    using namespace halab::app::files_detail;
+    auto question = dropped();
+    question.folder += u'/' + QString::number(number);
+    if (fits == 0 && question.parent)
+        refuse(question.parent);
+    else
+        answer(question);
+}

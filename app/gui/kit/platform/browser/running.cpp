@@ -1,0 +1,84 @@
+#include "gui/kit/platform/running.h"
+
+#include "gui/kit/platform/browser/new_windows.h"
+#include "gui/kit/platform/browser/page_manners.h"
+#include "gui/kit/platform/browser/pasting.h"
+
+#include <QApplication>
+#include <QDirIterator>
+#include <QFontDatabase>
+#include <QWidget>
+
+#include <emscripten.h>
+#include <utility>
+
+/// Asked when the tab is closed or loaded anew, which nobody can put off.
+// clang-format off
+EM_JS(void, halab_ask_before_leaving, (), {
+    window.addEventListener("beforeunload", (event) => {
+        if (_halab_has_work())
+            event.preventDefault();
+    });
+});
+// clang-format on
+
+namespace halab::app {
+
+namespace running_detail {
+
+std::function<bool()>& hasWork()
+{
+    static std::function<bool()> asked;
+    return asked;
+}
+
+} // namespace running_detail
+
+bool hasDisplay() { return true; }
+
+/// The page brings its fonts as files.
+std::unique_ptr<QApplication> makeApplication()
+{
+    static int argc = 1;
+    static char name[] = "halab";
+    static char* argv[] = {name, nullptr};
+    auto application = std::make_unique<QApplication>(argc, argv);
+    for (QDirIterator fonts(QStringLiteral("/fonts"), QDir::Files); fonts.hasNext();)
+        QFontDatabase::addApplicationFont(fonts.next());
+    application->installEventFilter(new NewWindows(application.get()));
+    takePastedText();
+    leaveZoomToBrowser();
+    aimTypedLetters();
+    return application;
+}
+
+void quitOnSignals() { }
+
+void askBeforeLeaving(const std::function<bool()>& hasWork)
+{
+    if (!std::exchange(running_detail::hasWork(), hasWork))
+        halab_ask_before_leaving();
+}
+
+/// Only once: a window that is shown, hidden and shown again is no longer the active one for Qt, and no key reaches it.
+void showAtFirst(QWidget& window)
+{
+    window.setWindowFlag(Qt::FramelessWindowHint); // the tab has a title already
+    window.showMaximized();
+}
+
+/// main() returns to the browser, whose own loop goes on.
+int runWith(std::unique_ptr<QApplication> application, std::unique_ptr<QWidget> window)
+{
+    static_cast<void>(window.release());
+    static_cast<void>(application.release());
+    return 0;
+}
+
+} // namespace halab::app
+
+extern "C" EMSCRIPTEN_KEEPALIVE int halab_has_work()
+{
+    const auto& hasWork = halab::app::running_detail::hasWork();
+    return hasWork && hasWork() ? 1 : 0;
+}

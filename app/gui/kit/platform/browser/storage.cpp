@@ -1,0 +1,56 @@
+#include "gui/kit/platform/storage.h"
+
+#include <emscripten.h>
+
+// clang-format off
+EM_JS(void, halab_sync_storage, (), { Module.storage.sync(); });
+EM_JS(void, halab_watch_other_tabs, (), { Module.storage.onArrival = _halab_files_arrived; });
+EM_JS(void, halab_ask_to_keep, (), { Module.storage.askToKeep(); });
+/// Later, since a write that fails is in the middle of Qt's settings.
+EM_JS(void, halab_watch_storage, (), {
+    Module.storage.watch((kind) => setTimeout(() => _halab_storage_troubled(kind)));
+});
+// clang-format on
+
+namespace halab::app {
+
+namespace storage_detail {
+
+std::function<void(StorageTrouble)>& watcher()
+{
+    static std::function<void(StorageTrouble)> one;
+    return one;
+}
+
+std::function<void()>& follower()
+{
+    static std::function<void()> one;
+    return one;
+}
+
+} // namespace storage_detail
+
+void syncStorage() { halab_sync_storage(); }
+
+void watchOtherTabs(const std::function<void()>& changed)
+{
+    storage_detail::follower() = changed;
+    halab_watch_other_tabs();
+}
+
+void askForLastingStorage() { halab_ask_to_keep(); }
+
+void watchStorage(const std::function<void(StorageTrouble)>& told)
+{
+    storage_detail::watcher() = told;
+    halab_watch_storage();
+}
+
+} // namespace halab::app
+
+extern "C" EMSCRIPTEN_KEEPALIVE void halab_files_arrived() { halab::app::storage_detail::follower()(); }
+
+extern "C" EMSCRIPTEN_KEEPALIVE void halab_storage_troubled(int kind)
+{
+    halab::app::storage_detail::watcher()(static_cast<halab::app::StorageTrouble>(kind));
+}

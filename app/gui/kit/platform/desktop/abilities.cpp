@@ -1,0 +1,7 @@
+#include "gui/kit/platform/abilities.h"
+
+namespace halab::app {
+
+bool can(Ability /*ability*/) { return true; }
+
+} // namespace halab::app

@@ -1,0 +1,32 @@
+#include "gui/kit/platform/programs.h"
+
+#include "common/data_folder.h"
+
+#include <QProcess>
+#include <QProcessEnvironment>
+
+namespace halab::app {
+
+void runAnotherWindow(const QStringList& arguments, QObject* owner,
+    const std::function<void(bool isDone, const QString& complaint)>& ended)
+{
+    auto* process = new QProcess(owner);
+    auto environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(QStringLiteral("QT_QPA_PLATFORM"), QStringLiteral("offscreen"));
+    process->setProcessEnvironment(environment);
+    process->setProgram(QString::fromStdString(programFolder()) + QStringLiteral("/halab-window"));
+    process->setArguments(arguments);
+    QObject::connect(process, &QProcess::finished, owner, [process, ended](int code) {
+        process->deleteLater();
+        ended(code == 0, QString::fromUtf8(process->readAllStandardError()).trimmed());
+    });
+    QObject::connect(process, &QProcess::errorOccurred, owner, [process, ended](QProcess::ProcessError error) {
+        if (error != QProcess::FailedToStart)
+            return;
+        process->deleteLater();
+        ended(false, process->errorString());
+    });
+    process->start();
+}
+
+} // namespace halab::app

@@ -1,0 +1,45 @@
+#include "gui/kit/platform/running.h"
+
+#include <QCoreApplication>
+#include <QSocketNotifier>
+
+#include <csignal>
+#include <cstdint>
+#include <sys/eventfd.h>
+#include <unistd.h>
+
+namespace halab::app {
+
+namespace {
+
+int signalled = -1; ///< an event descriptor: a handler may do next to nothing but write
+
+void onQuitSignal(int)
+{
+    const std::uint64_t one = 1;
+    if (::write(signalled, &one, sizeof one) < 0)
+        ::_exit(1);
+}
+
+} // namespace
+
+void quitOnSignals()
+{
+    signalled = ::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+    auto* notifier = new QSocketNotifier(signalled, QSocketNotifier::Read, qApp);
+    QObject::connect(notifier, &QSocketNotifier::activated, qApp, [notifier] {
+        notifier->setEnabled(false);
+        QCoreApplication::exit(0);
+    });
+    for (const int number : {SIGTERM, SIGINT, SIGHUP}) {
+        struct sigaction before {
+        }, quit{};
+        quit.sa_handler = onQuitSignal;
+        quit.sa_flags = static_cast<int>(SA_RESETHAND) | SA_RESTART;
+        ::sigaction(number, nullptr, &before);
+        if (before.sa_handler != SIG_IGN) // nohup wants it to stay
+            ::sigaction(number, &quit, nullptr);
+    }
+}
+
+} // namespace halab::app

@@ -1,0 +1,48 @@
+#include "gui/kit/theme/repolisher.h"
+
+#include <QApplication>
+#include <QEvent>
+#include <QStyle>
+#include <QWidget>
+
+#include <utility>
+
+namespace halab::app {
+
+namespace repolisher_detail {
+
+constexpr char hasOldColors[] = "hasOldColors"; ///< a property of widgets that were hidden at a change
+
+} // namespace repolisher_detail
+
+void Repolisher::repolishAll()
+{
+    if (!std::exchange(m_isWatching, true))
+        qApp->installEventFilter(this);
+    for (auto* widget : QApplication::allWidgets()) {
+        if (widget->isVisible())
+            repolish(*widget);
+        else
+            widget->setProperty(repolisher_detail::hasOldColors, true);
+    }
+}
+
+/// The style keeps what the sheet says of a widget until it is polished.
+void Repolisher::repolish(QWidget& widget)
+{
+    auto* style = widget.style();
+    style->unpolish(&widget);
+    style->polish(&widget);
+    widget.update();
+}
+
+bool Repolisher::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::Show && watched->property(repolisher_detail::hasOldColors).toBool()) {
+        watched->setProperty(repolisher_detail::hasOldColors, false);
+        repolish(*static_cast<QWidget*>(watched));
+    }
+    return false;
+}
+
+} // namespace halab::app

@@ -1,0 +1,59 @@
+#include "gui/kit/widgets/button_menu.h"
+
+#include <QMenu>
+#include <QMouseEvent>
+#include <QScreen>
+#include <QToolButton>
+
+namespace halab::app {
+
+namespace button_menu_detail {
+
+QPoint placeOf(const QToolButton& button, const QMenu& menu)
+{
+    const auto below = button.mapToGlobal(QPoint(0, button.height()));
+    const int high = menu.sizeHint().height();
+    const bool isLow = below.y() + high > button.screen()->availableGeometry().bottom();
+    const auto above = button.mapToGlobal(QPoint(0, -high));
+    return isLow && above.y() >= button.screen()->availableGeometry().top() ? above : below;
+}
+
+/// A press on the button closes its open menu. Qt would then press the button once more, and open it again.
+class SecondPress : public QObject {
+public:
+    SecondPress(QToolButton& button, QMenu& menu)
+        : QObject(&menu)
+        , m_button(button)
+        , m_menu(menu)
+    {
+        menu.installEventFilter(this);
+    }
+
+    bool eventFilter(QObject* /*watched*/, QEvent* event) override
+    {
+        if (event->type() == QEvent::MouseButtonPress) {
+            const auto at = static_cast<QMouseEvent*>(event)->globalPosition().toPoint();
+            m_menu.setAttribute(Qt::WA_NoMouseReplay, m_button.rect().contains(m_button.mapFromGlobal(at)));
+        }
+        return false;
+    }
+
+private:
+    QToolButton& m_button;
+    QMenu& m_menu;
+};
+
+} // namespace button_menu_detail
+
+void giveMenu(QToolButton& button, QMenu* menu)
+{
+    button.setMenu(menu);
+    button.setPopupMode(QToolButton::InstantPopup);
+    QObject::disconnect(&button, SIGNAL(pressed()), &button, nullptr); // the way that waits
+    new button_menu_detail::SecondPress(button, *menu);
+    QObject::connect(menu, &QMenu::aboutToHide, &button, [&button] { button.setDown(false); });
+    QObject::connect(&button, &QToolButton::pressed, menu,
+        [&button, menu] { menu->popup(button_menu_detail::placeOf(button, *menu)); });
+}
+
+} // namespace halab::app

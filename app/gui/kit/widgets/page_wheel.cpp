@@ -1,0 +1,32 @@
+#include "gui/kit/widgets/page_wheel.h"
+
+#include <QEvent>
+#include <QWidget>
+
+namespace halab::app {
+
+namespace {
+
+class PageWheel final : public QObject {
+public:
+    using QObject::QObject;
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override
+    {
+        if (event->type() != QEvent::Wheel)
+            return QObject::eventFilter(watched, event);
+        event->ignore(); // so the widget around the input gets it
+        return true;
+    }
+};
+
+} // namespace
+
+void leaveWheelToPage(QWidget* input)
+{
+    input->setFocusPolicy(Qt::StrongFocus);
+    input->installEventFilter(new PageWheel(input));
+}
+
+} // namespace halab::app

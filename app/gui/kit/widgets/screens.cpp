@@ -1,0 +1,26 @@
+#include "gui/kit/widgets/screens.h"
+
+#include <QGuiApplication>
+#include <QScreen>
+#include <QWidget>
+
+#include <algorithm>
+
+namespace halab::app {
+
+QScreen* otherScreen(const QScreen* own)
+{
+    const auto screens = QGuiApplication::screens();
+    const auto found = std::ranges::find_if(screens, [own](const QScreen* one) {
+        return one != own && !one->geometry().intersects(own->geometry()); // a mirrored one is the same to the eye
+    });
+    return found == screens.end() ? nullptr : *found;
+}
+
+void fillScreen(QWidget& window, const QScreen* screen)
+{
+    window.setGeometry(screen->geometry());
+    window.showFullScreen();
+}
+
+} // namespace halab::app

@@ -1,0 +1,15 @@
+#include "gui/kit/widgets/settled_layout.h"
+
+#include <QCoreApplication>
+#include <QEvent>
+
+namespace halab::app {
+
+void settleLayouts()
+{
+    constexpr int levelsMax = 16; // of layouts within layouts; a round without work costs nothing
+    for (int level = 0; level < levelsMax; ++level)
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+}
+
+} // namespace halab::app

@@ -1,0 +1,99 @@
+#include "gui/kit/widgets/stepper.h"
+
+#include "gui/kit/theme/shapes.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/page_wheel.h"
+
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QToolButton>
+
+namespace halab::app {
+
+namespace {
+
+// In letters of 13 pixels: 118 × 32.
+constexpr double stepperWidth = 118.0 / 13, stepperHeight = 32.0 / 13;
+constexpr int stepperFrame = 2; ///< also when it has the focus
+
+} // namespace
+
+Stepper::Stepper(QWidget* parent)
+    : QSpinBox(parent)
+{
+    leaveWheelToPage(this);
+    setButtonSymbols(NoButtons);
+    setAlignment(Qt::AlignCenter);
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    m_less = makeButton("less", tr("One less"), -1);
+    m_more = makeButton("more", tr("One more"), 1);
+    connect(this, &QSpinBox::valueChanged, this, &Stepper::showLimits);
+    connect(&Theme::instance(), &Theme::changed, this, &Stepper::applyTheme);
+    applyTheme();
+}
+
+QToolButton* Stepper::makeButton(const char* name, const QString& text, int steps)
+{
+    auto* button = new QToolButton(this);
+    button->setObjectName(QString::fromLatin1(name));
+    button->setAccessibleName(text);
+    button->setToolTip(text);
+    button->setProperty("kind", "inside");
+    button->setFocusPolicy(Qt::NoFocus); // the arrow keys do the same
+    button->setCursor(Qt::ArrowCursor);
+    button->setAutoRepeat(true);
+    connect(button, &QToolButton::clicked, this, [this, steps] {
+        setFocus(Qt::MouseFocusReason);
+        stepBy(steps);
+    });
+    return button;
+}
+
+QSize Stepper::sizeHint() const
+{
+    return {qRound(stepperWidth * Theme::letter()), qRound(stepperHeight * Theme::letter())};
+}
+
+/// Without marking the number, as Qt does: it is read more often than it is typed.
+void Stepper::stepBy(int steps)
+{
+    QSpinBox::stepBy(steps);
+    lineEdit()->deselect();
+}
+
+void Stepper::keyPressEvent(QKeyEvent* event)
+{
+    if (event->key() == Qt::Key_Plus || event->key() == Qt::Key_Minus)
+        return stepBy(event->key() == Qt::Key_Plus ? 1 : -1);
+    // A digit is the new number, not one more digit of the old one, where one digit is all there is room for.
+    constexpr int oneDigit = 9;
+    if (maximum() <= oneDigit && !event->text().isEmpty() && event->text().front().isDigit())
+        selectAll();
+    QSpinBox::keyPressEvent(event);
+}
+
+void Stepper::resizeEvent(QResizeEvent* event)
+{
+    QSpinBox::resizeEvent(event);
+    const int wide = width() * 3 / 10;
+    m_less->setGeometry(stepperFrame, stepperFrame, wide - stepperFrame, height() - 2 * stepperFrame);
+    m_more->setGeometry(width() - wide, stepperFrame, wide - stepperFrame, height() - 2 * stepperFrame);
+}
+
+void Stepper::applyTheme()
+{
+    const auto& colors = Theme::instance().colors();
+    m_less->setIcon(symbolIcon(Symbol::Minus, colors.text));
+    m_more->setIcon(symbolIcon(Symbol::Plus, colors.text));
+    setFont(Theme::font(1.1, QFont::DemiBold));
+    showLimits();
+    updateGeometry();
+}
+
+void Stepper::showLimits()
+{
+    m_less->setEnabled(value() > minimum());
+    m_more->setEnabled(value() < maximum());
+}
+
+} // namespace halab::app

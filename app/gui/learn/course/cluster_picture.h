@@ -1,0 +1,24 @@
+#pragma once
+
+#include "gui/learn/course/lab_info.h"
+
+#include <QWidget>
+
+namespace halab::app {
+
+/// A lab's cluster in small: a column of Prometheus, one of Alertmanagers, one of receivers.
+class ClusterPicture : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit ClusterPicture(QWidget* parent = nullptr);
+    void setLab(const LabInfo& lab);
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    LabInfo m_lab;
+};
+
+} // namespace halab::app

@@ -1,0 +1,50 @@
+#include "gui/learn/course/course_reader.h"
+
+#include "gui/learn/course/chapter_card.h"
+#include "gui/learn/course/exercise_row.h"
+
+#include <QAccessibleWidget>
+
+namespace halab::app {
+
+namespace {
+
+class RowReader : public QAccessibleWidget {
+public:
+    explicit RowReader(ExerciseRow* row)
+        : QAccessibleWidget(row, QAccessible::ListItem)
+        , m_row(row)
+    {
+    }
+
+    QStringList actionNames() const override { return {pressAction(), setFocusAction()}; }
+    void doAction(const QString& name) override
+    {
+        if (name == pressAction())
+            m_row->click();
+        else
+            QAccessibleWidget::doAction(name);
+    }
+
+private:
+    ExerciseRow* m_row; ///< which has this reader
+};
+
+QAccessibleInterface* readerOf(const QString&, QObject* object)
+{
+    if (auto* row = qobject_cast<ExerciseRow*>(object))
+        return new RowReader(row);
+    if (auto* card = qobject_cast<ChapterCard*>(object))
+        return new QAccessibleWidget(card, QAccessible::List);
+    return nullptr;
+}
+
+} // namespace
+
+void readCourseAloud()
+{
+    static const bool isInstalled = (QAccessible::installFactory(readerOf), true);
+    Q_UNUSED(isInstalled);
+}
+
+} // namespace halab::app

@@ -1,0 +1,202 @@
+#include "gui/learn/guide/check_row.h"
+
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/card_widget.h"
+#include "gui/kit/widgets/lab_time.h"
+#include "gui/kit/widgets/score_bar.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/guide/sum_bar.h"
+
+#include <QGridLayout>
+#include <QLabel>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace halab::app {
+
+namespace {
+
+constexpr auto generous = std::chrono::minutes{10}; ///< a limit for the student, not how long something takes
+
+QString windowText(const lab::CheckView& check)
+{
+    const double from = seconds(check.windowFrom), to = seconds(check.windowTo);
+    if (to <= 0)
+        return {};
+    if (check.isLasting)
+        return CheckRow::tr("for %1 s").arg(to, 0, 'g', 4);
+    if (from <= 0)
+        return CheckRow::tr("%1 s").arg(to, 0, 'g', 4);
+    return CheckRow::tr("%1–%2 s").arg(from, 0, 'g', 4).arg(to, 0, 'g', 4);
+}
+
+/// How long it took is worth a word: not where the student had as much time as they wanted, or where it was so at once.
+bool isTimed(const lab::CheckView& check)
+{
+    constexpr std::chrono::milliseconds atOnce(50);
+    return check.elapsed >= atOnce && !check.isLasting && check.windowTo > Duration::zero();
+}
+
+QString timeText(const lab::CheckView& check)
+{
+    const bool passed = check.verdict == lab::Verdict::Pass;
+    if (!passed && check.left > Duration::zero())
+        return CheckRow::tr("%1 s left").arg(decimalText(seconds(check.left)));
+    if (passed)
+        return isTimed(check) ? distanceText(check.elapsed) : QString();
+    return windowText(check);
+}
+
+/// "after 7.6 s = 1.2 scrape + 0.4 evaluation + 4.0 for + 2.0 group wait"; "Result in 4 s."
+QString timeSentence(const lab::CheckView& check)
+{
+    if (check.verdict == lab::Verdict::Pass) {
+        const bool isWorthIt = check.elapsed >= std::chrono::seconds{1} && check.windowTo < generous &&
+            check.elapsed < check.windowTo; // else nothing came, and the time is that of the window
+        if (!isTimed(check) || (!isWorthIt && check.sum.empty()))
+            return {};
+        const auto after = CheckRow::tr("after %1").arg(distanceText(check.elapsed));
+        return check.sum.empty() ? after : QStringLiteral("%1 = %2").arg(after, namedSum(check.sum));
+    }
+    if (!check.running || check.verdict == lab::Verdict::Fail)
+        return {};
+    const auto whole = [](Duration time) { return std::ceil(seconds(time)); };
+    if (check.left > Duration::zero())
+        return CheckRow::tr("Result in %1 s.").arg(whole(check.left));
+    return check.windowTo > check.elapsed && check.windowTo < generous
+        ? CheckRow::tr("Takes up to %1 s.").arg(whole(check.windowTo - check.elapsed))
+        : QString();
+}
+
+/// "Both received it 4.7 s after the stop."
+bool tellsTime(const QString& text)
+{
+    static const QRegularExpression time(
+        QStringLiteral("\\d\\s(ms|s|min)\\b"), QRegularExpression::UseUnicodePropertiesOption);
+    return text.contains(time);
+}
+
+/// What stands below the name in the calm look. A time is said once, but for the sum behind it.
+QString calmText(const lab::CheckView& check)
+{
+    const auto text = shownText(check.text);
+    const bool isToldTwice = check.verdict == lab::Verdict::Pass && check.sum.empty() && tellsTime(text);
+    QStringList lines{isToldTwice ? QString() : timeSentence(check), text};
+    lines.removeAll(QString());
+    return lines.join(check.verdict == lab::Verdict::Pass ? u'\n' : u' ');
+}
+
+QString timeTip(const lab::CheckView& check)
+{
+    if (check.windowTo <= Duration::zero() || check.verdict == lab::Verdict::Pass)
+        return {};
+    return check.isLasting
+        ? CheckRow::tr("It must stay like this for the whole time.")
+        : CheckRow::tr("The servers have this much time after the step's event. You have as much time as you need.");
+}
+
+} // namespace
+
+int CheckRow::pointsWidth() { return qRound(1.55 * Theme::letter()); }
+
+CheckRow::CheckRow(QWidget* parent)
+    : QWidget(parent)
+{
+    m_grid = new QGridLayout(this);
+    m_grid->setContentsMargins(0, 2, 0, 2);
+    m_grid->setHorizontalSpacing(8);
+    m_grid->setVerticalSpacing(3);
+    m_grid->setColumnStretch(1, 1);
+    m_mark = new RowMark(CardRow::Mark::Todo, this);
+    m_title = new WrapLabel(this);
+    m_time = new QLabel(this);
+    m_points = new QLabel(this);
+    m_points->setProperty("role", "muted");
+    m_points->setMinimumWidth(pointsWidth());
+    m_points->setAlignment(Qt::AlignRight);
+    m_text = new WrapLabel(this);
+    m_text->setTextFormat(Qt::PlainText);
+    m_bar = new ScoreBar(this);
+    m_grid->addWidget(m_mark, 0, 0, Qt::AlignTop);
+    m_grid->addWidget(m_points, 0, 3, Qt::AlignTop | Qt::AlignRight);
+    m_grid->addWidget(m_bar, 2, 1, 1, 3);
+    m_grid->addWidget(m_text, 3, 1, 1, 3);
+    arrange();
+}
+
+bool CheckRow::isNarrow(int width)
+{
+    constexpr double lettersLeast = 13;
+    return width < lettersLeast * Theme::letter();
+}
+
+void CheckRow::setCalm(bool isCalm)
+{
+    if (std::exchange(m_isCalm, isCalm) == isCalm)
+        return;
+    m_grid->removeWidget(m_bar);
+    m_grid->addWidget(m_bar, isCalm ? 4 : 2, 1, 1, 3);
+    m_title->setFont(Theme::font(isCalm ? 1.08 : 1.0));
+    arrange();
+}
+
+void CheckRow::arrange()
+{
+    m_grid->removeWidget(m_title);
+    m_grid->removeWidget(m_time);
+    m_grid->addWidget(m_title, 0, 1, 1, m_isCalm ? 3 : m_isNarrow ? 2 : 1, Qt::AlignTop);
+    if (m_isNarrow)
+        m_grid->addWidget(m_time, 1, 1, 1, 3, Qt::AlignTop | Qt::AlignLeft);
+    else
+        m_grid->addWidget(m_time, 0, 2, Qt::AlignTop | Qt::AlignRight);
+}
+
+void CheckRow::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    if (const bool now = isNarrow(width()); std::exchange(m_isNarrow, now) != now)
+        arrange();
+}
+
+void CheckRow::show(const lab::CheckView& check)
+{
+    using lab::Verdict;
+    const bool passed = check.verdict == Verdict::Pass, failed = check.verdict == Verdict::Fail;
+    const bool runs = check.running && !passed && !failed;
+    m_mark->set(passed ? CardRow::Mark::Done
+            : failed   ? CardRow::Mark::Stop
+            : runs     ? CardRow::Mark::Current
+                       : CardRow::Mark::Todo);
+    m_title->setText(shownLine(check.title));
+    m_time->setText(timeText(check));
+    m_time->setToolTip(timeTip(check));
+    m_time->setVisible(!m_isCalm && !m_time->text().isEmpty());
+    m_points->setVisible(!m_isCalm);
+    m_points->setText(check.points > 0 ? QString::number(passed ? check.earned : check.points) : QString());
+    m_points->setToolTip(
+        passed ? tr("%1 of %2 points").arg(check.earned).arg(check.points) : tr("worth %1 points").arg(check.points));
+    const auto text = m_isCalm ? calmText(check) : shownText(check.text);
+    m_text->setText(text);
+    m_text->setVisible(!text.isEmpty());
+    setLook(m_text, "role", failed ? QStringLiteral("error") : QStringLiteral("muted"));
+    setLook(m_time, "role", runs ? QStringLiteral("pending") : QStringLiteral("muted"));
+    const bool hasWindow = check.windowTo > Duration::zero() && !(m_isCalm && check.windowTo >= generous);
+    m_bar->setVisible(runs && (hasWindow || (check.windowTo == Duration::zero() && check.progress > 0)));
+    const double to = std::max(seconds(check.windowTo), 0.001);
+    if (m_isCalm || !hasWindow)
+        m_bar->set(check.progress, QStringLiteral("accent"));
+    else
+        m_bar->set(check.progress, QStringLiteral("pending"), seconds(check.windowFrom) / to, 1);
+    const auto open = failed ? tr("failed") : tr("not yet");
+    QStringList told{m_title->text(), passed ? tr("passed") : open};
+    if (!m_time->isHidden())
+        told << m_time->text();
+    setAccessibleName(told.join(QStringLiteral(", ")));
+    setAccessibleDescription(text.isEmpty() ? m_time->toolTip() : text);
+}
+
+} // namespace halab::app

@@ -1,0 +1,259 @@
+#include "gui/learn/guide/question_box.h"
+
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/choice_button.h"
+#include "gui/kit/widgets/number_field.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/wrap_label.h"
+
+#include <QButtonGroup>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+/// As wide as its text where there is room; else the text loses its middle, and not the line at its end.
+class PlaceButton final : public QToolButton {
+public:
+    PlaceButton(const QString& place, QWidget* parent)
+        : QToolButton(parent)
+        , m_place(place)
+    {
+        setText(place);
+        setAccessibleName(place);
+        setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    }
+
+    QSize sizeHint() const override { return {frameWidth() + widthOf(m_place), QToolButton::sizeHint().height()}; }
+    QSize minimumSizeHint() const override
+    {
+        return {frameWidth() + widthOf(QStringLiteral("…, line 99")), sizeHint().height()};
+    }
+
+protected:
+    void resizeEvent(QResizeEvent* event) override
+    {
+        QToolButton::resizeEvent(event);
+        setText(fontMetrics().elidedText(m_place, Qt::ElideMiddle, width() - frameWidth()));
+    }
+
+private:
+    /// Rounded up: with a part of a pixel less the text would lose its middle.
+    int widthOf(const QString& text) const { return fontMetrics().horizontalAdvance(text) + 1; }
+    int frameWidth() const { return QToolButton::sizeHint().width() - widthOf(text()); }
+
+    QString m_place;
+};
+
+constexpr int messageIndent = 29; ///< below the text of a choice
+constexpr int messageBelow = 2;
+
+} // namespace
+
+QuestionBox::QuestionBox(const std::vector<lab::CheckView>& checks, QWidget* parent)
+    : QWidget(parent)
+{
+    m_column = new QVBoxLayout(this);
+    m_column->setContentsMargins(0, 4, 0, 4);
+    m_column->setSpacing(4);
+    for (const auto& check : checks) {
+        for (const auto& question : check.questions) {
+            if (question.choices.empty())
+                addNumber(question);
+            else
+                addChoices(question);
+            addMessage();
+        }
+    }
+    if (std::ranges::none_of(m_entries, [](const Entry& entry) { return entry.number; }))
+        return;
+    auto* button = new QPushButton(tr("Answer"), this);
+    button->setObjectName(QStringLiteral("answer"));
+    button->setProperty("kind", "primary");
+    connect(button, &QPushButton::clicked, this, &QuestionBox::answerNumbers);
+    m_column->addWidget(button, 0, Qt::AlignLeft);
+}
+
+void QuestionBox::addChoices(const lab::QuestionView& question)
+{
+    auto& entry = m_entries.emplace_back();
+    entry.id = question.id;
+    const auto ask = shownText(question.ask);
+    auto* label = new WrapLabel(this);
+    label->setText(ask);
+    label->setFont(Theme::font(1.0, QFont::DemiBold));
+    m_column->addWidget(label);
+    auto* group = new QButtonGroup(this);
+    group->setExclusive(!question.wantsAll);
+    for (const auto& choice : question.choices) {
+        const auto text = QString::fromStdString(choice);
+        const auto& shown = question.shown(choice);
+        auto* button = new ChoiceButton(shownLine(shown), this);
+        button->setObjectName(QStringLiteral("choice:") + text);
+        button->setAccessibleName(ask + u' ' + shownText(shown));
+        button->setIsOneOfSeveral(question.wantsAll);
+        group->addButton(button);
+        connect(button, &ChoiceButton::clicked, this, [this, button, id = QString::fromStdString(question.id), text] {
+            button->setChecked(true); // what is said is said
+            Q_EMIT answered(id, text);
+        });
+        m_column->addWidget(button);
+        if (const auto place = question.places.find(choice); place != question.places.end())
+            addPlace(place->second);
+        entry.choices.emplace_back(choice, button);
+        if (!m_first)
+            m_first = button;
+    }
+}
+
+/// Below a choice: where it stands, and the way there.
+void QuestionBox::addPlace(const lab::PlaceView& place)
+{
+    const auto node = QString::fromStdString(place.node), file = QString::fromStdString(place.file);
+    const auto text = file.isEmpty()
+        ? tr("%1, flags").arg(shownName(node))
+        : tr("%1, %2, line %3").arg(shownName(node), shownName(file.section(u'/', -1))).arg(place.line);
+    auto* button = new PlaceButton(text, this);
+    button->setObjectName(QStringLiteral("place"));
+    button->setProperty("kind", "link");
+    button->setFocusPolicy(Qt::StrongFocus);
+    button->setFont(Theme::font(0.9));
+    button->setToolTip(tr("Show in the configuration: %1").arg(text));
+    connect(button, &QToolButton::clicked, this,
+        [this, node, file, line = place.line] { Q_EMIT placeWanted(node, file, line); });
+    auto* row = new QHBoxLayout;
+    row->setContentsMargins(messageIndent - 4, 0, 0, 4);
+    row->addWidget(button);
+    row->addStretch(1);
+    m_column->addLayout(row);
+}
+
+void QuestionBox::addNumber(const lab::QuestionView& question)
+{
+    const auto ask = shownText(question.ask);
+    auto* label = new WrapLabel(this);
+    label->setText(shownName(ask)); // it names a field: a & would mark a letter
+    auto* field = new NumberField(this);
+    connect(field, &NumberField::entered, this, &QuestionBox::answerNumbers);
+    field->setObjectName(QStringLiteral("number:") + QString::fromStdString(question.id));
+    field->setAccessibleName(ask);
+    field->setDecimals(0);
+    field->setRange(question.min, question.max);
+    if (!question.answer.empty())
+        field->setValue(QString::fromStdString(question.answer).toDouble());
+    label->setBuddy(field);
+    m_column->addWidget(label);
+    m_column->addWidget(field, 0, Qt::AlignLeft);
+    auto& entry = m_entries.emplace_back();
+    entry.id = question.id;
+    entry.number = field;
+    if (!m_first)
+        m_first = field;
+}
+
+void QuestionBox::addMessage()
+{
+    auto* message = new WrapLabel(this);
+    message->setTextFormat(Qt::PlainText);
+    message->setObjectName(QStringLiteral("told"));
+    message->hide();
+    m_column->addWidget(message);
+    m_entries.back().message = message;
+}
+
+/// A choice is told at once that it was noted. What is asked below it stays in its place meanwhile.
+void QuestionBox::setPrediction()
+{
+    m_isPrediction = true;
+    const bool hasChoices = std::ranges::any_of(m_entries, [](const Entry& entry) { return !entry.number; });
+    if (m_entries.size() < 2 || !hasChoices)
+        return; // all is answered at once, and the step is done
+    for (const auto& entry : m_entries) {
+        auto policy = entry.message->sizePolicy();
+        policy.setRetainSizeWhenHidden(true);
+        entry.message->setSizePolicy(policy);
+        entry.message->ensurePolished(); // it has its font then
+        entry.message->setMinimumHeight(entry.message->fontMetrics().height() + messageBelow);
+    }
+}
+
+void QuestionBox::show(const std::vector<lab::CheckView>& checks)
+{
+    for (const auto& check : checks) {
+        for (const auto& question : check.questions) {
+            const auto entry = std::ranges::find(m_entries, question.id, &Entry::id);
+            if (entry != m_entries.end())
+                showMessage(*entry, check, question);
+        }
+    }
+}
+
+void QuestionBox::showMessage(Entry& entry, const lab::CheckView& check, const lab::QuestionView& question)
+{
+    using Mark = ChoiceButton::Mark;
+    const bool isRight = check.verdict == lab::Verdict::Pass,
+               isWrong = !question.told.empty() || check.verdict == lab::Verdict::Fail;
+    const auto has = [](const std::vector<std::string>& list, const std::string& one) {
+        return std::ranges::find(list, one) != list.end();
+    };
+    for (const auto& [value, button] : entry.choices) {
+        const bool isFound = has(question.found, value), isMissed = has(question.missed, value);
+        const bool isChosen = question.wantsAll ? isFound || isMissed : value == question.answer;
+        if (question.wantsAll)
+            button->setMark(isFound ? Mark::Right : isMissed ? Mark::Wrong : Mark::None);
+        else
+            button->setMark(!isChosen || (isRight && m_isPrediction) ? Mark::None
+                    : isRight                                        ? Mark::Right
+                    : isWrong                                        ? Mark::Wrong
+                                                                     : Mark::None);
+        if (isChosen && !button->isChecked())
+            button->setChecked(true);
+    }
+    const auto text =
+        question.answer.empty() ? QString() : shownText(isRight || question.told.empty() ? check.text : question.told);
+    if (text == entry.message->text())
+        return;
+    entry.message->setText(text);
+    entry.message->setVisible(!text.isEmpty());
+    const bool isGood = isRight || (question.wantsAll && question.told.empty());
+    setLook(entry.message, "role", isGood ? QStringLiteral("muted") : QStringLiteral("error"));
+    if (text.isEmpty())
+        return;
+    const auto chosen =
+        std::ranges::find(entry.choices, question.answer, &std::pair<std::string, ChoiceButton*>::first);
+    if (chosen != entry.choices.end()) {
+        entry.message->setContentsMargins(messageIndent, 0, 0, messageBelow);
+        if (!m_isPrediction) {
+            m_column->removeWidget(entry.message);
+            m_column->insertWidget(m_column->indexOf(chosen->second) + 1, entry.message);
+        }
+    }
+    Q_EMIT told(entry.message);
+}
+
+void QuestionBox::answerNumbers()
+{
+    std::vector<const Entry*> numbers;
+    for (const auto& entry : m_entries)
+        if (entry.number)
+            numbers.push_back(&entry);
+    // Enter in a field that is not the last goes on to the next.
+    for (std::size_t i = 0; i + 1 < numbers.size(); ++i) {
+        if (numbers[i]->number->hasFocus()) {
+            numbers[i + 1]->number->setFocus(Qt::TabFocusReason);
+            numbers[i + 1]->number->selectAll();
+            return;
+        }
+    }
+    for (const auto* entry : numbers)
+        Q_EMIT answered(QString::fromStdString(entry->id), QString::number(entry->number->value(), 'g', 12));
+}
+
+} // namespace halab::app

@@ -1,0 +1,90 @@
+#include "gui/learn/guide/slider_box.h"
+
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/wrap_label.h"
+
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QSlider>
+#include <QVBoxLayout>
+
+namespace halab::app {
+
+namespace slider_box_detail {
+
+WrapLabel* addText(QBoxLayout& layout, const QString& text, const char* role, QWidget* parent)
+{
+    auto* label = new WrapLabel(parent);
+    label->setTextFormat(Qt::PlainText);
+    label->setProperty("role", role);
+    label->setText(text);
+    layout.addWidget(label, 1);
+    return label;
+}
+
+} // namespace slider_box_detail
+
+SliderBox::SliderBox(const lab::SliderView& slider, QWidget* parent)
+    : QWidget(parent)
+    , m_view(slider)
+    , m_value(new QLabel(this))
+    , m_slider(new QSlider(Qt::Horizontal, this))
+{
+    using slider_box_detail::addText;
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(4);
+    column->addSpacing(12);
+    addText(*column, tr("TRY IT YOURSELF"), "section", this)->setFont(Theme::font(0.85, QFont::DemiBold));
+    addText(*column, shownText(slider.title), "", this)->setFont(Theme::font(1.08, QFont::DemiBold));
+    auto* row = new QHBoxLayout;
+    addText(*row, shownLine(slider.setting), "muted", this);
+    m_value->setFont(Theme::font(1.0, QFont::DemiBold));
+    row->addWidget(m_value);
+    column->addLayout(row);
+    m_slider->setObjectName(QStringLiteral("slider"));
+    m_slider->setRange(0, int(slider.values.size()) - 1);
+    m_slider->setPageStep(1);
+    m_slider->setValue(slider.start);
+    m_slider->setFocusPolicy(Qt::StrongFocus);
+    m_slider->installEventFilter(this);
+    column->addWidget(m_slider);
+    m_outcome = addText(*column, {}, "muted", this);
+    m_outcome->setObjectName(QStringLiteral("sliderOutcome"));
+    connect(m_slider, &QSlider::valueChanged, this, [this](int value) {
+        showValue();
+        Q_EMIT chosen(value);
+    });
+    connect(m_slider, &QSlider::sliderPressed, this, [this] { Q_EMIT chosen(m_slider->value()); });
+    showValue();
+    showOutcome({});
+}
+
+void SliderBox::showValue()
+{
+    m_value->setText(shownLine(m_view.values.at(std::size_t(m_slider->value()))));
+    m_slider->setAccessibleName(QStringLiteral("%1 %2").arg(shownLine(m_view.setting), m_value->text()));
+}
+
+void SliderBox::showOutcome(const QString& text)
+{
+    m_outcome->setText(text.isEmpty() ? tr("Each value is played in a simulation. Your lab stays as it is.") : text);
+    m_slider->setAccessibleDescription(m_outcome->text());
+}
+
+/// Enter plays the value that it has. The wheel scrolls the guide, also over the slider.
+bool SliderBox::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::Wheel) {
+        event->ignore();
+        return true;
+    }
+    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
+    if (key != Qt::Key_Return && key != Qt::Key_Enter && key != Qt::Key_Space)
+        return QWidget::eventFilter(watched, event);
+    Q_EMIT chosen(m_slider->value());
+    return true;
+}
+
+} // namespace halab::app

@@ -1,0 +1,178 @@
+#include "gui/learn/report/pdf_pages.h"
+
+#include "gui/kit/widgets/markup.h"
+#include "gui/learn/report/paper.h"
+
+#include <QAbstractTextDocumentLayout>
+#include <QBuffer>
+#include <QCoreApplication>
+#include <QFontMetricsF>
+#include <QPainter>
+#include <QPdfWriter>
+#include <QTextBlock>
+#include <QTextCursor>
+#include <QTextDocument>
+#include <QUrl>
+
+namespace halab::app {
+
+namespace {
+
+constexpr qreal textPoints = 10;
+constexpr QMarginsF marginsMm{20, 18, 20, 20};
+
+/// What QTextDocument knows of styles.
+constexpr char paperLook[] = R"css(
+h1 { font-size: 22pt; font-weight: 600; margin-top: 0; margin-bottom: 2px; }
+h2 { font-size: 14pt; font-weight: 600; margin-top: 26px; margin-bottom: 4px; }
+h3 { font-size: 9pt; font-weight: 600; color: #62676f; margin-top: 12px; margin-bottom: 2px; }
+p { margin-top: 3px; margin-bottom: 3px; }
+.muted, .time { color: #62676f; }
+.caption { color: #62676f; font-size: 9pt; margin-top: 2px; margin-bottom: 10px; }
+.result { font-size: 14pt; font-weight: 600; margin-top: 10px; margin-bottom: 8px; }
+.passed { color: #1f7a4d; }
+.deed { font-weight: 600; }
+table { margin-bottom: 10px; }
+th { color: #62676f; font-weight: 400; font-size: 9pt; text-align: left; }
+)css";
+
+class Pages {
+    Q_DECLARE_TR_FUNCTIONS(PdfPages)
+
+public:
+    explicit Pages(QPdfWriter& writer)
+        : m_writer(writer)
+        , m_painter(&writer)
+        , m_room(0, 0, writer.width(), writer.height())
+        , m_footHeight(QFontMetricsF(footFont(), &writer).height() * 2)
+    {
+        m_document.documentLayout()->setPaintDevice(&writer);
+        m_document.setDefaultFont(paperFont(textPoints));
+        m_document.setDocumentMargin(0);
+        m_document.setDefaultStyleSheet(QString::fromLatin1(paperLook));
+    }
+
+    QTextDocument& document() { return m_document; }
+    /// In the text's own measure, of which there are 96 an inch.
+    qreal width() const { return m_room.width() / scale(); }
+
+    void write(const QString& title)
+    {
+        shapeOtherScripts();
+        m_document.setPageSize({m_room.width(), pageHeight()});
+        keepHeadsWithTexts();
+        const int count = m_document.pageCount();
+        for (int page = 0; page < count; ++page) {
+            if (page > 0)
+                m_writer.newPage();
+            const QRectF part(0, page * pageHeight(), m_room.width(), pageHeight());
+            m_painter.save();
+            m_painter.translate(0, -part.top());
+            m_painter.setClipRect(part);
+            QAbstractTextDocumentLayout::PaintContext context;
+            context.clip = part;
+            context.palette.setColor(QPalette::Text, Qt::black);
+            m_document.documentLayout()->draw(&m_painter, context);
+            m_painter.restore();
+            writeFoot(title, page + 1, count);
+        }
+    }
+
+private:
+    static QFont footFont() { return paperFont(8); }
+    qreal scale() const { return m_writer.logicalDpiX() / 96.0; }
+    qreal pageHeight() const { return m_room.height() - m_footHeight; }
+
+    /// What runs to the left still begins at the edge of its column.
+    void shapeOtherScripts()
+    {
+        for (auto block = m_document.begin(); block.isValid(); block = block.next()) {
+            if (!needsShaping(block.text()))
+                continue;
+            QTextCursor cursor(block);
+            auto format = block.blockFormat();
+            format.setAlignment(format.alignment() | Qt::AlignAbsolute);
+            cursor.setBlockFormat(format);
+            QTextCharFormat letters;
+            letters.setFontStyleStrategy(QFont::PreferDefault);
+            cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
+            cursor.mergeCharFormat(letters);
+        }
+    }
+
+    /// A heading at the foot of a page goes to the next one.
+    void keepHeadsWithTexts()
+    {
+        constexpr qreal lowest = 0.84;
+        for (auto block = m_document.begin(); block.isValid(); block = block.next()) {
+            if (block.blockFormat().headingLevel() == 0)
+                continue;
+            const qreal top = m_document.documentLayout()->blockBoundingRect(block).top();
+            const qreal share = top / pageHeight() - int(top / pageHeight());
+            if (share < lowest)
+                continue;
+            QTextCursor cursor(block);
+            auto format = block.blockFormat();
+            format.setPageBreakPolicy(QTextFormat::PageBreak_AlwaysBefore);
+            cursor.setBlockFormat(format);
+            m_document.setPageSize(m_document.pageSize()); // else what follows a table stays where it was, or is lost
+        }
+    }
+
+    void writeFoot(const QString& title, int page, int count)
+    {
+        auto font = footFont();
+        if (needsShaping(title))
+            font.setStyleStrategy(QFont::PreferDefault);
+        m_painter.setFont(font);
+        m_painter.setPen(QColor(0x62, 0x67, 0x6f));
+        const QFontMetricsF metrics(font, &m_writer);
+        const QRectF line(0, m_room.height() - metrics.height(), m_room.width(), metrics.height());
+        const auto number = tr("%1 of %2").arg(page).arg(count);
+        const auto room = line.width() - metrics.horizontalAdvance(number) * 2;
+        m_painter.drawText(line, Qt::AlignLeft | Qt::AlignAbsolute | Qt::AlignVCenter,
+            metrics.elidedText(title, Qt::ElideRight, room));
+        m_painter.drawText(line, Qt::AlignRight | Qt::AlignVCenter, number);
+    }
+
+    QPdfWriter& m_writer;
+    QPainter m_painter;
+    QTextDocument m_document;
+    QRectF m_room;
+    qreal m_footHeight;
+};
+
+} // namespace
+
+QByteArray pdfPagesOf(const QString& title, const PaperText& text)
+{
+    QByteArray bytes;
+    QBuffer buffer(&bytes);
+    buffer.open(QIODevice::WriteOnly);
+    QPdfWriter writer(&buffer);
+    beginPaper(writer, title);
+    writer.setPageMargins(marginsMm, QPageLayout::Millimeter);
+    {
+        Pages pages(writer); // the file is whole when its painter has gone
+        setOwnPage(pages.document(), text(pages.document(), int(pages.width())));
+        pages.write(title);
+    }
+    return bytes;
+}
+
+QByteArray pdfPagesOf(const lab::Account& account, const std::vector<ReportPicture>& pictures)
+{
+    return pdfPagesOf(reportTitle(account), [&](QTextDocument& document, int width) {
+        for (const auto& picture : pictures)
+            document.addResource(QTextDocument::ImageResource, QUrl(picture.name), picture.light);
+        const auto tagOf = [width](const ReportPicture& picture) {
+            return QStringLiteral("<p><img src=\"%1\" width=\"%2\" height=\"%3\"></p>\n")
+                .arg(picture.name)
+                .arg(width)
+                .arg(width * picture.size.height() / picture.size.width());
+        };
+        return reportText(account, pictures, tagOf);
+    });
+}
+
+} // namespace halab::app

@@ -1,0 +1,63 @@
+#include "gui/learn/report/report_pictures.h"
+
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/lab_time.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/session/past_messages.h"
+#include "gui/views/topology/topology_view.h"
+
+#include <memory>
+
+namespace halab::app {
+
+namespace {
+
+constexpr QSize pictureSize{760, 400};
+/// A change is seen so long after it happened: a picture of the very moment would not show it yet.
+constexpr auto seenAfter = std::chrono::milliseconds{300};
+
+} // namespace
+
+QString pictureName(std::size_t step, std::size_t moment)
+{
+    return QStringLiteral("picture-%1-%2").arg(step + 1).arg(moment + 1);
+}
+
+std::vector<ReportPicture> picturesOf(const lab::Recording& recording, const lab::Account& account, bool withDark)
+{
+    std::vector<ReportPicture> out;
+    TopologyView view;
+    view.setAlwaysFitted(true);
+    view.resize(pictureSize);
+    const auto draw = [&](QImage ReportPicture::*image) {
+        std::size_t next = 0;
+        for (const auto& step : account.steps) {
+            for (const auto& moment : step.decisive) {
+                const auto at = moment.at + seenAfter;
+                view.clear();
+                view.showSnapshot(std::make_shared<const lab::Snapshot>(lab::pictureAt(recording, at)));
+                view.showMessages(messagesAt(lab::eventsUntil(recording, at), at));
+                out[next++].*image = view.grab().toImage().convertToFormat(QImage::Format_RGB888);
+            }
+        }
+    };
+    for (std::size_t i = 0; i < account.steps.size(); ++i) {
+        const auto& step = account.steps[i];
+        for (std::size_t m = 0; m < step.decisive.size(); ++m)
+            out.push_back({.name = pictureName(i, m),
+                .caption = QStringLiteral("%1  %2").arg(
+                    labTime(step.decisive[m].at, account.lab.startedAt), shownLine(step.decisive[m].text)),
+                .light = {},
+                .dark = {},
+                .size = pictureSize});
+    }
+    if (withDark) {
+        Theme::instance().apply(Theme::Mode::Dark);
+        draw(&ReportPicture::dark);
+    }
+    Theme::instance().apply(Theme::Mode::Light);
+    draw(&ReportPicture::light);
+    return out;
+}
+
+} // namespace halab::app

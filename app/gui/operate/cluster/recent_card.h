@@ -1,0 +1,41 @@
+#pragma once
+
+#include "gui/operate/cluster/recent_clusters.h"
+
+#include <QAbstractButton>
+
+class QLabel;
+class QToolButton;
+
+namespace halab::app {
+
+class ElidedLabel;
+
+/// A cluster that ran before: a click starts it again, its menu forgets it.
+class RecentCard : public QAbstractButton {
+    Q_OBJECT
+
+public:
+    explicit RecentCard(const RecentCluster& cluster, QWidget* parent = nullptr);
+
+    const RecentCluster& cluster() const { return m_cluster; }
+
+Q_SIGNALS:
+    void forgetWanted();
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void contextMenuEvent(QContextMenuEvent* event) override;
+
+private:
+    QLabel* makeChip(const QString& text, const char* meaning);
+    void openMenu(const QPoint& globalPosition);
+    void dress();
+
+    RecentCluster m_cluster;
+    ElidedLabel* m_title = nullptr;
+    QToolButton* m_menu = nullptr;
+    QList<QLabel*> m_chips;
+};
+
+} // namespace halab::app

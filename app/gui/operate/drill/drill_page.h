@@ -1,0 +1,130 @@
+#pragma once
+
+// Drill…: each failure of a cluster against each promise, and the story of what breaks. A simulated copy is drilled;
+// the cluster itself waits meanwhile.
+
+#include "gui/operate/drill/drill_work.h"
+
+#include <QWidget>
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+class QFrame;
+class QLabel;
+class QProgressBar;
+class QPushButton;
+
+namespace halab::app {
+
+class Announcer;
+class DrillTable;
+class DrillText;
+class ElidedLabel;
+class RunHead;
+class TabStrip;
+class WrapLabel;
+
+class DrillPage : public QWidget {
+    Q_OBJECT
+
+public:
+    /// Makes the cluster that was drilled from the first into the second. False: it stays as it is.
+    using Change = std::function<bool(const lab::drill::Cluster&, const lab::drill::Cluster&)>;
+
+    explicit DrillPage(QWidget* parent = nullptr);
+
+    /// Begins with all single failures. Without `change`, a repair is made to the drill's copy alone.
+    void begin(const QString& title, deploy::Subject subject, Change change = {});
+    /// Nothing more is computed.
+    void leave();
+    void focusFirst();
+    /// What each drill begins with, but for the number of failures.
+    void setOptions(const lab::drill::Options& options) { m_options = options; }
+
+    const DrillNews& news() const { return m_news; }
+    std::optional<std::size_t> chosenFinding() const; ///< in the report of news()
+    DrillWork& work() const { return *m_work; }
+
+Q_SIGNALS:
+    void backWanted();
+    void themeWanted();
+    void linkWanted();
+    void recordingMade(const QByteArray& file, const halab::lab::drill::Finding& finding);
+
+protected:
+    bool focusNextPrevChild(bool next) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    struct Repaired {
+        deploy::Subject before;
+        bool isInCluster = false;
+    };
+
+    void fillHead();
+    QWidget* makeVerdict();
+    QWidget* makeTable();
+    QWidget* makeSide();
+    QWidget* makeFoot();
+    void connectParts();
+    void arrange();
+
+    void start(int failures);
+    void take(const DrillNews& news);
+    void showProgress();
+    void showChosen();
+    void goToFinding(int by);
+    void watch();
+    void endWatching();
+    void fix();
+    void undo();
+    void say(const QString& text);
+
+    DrillWork* m_work;
+    lab::drill::Options m_options;
+    deploy::Subject m_subject;
+    std::vector<Repaired> m_repairs; ///< the latest last
+    Change m_change;
+    DrillNews m_news;
+    std::string m_finding; ///< the id of the one that is shown; their places change
+    bool m_isChosen = false; ///< by the user; until then the first finding is shown
+    bool m_isStopped = false;
+    std::optional<lab::drill::Finding> m_watched; ///< whose recording is being made
+
+    RunHead* m_head;
+    Announcer* m_announcer;
+    ElidedLabel* m_runs = nullptr;
+    QProgressBar* m_progress = nullptr;
+    QPushButton* m_stop = nullptr;
+    QLabel* m_badge = nullptr;
+    QFrame* m_verdict = nullptr;
+    WrapLabel* m_headline = nullptr;
+    WrapLabel* m_summary = nullptr;
+    QWidget* m_noteBox = nullptr;
+    WrapLabel* m_note = nullptr;
+    QPushButton* m_undo = nullptr;
+    TabStrip* m_parts = nullptr;
+    QWidget* m_tableBox = nullptr;
+    DrillTable* m_table = nullptr;
+    WrapLabel* m_legend = nullptr;
+    QWidget* m_side = nullptr;
+    DrillText* m_text = nullptr;
+    QWidget* m_buttons = nullptr;
+    QPushButton* m_watch = nullptr;
+    QPushButton* m_fix = nullptr;
+    QPushButton* m_next = nullptr;
+    QPushButton* m_link = nullptr;
+    QWidget* m_limits = nullptr;
+    ElidedLabel* m_notTried = nullptr;
+    ElidedLabel* m_assumed = nullptr;
+    QPushButton* m_pairs = nullptr;
+};
+
+/// The ids of the page's tabs.
+namespace drill_part {
+inline constexpr QLatin1String table("table"), finding("finding"), limits("limits");
+} // namespace drill_part
+
+} // namespace halab::app

@@ -1,0 +1,71 @@
+#include "gui/operate/sharing/paste_dialog.h"
+
+#include "common/link_file.h"
+#include "deploy/links/link_text.h"
+#include "gui/kit/platform/files.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/wrap_label.h"
+
+#include <QClipboard>
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QGuiApplication>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace halab::app {
+
+namespace {
+
+struct PasteText {
+    Q_DECLARE_TR_FUNCTIONS(PasteText)
+};
+
+} // namespace
+
+void askForLink(QWidget* window, const std::function<void(const QString& text)>& chosen)
+{
+    auto* dialog = new QDialog(window);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setObjectName(QStringLiteral("pasteLink"));
+    dialog->setWindowTitle(PasteText::tr("Open a link"));
+    auto* says = new WrapLabel(dialog);
+    says->setObjectName(QStringLiteral("pasteSays"));
+    says->setText(PasteText::tr("Paste a link of HA Lab. Line breaks in it do no harm."));
+    auto* field = new QPlainTextEdit(dialog);
+    field->setProperty("kind", "field");
+    field->setAccessibleName(PasteText::tr("Link"));
+    field->setTabChangesFocus(true);
+    if (const auto copied = QGuiApplication::clipboard()->text(); links::isLink(copied.toStdString()))
+        field->setPlainText(copied);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, dialog);
+    auto* file = buttons->addButton(PasteText::tr("Choose a &file…"), QDialogButtonBox::ActionRole);
+    auto* open = buttons->addButton(PasteText::tr("&Open"), QDialogButtonBox::AcceptRole);
+    open->setObjectName(QStringLiteral("open"));
+    setLook(open, "kind", QStringLiteral("primary"));
+    auto* column = new QVBoxLayout(dialog);
+    column->addWidget(says);
+    column->addWidget(field, 1);
+    column->addWidget(buttons);
+    const auto take = [=](const std::string& text) {
+        if (const auto link = links::readLink(text); !link) {
+            setLook(says, "role", QStringLiteral("error"));
+            return says->setText(shownLine(link.error().message));
+        }
+        dialog->accept();
+        chosen(QString::fromStdString(text));
+    };
+    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    QObject::connect(open, &QPushButton::clicked, dialog, [=] { take(field->toPlainText().toStdString()); });
+    QObject::connect(file, &QPushButton::clicked, dialog, [=] {
+        chooseFile(dialog,
+            {.title = PasteText::tr("Open a link"), .kinds = PasteText::tr("Links (*.halablink);;All files (*)")},
+            [take](const QString& path) { take(linkInFile(path.toStdString()).value_or("")); });
+    });
+    dialog->resize((QSize(38, 15) * Theme::letter()).boundedTo(window->size()));
+    dialog->open();
+}
+
+} // namespace halab::app

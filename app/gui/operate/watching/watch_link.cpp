@@ -1,0 +1,102 @@
+#include "gui/operate/watching/watch_link.h"
+
+#include "gui/operate/watching/watch_worker.h"
+
+#include <QPointer>
+
+namespace halab::app {
+
+WatchLink::WatchLink(QObject* parent)
+    : LabAccess(parent)
+    , m_worker(new WatchWorker)
+{
+    qRegisterMetaType<lab::SnapshotPtr>("halab::lab::SnapshotPtr");
+    qRegisterMetaType<lab::EventBatch>("halab::lab::EventBatch");
+    m_worker->moveToThread(&m_thread);
+    connect(&m_thread, &QThread::finished, m_worker, &QObject::deleteLater);
+    connect(m_worker, &WatchWorker::snapshotMade, this, [this](const lab::SnapshotPtr& snapshot, quint64 generation) {
+        if (generation == m_generation)
+            Q_EMIT snapshotChanged(m_snapshot = snapshot);
+    });
+    connect(m_worker, &WatchWorker::eventsMade, this, [this](const lab::EventBatch& events, quint64 generation) {
+        if (generation == m_generation)
+            Q_EMIT eventsMade(events);
+    });
+    connect(m_worker, &WatchWorker::logFailed, this, [this](const QString& why, quint64 generation) {
+        if (generation == m_generation)
+            Q_EMIT logFailed(why);
+    });
+    connect(m_worker, &WatchWorker::copied, this, [this](const QString& folder, quint64 generation) {
+        if (generation == m_generation)
+            Q_EMIT copied(folder);
+    });
+    connect(m_worker, &WatchWorker::copiedForDrill, this, [this](const deploy::Subject& subject, quint64 generation) {
+        if (generation == m_generation)
+            Q_EMIT copiedForDrill(subject);
+    });
+    connect(m_worker, &WatchWorker::copyFailed, this, [this](const QString& why, quint64 generation) {
+        if (generation == m_generation)
+            Q_EMIT copyFailed(why);
+    });
+    m_thread.setObjectName(QStringLiteral("watch"));
+    m_thread.start();
+}
+
+WatchLink::~WatchLink()
+{
+    close();
+    m_thread.quit();
+    m_thread.wait();
+}
+
+void WatchLink::open(const running::WatchOptions& options)
+{
+    m_snapshot.reset();
+    ++m_generation;
+    QMetaObject::invokeMethod(
+        m_worker, [worker = m_worker, options, generation = m_generation] { worker->open(options, generation); });
+}
+
+void WatchLink::close()
+{
+    m_snapshot.reset();
+    ++m_generation;
+    QMetaObject::invokeMethod(m_worker, [worker = m_worker] { worker->close(); });
+}
+
+void WatchLink::addLog(const running::LogFile& log)
+{
+    QMetaObject::invokeMethod(m_worker, [worker = m_worker, log] { worker->addLog(log); });
+}
+
+void WatchLink::copy(bool isForDrill)
+{
+    QMetaObject::invokeMethod(m_worker, [worker = m_worker, isForDrill] { worker->copy(isForDrill); });
+}
+
+/// A query comes as a form: the same can stand in the address.
+quint64 WatchLink::request(const Request& asked, QObject* context, std::function<void(const Answer&)> done)
+{
+    const bool isQuery = asked.method == "POST" && asked.target.startsWith("/api/v1/query");
+    if (asked.method != "GET" && !isQuery) {
+        done({.status = 0, .body = "HA Lab only reads from running servers"});
+        return 0;
+    }
+    const auto target = isQuery ? asked.target + '?' + asked.body : asked.target;
+    const auto bring = [link = QPointer(this), context = QPointer(context), generation = m_generation,
+                           done = std::move(done)](const Answer& answer) {
+        if (!link)
+            return;
+        QMetaObject::invokeMethod(link, [link, context, generation, done, answer] {
+            if (context && link && generation == link->m_generation)
+                done(answer);
+        });
+    };
+    QMetaObject::invokeMethod(
+        m_worker, [worker = m_worker, node = asked.node.toStdString(), target = target.toStdString(), bring] {
+            worker->get(node, target, bring);
+        });
+    return ++m_requests;
+}
+
+} // namespace halab::app

@@ -1,0 +1,176 @@
+#include "gui/operate/watching/watch_summary.h"
+
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/small_pieces.h"
+#include "gui/kit/widgets/wrap_label.h"
+
+#include <QPushButton>
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+WrapLabel* addText(QVBoxLayout* column, const QString& text, const char* role = nullptr)
+{
+    auto* label = new WrapLabel(column->parentWidget());
+    label->setTextFormat(Qt::PlainText);
+    label->setText(text);
+    if (role != nullptr)
+        label->setProperty("role", role);
+    column->addWidget(label);
+    return label;
+}
+
+WrapLabel* addTitle(QVBoxLayout* column, const QString& text, double size)
+{
+    auto* label = addText(column, text);
+    label->setFont(Theme::font(size, QFont::DemiBold));
+    return label;
+}
+
+} // namespace
+
+WatchSummary::WatchSummary(QWidget* parent)
+    : QFrame(parent)
+{
+    setObjectName(QStringLiteral("guidePanel"));
+    setAccessibleName(tr("The running cluster"));
+    auto* outer = new QVBoxLayout(this);
+    outer->setContentsMargins(0, 0, 0, 0);
+    auto* area = new QScrollArea(this);
+    area->setWidgetResizable(true);
+    area->setFrameShape(QFrame::NoFrame);
+    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    area->setFocusPolicy(Qt::NoFocus);
+    auto* body = new QWidget(area);
+    auto* column = new QVBoxLayout(body);
+    column->setContentsMargins(16, 14, 16, 14);
+    column->setSpacing(8);
+    addTitle(column, tr("Running cluster"), 1.1);
+    addText(column, tr("HA Lab only reads from these servers. You cannot stop or change anything here."), "muted");
+    column->addSpacing(6);
+    addTitle(column, tr("Servers"), 1);
+    m_servers = addText(column, {});
+    m_servers->setObjectName(QStringLiteral("watchedServers"));
+    column->addSpacing(6);
+    column->addWidget(makeRehearsal());
+    column->addSpacing(6);
+    addTitle(column, tr("How to read the events"), 1);
+    addText(column,
+        tr("Events come from the servers' APIs, metrics and logs. HA Lab marks an event as “concluded” if nobody saw "
+           "it, "
+           "and it follows from others."),
+        "muted");
+    column->addSpacing(6);
+    column->addWidget(makeLogs());
+    column->addStretch(1);
+    area->setWidget(body);
+    outer->addWidget(area);
+}
+
+QWidget* WatchSummary::makeRehearsal()
+{
+    auto* box = new QWidget(this);
+    auto* column = new QVBoxLayout(box);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(8);
+    addTitle(column, tr("Rehearse a failure"), 1);
+    addText(column,
+        tr("Copy these servers into a cluster of your own. There you can stop and change everything, and see who is "
+           "notified. Your servers are only read."),
+        "muted");
+    m_copyFault = addText(column, {}, "error");
+    m_copyFault->setObjectName(QStringLiteral("copyFault"));
+    m_copy = new QPushButton(this);
+    m_copy->setObjectName(QStringLiteral("rehearse"));
+    setLook(m_copy, "kind", QStringLiteral("primary"));
+    column->addWidget(m_copy, 0, Qt::AlignLeft);
+    connect(m_copy, &QPushButton::clicked, this, &WatchSummary::copyWanted);
+    m_drill = new QPushButton(tr("Drill…"), box);
+    m_drill->setObjectName(QStringLiteral("drillWatched"));
+    m_drill->setToolTip(tr("Try each failure, and find the one that loses an alert (Ctrl+D)"));
+    column->addWidget(m_drill, 0, Qt::AlignLeft);
+    connect(m_drill, &QPushButton::clicked, this, &WatchSummary::drillWanted);
+    setCopying(false);
+    return box;
+}
+
+void WatchSummary::setCopying(bool isCopying, const QString& why)
+{
+    m_isCopying = isCopying;
+    m_copy->setText(isCopying ? tr("Copying…") : tr("Rehearse on a copy"));
+    m_copy->setEnabled(m_hasAnswers && !isCopying);
+    m_drill->setEnabled(m_copy->isEnabled());
+    m_copyFault->setText(breakable(shownText(why)));
+    m_copyFault->setVisible(!why.isEmpty());
+}
+
+QWidget* WatchSummary::makeLogs()
+{
+    auto* box = new QWidget(this);
+    auto* column = new QVBoxLayout(box);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(8);
+    addTitle(column, tr("Logs"), 1);
+    m_logs = addText(column, {}, "muted");
+    m_logs->setObjectName(QStringLiteral("watchedLogs"));
+    m_complaint = addText(column, {}, "error");
+    m_complaint->hide();
+    auto* add = new QPushButton(tr("Add a log…"), box);
+    add->setObjectName(QStringLiteral("addWatchedLog"));
+    m_story = new QPushButton(tr("Explain notifications…"), box);
+    m_story->setObjectName(QStringLiteral("explainWatched"));
+    column->addWidget(add, 0, Qt::AlignLeft);
+    column->addWidget(m_story, 0, Qt::AlignLeft);
+    connect(add, &QPushButton::clicked, this, &WatchSummary::logWanted);
+    connect(m_story, &QPushButton::clicked, this, &WatchSummary::storyWanted);
+    setLogs({});
+    return box;
+}
+
+void WatchSummary::begin()
+{
+    m_servers->setText(tr("Asking the servers…"));
+    m_hasAnswers = false;
+    setCopying(false);
+}
+
+void WatchSummary::show(const lab::Snapshot& snapshot)
+{
+    QStringList lines;
+    for (const auto& node : snapshot.nodes)
+        if (!node.isGuest)
+            lines << shownLine(node.name) + QStringLiteral(": ") + shownLine(node.stateText);
+    const auto text = lines.join(u'\n');
+    if (text != m_servers->text())
+        m_servers->setText(text);
+    m_hasAnswers = std::ranges::any_of(snapshot.nodes, [](const auto& node) {
+        return !node.isGuest && node.state != lab::NodeState::Stopped && node.state != lab::NodeState::Starting;
+    });
+    m_copy->setEnabled(m_hasAnswers && !m_isCopying);
+    m_drill->setEnabled(m_copy->isEnabled());
+}
+
+void WatchSummary::setLogs(const QStringList& logs)
+{
+    m_logs->setText(logs.isEmpty() ? tr("Add the Alertmanagers' logs to learn why each notification was sent or not. "
+                                        "Logs at the level debug explain the most.")
+                                   : breakable(shownText(logs.join(u'\n'))));
+    m_complaint->hide();
+    m_story->setVisible(!logs.isEmpty());
+}
+
+void WatchSummary::complain(const QString& why)
+{
+    m_complaint->setText(breakable(shownText(why)));
+    m_complaint->show();
+}
+
+QString WatchSummary::text() const { return m_servers->text(); }
+
+} // namespace halab::app

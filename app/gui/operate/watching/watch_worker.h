@@ -1,0 +1,55 @@
+#pragma once
+
+// The other thread's side of WatchLink.
+
+#include "deploy/causes/subject.h"
+#include "gui/session/lab_access.h"
+#include "host/world.h"
+#include "running/observer.h"
+#include "running/watch.h"
+
+#include <QObject>
+#include <QTimer>
+
+#include <functional>
+#include <memory>
+#include <string>
+
+namespace halab::app {
+
+class WatchWorker : public QObject {
+    Q_OBJECT
+
+public:
+    WatchWorker();
+    ~WatchWorker() override;
+
+    void open(running::WatchOptions options, quint64 generation);
+    void close();
+    void addLog(const running::LogFile& log);
+    /// Asks the servers for all that a twin needs, and writes it (common/rehearse.h) or gives it to a drill.
+    void copy(bool isForDrill);
+    /// A GET request. What was asked for with the last look is not asked again.
+    void get(const std::string& node, const std::string& target, const std::function<void(LabAccess::Answer)>& done);
+
+Q_SIGNALS:
+    void snapshotMade(const halab::lab::SnapshotPtr& snapshot, quint64 generation);
+    void eventsMade(const halab::lab::EventBatch& events, quint64 generation);
+    void logFailed(const QString& why, quint64 generation);
+    void copied(const QString& folder, quint64 generation);
+    void copiedForDrill(const halab::deploy::Subject& subject, quint64 generation);
+    void copyFailed(const QString& why, quint64 generation);
+
+private:
+    void looked();
+    void tick(); ///< the clock goes on between two looks
+    void writeCopy(const running::Observation& seen, bool isForDrill);
+
+    std::unique_ptr<MachineHost> m_machine;
+    std::unique_ptr<running::Watch> m_watch;
+    std::unique_ptr<running::Observer> m_copying;
+    QTimer* m_clock = nullptr;
+    quint64 m_generation = 0;
+};
+
+} // namespace halab::app

@@ -1,0 +1,215 @@
+#include "gui/session/engine_worker.h"
+
+#include "host/vocabulary.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+#include <utility>
+
+namespace halab::app {
+
+namespace {
+
+/// The window is told when something has happened, and otherwise for the clocks: less often where they show seconds,
+/// and nothing else moves.
+constexpr int publishSoonMs = 40, publishForClocksMs = 120, publishForSecondsMs = 200;
+/// A snapshot costs by its links. Those of a large cluster are a millisecond apart for each link, up to this.
+constexpr std::size_t apartMsMax = 400;
+
+/// It comes several times a second while nothing happens, and no view waits for what it changes.
+bool isRoutine(const Event& event)
+{
+    static constexpr std::array<std::string_view, 6> routine{
+        kind::gossipSend, kind::gossipReceive, kind::scrapeOk, kind::scrapeFailed, kind::log, kind::labPace};
+    return std::ranges::find(routine, event.kind) != routine.end();
+}
+
+bool showsOnlySeconds(const lab::Snapshot& snapshot)
+{
+    return snapshot.speed <= 1 &&
+        std::ranges::none_of(snapshot.nodes, [](const lab::NodeView& node) { return node.waitFraction >= 0; });
+}
+
+} // namespace
+
+EngineWorker::EngineWorker()
+    : m_pilot(*this)
+    , m_time(new VirtualTime(this))
+    , m_publisher(new QTimer(this))
+{
+    connect(m_publisher, &QTimer::timeout, this, [this] {
+        publish();
+        m_pilot.attend();
+    });
+    connect(m_time, &VirtualTime::waitedInVain, this, [this] { Q_EMIT waitedInVain(m_generation); });
+}
+
+EngineWorker::~EngineWorker() { m_pilot.close(); }
+
+void EngineWorker::open(const lab::SessionOptions& options, quint64 generation,
+    const std::function<void(lab::Pilot&, const lab::SessionOptions&)>& opening)
+{
+    m_generation = generation;
+    auto heard = options;
+    heard.records = true;
+    heard.listener = [this](const Event& event) { hear(event); }; // it goes with the run, which this owns
+    opening(m_pilot, heard);
+}
+
+void EngineWorker::ask(const std::function<void(lab::Pilot&)>& request)
+{
+    m_rehearsed = -1;
+    request(m_pilot);
+    m_pilot.attend();
+    publishIfStopped();
+}
+
+void EngineWorker::run(double speed, lab::RunUntil until)
+{
+    if (!session())
+        return;
+    session()->run(speed, until);
+    m_time->setUntil(until);
+    publishIfStopped();
+}
+
+bool EngineWorker::goesOn(double done)
+{
+    if (m_pilot.mode() == lab::LabMode::Repeating) {
+        auto snapshot = std::make_shared<const lab::Snapshot>(m_pilot.snapshot());
+        Q_EMIT pastMade(
+            std::make_shared<const std::vector<Event>>(std::exchange(m_events, {})), snapshot, done, m_generation);
+    } else if (const int percent = qRound(done * 100); std::exchange(m_rehearsed, percent) != percent) {
+        Q_EMIT rehearsing(done, m_generation);
+    }
+    return m_wanted == m_generation;
+}
+
+void EngineWorker::editsAreAtStake() { Q_EMIT editsAtStake(m_generation); }
+
+void EngineWorker::stepBeginsAgain() { Q_EMIT startingAgain(m_generation); }
+
+void EngineWorker::runEnds()
+{
+    m_publisher->stop();
+    m_time->end();
+}
+
+void EngineWorker::runOpens()
+{
+    m_requests.clear();
+    m_events.clear();
+    m_eventsDropped = 0;
+}
+
+void EngineWorker::runBegins()
+{
+    m_time->begin(*session());
+    Q_EMIT opened(m_generation);
+    // The first snapshot tells when the lab began: before the events, whose times count from there.
+    Q_EMIT snapshotMade(std::make_shared<const lab::Snapshot>(m_pilot.snapshot()), m_generation);
+    publish();
+}
+
+void EngineWorker::runFailed(const Error& error)
+{
+    Q_EMIT failed(QString::fromStdString(error.toString()), m_generation);
+}
+
+void EngineWorker::declined(const std::string& why) { Q_EMIT refused(QString::fromStdString(why)); }
+
+void EngineWorker::noticed(const std::string& text) { Q_EMIT notice(QString::fromStdString(text)); }
+
+void EngineWorker::hear(const Event& event)
+{
+    if (m_events.size() < eventsPerBatchMax)
+        m_events.push_back(event);
+    else
+        ++m_eventsDropped;
+    publishSoonAfter(event);
+}
+
+/// Without an event: before a question.
+void EngineWorker::publishIfStopped()
+{
+    if (session() && session()->world().speed() <= 0)
+        m_publisher->start(publishSoonMs);
+}
+
+void EngineWorker::publish()
+{
+    if (!session())
+        return;
+    publishEvents();
+    auto snapshot = m_pilot.snapshot();
+    snapshot.eventsDropped = m_eventsDropped;
+    m_time->setHurrying(snapshot.guide.isCatchingUp());
+    const bool isQuiet = !std::exchange(m_hasNews, false) && showsOnlySeconds(snapshot);
+    m_apartMs = int(std::min(snapshot.links.size(), apartMsMax));
+    m_publisher->start(std::max(m_apartMs, isQuiet ? publishForSecondsMs : publishForClocksMs));
+    Q_EMIT snapshotMade(std::make_shared<const lab::Snapshot>(std::move(snapshot)), m_generation);
+}
+
+void EngineWorker::publishSoonAfter(const Event& event)
+{
+    const bool standsStill = session() && session()->world().speed() <= 0; // maybe at this event
+    if (m_events.size() == eventsPerBatchMax / 2 && m_publisher->isActive())
+        m_publisher->start(0); // or a large cluster in a hurry would lose events
+    if (!session() || (!standsStill && isRoutine(event)))
+        return;
+    m_hasNews = true;
+    if (const int soon = std::max(m_apartMs, publishSoonMs); m_publisher->remainingTime() > soon)
+        m_publisher->start(soon);
+}
+
+void EngineWorker::publishEvents()
+{
+    if (m_events.empty())
+        return;
+    Q_EMIT eventsMade(std::make_shared<const std::vector<Event>>(std::exchange(m_events, {})), m_generation);
+}
+
+void EngineWorker::perform(const lab::LabCommand& command)
+{
+    if (session())
+        report(session()->perform(command, lab::Actor::Student));
+}
+
+void EngineWorker::report(const Status& status)
+{
+    if (!status)
+        declined(status.error().toString());
+}
+
+void EngineWorker::request(quint64 number, const std::string& node, http::Request request, Duration timeout,
+    std::function<void(const LabController::Answer&)> done)
+{
+    if (!session())
+        return done({.status = 0, .body = "no lab is open"});
+    const auto asked = session()->request(node, std::move(request), timeout,
+        [this, number, done = std::move(done)](const Result<http::Response>& response) {
+            m_requests.erase(number);
+            publishEvents(); // what the answer builds on comes before it
+            if (response)
+                done({.status = response->status, .body = QByteArray::fromStdString(response->body)});
+            else
+                done({.status = 0, .body = QByteArray::fromStdString(response.error().message)});
+        });
+    if (asked == 0)
+        return;
+    m_requests.emplace(number, asked);
+    m_time->letAnswer([this, number] { return !m_requests.contains(number); });
+}
+
+void EngineWorker::cancelRequest(quint64 number)
+{
+    const auto found = m_requests.find(number);
+    if (found == m_requests.end())
+        return;
+    if (session())
+        session()->cancelRequest(found->second);
+    m_requests.erase(found);
+}
+
+} // namespace halab::app

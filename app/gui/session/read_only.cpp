@@ -1,0 +1,16 @@
+#include "gui/session/read_only.h"
+
+#include "running/picture.h"
+
+#include <QCoreApplication>
+
+namespace halab::app {
+
+QString whyReadOnly(const lab::Snapshot& snapshot)
+{
+    return snapshot.runtime == running::watchedRuntime
+        ? QCoreApplication::translate("ReadOnly", "HA Lab only reads from running servers")
+        : QString();
+}
+
+} // namespace halab::app

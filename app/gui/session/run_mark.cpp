@@ -1,0 +1,96 @@
+#include "gui/session/run_mark.h"
+
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/session/event_text.h"
+#include "host/vocabulary.h"
+#include "lab/words/story_block.h"
+
+#include <map>
+
+namespace halab::app {
+
+namespace {
+
+using MarkKind = RunMark::Kind;
+
+struct MarkLook {
+    MarkKind kind;
+    RunMark::Picture picture;
+    const char* meaning = "";
+};
+
+/// Waits and what an Alertmanager sends have none: a mark says what came of them.
+const std::map<lab::StoryBlock::Kind, MarkLook>& markLooks()
+{
+    using enum lab::StoryBlock::Kind;
+    static const std::map<lab::StoryBlock::Kind, MarkLook> all{
+        {Stopped, {MarkKind::Fault, Symbol::Stop}},
+        {Killed, {MarkKind::Fault, Symbol::Cross, "alert"}},
+        {Paused, {MarkKind::Fault, Symbol::Pause}},
+        {Back, {MarkKind::Fault, Symbol::Play, "ok"}},
+        {Failed, {MarkKind::Fault, Symbol::Cross, "alert"}},
+        {Changed, {MarkKind::Fault, Symbol::Reset}},
+        {Skewed, {MarkKind::Fault, Symbol::Clock}},
+        {Link, {MarkKind::Fault, Symbol::TornLink, "alert"}},
+        {LostPeer, {MarkKind::Fault, Glyph::Membership}},
+        {Firing, {MarkKind::Alert, Glyph::AlertFiring}},
+        {Resolved, {MarkKind::Alert, Glyph::AlertResolved}},
+        {Silence, {MarkKind::Silence, Glyph::Silence}},
+        {Received, {MarkKind::Notification, Glyph::NotificationFiring}},
+        {NotSent, {MarkKind::Decision, Glyph::LogEntry}},
+    };
+    return all;
+}
+
+RunMark::Picture markPicture(const Event& event, const MarkLook& look)
+{
+    if (look.kind == MarkKind::Notification && event.fieldText("status") == "resolved")
+        return Glyph::NotificationResolved;
+    if (look.kind == MarkKind::Decision && event.reason != reason::deduplicated)
+        return Symbol::Cross;
+    return look.picture;
+}
+
+QString identityOf(const Event& event)
+{
+    auto out = event.node + '\n' + event.kind + '\n' + event.reason;
+    for (const char* field : {"group", "receiver", "integration", "id", "state"})
+        out += '\n' + event.fieldText(field);
+    return event.text.empty() ? QString() : QString::fromStdString(out);
+}
+
+} // namespace
+
+std::optional<RunMark> runMarkOf(const Event& event)
+{
+    if (event.kind == kind::stepStarted)
+        return RunMark{.event = event.id,
+            .at = event.at,
+            .picture = {},
+            .meaning = {},
+            .text = shownLine(event.fieldText("step"))};
+    const auto kind = lab::storyKindOf(event);
+    const auto found = kind ? markLooks().find(*kind) : markLooks().end();
+    if (found == markLooks().end())
+        return std::nullopt;
+    return RunMark{.kind = found->second.kind,
+        .event = event.id,
+        .at = event.at,
+        .picture = markPicture(event, found->second),
+        .meaning = QString::fromLatin1(found->second.meaning),
+        .text = shownLine(eventWithNode(event)),
+        .identity = identityOf(event),
+        .isResolved = event.fieldText("status") == "resolved"};
+}
+
+void drawRunMark(QPainter& painter, const QPointF& at, qreal size, const RunMark& mark)
+{
+    if (const auto* glyph = std::get_if<Glyph>(&mark.picture))
+        drawGlyph(painter, at, *glyph == Glyph::Membership ? size * 1.5 : size, *glyph);
+    else if (const auto* symbol = std::get_if<Symbol>(&mark.picture))
+        drawSymbol(painter, QRectF(at.x() - size * 0.6, at.y() - size * 0.6, size * 1.2, size * 1.2), *symbol,
+            Theme::instance().meaning(mark.meaning));
+}
+
+} // namespace halab::app

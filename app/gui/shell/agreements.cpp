@@ -1,0 +1,53 @@
+#include "gui/shell/agreements.h"
+
+#include <QCryptographicHash>
+#include <QSettings>
+
+#include <array>
+
+namespace halab::app {
+
+namespace {
+
+const std::array<std::pair<Reach, QString>, 3>& words()
+{
+    static const std::array<std::pair<Reach, QString>, 3> all{{{Reach::Lab, QStringLiteral("lab")},
+        {Reach::Loopback, QStringLiteral("loopback")}, {Reach::All, QStringLiteral("all")}}};
+    return all;
+}
+
+} // namespace
+
+Agreement::Agreement(const lab::Exercise& exercise)
+{
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    const auto add = [&](const std::string& text) {
+        hash.addData(QByteArray::number(qulonglong(text.size())) + ':'); // where one text ends is part of the content
+        hash.addData(QByteArray::fromStdString(text));
+    };
+    add(exercise.text);
+    add(exercise.timing); // it changes configurations
+    for (const auto& node : exercise.nodes) {
+        for (const auto& [path, text] : node.originalFiles) {
+            add(path);
+            add(text);
+        }
+    }
+    m_digest = QString::fromLatin1(hash.result().toHex());
+}
+
+std::optional<Reach> Agreement::remembered() const
+{
+    const auto kept = QSettings().value(QStringLiteral("agreed/") + m_digest).toString();
+    for (const auto& [reach, word] : words())
+        if (kept == word)
+            return reach;
+    return std::nullopt;
+}
+
+void Agreement::remember(Reach reach) const
+{
+    QSettings().setValue(QStringLiteral("agreed/") + m_digest, words().at(std::size_t(reach)).second);
+}
+
+} // namespace halab::app

@@ -1,0 +1,156 @@
+#include "gui/shell/course_day.h"
+
+#include "gui/kit/platform/files.h"
+#include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/learn/course/lab_info.h"
+#include "gui/learn/report/boxes.h"
+#include "gui/shell/home_page.h"
+#include "gui/shell/teaching.h"
+#include "gui/shell/window_pages.h"
+#include "gui/teach/classroom/certificate_dialog.h"
+#include "gui/teach/classroom/class_desk.h"
+#include "gui/teach/classroom/class_papers.h"
+#include "gui/teach/classroom/class_seat.h"
+#include "gui/teach/classroom/plan_dialog.h"
+#include "host/world.h"
+
+#include <QStandardPaths>
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+/// What this machine's student has finished; in a class, since the seat was taken: others may have worked here before.
+Certificate ownCertificate(const QList<LabInfo>& labs, const KeptSeat& seat)
+{
+    const bool isInClass = seat.isFresh(QDateTime::currentDateTime());
+    const bool isShared = isInClass && seat.sharesMachine(); // then the start page has the points of several
+    Certificate certificate{.name = seat.name, .course = seat.course, .from = {}, .to = {}, .exercises = {}};
+    for (const auto& lab : labs) {
+        auto progress = LabProgress::load(lab.id);
+        if (isShared) {
+            const auto best =
+                seat.labs.value(lab.origin == LabInfo::Origin::Class ? lab.id.section(u'.', 1) : lab.id).best;
+            progress.finished = best.isDone();
+            progress.score = best.points;
+        }
+        if (!progress.finished || (isInClass && progress.finishedAt < seat.since))
+            continue;
+        const auto day = progress.finishedAt.date();
+        certificate.to = std::max(certificate.to, day);
+        if (day.isValid())
+            certificate.from = certificate.from.isValid() ? std::min(certificate.from, day) : day;
+        certificate.exercises << Certificate::Exercise{
+            .title = lab.origin == LabInfo::Origin::Own ? CourseDay::tr("%1 (own lab)").arg(lab.title) : lab.title,
+            .points = progress.score,
+            .isPassed = progress.isPassed(lab.passPoints),
+            .outcomes = lab.outcomes};
+    }
+    if (!certificate.to.isValid())
+        certificate.to = QDate::currentDate();
+    return certificate;
+}
+
+QString inDocuments(const QString& name)
+{
+    return QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation) + u'/' + name;
+}
+
+} // namespace
+
+CourseDay::CourseDay(Teaching& teaching, WindowPages& pages)
+    : QObject(&pages)
+    , m_teaching(teaching)
+    , m_pages(pages)
+{
+}
+
+void CourseDay::plan()
+{
+    auto* desk = m_teaching.desk();
+    const bool isOpen = desk && desk->isOpen();
+    const auto plan = isOpen ? desk->plan() : DayPlan::load(QDate::currentDate());
+    auto* question = new PlanDialog(m_pages.home()->course(), plan, m_pages.window());
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    connect(question, &QDialog::accepted, this, [this, question] {
+        if (auto* open = m_teaching.desk(); open && open->isOpen())
+            open->setPlan(question->plan());
+        else
+            question->plan().save();
+    });
+    question->open();
+}
+
+void CourseDay::beginNext()
+{
+    auto* desk = m_teaching.desk();
+    if (!desk || !desk->isOpen() || !desk->plan().hasNext())
+        return;
+    const auto item = desk->plan().items()[desk->plan().next()];
+    if (item.isBreak())
+        return desk->beginBreak();
+    const auto labs = m_pages.home()->course().labs();
+    const auto lab = std::ranges::find(labs, item.lab, &LabInfo::id);
+    if (lab == labs.end())
+        return tell(
+            m_pages.window(), tr("There is no exercise “%1”. Remove it from the plan.").arg(shownLine(item.lab)));
+    if (!lab->isExercise())
+        return tell(m_pages.window(),
+            (tr("“%1” cannot be played as it is now.").arg(lab->title) + QStringLiteral("\n\n") + lab->error)
+                .trimmed());
+    m_teaching.beginExercise(*lab);
+}
+
+void CourseDay::savePapers()
+{
+    auto* desk = m_teaching.desk();
+    if (!desk || !desk->isOpen())
+        return;
+    const auto save = [this, desk](const QString& folder) {
+        if (!desk->isOpen())
+            return; // meanwhile
+        if (const auto saved = desk->savePapers(folder); !saved)
+            return tell(
+                m_pages.window(), tr("Could not save the certificates: %1").arg(shownText(saved.error().toString())));
+        tell(m_pages.window(),
+            tr("The certificates of all students and the report of the class are in %1.").arg(shownLine(folder)));
+    };
+    askAboutBoxes(m_pages.window(), wordsOfPapers(desk->roster(), desk->lessons()), [this, save] {
+        chooseFolder(
+            m_pages.window(), {.title = tr("Choose a folder for the certificates"), .place = inDocuments({})}, save);
+    });
+}
+
+void CourseDay::saveCertificate()
+{
+    const auto own = ownCertificate(m_pages.home()->course().labs(), m_teaching.seat()->kept());
+    if (own.passed() == 0)
+        return tell(m_pages.window(),
+            tr("Your certificate lists the exercises that you have completed with at least %1 points. Complete one "
+               "first.")
+                .arg(LabInfo::pointsToPass));
+    auto* question = new CertificateDialog(own, m_pages.window());
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    connect(question, &QDialog::accepted, this, [this, question] {
+        const auto save = [this, pdf = certificatePdf(question->certificate())](const QString& path) {
+            const auto machine = makeMachineHost();
+            const auto saved =
+                machine->host().disk().replace(path.toStdString(), {pdf.constData(), std::size_t(pdf.size())});
+            if (!saved)
+                return tell(m_pages.window(),
+                    tr("Could not save the certificate: %1").arg(shownText(saved.error().toString())));
+            handOver(path);
+        };
+        chooseNewFile(m_pages.window(),
+            {.title = tr("Save my certificate"),
+                .kinds = tr("PDF (*.pdf)"),
+                .place = inDocuments(tr("Certificate") + QStringLiteral(".pdf"))},
+            save);
+    });
+    question->open();
+}
+
+} // namespace halab::app

@@ -1,0 +1,71 @@
+#include "gui/shell/explainer.h"
+
+#include "base/durations.h"
+#include "gui/inspector/pages/card_page.h"
+#include "gui/inspector/panel/inspector_panel.h"
+#include "gui/operate/cluster/cluster_start.h"
+#include "gui/shell/lab_opener.h"
+#include "gui/shell/lab_page.h"
+#include "gui/shell/window_pages.h"
+#include "gui/views/events/event_model.h"
+#include "gui/views/events/events_panel.h"
+#include "gui/views/story/story_page.h"
+#include "gui/workspace/panes/rewind.h"
+
+namespace halab::app {
+
+Explainer::Explainer(WindowPages& pages, LabOpener& labs)
+    : QObject(&pages)
+    , m_pages(pages)
+    , m_labs(labs)
+{
+    for (auto* cards : pages.lab()->inspector()->findChildren<CardPage*>())
+        connect(cards, &CardPage::storyWanted, this, &Explainer::explain);
+}
+
+StoryPage* Explainer::page()
+{
+    if (m_page)
+        return m_page;
+    m_page = m_pages.addFront<StoryPage>();
+    connect(m_page, &StoryPage::filesChosen, this, [this] {
+        if (m_pages.currentWidget() != m_page)
+            show();
+    });
+    connect(m_page, &StoryPage::playWanted, this,
+        [this](const deploy::PlayedMessage& message, const std::map<std::string, std::string>& labels) {
+            const auto turn = QString::fromStdString(formatGoDuration(message.turn));
+            m_labs.openCluster(playedCluster(message, labels, tr("replay with --cluster.peer-timeout=%1").arg(turn)));
+        });
+    connect(m_page, &StoryPage::eventWanted, this, [this](EventId event) {
+        m_pages.goBack();
+        m_pages.lab()->rewind()->goToEvent(event);
+    });
+    return m_page;
+}
+
+void Explainer::show()
+{
+    m_pages.showFront(m_page);
+    m_page->focusFirst();
+}
+
+void Explainer::openLogs(const QStringList& paths)
+{
+    page()->readFiles(paths);
+    show();
+}
+
+void Explainer::chooseLogs() { page()->chooseFiles(); }
+
+void Explainer::explain(const QString& group, const QString& receiver, const QString& received)
+{
+    if (!m_pages.isInLab())
+        return chooseLogs();
+    const auto& events = m_pages.lab()->events()->model()->events();
+    page()->readEvents({events.begin(), events.end()});
+    m_page->showStoryOf(group, receiver, received);
+    show();
+}
+
+} // namespace halab::app

@@ -1,0 +1,56 @@
+#include "gui/shell/failure_page.h"
+
+#include "gui/kit/platform/browser_words.h"
+#include "gui/kit/platform/frame.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/wrap_label.h"
+
+#include <QLabel>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace halab::app {
+
+FailurePage::FailurePage(QWidget* parent)
+    : QWidget(parent)
+{
+    setObjectName(QStringLiteral("canvasPage"));
+    auto* outer = new QVBoxLayout(this);
+    outer->setContentsMargins(32, 24, 32, 24);
+    outer->addStretch(1);
+    auto* card = new QFrame(this);
+    card->setProperty("card", "true");
+    auto* column = new QVBoxLayout(card);
+    column->setContentsMargins(20, 18, 20, 18);
+    column->setSpacing(8);
+    auto* title = new QLabel(tr("The lab cannot run"), card);
+    title->setFont(Theme::font(1.25, QFont::DemiBold));
+    m_text = new WrapLabel(card);
+    m_text->setObjectName(QStringLiteral("failure"));
+    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    auto* buttons = new QHBoxLayout;
+    m_again = new QPushButton(tr("Try again"), card);
+    m_again->setObjectName(QStringLiteral("failureAgain"));
+    m_again->setProperty("kind", "primary");
+    auto* home = new QPushButton(tr("All exercises"), card);
+    home->setObjectName(QStringLiteral("failureHome"));
+    connect(m_again, &QPushButton::clicked, this, &FailurePage::againWanted);
+    connect(home, &QPushButton::clicked, this, &FailurePage::homeWanted);
+    buttons->addWidget(m_again);
+    buttons->addWidget(home);
+    home->setVisible(!isEmbedded());
+    buttons->addStretch(1);
+    column->addWidget(title);
+    column->addWidget(m_text);
+    column->addSpacing(4);
+    column->addLayout(buttons);
+    outer->addWidget(card);
+    outer->addStretch(2);
+}
+
+void FailurePage::tell(const QString& why) { m_text->setText(wordsHere(shownText(why))); }
+
+void FailurePage::focusFirst() { m_again->setFocus(Qt::OtherFocusReason); }
+
+} // namespace halab::app

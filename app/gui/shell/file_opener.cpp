@@ -1,0 +1,163 @@
+#include "gui/shell/file_opener.h"
+
+#include "common/link_file.h"
+#include "explain/file_names.h"
+#include "gui/kit/platform/files.h"
+#include "gui/kit/widgets/message.h"
+#include "gui/operate/cluster/cluster_page.h"
+#include "gui/operate/cluster/own_files.h"
+#include "gui/shell/drop_note.h"
+#include "gui/shell/explainer.h"
+#include "gui/shell/home_page.h"
+#include "gui/shell/lab_opener.h"
+#include "gui/shell/lab_page.h"
+#include "gui/shell/progress_file.h"
+#include "gui/shell/run_files.h"
+#include "gui/shell/window_pages.h"
+#include "gui/workspace/recordings/recording_files.h"
+
+#include <QDropEvent>
+#include <QMimeData>
+#include <QUrl>
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+/// Files on this machine; empty if there is anything else among them.
+QStringList pathsIn(const QMimeData& data)
+{
+    constexpr qsizetype pathsMax = 200;
+    QStringList paths;
+    for (const auto& url : data.urls()) {
+        if (!url.isLocalFile() || paths.size() >= pathsMax)
+            return {};
+        paths << url.toLocalFile();
+    }
+    return paths;
+}
+
+bool isRecording(const QStringList& paths) { return paths.size() == 1 && isRecordingFile(paths.front()); }
+
+bool isProgress(const QStringList& paths) { return paths.size() == 1 && ProgressFile::isOne(paths.front()); }
+bool isLinkFile(const QStringList& paths) { return paths.size() == 1 && linkInFile(paths.front().toStdString()); }
+
+/// What Alertmanagers leave behind, by their names: another page tells what they say.
+bool areLogs(const QStringList& paths)
+{
+    return !paths.isEmpty() &&
+        std::ranges::all_of(paths, [](const QString& path) { return explain::isNamedLikeALog(path.toStdString()); });
+}
+
+/// What dropping them does; empty: nothing can be done with them.
+QString offerFor(const QStringList& paths)
+{
+    return isRecording(paths) ? FileOpener::tr("Open this recording")
+        : isProgress(paths)   ? FileOpener::tr("Load the progress in this file")
+        : isLinkFile(paths)   ? FileOpener::tr("Open this link")
+        : areLogs(paths)      ? FileOpener::tr("Explain the notifications in these logs")
+                              : openableText(paths);
+}
+
+} // namespace
+
+FileOpener::FileOpener(WindowPages& pages, LabOpener& labs, RunFiles& runs, Explainer& explainer)
+    : QObject(&pages)
+    , m_pages(pages)
+    , m_labs(labs)
+    , m_runs(runs)
+    , m_explainer(explainer)
+    , m_note(new DropNote(pages.window()))
+    , m_progress(new ProgressFile(pages, labs.list()))
+{
+    pages.window()->setAcceptDrops(true);
+    pages.window()->installEventFilter(this);
+    takeDropped(pages.window(), [this](const QStringList& paths) { openDropped(paths); });
+    connect(pages.home(), &HomePage::filesWanted, this, &FileOpener::chooseFiles);
+    connect(pages.lab(), &LabPage::filesWanted, this, &FileOpener::chooseFiles);
+}
+
+/// Where a mistake in them is told: the lab that runs, or the page of clusters.
+void FileOpener::showPlace()
+{
+    if (m_pages.currentWidget() != m_pages.cluster() && !m_labs.isLabOpen())
+        m_labs.showClusterPage();
+}
+
+void FileOpener::chooseFiles()
+{
+    showPlace();
+    m_pages.cluster()->chooseFiles();
+}
+
+void FileOpener::chooseFolder()
+{
+    showPlace();
+    m_pages.cluster()->chooseFolder();
+}
+
+void FileOpener::open(const QStringList& paths)
+{
+    if (isRecording(paths))
+        return m_runs.open(paths.front());
+    if (isProgress(paths))
+        return m_progress->open(paths.front());
+    if (areLogs(paths))
+        return m_explainer.openLogs(paths);
+    if (!isLinkFile(paths))
+        showPlace();
+    m_pages.cluster()->open(paths);
+}
+
+/// What is dropped by accident ends nothing that runs. Where work would be lost, that is asked anyway.
+void FileOpener::openDropped(const QStringList& paths)
+{
+    const auto open = [this, paths] { this->open(paths); };
+    const auto offered = offerFor(paths);
+    const bool closesNothing = isRecording(paths) || isProgress(paths) || areLogs(paths) || offered.isEmpty();
+    if (!m_labs.isLabOpen() || m_labs.asksAboutWork() || closesNothing)
+        return open();
+    askWhich(m_pages.window(), offered + u'?', tr("This closes the lab that is open now."),
+        {{QStringLiteral("yes"), tr("Open"), open}}, tr("Stay"));
+}
+
+void FileOpener::offer(const QString& what)
+{
+    const bool hasField = m_pages.currentWidget() == m_pages.cluster();
+    m_pages.cluster()->offer(hasField ? what : QString());
+    m_note->show(hasField ? QString() : what);
+}
+
+bool FileOpener::eventFilter(QObject* watched, QEvent* event)
+{
+    switch (event->type()) {
+    case QEvent::DragEnter: {
+        auto* drag = static_cast<QDropEvent*>(event);
+        const auto what = offerFor(pathsIn(*drag->mimeData()));
+        offer(what);
+        if (what.isEmpty())
+            drag->ignore(); // before it is dropped
+        else
+            drag->acceptProposedAction();
+        return true;
+    }
+    case QEvent::DragLeave:
+        offer({});
+        return true;
+    case QEvent::Drop: {
+        offer({});
+        auto* drop = static_cast<QDropEvent*>(event);
+        drop->acceptProposedAction();
+        const auto paths = pathsIn(*drop->mimeData());
+        QMetaObject::invokeMethod(
+            this, [this, paths] { openDropped(paths); }, Qt::QueuedConnection); // the other program waits
+        return true;
+    }
+    default:
+        return QObject::eventFilter(watched, event);
+    }
+}
+
+} // namespace halab::app

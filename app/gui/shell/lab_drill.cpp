@@ -1,0 +1,130 @@
+#include "gui/shell/lab_drill.h"
+
+#include "gui/kit/widgets/elided_label.h"
+#include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/operate/cluster/cluster_panel.h"
+#include "gui/operate/cluster/mending.h"
+#include "gui/operate/drill/drill_page.h"
+#include "gui/operate/watching/watch_page.h"
+#include "gui/session/lab_controller.h"
+#include "gui/shell/cluster_tools.h"
+#include "gui/shell/lab_page.h"
+#include "gui/shell/run_files.h"
+#include "gui/shell/temporary_folder.h"
+#include "gui/shell/window_pages.h"
+#include "gui/workspace/recordings/recording_page.h"
+#include "host/world.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::app {
+
+LabDrill::LabDrill(LabController& controller, WindowPages& pages, RunFiles& runs)
+    : QObject(&pages)
+    , m_controller(controller)
+    , m_pages(pages)
+    , m_runs(runs)
+{
+    connect(pages.lab(), &LabPage::drillWanted, this, &LabDrill::show);
+}
+
+DrillPage* LabDrill::page()
+{
+    if (m_page)
+        return m_page;
+    m_page = m_pages.addFront<DrillPage>();
+    m_pages.setWaiting(m_page);
+    connect(m_page, &DrillPage::recordingMade, this, &LabDrill::watch);
+    connect(m_page, &DrillPage::linkWanted, this, &LabDrill::linkWanted);
+    connect(&m_pages, &WindowPages::currentChanged, m_page, [this] {
+        if (m_pages.currentWidget() == m_page)
+            m_page->focusFirst();
+        else if (!m_pages.isWaiting(m_page))
+            m_page->leave();
+    });
+    return m_page;
+}
+
+bool LabDrill::isShown() const
+{
+    const auto* recording = m_runs.page();
+    const bool isWatched =
+        m_folder && m_pages.currentWidget() == recording && recording->path().startsWith(m_folder->path());
+    return m_page && (m_pages.currentWidget() == m_page || isWatched);
+}
+
+void LabDrill::show()
+{
+    if (auto* watched = qobject_cast<WatchPage*>(m_pages.currentWidget()))
+        return watched->askForDrill();
+    if (!m_pages.isInLab())
+        return m_pages.currentWidget() == m_page ? void()
+                                                 : tell(m_pages.window(), tr("Open an exercise or a cluster first."));
+    const auto* tools = m_pages.lab()->cluster();
+    const auto& start = tools->panel()->start();
+    const bool isCluster = tools->isCluster();
+    const auto title = isCluster ? start.title : m_pages.lab()->head()->title()->text();
+    if (isCluster && start.files && !start.files->isLab() && !tools->isChanged()) // findings name the user's own lines
+        return open(title, deploy::subjectOf(start.files->reading()), true);
+    const auto notes = isCluster ? start.lab.notes : std::vector<std::string>();
+    m_controller.labFiles(this, [this, title, isCluster, notes](const std::map<std::string, std::string>& files) {
+        auto subject = deploy::subjectOfLab(files);
+        if (subject)
+            subject->cluster.notes = notes;
+        if (m_pages.isInLab())
+            open(title, std::move(subject), isCluster); // a fix must not play an exercise for the student
+    });
+}
+
+void LabDrill::showCopy(const QString& title, const deploy::Subject& subject) { open(title, subject, false); }
+
+void LabDrill::open(const QString& title, Result<deploy::Subject> subject, bool isChangeable)
+{
+    if (!subject)
+        return tell(
+            m_pages.window(), tr("This cluster cannot be drilled: %1").arg(shownText(subject.error().toString())));
+    if (m_pages.isInLab())
+        subject->cluster.notes.push_back(tr("Each run starts the cluster again, with its current files and flags. The "
+                                            "faults, alerts and silences that you made in the window are left out.")
+                                             .toStdString());
+    const auto inCluster = [this](const auto& before, const auto& after) { return change(before, after); };
+    page()->begin(title, std::move(*subject), isChangeable ? DrillPage::Change(inCluster) : DrillPage::Change());
+    m_pages.showFront(m_page);
+}
+
+/// A node that runs can take another text and other flags, but no further file, volume or machine.
+bool LabDrill::change(const lab::drill::Cluster& before, const lab::drill::Cluster& after)
+{
+    const auto isAlike = [](const lab::NodeSpec& a, const lab::NodeSpec& b) {
+        return a.name == b.name && a.names == b.names && a.machine == b.machine && a.hasVolume == b.hasVolume &&
+            a.blocked == b.blocked && a.environment == b.environment &&
+            std::ranges::equal(
+                a.files, b.files, [](const auto& one, const auto& other) { return one.first == other.first; });
+    };
+    if (!m_controller.isOpen() || !std::ranges::equal(before.nodes, after.nodes, isAlike))
+        return false;
+    for (const auto& one : changesBetween(before.nodes, after.nodes))
+        for (const auto& command : commandsFor(one))
+            m_controller.perform(command);
+    return true;
+}
+
+void LabDrill::watch(const QByteArray& recording, const lab::drill::Finding& finding)
+{
+    if (m_pages.currentWidget() != m_page)
+        return;
+    auto folder = TemporaryFolder::make();
+    const auto path = folder ? (*folder)->path() + QStringLiteral("/finding.halab") : QString();
+    const auto written = folder ? makeMachineHost()->host().disk().replace(path.toStdString(), recording.toStdString())
+                                : Status(tl::unexpected(folder.error()));
+    if (!written)
+        return tell(m_pages.window(), shownText(written.error().toString()));
+    m_folder = std::move(*folder);
+    m_runs.open(path);
+    if (auto* page = m_runs.page(); m_pages.currentWidget() == page)
+        page->showFinding(finding);
+}
+
+} // namespace halab::app

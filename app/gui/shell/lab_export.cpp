@@ -1,0 +1,66 @@
+#include "gui/shell/lab_export.h"
+
+#include "deploy/sources/running_lab.h"
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/panel/inspector_panel.h"
+#include "gui/learn/course/lab_info.h"
+#include "gui/learn/guide/guide_panel.h"
+#include "gui/operate/cluster/cluster_panel.h"
+#include "gui/operate/export/export_page.h"
+#include "gui/session/lab_controller.h"
+#include "gui/shell/cluster_tools.h"
+#include "gui/shell/lab_page.h"
+#include "gui/shell/window_pages.h"
+#include "host/world.h"
+
+#include <utility>
+
+namespace halab::app {
+
+LabExport::LabExport(LabController& controller, WindowPages& pages)
+    : QObject(&pages)
+    , m_controller(controller)
+    , m_pages(pages)
+{
+    connect(pages.lab(), &LabPage::exportWanted, this, &LabExport::show);
+    connect(pages.lab()->guide(), &GuidePanel::exportWanted, this, &LabExport::show);
+}
+
+namespace {
+
+/// Which images the user's own files have: a lab's nodes have none.
+void takeImages(deploy::Deployment& deployment, const ClusterPanel& panel)
+{
+    for (auto& server : deployment.servers)
+        if (const auto* own = panel.ownServer(server.name)) {
+            server.image = own->image;
+            server.version = own->version;
+        }
+}
+
+} // namespace
+
+void LabExport::show()
+{
+    if (!m_pages.isInLab())
+        return;
+    const auto& options = m_controller.options();
+    const auto title = m_pages.lab()->cluster()->isCluster() ? tr("Your own cluster")
+                                                             : readLab(QString::fromStdString(options.labFolder)).title;
+    // As it is now, with what is on the screen and no node has read yet.
+    const auto written = m_pages.lab()->inspector()->configuration()->unsent();
+    m_controller.labFiles(this, [this, title, options, written](const std::map<std::string, std::string>& files) {
+        if (!m_page)
+            m_page = m_pages.addFront<ExportPage>();
+        const auto machine = makeMachineHost();
+        auto lab = deploy::readRunningLab(machine->host().disk(), options.labFolder, options.timing, files, written);
+        if (lab && m_pages.lab()->cluster()->isCluster())
+            takeImages(*lab, *m_pages.lab()->cluster()->panel());
+        if (!m_page->begin(title, std::move(lab)))
+            return;
+        m_pages.showFront(m_page);
+        m_page->focusFirst();
+    });
+}
+
+} // namespace halab::app

@@ -1,0 +1,111 @@
+#include "gui/shell/layer_bar.h"
+
+#include "gui/kit/platform/keys.h"
+#include "gui/kit/theme/shapes.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/views/topology/topology_view.h"
+
+#include <QHBoxLayout>
+#include <QToolButton>
+
+#include <array>
+
+namespace halab::app {
+
+LayerBar::LayerBar(TopologyView& picture, QWidget* parent)
+    : QFrame(parent)
+    , m_fire(makeButton("fireAlert", tr("Fire an alert"),
+          tr("Send an alert to the Alertmanagers, as Prometheus does (Ctrl+Shift+F)"), "toggle"))
+    , m_drill(makeButton(
+          "drill", tr("Drill…"), tr("Try each failure, and find the one that loses an alert (Ctrl+D)"), "toggle"))
+{
+    m_drill->setCheckable(false);
+    setObjectName(QStringLiteral("canvasBar"));
+    makeChips(picture);
+    m_table = makeButton("table", tr("Table"), keysHere(tr("Show the picture as a table (Ctrl+L)")), "chip");
+    m_table->setAccessibleName(tr("Show as a table"));
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(12, 8, 12, 6);
+    row->setSpacing(6);
+    row->addWidget(m_fire);
+    row->addWidget(m_drill);
+    row->addStretch(1);
+    for (auto* chip : m_chips)
+        row->addWidget(chip);
+    row->addWidget(m_table);
+    connect(&Theme::instance(), &Theme::changed, this, &LayerBar::applyTheme);
+    applyTheme();
+}
+
+QToolButton* LayerBar::makeButton(const char* name, const QString& text, const QString& about, const char* look)
+{
+    auto* button = new QToolButton(this);
+    button->setObjectName(QString::fromLatin1(name));
+    button->setText(text);
+    button->setToolTip(about);
+    button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    button->setProperty("kind", look);
+    button->setCheckable(true);
+    button->setFocusPolicy(Qt::StrongFocus);
+    return button;
+}
+
+void LayerBar::makeChips(TopologyView& picture)
+{
+    const std::array<std::tuple<lab::LinkLayer, const char*, QString, Glyph, qreal>, 4> layers{
+        {{lab::LinkLayer::Scrape, "scrape", tr("scrapes"), Glyph::Scrape, 18},
+            {lab::LinkLayer::Gossip, "gossip", tr("gossip"), Glyph::Membership, 20},
+            {lab::LinkLayer::Alert, "alert", tr("alerts"), Glyph::AlertFiring, 12},
+            {lab::LinkLayer::Notification, "notification", tr("notifications"), Glyph::NotificationFiring, 13}}};
+    for (const auto& [layer, name, title, glyph, size] : layers) {
+        auto* chip = makeButton(name, title, tr("Show or hide: %1").arg(title), "chip");
+        chip->setObjectName(QStringLiteral("layer:") + QString::fromLatin1(name));
+        chip->setAccessibleName(tr("Show %1").arg(title));
+        chip->setProperty("meaning", QString::fromLatin1(name));
+        chip->setChecked(true);
+        connect(chip, &QToolButton::toggled, &picture, [&picture, layer = layer](bool on) {
+            picture.setLayerVisible(layer, on);
+            if (layer == lab::LinkLayer::Scrape) // samples on their way, too
+                picture.setLayerVisible(lab::LinkLayer::Write, on);
+        });
+        const auto paintIcon = [chip, glyph = glyph, size = size] { chip->setIcon(glyphIcon(glyph, size)); };
+        connect(&Theme::instance(), &Theme::changed, chip, paintIcon);
+        paintIcon();
+        m_chips << chip;
+    }
+}
+
+void LayerBar::setCluster(bool isCluster)
+{
+    m_fire->setVisible(isCluster);
+    fit();
+}
+
+void LayerBar::resizeEvent(QResizeEvent* event)
+{
+    QFrame::resizeEvent(event);
+    fit();
+}
+
+/// Where the words do not fit, the shapes alone stay; their names are in the tool tips. The drill is in the menu, too.
+void LayerBar::fit()
+{
+    const auto show = [this](Qt::ToolButtonStyle style) {
+        for (auto* chip : m_chips)
+            chip->setToolButtonStyle(style);
+    };
+    m_drill->setVisible(!m_fire->isHidden());
+    show(Qt::ToolButtonTextBesideIcon);
+    if (layout()->minimumSize().width() > width())
+        show(Qt::ToolButtonIconOnly);
+    if (layout()->minimumSize().width() > width())
+        m_drill->hide();
+}
+
+void LayerBar::applyTheme()
+{
+    m_fire->setIcon(glyphIcon(Glyph::AlertFiring, 12));
+    m_table->setIcon(symbolIcon(Symbol::Table, Theme::instance().colors().muted));
+}
+
+} // namespace halab::app

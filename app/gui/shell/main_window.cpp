@@ -1,0 +1,166 @@
+#include "gui/shell/main_window.h"
+
+#include "deploy/rules/lab_linter.h"
+#include "gui/kit/platform/frame.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/button_accessible.h"
+#include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/settled_layout.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/tab_ends.h"
+#include "gui/kit/widgets/touch.h"
+#include "gui/learn/course/lab_list.h"
+#include "gui/operate/sharing/link_strip.h"
+#include "gui/session/lab_controller.h"
+#include "gui/shell/embedded_view.h"
+#include "gui/shell/explainer.h"
+#include "gui/shell/file_opener.h"
+#include "gui/shell/home_page.h"
+#include "gui/shell/lab_drill.h"
+#include "gui/shell/lab_export.h"
+#include "gui/shell/lab_opener.h"
+#include "gui/shell/lab_page.h"
+#include "gui/shell/links.h"
+#include "gui/shell/main_menu.h"
+#include "gui/shell/progress_file.h"
+#include "gui/shell/run_files.h"
+#include "gui/shell/running_clusters.h"
+#include "gui/shell/storage_strip.h"
+#include "gui/shell/teaching.h"
+#include "gui/shell/window_pages.h"
+#include "gui/shell/window_place.h"
+
+#include <QAbstractButton>
+#include <QApplication>
+#include <QCloseEvent>
+#include <QKeyEvent>
+#include <QScreen>
+#include <QVBoxLayout>
+
+namespace halab::app {
+
+MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
+    : QMainWindow(parent)
+{
+    takeTextsAsTheyAre();
+    installButtonAccessible();
+    Touch::install();
+    deploy::lintLabs();
+    setWindowTitle(tr("HA Lab"));
+    fitMinimum();
+    connect(&Theme::instance(), &Theme::changed, this, &MainWindow::fitMinimum);
+    connect(screen(), &QScreen::availableGeometryChanged, this, &MainWindow::fitMinimum); // a phone that is turned
+    m_controller = new LabController(this);
+    m_pages = new WindowPages(*m_controller, this);
+    auto* list = new LabList(labsFolder, this);
+    m_labs = new LabOpener(*m_controller, *m_pages, *list);
+    m_runs = new RunFiles(*m_controller, *m_pages, *m_labs);
+    m_explainer = new Explainer(*m_pages, *m_labs);
+    m_drill = new LabDrill(*m_controller, *m_pages, *m_runs);
+    m_running = new RunningClusters(*m_pages, *m_explainer, *m_labs, *m_drill);
+    connect(homePage(), &HomePage::runningWanted, m_running, &RunningClusters::choose);
+    m_export = new LabExport(*m_controller, *m_pages);
+    m_files = new FileOpener(*m_pages, *m_labs, *m_runs, *m_explainer);
+    m_teaching = new Teaching(*m_controller, *m_pages, *m_labs);
+    m_links = new Links(*m_controller, *m_pages, *m_labs, *m_runs, *m_drill, labsFolder);
+    auto* center = new QWidget(this);
+    auto* column = new QVBoxLayout(center);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    for (auto* strip : m_teaching->makeStrips(center))
+        column->addWidget(strip);
+    auto* storage = new StorageStrip(center);
+    connect(storage, &StorageStrip::saveWanted, &m_files->progress(), &ProgressFile::save);
+    column->addWidget(storage);
+    watchOtherTabs([list] { list->refresh(); }); // a page's window never ends
+    column->addWidget(m_links->strip());
+    column->addWidget(
+        isEmbedded() ? new EmbeddedView(*m_controller, *m_pages, center) : static_cast<QWidget*>(m_pages), 1);
+    if (auto* embedded = center->findChild<EmbeddedView*>())
+        connect(m_links, &Links::opening, embedded, &EmbeddedView::setWaiting);
+    setCentralWidget(center);
+    if (!isEmbedded())
+        new MainMenu(*this);
+    whenFrameIsEntered([this](bool isForward) { takeKeyboard(isForward); });
+    homePage()->setCourse(list->course());
+    connect(list, &LabList::changed, homePage(), [this, list] { homePage()->setCourse(list->course()); });
+    homePage()->focusFirst();
+    if (labsFolder.isEmpty() || m_labs->labs().isEmpty())
+        QMetaObject::invokeMethod(
+            this, [this] { tell(this, tr("HA Lab found no exercises. Install it again.")); }, Qt::QueuedConnection);
+}
+
+MainWindow::~MainWindow()
+{
+    m_teaching->endPresentation();
+    m_controller->close();
+}
+
+LabPage* MainWindow::labPage() const { return m_pages->lab(); }
+HomePage* MainWindow::homePage() const { return m_pages->home(); }
+bool MainWindow::isInLab() const { return m_pages->isInLab(); }
+void MainWindow::goHome() { m_labs->goHome(); }
+
+void MainWindow::openLab(const QString& labId, const QString& timing, double speed)
+{
+    m_labs->open(labId, {.timing = timing, .speed = speed});
+}
+
+void MainWindow::openFolder(const QString& folder, const QString& timing, double speed)
+{
+    m_labs->openFolder(folder, {.timing = timing, .speed = speed});
+}
+
+/// Nothing is painted before it stands where it belongs.
+bool MainWindow::event(QEvent* event)
+{
+    if (event->type() == QEvent::UpdateRequest)
+        settleLayouts();
+    return QMainWindow::event(event);
+}
+
+/// Below this nothing could be read; a small screen may force it.
+void MainWindow::fitMinimum()
+{
+    constexpr int widthMin = 36, heightMin = 22; // letters
+    constexpr double screenShare = 0.9;
+    const QSize free = screen()->availableSize() * screenShare;
+    setMinimumSize((QSize(widthMin, heightMin) * Theme::letter()).boundedTo(free));
+}
+
+void MainWindow::closeEvent(QCloseEvent* event)
+{
+    if (m_labs->hasWork()) {
+        event->ignore();
+        return m_labs->leaveLab([this] { close(); });
+    }
+    if (m_teaching->isUnsaved()) {
+        event->ignore();
+        return m_teaching->closeClass([this] { close(); });
+    }
+    m_teaching->endPresentation();
+    keepPlace(*this);
+    QMainWindow::closeEvent(event);
+}
+
+void MainWindow::takeKeyboard(bool isForward)
+{
+    labPage()->orderStops();
+    enterByTab(*this, isForward);
+}
+
+bool MainWindow::focusNextPrevChild(bool next)
+{
+    return (isAtTabEnd(*this, next) && leaveFrame()) || QMainWindow::focusNextPrevChild(next);
+}
+
+/// Enter presses the button that has the focus, as a blank does.
+void MainWindow::keyPressEvent(QKeyEvent* event)
+{
+    auto* button = qobject_cast<QAbstractButton*>(QApplication::focusWidget());
+    if ((event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter) || !button || event->isAutoRepeat())
+        return QMainWindow::keyPressEvent(event);
+    button->click();
+}
+
+} // namespace halab::app

@@ -1,0 +1,70 @@
+#include "gui/shell/message_bar.h"
+
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/wrap_label.h"
+
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QTimer>
+
+#include <utility>
+
+namespace halab::app {
+
+MessageBar::MessageBar(QWidget* parent)
+    : QFrame(parent)
+{
+    setObjectName(QStringLiteral("canvasBar"));
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(16, 0, 16, 6);
+    auto* card = new QFrame(this);
+    card->setProperty("card", "warning");
+    auto* inside = new QHBoxLayout(card);
+    inside->setContentsMargins(14, 8, 14, 8);
+    m_text = new WrapLabel(card);
+    m_text->setObjectName(QStringLiteral("message"));
+    inside->addWidget(m_text, 1);
+    m_undo = new QPushButton(tr("Undo"), card);
+    m_undo->setObjectName(QStringLiteral("undo"));
+    m_undo->hide();
+    inside->addWidget(m_undo);
+    row->addWidget(card);
+    hide();
+    connect(m_undo, &QPushButton::clicked, this, [this] {
+        hide();
+        if (const auto undo = std::exchange(m_undoCommand, {}))
+            undo();
+        Q_EMIT undone();
+    });
+}
+
+void MessageBar::say(const QString& text)
+{
+    constexpr int messageShownMs = 6000;
+    m_text->setText(shownText(text));
+    m_undo->hide();
+    m_undoCommand = {};
+    showFor(messageShownMs);
+    Q_EMIT said(m_text->text());
+}
+
+void MessageBar::offerUndo(const QString& text, std::function<void()> undo)
+{
+    constexpr int undoShownMs = 20'000; // somebody may have to get there with Tab
+    say(text);
+    m_undoCommand = std::move(undo);
+    m_undo->show();
+    showFor(undoShownMs);
+}
+
+/// Unless something else is said by then.
+void MessageBar::showFor(int milliseconds)
+{
+    show();
+    QTimer::singleShot(milliseconds, this, [this, number = ++m_messages] {
+        if (number == m_messages)
+            hide();
+    });
+}
+
+} // namespace halab::app

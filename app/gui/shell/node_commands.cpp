@@ -1,0 +1,100 @@
+#include "gui/shell/node_commands.h"
+
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/panel/inspector_panel.h"
+#include "gui/kit/theme/shapes.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/session/lab_controller.h"
+#include "gui/shell/fault_menu.h"
+#include "gui/views/topology/node_table.h"
+#include "gui/views/topology/topology_view.h"
+#include "gui/workspace/panes/rewind.h"
+#include "gui/workspace/panes/run_panes.h"
+
+namespace halab::app {
+
+NodeCommands::NodeCommands(LabController& controller, RunPanes& panes, QWidget* page)
+    : QObject(page)
+    , m_controller(controller)
+    , m_panes(panes)
+    , m_page(page)
+{
+    const auto stop = [this](
+                          const QString& node) { perform({.fault = "stop", .node = node.toStdString(), .other = {}}); };
+    connect(panes.inspector(), &InspectorPanel::commandWanted, this, &NodeCommands::perform);
+    connect(panes.inspector(), &InspectorPanel::menuWanted, this, &NodeCommands::showMenu);
+    connect(panes.topology(), &TopologyView::menuWanted, this, &NodeCommands::showMenu);
+    connect(panes.topology(), &TopologyView::linkMenuWanted, this, &NodeCommands::showLinkMenu);
+    connect(panes.topology(), &TopologyView::placeMenuWanted, this, &NodeCommands::showPlaceMenu);
+    connect(panes.topology(), &TopologyView::stopWanted, this, stop);
+    connect(panes.table(), &NodeTable::menuWanted, this, &NodeCommands::showMenu);
+    connect(panes.table(), &NodeTable::stopWanted, this, stop);
+}
+
+void NodeCommands::perform(const lab::LabCommand& command)
+{
+    if (m_panes.rewind()->isLive())
+        return m_panes.inspector()->configuration()->performWithEdits(command);
+    Q_EMIT refused(tr("You cannot change %1 in the past. Go back to live first.").arg(shownLine(command.node)));
+}
+
+void NodeCommands::showMenu(const QString& node, const QPoint& globalPosition)
+{
+    m_panes.select(node);
+    const auto snapshot = m_controller.snapshot();
+    auto* menu = snapshot
+        ? makeNodeMenu(*snapshot, node, m_page, [this](const lab::LabCommand& command) { perform(command); })
+        : nullptr;
+    if (!menu)
+        return;
+    Q_EMIT menuFilled(menu, node);
+    greyInPast(*menu);
+    menu->setActiveAction(menu->actions().value(0));
+    menu->popup(globalPosition);
+}
+
+void NodeCommands::showLinkMenu(const QString& one, const QString& other, const QPoint& globalPosition)
+{
+    const auto snapshot = m_controller.snapshot();
+    if (!snapshot)
+        return;
+    auto* menu =
+        makeLinkMenu(*snapshot, one, other, m_page, [this](const lab::LabCommand& command) { perform(command); });
+    greyInPast(*menu);
+    menu->popup(globalPosition);
+}
+
+void NodeCommands::showPlaceMenu(const QString& place, bool isZone, const QPoint& globalPosition)
+{
+    const auto snapshot = m_controller.snapshot();
+    if (!snapshot)
+        return;
+    auto* menu = new QMenu(m_page);
+    menu->setObjectName(QStringLiteral("placeMenu"));
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setAccessibleName(shownLine(place));
+    menu->setToolTipsVisible(true);
+    fillPlaceMenu(*menu, *snapshot, isZone ? lab::Fault::Target::Zone : lab::Fault::Target::Machine, place,
+        [this](const lab::LabCommand& command) { perform(command); });
+    greyInPast(*menu);
+    menu->popup(globalPosition);
+}
+
+void NodeCommands::greyInPast(QMenu& menu)
+{
+    if (m_panes.rewind()->isLive())
+        return;
+    menu.setToolTipsVisible(true);
+    const auto verbs = menu.actions();
+    for (auto* verb : verbs) {
+        verb->setEnabled(false);
+        verb->setToolTip(tr("Go back to live first"));
+    }
+    auto* live = menu.addAction(tr("&Back to live\tAlt+End"));
+    live->setIcon(symbolIcon(Symbol::Live, Theme::instance().colors().text));
+    connect(live, &QAction::triggered, &m_panes.rewind()->playhead(), &Playhead::goLive);
+    menu.insertAction(verbs.value(0), live); // to the top
+}
+
+} // namespace halab::app

@@ -1,0 +1,102 @@
+#include "gui/shell/own_clusters.h"
+
+#include "deploy/cluster/cluster.h"
+#include "gui/kit/platform/abilities.h"
+#include "gui/kit/platform/files.h"
+#include "gui/kit/platform/storage.h"
+#include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/operate/cluster/own_files.h"
+#include "gui/operate/cluster/recent_clusters.h"
+#include "gui/shell/agreements.h"
+#include "gui/shell/temporary_folder.h"
+#include "host/world.h"
+#include "lab/loading/loader.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QFileInfo>
+#include <QStandardPaths>
+
+namespace halab::app {
+
+namespace {
+
+struct ClustersText {
+    Q_DECLARE_TR_FUNCTIONS(OwnClusters)
+};
+
+/// Who has saved a cluster knows what it starts, and need not be asked.
+void agreeTo(const QString& folder, const Disk& disk)
+{
+    const auto saved = lab::loadExercise(disk, folder.toStdString());
+    for (const auto& timing : saved ? saved->timings : std::vector<std::string>())
+        if (const auto exercise = lab::loadExercise(disk, folder.toStdString(), timing))
+            Agreement(*exercise).remember(Reach::Lab);
+}
+
+void writeCluster(const QString& folder, const OwnClusters::Files& files, QWidget* window,
+    const std::function<void()>& saved, bool isLeaving)
+{
+    const auto machine = makeMachineHost();
+    const auto written =
+        deploy::writeCluster(machine->host().disk(), folder.toStdString(), {.files = files, .notes = {}});
+    if (!written)
+        return app::tell(window, ClustersText::tr("Not saved: %1").arg(shownText(written.error().toString())));
+    agreeTo(folder, machine->host().disk());
+    RecentClusters::rememberFolder(folder);
+    handOver(folder);
+    syncStorage();
+    saved();
+    if (isLeaving)
+        return;
+    if (!can(Ability::Folders))
+        return app::tell(window,
+            ClustersText::tr("The cluster is in your downloads, as one .zip, and in the list of recent clusters."));
+    app::tell(window,
+        ClustersText::tr(
+            "The cluster is saved as the lab %1. Open it again from the list of recent clusters, or with: halab %2")
+            .arg(shownLine(QFileInfo(folder).fileName()), shownLine(folder)));
+}
+
+} // namespace
+
+OwnClusters::OwnClusters() { TemporaryFolder::removeLeftovers(); }
+OwnClusters::~OwnClusters() = default;
+
+Result<std::string> OwnClusters::layOut(const Files& files)
+{
+    auto folder = TemporaryFolder::make();
+    HALAB_TRY(folder);
+    const auto path = (*folder)->path().toStdString();
+    const auto machine = makeMachineHost();
+    HALAB_TRY(deploy::writeCluster(machine->host().disk(), path, {.files = files, .notes = {}}));
+    m_folder = std::move(*folder);
+    return path;
+}
+
+void OwnClusters::save(const Files& files, QWidget* window, const std::function<void()>& saved, bool isLeaving)
+{
+    chooseNewFolder(window,
+        {.title = ClustersText::tr("Choose an empty folder for this cluster"),
+            .place = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
+                QStringLiteral("/halab/saved/cluster")},
+        [=](const QString& folder) { saveTo(folder, files, window, saved, isLeaving); });
+}
+
+void OwnClusters::saveTo(
+    const QString& folder, const Files& files, QWidget* window, const std::function<void()>& saved, bool isLeaving)
+{
+    const QDir dir(folder);
+    if (!dir.exists() || dir.isEmpty(QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot))
+        return writeCluster(folder, files, window, saved, isLeaving);
+    if (labFolderOf(folder).isEmpty())
+        return tell(window,
+            ClustersText::tr("%1 already contains other files. Choose an empty folder.").arg(shownLine(folder)));
+    ask(window, ClustersText::tr("Replace the lab in this folder?"),
+        ClustersText::tr("%1 already contains a lab. Saving replaces its lab.yaml and its configuration files.")
+            .arg(shownLine(folder)),
+        ClustersText::tr("Replace"), [=] { writeCluster(folder, files, window, saved, isLeaving); });
+}
+
+} // namespace halab::app

@@ -1,0 +1,90 @@
+#include "gui/shell/packed_course.h"
+
+#include "common/course_pack.h"
+#include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/learn/course/lab_list.h"
+#include "gui/learn/course/learning_record.h"
+#include "gui/session/lab_controller.h"
+#include "gui/shell/home_page.h"
+#include "gui/shell/lab_opener.h"
+#include "gui/shell/main_window.h"
+#include "host/world.h"
+
+#include <QCoreApplication>
+#include <QTemporaryDir>
+
+#include <memory>
+#include <tuple>
+#include <utility>
+
+namespace halab::app {
+
+namespace packed_course_detail {
+
+struct PackText {
+    Q_DECLARE_TR_FUNCTIONS(PackedCourse)
+};
+
+/// Once the window is shown.
+void tellLater(MainWindow& window, const QString& text)
+{
+    QMetaObject::invokeMethod(
+        &window, [&window, text] { tell(&window, text); }, Qt::QueuedConnection);
+}
+
+Status listLabs(MainWindow& window, const CoursePack& pack)
+{
+    const auto folder = std::make_shared<QTemporaryDir>();
+    QObject::connect(&window, &QObject::destroyed, [folder] { folder->remove(); });
+    const auto machine = makeMachineHost();
+    QStringList names;
+    for (const auto& lab : pack.labs) {
+        names << QString::fromStdString(lab.name);
+        if (lab.own)
+            HALAB_TRY(lab.own->layOut(machine->host().disk(), folder->filePath(names.last()).toStdString()));
+    }
+    const auto missing = window.labs().list().showOnly(names, folder->path(), shownLine(pack.title));
+    if (!missing.isEmpty())
+        return fail(ErrorKind::NotFound, "this page does not have " + missing.join(u", ").toStdString());
+    return {};
+}
+
+/// The lab's page has saved its progress when this hears of a snapshot.
+void reportProgress(MainWindow& window)
+{
+    using Seen = std::tuple<QString, int, int, bool, bool>;
+    const auto hear = [&window, seen = Seen()](const lab::SnapshotPtr& snapshot) mutable {
+        const auto& guide = snapshot->guide;
+        const auto id = window.labs().openId();
+        const Seen now{id, guide.currentStep, guide.score, guide.finished, guide.isCatchingUp()};
+        if (std::exchange(seen, now) != now && window.labs().list().find(id))
+            reportLearning(learningRecordOf(window.labs().list().course().chapters.first().labs, id));
+    };
+    QObject::connect(&window.controller(), &LabController::snapshotChanged, &window, hear);
+}
+
+} // namespace packed_course_detail
+
+void showPackedCourse(MainWindow& window, const std::string& json)
+{
+    namespace detail = packed_course_detail;
+    using detail::PackText;
+    if (json.empty())
+        return;
+    const auto pack = coursePackFrom(json);
+    if (const auto listed = pack ? detail::listLabs(window, *pack) : Status(tl::unexpected(pack.error())); !listed)
+        return detail::tellLater(window,
+            PackText::tr("This course is damaged, and no points are reported. Ask its author to pack it again.") +
+                QStringLiteral("\n\n") + shownText(listed.error().toString()));
+    if (!pack->isScorm)
+        return;
+    if (!bringLearningRecord(earlierLearning(), window.labs().labs()))
+        detail::tellLater(window,
+            PackText::tr("HA Lab cannot read the progress that the learning platform has kept. The exercises start "
+                         "again. Your score and status on the platform stay."));
+    window.homePage()->refresh();
+    detail::reportProgress(window);
+}
+
+} // namespace halab::app

@@ -1,0 +1,151 @@
+#include "gui/shell/run_files.h"
+
+#include "gui/kit/platform/files.h"
+#include "gui/kit/widgets/message.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/learn/guide/guide_panel.h"
+#include "gui/session/lab_controller.h"
+#include "gui/shell/lab_opener.h"
+#include "gui/shell/lab_page.h"
+#include "gui/shell/window_pages.h"
+#include "gui/workspace/panes/run_panes.h"
+#include "gui/workspace/recordings/recording_files.h"
+#include "gui/workspace/recordings/recording_page.h"
+#include "gui/workspace/runs/branching.h"
+#include "host/world.h"
+#include "lab/loading/loader.h"
+#include "lab/recording/go_on.h"
+#include "lab/recording/recorder.h"
+
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <QStandardPaths>
+#include <QTemporaryDir>
+
+#include <algorithm>
+#include <memory>
+
+namespace halab::app {
+
+namespace {
+
+QString titleOf(const LabController& controller)
+{
+    const auto snapshot = controller.snapshot();
+    return snapshot ? shownLine(snapshot->guide.title) : QString();
+}
+
+/// Whether a lab of the program is still the one that was recorded.
+bool isLabOf(const LabInfo& lab, const lab::RecordedLab& recorded)
+{
+    if (lab.isOfCourse() && lab.id != QString::fromStdString(recorded.id)) // the others are not known by that id
+        return false;
+    const auto machine = makeMachineHost();
+    const auto exercise = lab::loadExercise(machine->host().disk(), lab.folder.toStdString(), recorded.timing);
+    return exercise && std::ranges::all_of(lab::recordedLabOf(*exercise).files, [&](const auto& file) {
+        const auto known = recorded.files.find(file.first);
+        return known != recorded.files.end() && known->second == file.second;
+    });
+}
+
+/// The recorded lab in a folder of its own, which stays as long as `owner`: the lab may begin anew.
+Result<std::string> layOut(const lab::RecordedLab& recorded, const QObject& owner)
+{
+    const auto folder =
+        std::make_shared<QTemporaryDir>(QDir::temp().filePath(QStringLiteral("halab-recording-XXXXXX")));
+    if (!folder->isValid())
+        return fail(ErrorKind::Io, folder->errorString().toStdString());
+    QObject::connect(&owner, &QObject::destroyed, [folder] { folder->remove(); });
+    const auto machine = makeMachineHost();
+    return lab::layOutLab(machine->host().disk(), folder->path().toStdString(), recorded);
+}
+
+} // namespace
+
+RunFiles::RunFiles(LabController& controller, WindowPages& pages, LabOpener& labs)
+    : QObject(&pages)
+    , m_controller(controller)
+    , m_pages(pages)
+    , m_labs(labs)
+{
+    connect(pages.lab()->guide(), &GuidePanel::recordingWanted, this, &RunFiles::save);
+    connect(pages.lab()->guide(), &GuidePanel::reportWanted, this, &RunFiles::report);
+}
+
+bool RunFiles::isShown() const { return m_page && m_pages.currentWidget() == m_page; }
+
+void RunFiles::open(const QString& path, const QString& link)
+{
+    if (!m_page) {
+        m_page = m_pages.addFront<RecordingPage>();
+        connect(m_page, &RecordingPage::reportWanted, this, &RunFiles::report);
+        connect(m_page, &RecordingPage::goOnWanted, this, &RunFiles::goOn);
+    }
+    if (const auto opened = m_page->open(path); !opened)
+        return tell(m_pages.window(), shownText(opened.error().toString()));
+    m_pages.showFront(m_page, link);
+    m_page->panes()->focusPicture();
+}
+
+/// The recorded lab is opened as any lab is, with the questions that this may need; then the run comes back in it.
+void RunFiles::goOn(Time moment)
+{
+    const auto& recording = *m_page->recording();
+    if (!m_pages.trail().back().link.isEmpty())
+        return Q_EMIT linkGoesOn(moment - recording.lab.startedAt);
+    const auto& labs = m_labs.labs();
+    const auto own = std::ranges::find_if(labs, [&](const LabInfo& lab) { return isLabOf(lab, recording.lab); });
+    const auto folder =
+        own != labs.end() ? Result<std::string>(own->folder.toStdString()) : layOut(recording.lab, *this);
+    if (!folder)
+        return tell(m_pages.window(), shownText(folder.error().toString()));
+    connect(
+        &m_controller, &LabController::opened, m_page,
+        [this, folder = *folder, moment] {
+            if (m_controller.options().labFolder == folder)
+                m_pages.lab()->branching()->goOnFrom(*m_page->recording(), moment);
+        },
+        Qt::SingleShotConnection);
+    const LabOpener::How how{.timing = QString::fromStdString(recording.lab.timing), .runtime = "simulated"};
+    if (own != labs.end())
+        m_labs.open(own->id, how);
+    else
+        m_labs.openFolder(QString::fromStdString(*folder), how);
+}
+
+void RunFiles::choose()
+{
+    chooseFile(m_pages.window(),
+        {.title = tr("Open a recording"),
+            .kinds = tr("Recordings (*.halab);;All files (*)"),
+            .place = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation)},
+        [this](const QString& path) { open(path); });
+}
+
+void RunFiles::save()
+{
+    if (m_pages.isInLab())
+        m_controller.recording(this, [this](const QByteArray& file) {
+            if (!file.isEmpty())
+                saveRecording(file, titleOf(m_controller), m_pages.window());
+        });
+}
+
+void RunFiles::report()
+{
+    if (isShown()) {
+        QFile file(m_page->path());
+        if (file.open(QIODevice::ReadOnly))
+            saveReport(file.readAll(), QFileInfo(m_page->path()).completeBaseName(), m_pages.window());
+        else
+            tell(m_pages.window(), shownText(file.errorString()));
+    } else if (m_pages.isInLab()) {
+        m_controller.recording(this, [this](const QByteArray& file) {
+            if (!file.isEmpty())
+                saveReport(file, titleOf(m_controller), m_pages.window());
+        });
+    }
+}
+
+} // namespace halab::app

@@ -1,0 +1,145 @@
+// halab [LAB]: the window.
+
+#include "gui/shell/run_window.h"
+
+#include "base/flags.h"
+#include "cli/lab_play.h"
+#include "common/data_folder.h"
+#include "common/lab_names.h"
+#include "common/lab_opening.h"
+#include "common/language.h"
+#include "common/link_file.h"
+#include "common/terminal.h"
+#include "gui/kit/platform/packing.h"
+#include "gui/kit/platform/running.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/shell/file_opener.h"
+#include "gui/shell/lab_opener.h"
+#include "gui/shell/links.h"
+#include "gui/shell/main_window.h"
+#include "gui/shell/navigation.h"
+#include "gui/shell/packed_course.h"
+#include "gui/shell/teaching.h"
+#include "gui/shell/window_place.h"
+#include "gui/views/accessibility/accessibility_menu.h"
+#include "lab/session.h"
+
+#include <QApplication>
+#include <QFileInfo>
+#include <QIcon>
+#include <QSettings>
+
+#include <algorithm>
+#include <clocale>
+#include <memory>
+#include <utility>
+
+namespace halab::app {
+
+int runWindow(const Arguments& arguments)
+{
+    std::vector<std::string> labs;
+    std::string timing,
+        theme = QSettings(QStringLiteral("halab"), QStringLiteral("halab"))
+                    .value(QStringLiteral("theme"), QStringLiteral("system"))
+                    .toString()
+                    .toStdString();
+    std::string classPlace;
+    double speed = 1;
+    std::string language = "system";
+    Flags flags("halab", "HA Lab: learn how Prometheus and Alertmanager stay available.");
+    flags.choice("language", language, languageCodes(),
+        "Language of the window and of the labs. Default: HALAB_LANGUAGE, the window's menu, or your system.");
+    flags.string("timing", timing, "Timing of the lab: workshop or classroom.");
+    flags.number("speed", speed, lab::speedMin, lab::speedMax, "Speed of lab time, 0.1 to 50.");
+    flags.choice("theme", theme, {"system", "light", "dark", "projector"}, "Colours of the window.");
+    flags.string("class", classPlace, "Join the class at this address or with this code.");
+    OpeningFlags opening;
+    opening.bindTo(flags);
+    flags.arguments("LAB", labs,
+        "The lab to open: its name, such as silence-sync, or its folder. You can also give your own files (a "
+        "compose.yaml, an "
+        "alertmanager.yml, a folder with configurations). Then their cluster starts. Or a link from Copy a link, or "
+        "its file.");
+    offerLabs(flags, labs);
+    if (const auto parsed = flags.parse(arguments); !parsed) {
+        terminal::error("halab", parsed.error().toString() + ", try --help");
+        return 2;
+    }
+    if (flags.helpWanted()) {
+        terminal::page(flags.help());
+        return terminal::finish(0);
+    }
+    const auto isThere = [](const std::string& path) { return QFileInfo::exists(QString::fromStdString(path)); };
+    if (labs.size() > 1 && !std::ranges::all_of(labs, isThere)) {
+        terminal::error("halab", "only one lab can be opened at a time");
+        return 2;
+    }
+
+    if (!hasDisplay()) {
+        terminal::error("halab", "no display found; to play a lab on the command line, use `halab run LAB`");
+        return 1;
+    }
+
+    auto application = makeApplication();
+    std::setlocale(LC_NUMERIC, "C"); // Qt took the user's; the originals' formats know no decimal comma
+    QApplication::setOrganizationName(QStringLiteral("halab"));
+    QApplication::setApplicationName(QStringLiteral("halab"));
+    QApplication::setApplicationDisplayName(QStringLiteral("HA Lab"));
+    QApplication::setApplicationVersion(QStringLiteral(HALAB_VERSION));
+    QGuiApplication::setDesktopFileName(QStringLiteral("io.github.halab.HALab"));
+    auto addressBar = makeAddressBar();
+    const auto asked = addressBar ? readAddress(addressBar->current().query, languageChoices()) : AskedAddress();
+    if (!asked.theme.isEmpty())
+        theme = asked.theme.toStdString();
+    if (classPlace.empty())
+        classPlace = asked.classPlace.toStdString();
+    speak(languageFor(asked.language.isEmpty() ? QString::fromStdString(language) : asked.language));
+    QIcon icon;
+    for (const int size : {16, 32, 48, 128, 256})
+        icon.addFile(QStringLiteral(":/icons/%1.png").arg(size));
+    QApplication::setWindowIcon(icon);
+    Theme::instance().apply(theme == "dark" ? Theme::Mode::Dark
+            : theme == "light"              ? Theme::Mode::Light
+            : theme == "projector"          ? Theme::Mode::Projector
+                                            : Theme::Mode::System);
+    applyKeptAccessibility();
+    Theme::instance().setTextScale(QSettings().value(QStringLiteral("textSize"), 100).toDouble() / 100);
+    quitOnSignals();
+    auto shown = std::make_unique<MainWindow>(QString::fromStdString(labsFolder()));
+    auto& window = *shown;
+    lab::SessionOptions options;
+    if (!asked.speed.isEmpty())
+        options.speed = asked.speed.toDouble();
+    opening.applyTo(options);
+    window.labs().setOptions(options);
+    showPackedCourse(window, packedCourse());
+    placeWindow(window);
+    showAtFirst(window);
+    if (const auto link = labs.size() == 1 ? linkNamedBy(labs.front()) : std::nullopt) {
+        window.links().open(QString::fromStdString(*link));
+    } else if (!labs.empty()) {
+        const auto lab = QString::fromStdString(labs.front());
+        const auto folder = findLab(labs.front());
+        if (labs.size() > 1 || (!folder && isThere(labs.front()))) {
+            QStringList paths;
+            for (const auto& path : labs)
+                paths << QFileInfo(QString::fromStdString(path)).absoluteFilePath();
+            window.files().open(paths);
+        } else if (folder && !isProgramsOwn(*folder))
+            window.openFolder(QString::fromStdString(*folder), QString::fromStdString(timing), speed);
+        else
+            window.openLab(folder ? QFileInfo(QString::fromStdString(*folder)).fileName() : lab,
+                QString::fromStdString(timing), speed);
+    }
+    if (addressBar) {
+        const auto* navigation = new Navigation(
+            window, std::move(addressBar), [&window](const QString& link) { window.links().open(link); });
+        askBeforeLeaving([navigation] { return navigation->isAtStake(); });
+    }
+    if (!classPlace.empty())
+        window.teaching().joinClass(QString::fromStdString(classPlace));
+    return runWith(std::move(application), std::move(shown));
+}
+
+} // namespace halab::app

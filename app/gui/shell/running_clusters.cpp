@@ -1,0 +1,54 @@
+#include "gui/shell/running_clusters.h"
+
+#include "gui/operate/watching/open_running_dialog.h"
+#include "gui/operate/watching/watch_page.h"
+#include "gui/shell/explainer.h"
+#include "gui/shell/lab_drill.h"
+#include "gui/shell/lab_opener.h"
+#include "gui/shell/window_pages.h"
+#include "gui/workspace/panes/run_panes.h"
+
+namespace halab::app {
+
+RunningClusters::RunningClusters(WindowPages& pages, Explainer& explainer, LabOpener& labs, LabDrill& drill)
+    : QObject(&pages)
+    , m_pages(pages)
+    , m_explainer(explainer)
+    , m_labs(labs)
+    , m_drill(drill)
+{
+}
+
+WatchPage* RunningClusters::page()
+{
+    if (m_page)
+        return m_page;
+    m_page = m_pages.addFront<WatchPage>();
+    m_pages.setWaiting(m_page);
+    connect(m_page, &WatchPage::backWanted, m_page, &WatchPage::leave);
+    connect(m_page, &WatchPage::storyWanted, &m_explainer, &Explainer::openLogs);
+    connect(m_page, &WatchPage::twinMade, &m_labs, [this](const QString& folder) { m_labs.openFolder(folder, {}); });
+    connect(m_page, &WatchPage::drillWanted, &m_drill, &LabDrill::showCopy);
+    connect(&m_pages, &WindowPages::currentChanged, m_page, [this] {
+        if (!m_pages.isFront()) // another lab is open: nobody looks any more
+            m_page->leave();
+    });
+    return m_page;
+}
+
+void RunningClusters::choose()
+{
+    auto* dialog = new OpenRunningDialog(m_pages.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this, [this, dialog] { open(dialog->options()); });
+    dialog->open();
+}
+
+void RunningClusters::open(const running::WatchOptions& options)
+{
+    page()->open(options);
+    m_pages.showFront(m_page);
+    m_page->panes()->focusPicture();
+}
+
+} // namespace halab::app

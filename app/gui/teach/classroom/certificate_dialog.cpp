@@ -1,0 +1,81 @@
+#include "gui/teach/classroom/certificate_dialog.h"
+
+#include "classroom/messages.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/missing_letters.h"
+#include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/report/boxes.h"
+
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace halab::app {
+
+CertificateDialog::CertificateDialog(const Certificate& certificate, QWidget* parent)
+    : QDialog(parent)
+    , m_certificate(certificate)
+    , m_name(new QLineEdit(certificate.name, this))
+    , m_course(new QLineEdit(certificate.course.isEmpty() ? usualCourse() : certificate.course, this))
+    , m_fault(new WrapLabel(this))
+{
+    constexpr int margin = 22, letters = 38;
+    setObjectName(QStringLiteral("myCertificate"));
+    setWindowTitle(tr("Save my certificate"));
+    setMinimumWidth(letters * Theme::letter());
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(margin, 18, margin, 16);
+    column->setSpacing(12);
+    auto* title = new WrapLabel(this);
+    title->setFont(Theme::font(1.2, QFont::DemiBold));
+    title->setText(tr("Save my certificate"));
+    m_name->setObjectName(QStringLiteral("certificateName"));
+    m_course->setObjectName(QStringLiteral("certificateCourse"));
+    for (auto* field : {m_name, m_course})
+        field->setMaxLength(int(classroom::nameBytesMax));
+    auto* form = new QFormLayout;
+    form->setHorizontalSpacing(14);
+    form->addRow(tr("Your &name"), m_name);
+    form->addRow(tr("&Course"), m_course);
+    auto* about = new WrapLabel(this);
+    about->setProperty("role", "muted");
+    about->setText(
+        tr("One page as PDF, with the exercises that you have completed and what you can do now. Exercises: %1")
+            .arg(certificate.passed()));
+    m_fault->setProperty("role", "error");
+    m_fault->hide();
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    auto* save = buttons->addButton(tr("&Save…"), QDialogButtonBox::AcceptRole);
+    save->setObjectName(QStringLiteral("saveCertificate"));
+    setLook(save, "kind", QStringLiteral("primary"));
+    save->setDefault(true);
+    column->addWidget(title);
+    column->addLayout(form);
+    column->addWidget(noteOnMissingLetters(*m_name));
+    column->addWidget(about);
+    column->addWidget(m_fault);
+    column->addWidget(buttons);
+    connect(buttons, &QDialogButtonBox::accepted, this, &CertificateDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+}
+
+Certificate CertificateDialog::certificate() const
+{
+    auto certificate = m_certificate;
+    certificate.name = m_name->text().simplified();
+    certificate.course = m_course->text().simplified();
+    return certificate;
+}
+
+void CertificateDialog::accept()
+{
+    if (!certificate().name.isEmpty())
+        return askAboutBoxes(this, {certificate()}, [this] { QDialog::accept(); });
+    m_fault->setText(tr("Enter your name. It stands on the certificate."));
+    m_fault->show();
+    m_name->setFocus();
+}
+
+} // namespace halab::app

@@ -1,0 +1,54 @@
+#include "gui/teach/classroom/page_notice.h"
+
+#include "common/page_folder.h"
+#include "gui/kit/platform/files.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/wrap_label.h"
+
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace halab::app {
+
+PageNotice::PageNotice(QWidget* parent)
+    : QFrame(parent)
+    , m_text(new WrapLabel(this))
+{
+    setObjectName(QStringLiteral("pageNotice"));
+    setProperty("card", "warning");
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(14, 10, 14, 10);
+    m_text->setTextFormat(Qt::PlainText);
+    auto* choose = new QPushButton(tr("Choose the folder of the page…"), this);
+    choose->setObjectName(QStringLiteral("choosePage"));
+    choose->setAutoDefault(false);
+    column->addWidget(m_text);
+    column->addWidget(choose, 0, Qt::AlignLeft);
+    connect(choose, &QPushButton::clicked, this, [this] {
+        chooseFolder(this, {.title = tr("Choose the folder of the page")}, [this](const QString& in) { name(in); });
+    });
+    hide();
+}
+
+void PageNotice::refresh()
+{
+    if (const auto page = findPage(); !page)
+        return say(shownText(page.error().message));
+    hide();
+}
+
+void PageNotice::name(const QString& folder)
+{
+    if (const auto kept = keepPageFolder(folder.toStdString()); !kept)
+        return say(shownText(kept.error().message));
+    hide();
+    Q_EMIT named();
+}
+
+void PageNotice::say(const QString& why)
+{
+    m_text->setText(tr("Students cannot join with a browser, only with an installed HA Lab. %1").arg(why));
+    show();
+}
+
+} // namespace halab::app

@@ -1,0 +1,58 @@
+#pragma once
+
+#include "gui/learn/course/lab_info.h"
+#include "gui/teach/classroom/day_plan.h"
+
+#include <QDialog>
+
+class QCheckBox;
+class QLabel;
+class QLineEdit;
+class QPushButton;
+class QTableView;
+class QToolButton;
+
+namespace halab::app {
+
+class PlanModel;
+class Stepper;
+class WrapLabel;
+
+/// The plan of a course day: the exercises to choose from, and beside them what was chosen, with times.
+class PlanDialog : public QDialog {
+    Q_OBJECT
+
+public:
+    PlanDialog(const CourseInfo& course, const DayPlan& plan, QWidget* parent = nullptr);
+
+    DayPlan plan() const;
+    void accept() override; ///< only with a time to start at
+
+private:
+    QWidget* makeHead();
+    QWidget* makeChoice(const CourseInfo& course);
+    QWidget* makeWays(const CourseInfo& course, QWidget* parent);
+    QWidget* makePlan();
+    QWidget* makeTools();
+    void choose(const LabInfo& lab, bool isWanted);
+    void change(const std::function<void(DayPlan&)>& command, int row);
+    void move(int by);
+    void refresh();
+    int row() const;
+
+    PlanModel* m_model;
+    QLineEdit* m_course = nullptr;
+    QLineEdit* m_start = nullptr;
+    QMap<QString, QCheckBox*> m_labs; ///< by id
+    QTableView* m_table = nullptr;
+    Stepper* m_minutes = nullptr;
+    QToolButton* m_up = nullptr;
+    QToolButton* m_down = nullptr;
+    QPushButton* m_remove = nullptr;
+    WrapLabel* m_sum = nullptr;
+};
+
+/// "9:00", "9.30", "0915" or "9"; invalid for anything else.
+QTime timeTyped(const QString& text);
+
+} // namespace halab::app

@@ -1,0 +1,248 @@
+#include "gui/teach/classroom/seat_table.h"
+
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/row_table.h"
+
+#include <QContextMenuEvent>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QMenu>
+#include <QScopedValueRollback>
+#include <QSortFilterProxyModel>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace halab::app {
+
+void SeatModel::show(const QList<SeatView>& seats)
+{
+    if (seats == m_seats)
+        return;
+    const bool areSame = std::ranges::equal(seats, m_seats, {}, &SeatView::number, &SeatView::number);
+    if (!areSame)
+        beginResetModel();
+    m_seats = seats;
+    if (!areSame)
+        endResetModel();
+    else
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+}
+
+QString SeatModel::text(const SeatView& seat, int column)
+{
+    switch (column) {
+    case Number:
+        return QString::number(seat.number);
+    case Name:
+        return seat.name;
+    case Step:
+        if (seat.steps == 0 || seat.step < 0)
+            return seat.title;
+        return QStringLiteral("%1/%2  %3").arg(std::min(seat.step + 1, seat.steps)).arg(seat.steps).arg(seat.title);
+    case Points:
+        return QString::number(seat.points);
+    case State:
+        return seat.stateText();
+    case Lately:
+        return seat.lately.value(seat.lately.size() - 1);
+    default:
+        return {};
+    }
+}
+
+/// Who needs help comes first, and of those who has waited longest.
+QVariant SeatModel::sortedBy(const SeatView& seat, int column)
+{
+    using enum SeatView::State;
+    static constexpr std::array urgent{Hindered, Stuck, Frozen, Elsewhere, Gone, Working, Done};
+    constexpr int minutesMax = 10'000;
+    switch (column) {
+    case Number:
+        return seat.number;
+    case Step:
+        return seat.step;
+    case Points:
+        return seat.points;
+    case State:
+        return int(std::ranges::find(urgent, seat.state) - urgent.begin()) * minutesMax -
+            std::min(seat.minutes, minutesMax - 1);
+    default:
+        return text(seat, column);
+    }
+}
+
+/// Numbers stand below each other.
+int SeatModel::alignmentOf(int column)
+{
+    return int((column == Number || column == Points ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+}
+
+QVariant SeatModel::data(const QModelIndex& index, int role) const
+{
+    if (!index.isValid() || index.row() >= m_seats.size())
+        return {};
+    const auto& seat = m_seats[index.row()];
+    switch (role) {
+    case Qt::DisplayRole:
+        return text(seat, index.column());
+    case sortRole:
+        return sortedBy(seat, index.column());
+    case Qt::ToolTipRole:
+        return seat.lately.join(u'\n');
+    case Qt::TextAlignmentRole:
+        return alignmentOf(index.column());
+    case Qt::ForegroundRole:
+        if (index.column() == State && seat.needsHelp())
+            return Theme::instance().colors().pending;
+        if (index.column() == State && seat.state == SeatView::State::Done)
+            return Theme::instance().colors().ok;
+        return {};
+    default:
+        return {};
+    }
+}
+
+QVariant SeatModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (orientation == Qt::Horizontal && role == Qt::TextAlignmentRole)
+        return alignmentOf(section);
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
+        return {};
+    return QStringList{tr("Seat"), tr("Name"), tr("Step"), tr("Points"), tr("State"), tr("Recently")}.value(section);
+}
+
+SeatTable::SeatTable(QWidget* parent)
+    : QTableView(parent)
+    , m_model(new SeatModel(this))
+    , m_sorted(new QSortFilterProxyModel(this))
+{
+    setObjectName(QStringLiteral("seatTable"));
+    setAccessibleName(tr("Seats"));
+    m_sorted->setSourceModel(m_model);
+    m_sorted->setSortRole(SeatModel::sortRole);
+    m_sorted->setSortLocaleAware(true);
+    setModel(m_sorted);
+    makeRowTable(*this);
+    setSelectionMode(ExtendedSelection);
+    setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff); // the page scrolls
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
+    horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    for (const int column : {SeatModel::Name, SeatModel::Step, SeatModel::Lately}) // what may be long shares the rest
+        horizontalHeader()->setSectionResizeMode(column, QHeaderView::Stretch);
+    horizontalHeader()->setSortIndicatorClearable(true); // a third click: as they sit
+    horizontalHeader()->setSortIndicator(-1, Qt::AscendingOrder);
+    setSortingEnabled(true);
+    connect(selectionModel(), &QItemSelectionModel::selectionChanged, this, &SeatTable::tellChosen);
+    connect(&Theme::instance(), &Theme::changed, this, &SeatTable::fit);
+    fit();
+}
+
+/// As high as its rows.
+void SeatTable::fit()
+{
+    const int row = QFontMetrics(Theme::font()).height() + 11;
+    verticalHeader()->setMinimumSectionSize(row);
+    verticalHeader()->setDefaultSectionSize(row);
+    setFixedHeight(horizontalHeader()->sizeHint().height() + row * m_sorted->rowCount() + 2 * frameWidth() + 4);
+}
+
+void SeatTable::show(const QList<SeatView>& seats)
+{
+    const int before = seatOf(currentIndex().row());
+    {
+        const QScopedValueRollback told(m_isTold, true);
+        m_model->show(seats);
+    }
+    fit();
+    if (const auto row = this->seats().indexOf(before); row >= 0 && !currentIndex().isValid()) // the rows are new
+        selectionModel()->setCurrentIndex(m_sorted->index(int(row), 0), QItemSelectionModel::NoUpdate);
+    choose(std::exchange(m_chosen, {}));
+}
+
+int SeatTable::seatOf(int row) const { return m_model->seatAt(m_sorted->mapToSource(m_sorted->index(row, 0)).row()); }
+
+QList<int> SeatTable::seats() const
+{
+    QList<int> seats;
+    for (int row = 0; row < m_sorted->rowCount(); ++row)
+        seats << seatOf(row);
+    return seats;
+}
+
+void SeatTable::choose(const QList<int>& seats)
+{
+    if (seats == m_chosen)
+        return;
+    m_chosen = seats;
+    const QScopedValueRollback told(m_isTold, true);
+    QItemSelection rows;
+    for (int row = 0; row < m_sorted->rowCount(); ++row)
+        if (seats.contains(seatOf(row)))
+            rows.select(m_sorted->index(row, 0), m_sorted->index(row, SeatModel::ColumnCount - 1));
+    selectionModel()->select(rows, QItemSelectionModel::ClearAndSelect);
+}
+
+void SeatTable::tellChosen()
+{
+    if (m_isTold)
+        return;
+    QList<int> chosen;
+    const auto rows = selectionModel()->selectedRows();
+    for (const auto& index : rows)
+        chosen << seatOf(index.row());
+    m_chosen = chosen;
+    Q_EMIT chosenChanged(chosen);
+}
+
+void SeatTable::currentChanged(const QModelIndex& current, const QModelIndex& previous)
+{
+    QTableView::currentChanged(current, previous);
+    if (current.isValid() && hasFocus())
+        Q_EMIT rowReached(visualRect(current).translated(0, horizontalHeader()->height()));
+}
+
+/// Letters are the page's: a table would look for names that begin so.
+void SeatTable::keyPressEvent(QKeyEvent* event)
+{
+    const bool isLetter = !event->text().isEmpty() && event->text().front().isPrint() && event->key() != Qt::Key_Space;
+    if (event->key() == Qt::Key_Menu || (event->key() == Qt::Key_F10 && event->modifiers() == Qt::ShiftModifier))
+        showSorting(viewport()->mapToGlobal(visualRect(currentIndex()).bottomLeft()));
+    else if ((isLetter && event->modifiers() == Qt::NoModifier) || event->key() == Qt::Key_Escape)
+        event->ignore();
+    else
+        QTableView::keyPressEvent(event);
+}
+
+/// A narrow one has room for what the teacher looks for: what they did lately is in the tooltip, too.
+void SeatTable::resizeEvent(QResizeEvent* event)
+{
+    constexpr int wideFrom = 60; // letters
+    setColumnHidden(SeatModel::Lately, width() < wideFrom * Theme::letter());
+    QTableView::resizeEvent(event);
+}
+
+void SeatTable::contextMenuEvent(QContextMenuEvent* event) { showSorting(event->globalPos()); }
+
+void SeatTable::showSorting(const QPoint& globalPosition)
+{
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setObjectName(QStringLiteral("seatSorting"));
+    for (int column = 0; column < SeatModel::ColumnCount; ++column) {
+        const auto title = m_model->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
+        menu->addAction(tr("Sort by: %1").arg(title), this, [this, column] {
+            const auto* header = horizontalHeader();
+            const bool isAgain =
+                header->sortIndicatorSection() == column && header->sortIndicatorOrder() == Qt::AscendingOrder;
+            sortByColumn(column, isAgain ? Qt::DescendingOrder : Qt::AscendingOrder);
+        });
+    }
+    menu->addSeparator();
+    menu->addAction(tr("Seating order"), this, [this] { sortByColumn(-1, Qt::AscendingOrder); });
+    menu->popup(globalPosition);
+}
+
+} // namespace halab::app

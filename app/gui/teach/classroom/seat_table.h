@@ -1,0 +1,73 @@
+#pragma once
+
+// The class as a table: the full twin of the cards, for many seats, for a keyboard and for who does not see them. A
+// click on a column sorts by it, a third one seats them as they sit; the menu key offers the same.
+
+#include "gui/teach/classroom/seat_view.h"
+
+#include <QAbstractTableModel>
+#include <QTableView>
+
+class QSortFilterProxyModel;
+
+namespace halab::app {
+
+class SeatModel : public QAbstractTableModel {
+    Q_OBJECT
+
+public:
+    enum Column { Number, Name, Step, Points, State, Lately, ColumnCount };
+    static constexpr int sortRole = Qt::UserRole;
+
+    using QAbstractTableModel::QAbstractTableModel;
+
+    void show(const QList<SeatView>& seats);
+    int seatAt(int row) const { return row >= 0 && row < m_seats.size() ? m_seats[row].number : 0; }
+
+    int rowCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : int(m_seats.size()); }
+    int columnCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : ColumnCount; }
+    QVariant data(const QModelIndex& index, int role) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+
+private:
+    static QString text(const SeatView& seat, int column);
+    static int alignmentOf(int column);
+    static QVariant sortedBy(const SeatView& seat, int column);
+
+    QList<SeatView> m_seats;
+};
+
+class SeatTable : public QTableView {
+    Q_OBJECT
+
+public:
+    explicit SeatTable(QWidget* parent = nullptr);
+
+    void show(const QList<SeatView>& seats);
+    using QWidget::show;
+    void choose(const QList<int>& seats);
+    QList<int> seats() const; ///< from the top, as they are sorted
+
+Q_SIGNALS:
+    void chosenChanged(const QList<int>& seats);
+    void rowReached(const QRect& row); ///< by the keyboard: it should be in sight
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
+    void contextMenuEvent(QContextMenuEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void currentChanged(const QModelIndex& current, const QModelIndex& previous) override;
+
+private:
+    int seatOf(int row) const;
+    void tellChosen();
+    void showSorting(const QPoint& globalPosition);
+    void fit();
+
+    SeatModel* m_model;
+    QSortFilterProxyModel* m_sorted;
+    QList<int> m_chosen;
+    bool m_isTold = false; ///< what to choose, by others
+};
+
+} // namespace halab::app

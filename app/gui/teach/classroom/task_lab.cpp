@@ -1,0 +1,40 @@
+#include "gui/teach/classroom/task_lab.h"
+
+#include "common/own_labs.h"
+#include "gui/learn/course/lab_list.h"
+
+namespace halab::app {
+
+namespace {
+
+/// A lab that a teacher could not send is handed out as a folder, and known by its name.
+QString ownIdOfUnsent(const classroom::Task& task)
+{
+    const bool isUnsent = task.isOwn && task.digest.empty();
+    return isUnsent ? ownLabId(QString::fromStdString(task.lab).section(u'.', 1)) : QString();
+}
+
+} // namespace
+
+QString taskNameOf(const LabInfo& lab)
+{
+    const bool isListed = lab.origin != LabInfo::Origin::Elsewhere;
+    const auto name = isListed ? lab.id : QStringLiteral("opened.") + ownLabId(lab.folder).section(u'.', 1);
+    return name.left(qsizetype(classroom::idBytesMax));
+}
+
+std::optional<LabInfo> installedLabFor(const LabList& list, const classroom::Task& task)
+{
+    const auto id = task.isOwn ? ownIdOfUnsent(task) : QString::fromStdString(task.lab);
+    const auto lab = list.find(id);
+    return lab && lab->id == id ? lab : std::nullopt;
+}
+
+std::string reportedName(const LabList& list, const classroom::Task& task, const QString& folder, const std::string& id)
+{
+    if (const auto lab = list.inFolder(folder); lab && lab->origin == LabInfo::Origin::Class)
+        return lab->id.mid(LabList::sentId({}).size()).toStdString();
+    return ownLabId(folder) == ownIdOfUnsent(task) ? task.lab : id;
+}
+
+} // namespace halab::app

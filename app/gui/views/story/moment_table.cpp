@@ -1,0 +1,212 @@
+#include "gui/views/story/moment_table.h"
+
+#include "explain/words.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/row_table.h"
+#include "gui/kit/widgets/shown_text.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QHeaderView>
+#include <QIcon>
+#include <QKeyEvent>
+#include <QPainter>
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+/// A filled dot for what was observed, a dashed ring for what was concluded.
+QIcon markIcon(bool isObserved)
+{
+    constexpr int side = 16, sharpness = 2;
+    const auto& colors = Theme::instance().colors();
+    QPixmap picture(side * sharpness, side * sharpness);
+    picture.setDevicePixelRatio(sharpness);
+    picture.fill(Qt::transparent);
+    QPainter painter(&picture);
+    painter.setRenderHint(QPainter::Antialiasing);
+    const QRectF box(3.5, 3.5, side - 7, side - 7);
+    if (isObserved) {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(colors.text);
+    } else {
+        QPen pen(colors.muted, 1.5);
+        pen.setDashPattern({1.6, 1.2});
+        painter.setPen(pen);
+    }
+    painter.drawEllipse(box);
+    painter.end();
+    return {picture};
+}
+
+} // namespace
+
+void MomentModel::show(std::vector<explain::Moment> moments, const QString& folder)
+{
+    beginResetModel();
+    m_folder = folder;
+    m_moments = std::move(moments);
+    endResetModel();
+}
+
+int MomentModel::rowCount(const QModelIndex& parent) const { return parent.isValid() ? 0 : int(m_moments.size()); }
+
+QString MomentModel::line(int row) const
+{
+    const auto text = [&](Column column) { return index(row, column).data().toString(); };
+    const auto kind = m_moments[std::size_t(row)].isObserved ? tr("observed") : tr("concluded");
+    return QStringList{text(Time), text(Node), text(What), kind, text(How)}.join(QStringLiteral("  "));
+}
+
+/// "alertmanager-1.log, line 214: “Notify success”"
+QString MomentModel::sourceOf(const explain::Moment& moment) const
+{
+    if (moment.source.line == 0)
+        return shownLine(moment.how);
+    auto file = shownLine(moment.source.file);
+    if (file.startsWith(m_folder))
+        file.remove(0, m_folder.size());
+    return tr("%1, line %2: “%3”").arg(file).arg(moment.source.line).arg(shownLine(moment.source.words));
+}
+
+QVariant MomentModel::data(const QModelIndex& index, int role) const
+{
+    if (!index.isValid() || index.row() >= rowCount())
+        return {};
+    const auto& moment = m_moments[std::size_t(index.row())];
+    if (role == Qt::DecorationRole && index.column() == How)
+        return markIcon(moment.isObserved);
+    if (role == Qt::FontRole && index.column() == Time)
+        return Theme::mono(0.95);
+    if (role == Qt::FontRole && index.column() == What && !moment.isObserved)
+        return Theme::font(1, QFont::DemiBold);
+    if (role == Qt::AccessibleTextRole && index.column() == How)
+        return (moment.isObserved ? tr("observed: %1") : tr("concluded: %1")).arg(sourceOf(moment));
+    if (role != Qt::DisplayRole && role != Qt::ToolTipRole)
+        return {};
+    switch (index.column()) {
+    case Time:
+        return role == Qt::ToolTipRole ? QString::fromStdString(explain::dateWords(moment.at))
+                                       : QString::fromStdString(explain::clockWords(moment.at));
+    case Node:
+        return shownLine(moment.member);
+    case What:
+        return shownLine(moment.what);
+    case How:
+        return sourceOf(moment);
+    default:
+        return {};
+    }
+}
+
+QVariant MomentModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
+        return {};
+    return QStringList{tr("Time, UTC"), tr("Node"), tr("What happened"), tr("Observed or concluded")}.value(section);
+}
+
+MomentTable::MomentTable(QWidget* parent)
+    : QTableView(parent)
+    , m_model(new MomentModel(this))
+{
+    setObjectName(QStringLiteral("storyMoments"));
+    setAccessibleName(tr("What happened, with its source"));
+    setModel(m_model);
+    makeRowTable(*this);
+    setWordWrap(true);
+    setTextElideMode(Qt::ElideMiddle); // of one long word
+    setVerticalScrollMode(ScrollPerPixel);
+    setHorizontalScrollMode(ScrollPerPixel);
+    connect(selectionModel(), &QItemSelectionModel::currentRowChanged, this,
+        [this](const QModelIndex& current) { Q_EMIT chosenChanged(current.isValid() ? current.row() : -1); });
+    connect(this, &QTableView::activated, this, [this](const QModelIndex& index) { Q_EMIT opened(index.row()); });
+    connect(&Theme::instance(), &Theme::changed, this, &MomentTable::fitColumns);
+}
+
+void MomentTable::show(const std::vector<explain::Moment>& moments, const QString& folder)
+{
+    m_areObserved.clear();
+    for (const auto& moment : moments)
+        m_areObserved.push_back(moment.isObserved);
+    m_model->show(moments, folder);
+    fitColumns();
+    updateGeometry();
+}
+
+void MomentTable::choose(int moment)
+{
+    if (moment < 0)
+        return selectionModel()->clear();
+    if (moment != currentIndex().row())
+        setCurrentIndex(m_model->index(moment, 0));
+}
+
+void MomentTable::setShown(bool observed, bool concluded)
+{
+    for (std::size_t i = 0; i < m_areObserved.size(); ++i)
+        setRowHidden(int(i), !(m_areObserved[i] ? observed : concluded));
+}
+
+void MomentTable::copyRow() const
+{
+    if (currentIndex().isValid())
+        QGuiApplication::clipboard()->setText(m_model->line(currentIndex().row()));
+}
+
+/// Rows of a table that is one part of a page: all of them where there is room, a dozen at least.
+QSize MomentTable::sizeHint() const
+{
+    constexpr int rowsMin = 5, rowsMax = 12;
+    return {QTableView::sizeHint().width(), heightOf(std::clamp(m_model->rowCount(), rowsMin, rowsMax))};
+}
+
+/// In a low window the page is scrolled, and not one row at a time.
+QSize MomentTable::minimumSizeHint() const
+{
+    constexpr int rowsMin = 3, rowsMax = 6;
+    return {QTableView::minimumSizeHint().width(), heightOf(std::clamp(m_model->rowCount(), rowsMin, rowsMax))};
+}
+
+int MomentTable::heightOf(int rows) const
+{
+    const int row = verticalHeader()->defaultSectionSize();
+    return horizontalHeader()->sizeHint().height() + rows * row + row / 2;
+}
+
+void MomentTable::fitColumns()
+{
+    verticalHeader()->setDefaultSectionSize(Theme::letter() + 13);
+    resizeColumnsToContents();
+    // What happened gets all the room that its source does not need, and wraps where that is too little.
+    constexpr double howShare = 0.4;
+    constexpr int lettersMin = 14;
+    const int least = lettersMin * Theme::letter();
+    const int room = viewport()->width() - columnWidth(MomentModel::Time) - columnWidth(MomentModel::Node);
+    const int how = std::min(columnWidth(MomentModel::How), int(room * howShare));
+    setColumnWidth(MomentModel::What, std::max(std::min(columnWidth(MomentModel::What), room - how), least));
+    setColumnWidth(MomentModel::How,
+        std::max(room - columnWidth(MomentModel::What), std::min(columnWidth(MomentModel::How), least)));
+    constexpr int padding = 6;
+    for (int row = 0; row < m_model->rowCount(); ++row)
+        setRowHeight(row, std::max(sizeHintForRow(row) + padding, verticalHeader()->defaultSectionSize()));
+    scrollTo(currentIndex());
+}
+
+void MomentTable::resizeEvent(QResizeEvent* event)
+{
+    QTableView::resizeEvent(event);
+    fitColumns();
+}
+
+void MomentTable::keyPressEvent(QKeyEvent* event)
+{
+    if (event->matches(QKeySequence::Copy))
+        return copyRow();
+    QTableView::keyPressEvent(event);
+}
+
+} // namespace halab::app

@@ -1,0 +1,322 @@
+#include "gui/views/timeline/time_bar.h"
+
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/lab_time.h"
+#include "gui/kit/widgets/touch.h"
+#include "gui/session/playhead.h"
+
+#include <QAccessible>
+#include <QAccessibleWidget>
+#include <QHelpEvent>
+#include <QKeyEvent>
+#include <QPainter>
+#include <QTimer>
+#include <QToolTip>
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+constexpr qreal barMargin = 10; ///< room for the handle at both ends
+constexpr qreal handleSize = 16;
+constexpr qreal markSize = 11;
+constexpr qreal snapDistance = 6;
+constexpr qreal markDistance = 13; ///< closer ones are drawn as one
+/// Who drags does not want every moment read out: it is said once the handle rests.
+constexpr int announceAfterMs = 500;
+constexpr auto tenth = std::chrono::milliseconds{100};
+
+QFont barFont() { return Theme::font(0.85); }
+
+/// Speaks of a time instead of a number.
+class TimeBarAccessible : public QAccessibleWidget {
+public:
+    explicit TimeBarAccessible(TimeBar* bar)
+        : QAccessibleWidget(bar, QAccessible::Slider)
+    {
+    }
+
+    QString text(QAccessible::Text kind) const override
+    {
+        return kind == QAccessible::Value ? static_cast<TimeBar*>(widget())->momentText()
+                                          : QAccessibleWidget::text(kind);
+    }
+};
+
+QAccessibleInterface* makeAccessible(const QString&, QObject* object)
+{
+    auto* bar = qobject_cast<TimeBar*>(object);
+    return bar ? new TimeBarAccessible(bar) : nullptr;
+}
+
+} // namespace
+
+TimeBar::TimeBar(Playhead& playhead, QWidget* parent)
+    : QWidget(parent)
+    , m_playhead(playhead)
+    , m_announce(new QTimer(this))
+{
+    static const bool isKnown = (QAccessible::installFactory(makeAccessible), true);
+    Q_UNUSED(isKnown);
+    setObjectName(QStringLiteral("timeBar"));
+    setFocusPolicy(Qt::StrongFocus);
+    Touch::keepDrags(*this);
+    setMouseTracking(true);
+    setCursor(Qt::PointingHandCursor);
+    setAccessibleName(tr("Time line of the run"));
+    m_announce->setSingleShot(true);
+    m_announce->setInterval(announceAfterMs);
+    connect(m_announce, &QTimer::timeout, this, [this] {
+        setAccessibleDescription(momentText());
+        QAccessibleEvent changed(this, QAccessible::ValueChanged);
+        QAccessible::updateAccessibility(&changed);
+    });
+    connect(&playhead, &Playhead::runChanged, this, qOverload<>(&QWidget::update));
+    connect(&playhead, &Playhead::moved, this, [this] {
+        update();
+        m_announce->start();
+    });
+    connect(&Theme::instance(), &Theme::changed, this, qOverload<>(&QWidget::update));
+}
+
+void TimeBar::add(const RunMark& mark)
+{
+    if (m_marks.size() >= marksMax)
+        m_marks.erase(m_marks.begin(), m_marks.begin() + marksMax / 10);
+    m_marks.push_back(mark);
+}
+
+void TimeBar::clear()
+{
+    m_marks.clear();
+    m_steps.clear();
+    setWindow(zeroTime, zeroTime);
+}
+
+void TimeBar::setSteps(const QMap<QString, QString>& titles) { m_steps = titles; }
+
+void TimeBar::setWindow(Time from, Time to)
+{
+    m_windowFrom = from;
+    m_windowTo = to;
+    update();
+}
+
+QSize TimeBar::sizeHint() const { return {480, std::max(48, int(lineY()) + 24)}; }
+
+QSize TimeBar::minimumSizeHint() const { return {120, sizeHint().height()}; }
+
+qreal TimeBar::lineY() const { return QFontMetricsF(barFont()).height() + 9; }
+
+qreal TimeBar::xOf(Time at) const
+{
+    const double whole = seconds(m_playhead.end() - m_playhead.begin());
+    const double share = whole > 0 ? seconds(at - m_playhead.begin()) / whole : 1;
+    return barMargin + std::clamp(share, 0.0, 1.0) * (width() - 2 * barMargin);
+}
+
+Time TimeBar::timeAt(qreal x) const
+{
+    const double share = std::clamp((x - barMargin) / std::max(1.0, width() - 2 * barMargin), 0.0, 1.0);
+    const auto whole = m_playhead.end() - m_playhead.begin();
+    return m_playhead.begin() + Duration(Duration::rep(double(whole.count()) * share));
+}
+
+void TimeBar::step(int by, bool onlySteps)
+{
+    const auto now = m_playhead.moment();
+    const auto fits = [&](const RunMark& mark) {
+        return (!onlySteps || mark.kind == RunMark::Kind::Step) && (by > 0 ? mark.at > now : mark.at < now);
+    };
+    if (by > 0) {
+        const auto next = std::ranges::find_if(m_marks, fits);
+        return next == m_marks.end() ? m_playhead.goLive() : m_playhead.goTo(next->at, next->event);
+    }
+    const auto before = std::find_if(m_marks.rbegin(), m_marks.rend(), fits);
+    before == m_marks.rend() ? m_playhead.goTo(m_playhead.begin()) : m_playhead.goTo(before->at, before->event);
+}
+
+void TimeBar::dragTo(qreal x)
+{
+    const RunMark* nearest = nullptr;
+    for (const auto& mark : m_marks)
+        if (std::abs(xOf(mark.at) - x) <= (nearest ? std::abs(xOf(nearest->at) - x) : snapDistance))
+            nearest = &mark;
+    if (x >= width() - barMargin) // the very end is now, whatever happened just before
+        return m_playhead.goLive();
+    nearest ? m_playhead.goTo(nearest->at, nearest->event) : m_playhead.goTo(timeAt(x));
+}
+
+QString TimeBar::momentText() const
+{
+    const auto at = m_playhead.moment();
+    auto time = labTime(at, m_playhead.start());
+    if (m_playhead.isLive())
+        return tr("%1, live").arg(time);
+    const auto after = std::ranges::upper_bound(m_marks, at, {}, &RunMark::at);
+    if (after == m_marks.begin() || std::prev(after)->at != at)
+        return time;
+    const auto& mark = *std::prev(after);
+    return QStringLiteral("%1, %2").arg(
+        time, mark.kind == RunMark::Kind::Step ? m_steps.value(mark.text, mark.text) : mark.text);
+}
+
+void TimeBar::mousePressEvent(QMouseEvent* event)
+{
+    if (event->button() == Qt::LeftButton)
+        dragTo(event->position().x());
+}
+
+void TimeBar::mouseMoveEvent(QMouseEvent* event)
+{
+    if (event->buttons() & Qt::LeftButton)
+        dragTo(event->position().x());
+}
+
+void TimeBar::wheelEvent(QWheelEvent* event)
+{
+    const auto turned = event->angleDelta().y() != 0 ? event->angleDelta().y() : event->angleDelta().x();
+    const auto notch = (m_playhead.end() - m_playhead.begin()) / 100; // a hundred notches for the whole run
+    m_playhead.goTo(m_playhead.moment() - std::max<Duration>(notch, tenth) * turned / 120);
+    event->accept();
+}
+
+void TimeBar::keyPressEvent(QKeyEvent* event)
+{
+    const bool small = event->modifiers() & Qt::ControlModifier;
+    switch (event->key()) {
+    case Qt::Key_Left:
+        return small ? m_playhead.goTo(m_playhead.moment() - tenth) : step(-1);
+    case Qt::Key_Right:
+        return small ? m_playhead.goTo(m_playhead.moment() + tenth) : step(1);
+    case Qt::Key_PageUp:
+        return step(-1, true);
+    case Qt::Key_PageDown:
+        return step(1, true);
+    case Qt::Key_Home:
+        return m_playhead.goTo(m_playhead.begin());
+    case Qt::Key_End:
+        return m_playhead.goLive();
+    default:
+        QWidget::keyPressEvent(event);
+    }
+}
+
+void TimeBar::focusInEvent(QFocusEvent*) { update(); }
+
+void TimeBar::focusOutEvent(QFocusEvent*) { update(); }
+
+bool TimeBar::event(QEvent* event)
+{
+    if (event->type() != QEvent::ToolTip)
+        return QWidget::event(event);
+    const auto* help = static_cast<QHelpEvent*>(event);
+    constexpr int linesMax = 8;
+    QStringList lines;
+    for (const auto& mark : m_marks)
+        if (mark.at >= m_playhead.begin() && std::abs(xOf(mark.at) - help->pos().x()) <= snapDistance)
+            lines << QStringLiteral("%1  %2").arg(labTime(mark.at, m_playhead.start()),
+                mark.kind == RunMark::Kind::Step ? m_steps.value(mark.text, mark.text) : mark.text);
+    if (lines.size() > linesMax)
+        lines = lines.mid(0, linesMax) << tr("and %1 more").arg(lines.size() - linesMax);
+    QToolTip::showText(help->globalPos(),
+        lines.isEmpty() ? labTime(timeAt(help->pos().x()), m_playhead.start()) : lines.join(u'\n'), this);
+    return true;
+}
+
+std::vector<TimeBar::Crowd> TimeBar::crowds() const
+{
+    std::vector<Crowd> all;
+    for (const auto& mark : m_marks) {
+        if (mark.kind == RunMark::Kind::Step || mark.at < m_playhead.begin())
+            continue;
+        const qreal x = xOf(mark.at);
+        if (all.empty() || x - all.back().x >= markDistance + (all.back().count > 1 ? markSize : 0)) {
+            all.push_back({&mark, x, 1});
+            continue;
+        }
+        ++all.back().count;
+        if (mark.kind >= all.back().shown->kind) // of the same weight the last: how it is now
+            all.back().shown = &mark;
+    }
+    return all;
+}
+
+void TimeBar::paintSteps(QPainter& painter) const
+{
+    const auto& colors = Theme::instance().colors();
+    const QFontMetricsF metrics(barFont());
+    painter.setFont(barFont());
+    const auto begin = labTime(m_playhead.begin(), m_playhead.start()).section(u'.', 0, 0);
+    painter.setPen(colors.muted);
+    painter.drawText(QPointF(barMargin, metrics.ascent() + 1), begin);
+    qreal free = barMargin + metrics.horizontalAdvance(begin) + 10;
+    std::vector<const RunMark*> steps;
+    for (const auto& mark : m_marks)
+        if (mark.kind == RunMark::Kind::Step && mark.at >= m_playhead.begin())
+            steps.push_back(&mark);
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        const qreal x = xOf(steps[i]->at);
+        painter.setPen(QPen(colors.muted, 1));
+        painter.drawLine(QPointF(x, lineY() - 8), QPointF(x, lineY() + 8));
+        // As much of the title as there is room for, or its number alone.
+        const auto title = m_steps.value(steps[i]->text, steps[i]->text);
+        const qreal from = std::max(free, x - 2);
+        const qreal room = (i + 1 < steps.size() ? xOf(steps[i + 1]->at) : width() - barMargin) - from - 8;
+        auto text = metrics.elidedText(title, Qt::ElideRight, room);
+        if (text.size() < 5 && text != title)
+            text = title.section(u' ', 0, 0);
+        if (metrics.horizontalAdvance(text) > room || from > x + 12)
+            continue;
+        painter.drawText(QPointF(from, metrics.ascent() + 1), text);
+        free = from + metrics.horizontalAdvance(text) + 8;
+    }
+}
+
+void TimeBar::paintEvent(QPaintEvent*)
+{
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    const auto& colors = Theme::instance().colors();
+    const qreal y = lineY(), left = barMargin, right = width() - barMargin;
+    if (isZero(m_playhead.end())) {
+        painter.setPen(QPen(colors.hairline, 4, Qt::SolidLine, Qt::RoundCap));
+        painter.drawLine(QPointF(left, y), QPointF(right, y));
+        return;
+    }
+    if (m_windowTo > m_windowFrom) {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(colors.accentSoft);
+        painter.drawRoundedRect(
+            QRectF(QPointF(xOf(m_windowFrom), y - 9), QPointF(std::max(xOf(m_windowTo), xOf(m_windowFrom) + 4), y + 9)),
+            5, 5);
+    }
+    paintSteps(painter);
+    const qreal x = xOf(m_playhead.moment());
+    painter.setPen(QPen(colors.hairline, 4, Qt::SolidLine, Qt::RoundCap));
+    painter.drawLine(QPointF(x, y), QPointF(right, y));
+    painter.setPen(QPen(colors.accent, 4, Qt::SolidLine, Qt::RoundCap));
+    painter.drawLine(QPointF(left, y), QPointF(x, y));
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(colors.ok);
+    painter.drawEllipse(QPointF(right, y), 4.5, 4.5);
+    painter.setFont(Theme::font(0.75, QFont::DemiBold));
+    for (const auto& crowd : crowds()) {
+        drawRunMark(painter, {crowd.x, y + 16}, markSize, *crowd.shown);
+        painter.setPen(colors.muted);
+        if (crowd.count > 1)
+            painter.drawText(QPointF(crowd.x + markSize * 0.7, y + 20), QString::number(crowd.count));
+    }
+    painter.setPen(QPen(m_playhead.isLive() ? colors.ok : colors.accent, 2.4));
+    painter.setBrush(colors.panel);
+    painter.drawEllipse(QPointF(x, y), handleSize / 2 - 1, handleSize / 2 - 1);
+    if (hasFocus()) {
+        painter.setPen(QPen(colors.accent, 2));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawEllipse(QPointF(x, y), handleSize / 2 + 2.5, handleSize / 2 + 2.5);
+    }
+}
+
+} // namespace halab::app

@@ -1,0 +1,139 @@
+#include "gui/views/topology/node_texts.h"
+
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/lab_time.h"
+#include "gui/kit/widgets/shown_text.h"
+
+#include <QCoreApplication>
+#include <QFontMetricsF>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <cmath>
+
+namespace halab::app {
+
+namespace {
+
+struct CardText {
+    Q_DECLARE_TR_FUNCTIONS(CardText)
+};
+
+QString placeInLine(const lab::NodeView& node)
+{
+    if (node.members < node.membersExpected)
+        return CardText::tr("%1 of %2 peers · position %3")
+            .arg(node.members)
+            .arg(node.membersExpected)
+            .arg(node.position);
+    if (node.position == 0)
+        return CardText::tr("position 0 · sends first");
+    const bool isWhole = node.turn == std::floor(node.turn) && node.turn < 60;
+    const auto turn = isWhole ? CardText::tr("%1 s").arg(node.turn) : spanText(node.turn);
+    return node.turn > 0 ? CardText::tr("position %1 · waits %2").arg(node.position).arg(turn)
+                         : CardText::tr("position %1").arg(node.position);
+}
+
+QString roleOf(const lab::NodeView& node)
+{
+    const bool isRunning = node.state == lab::NodeState::Running;
+    if (isRunning && !node.plays.empty())
+        return CardText::tr("acts as %1").arg(shownLine(node.plays));
+    if (isRunning && node.kind == lab::NodeKind::Alertmanager && node.position >= 0 && node.membersExpected != 1)
+        return placeInLine(node);
+    const auto state = shownText(node.stateText);
+    return node.state == lab::NodeState::Settling ? QString(state).replace(QStringLiteral(", "), QStringLiteral(" · "))
+                                                  : state.section(u',', 0, 0);
+}
+
+/// In the colour of notifications the number says enough.
+QString briefOf(const lab::NodeView& node, const QString& pill)
+{
+    static const QRegularExpression number(QStringLiteral("[0-9]+"));
+    const auto found = number.match(pill);
+    const bool isSender = node.kind == lab::NodeKind::Alertmanager && node.badgeKind == "notification";
+    return isSender && found.hasMatch() ? CardText::tr("sent %1", "notifications").arg(found.captured()) : QString();
+}
+
+/// Before the last clause; −1 where there is one alone.
+qsizetype clauseEnd(const QString& text)
+{
+    return std::max(text.lastIndexOf(u','), text.lastIndexOf(QStringLiteral(" · ")));
+}
+
+qreal widthOf(const QString& text, const QFont& font) { return QFontMetricsF(font).horizontalAdvance(text); }
+
+QFont fittingFont(QFont font, const QString& text, qreal width)
+{
+    constexpr qreal least = 0.8, step = 0.04; // letters have whole pixels, so a little smaller may be as wide
+    const qreal usual = font.pointSizeF();
+    for (qreal scale = 1 - step; scale >= least && widthOf(text, font) > width; scale -= step)
+        font.setPointSizeF(usual * scale);
+    return font;
+}
+
+} // namespace
+
+CardTexts cardTexts(const lab::NodeView& node)
+{
+    CardTexts out{
+        .role = roleOf(node), .pill = shownText(node.badge), .meaning = QString::fromStdString(node.badgeKind)};
+    out.brief = briefOf(node, out.pill);
+    if (!out.pill.isEmpty() || node.state != lab::NodeState::Running || node.isGuest)
+        return out;
+    if (node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager)
+        out.pill = CardText::tr("no alerts");
+    else if (node.kind == lab::NodeKind::Receiver)
+        out.pill = node.notificationsSent > 0 ? CardText::tr("nothing new") : CardText::tr("nothing received");
+    return out;
+}
+
+FittedText fittedText(const QString& whole, const QFont& font, qreal width)
+{
+    FittedText out{.text = whole, .font = fittingFont(font, whole, width)};
+    for (auto end = clauseEnd(whole); end > 0 && widthOf(out.text, out.font) > width; end = clauseEnd(out.text)) {
+        out.text.truncate(end);
+        out.font = fittingFont(font, out.text, width);
+    }
+    out.text = QFontMetricsF(out.font).elidedText(out.text, Qt::ElideRight, width);
+    return out;
+}
+
+FittedText fittedPill(const CardTexts& texts, const QFont& font, qreal width)
+{
+    const auto whole = fittedText(texts.pill, font, width);
+    return whole.text == texts.pill || texts.brief.isEmpty() ? whole : fittedText(texts.brief, font, width);
+}
+
+FittedText fittedLines(const QString& whole, const QFont& font, qreal width, int linesMax)
+{
+    const QFontMetricsF metrics(font);
+    const auto linesOf = [&](const QString& text) {
+        const auto taken = metrics.boundingRect({0, 0, width, 1e6}, Qt::TextWordWrap, text);
+        return taken.width() > width + 1 ? linesMax + 1 : std::max(1, qRound(taken.height() / metrics.height()));
+    };
+    auto text = whole;
+    while (linesOf(text) > linesMax && clauseEnd(text) > 0)
+        text.truncate(clauseEnd(text));
+    if (const int lines = linesOf(text); lines <= linesMax)
+        return {.text = text, .font = font, .lines = lines};
+    return fittedText(text, font, width);
+}
+
+FittedText fittedName(const QString& name, const QFont& font, qreal width)
+{
+    const auto fitting = fittingFont(font, name, width);
+    return {.text = QFontMetricsF(fitting).elidedText(name, Qt::ElideMiddle, width), .font = fitting};
+}
+
+QColor shadeOf(const NodeMark& mark)
+{
+    const auto& colors = Theme::instance().colors();
+    constexpr double strongest = 0.24;
+    const auto share = float(strongest * mark.strength);
+    const auto mixed = [&](float a, float b) { return a * share + b * (1 - share); };
+    return QColor::fromRgbF(mixed(colors.gossip.redF(), colors.panel.redF()),
+        mixed(colors.gossip.greenF(), colors.panel.greenF()), mixed(colors.gossip.blueF(), colors.panel.blueF()));
+}
+
+} // namespace halab::app

@@ -1,0 +1,55 @@
+#include "gui/views/topology/picture_state.h"
+
+#include "base/words.h"
+#include "explain/group_history.h"
+
+#include <algorithm>
+#include <string_view>
+#include <tuple>
+
+namespace halab::app {
+
+const HeldState* PictureState::of(const std::string& node) const
+{
+    const auto found = cards.find(node);
+    return found == cards.end() ? nullptr : &found->second;
+}
+
+int PictureState::markOf(const std::string& server) const
+{
+    const auto found = std::ranges::find(servers, server);
+    return found == servers.end() ? -1 : int(found - servers.begin());
+}
+
+bool PictureState::hasSameParts(const PictureState& other) const
+{
+    const auto partsOf = [](const auto& named) {
+        const HeldState& card = named.second;
+        return std::make_tuple(named.first, card.strip.has_value(), card.scrapes.size(), card.log.has_value(),
+            card.silences.has_value(), card.phone.has_value());
+    };
+    return parts == other.parts && std::ranges::equal(cards, other.cards, {}, partsOf, partsOf);
+}
+
+std::string alertTitle(const Event& event)
+{
+    constexpr std::size_t titleMax = 200;
+    auto name = event.fieldText("alertname"), instance = event.fieldText("instances");
+    if (name.empty()) {
+        auto labels = explain::readGroupKey(event.fieldText("group")).values;
+        name = labels["alertname"];
+        instance = labels["instance"];
+    }
+    // A node's own port says nothing. Another one tells the alert about app:9100 from that about app.
+    for (const std::string_view usual : {":80", ":8080", ":9090", ":9093"})
+        if (instance.ends_with(usual))
+            instance.resize(instance.size() - usual.size());
+    const auto alerts = event.fieldInteger("firing") + event.fieldInteger("resolved");
+    if (!name.empty() && alerts > 1)
+        name += " · " + Words::tr("%n alert|%n alerts", nullptr, int(alerts));
+    else if (!name.empty() && !instance.empty() && instance.find(", ") == std::string::npos)
+        name += " · " + instance;
+    return name.substr(0, titleMax);
+}
+
+} // namespace halab::app

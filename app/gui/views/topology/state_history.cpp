@@ -1,0 +1,102 @@
+#include "gui/views/topology/state_history.h"
+
+#include "gui/kit/theme/kind_looks.h"
+#include "host/vocabulary.h"
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace state_history_detail {
+
+bool leadsTo(const lab::Snapshot& snapshot, lab::LinkLayer layer, const std::string& node)
+{
+    return std::ranges::any_of(
+        snapshot.links, [&](const lab::LinkView& link) { return link.layer == layer && link.to == node; });
+}
+
+template <class Wanted> std::vector<std::string> scrapedNodes(const lab::Snapshot& snapshot, const Wanted& isWanted)
+{
+    std::vector<std::string> out;
+    for (const auto& node : snapshot.nodes)
+        if (leadsTo(snapshot, lab::LinkLayer::Scrape, node.name) && isWanted(node))
+            out.push_back(node.name);
+    return out;
+}
+
+/// Those that count who scrapes them: the apps, or in a lab without apps the Alertmanagers.
+std::vector<std::string> countingNodes(const lab::Snapshot& snapshot)
+{
+    auto apps = scrapedNodes(snapshot,
+        [&](const lab::NodeView& node) { return node.kind == lab::NodeKind::Target || isApp(snapshot, node); });
+    if (!apps.empty())
+        return apps;
+    return scrapedNodes(snapshot, [](const lab::NodeView& node) { return node.kind == lab::NodeKind::Alertmanager; });
+}
+
+} // namespace state_history_detail
+
+void StateHistory::add(const std::vector<Event>& events)
+{
+    for (const auto& event : events) {
+        m_scrapes.add(event);
+        m_gossip.add(event);
+        m_phones.add(event);
+        if (event.kind == kind::stepStarted)
+            m_stepStarts.emplace(event.fieldText("step"), event.at);
+    }
+}
+
+lab::PictureParts StateHistory::partsAt(const lab::GuideView& guide, Time moment) const
+{
+    lab::PictureParts out;
+    for (const auto& step : guide.steps) {
+        const auto start = m_stepStarts.find(step.id);
+        if (&step == &guide.steps.front() || (start != m_stepStarts.end() && start->second <= moment))
+            out = step.picture;
+    }
+    return out;
+}
+
+PictureState StateHistory::at(const lab::Snapshot& snapshot, const lab::PictureParts& parts) const
+{
+    PictureState out{.parts = parts, .start = snapshot.startedAt};
+    if (parts.samples)
+        addSamples(snapshot, out);
+    for (const auto& node : snapshot.nodes) {
+        const bool isAlertmanager = node.kind == lab::NodeKind::Alertmanager && !node.isGuest;
+        if (parts.log && isAlertmanager)
+            out.cards[node.name].log = m_gossip.log(node.name, snapshot.now);
+        if (parts.silences && isAlertmanager)
+            out.cards[node.name].silences = m_gossip.silences(node, snapshot.now);
+        if (parts.phone && state_history_detail::leadsTo(snapshot, lab::LinkLayer::Notification, node.name))
+            out.cards[node.name].phone = m_phones.at(node.name, snapshot.now, parts.heartbeat);
+    }
+    if (parts.log || parts.silences)
+        out.lost = m_gossip.lost(snapshot.now);
+    return out;
+}
+
+/// The strips are about the target that went down last: that is what a lesson is about.
+void StateHistory::addSamples(const lab::Snapshot& snapshot, PictureState& out) const
+{
+    using namespace state_history_detail;
+    const auto scraped = scrapedNodes(snapshot, [](const lab::NodeView&) { return true; });
+    if (scraped.empty())
+        return;
+    for (const auto& node : snapshot.nodes)
+        if (node.kind == lab::NodeKind::Prometheus)
+            out.servers.push_back(node.name);
+    const auto counting = countingNodes(snapshot);
+    for (const auto& node : counting)
+        for (const auto& server : out.servers)
+            out.cards[node].scrapes.push_back({.server = server, .count = m_scrapes.count(server, node, snapshot.now)});
+    auto target = m_scrapes.lastDown(scraped, snapshot.now);
+    if (target.empty())
+        target = counting.empty() ? scraped.front() : counting.front();
+    auto strips = m_scrapes.strips(out.servers, target, snapshot.now);
+    for (std::size_t i = 0; i < strips.size(); ++i)
+        out.cards[out.servers[i]].strip = std::move(strips[i]);
+}
+
+} // namespace halab::app

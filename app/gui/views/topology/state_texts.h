@@ -1,0 +1,46 @@
+#pragma once
+
+// The words for what nodes hold (picture_state.h): those on the cards, and the same for a screen reader.
+
+#include "gui/views/topology/picture_state.h"
+#include "lab/exercise/cluster_view.h"
+
+#include <QCoreApplication>
+#include <QString>
+
+namespace halab::app {
+
+class StateText {
+    Q_DECLARE_TR_FUNCTIONS(StateText)
+
+public:
+    static QString stripCaption(const std::string& server, const std::string& target); ///< "its scrapes of app"
+    static QString scrapesInAll(const std::vector<ScrapeCount>& counts); ///< "scraped 24 times"
+    static QString scrapesBy(const ScrapeCount& count); ///< "12 by prometheus-1"
+
+    static QString logHeading();
+    static QString silencesHeading();
+    /// In the place of the newest record, where there is none.
+    static QString noEntry(const StoredRecords& log);
+    static QString noSilence(const StoredRecords& silences);
+    static QString recordTitle(const StoredRecord& record); ///< "resolved: AppDown · app"
+    static QString recordOrigin(const StoredRecord& record, Time start); ///< "from alertmanager-1 · 00:21"
+    static QString recordInBrief(const StoredRecords& records, bool isLog); ///< "from a peer"
+    static QString lost(const LostGossip& gossip); ///< "log entry lost"
+
+    static QString received(int count); ///< "2 notifications"
+    static QString callTitle(const PhoneCall& call);
+    static QString callKind(const PhoneCall& call, const PictureState& state); ///< "duplicate · 00:24"
+    static QString callSender(const PhoneCall& call);
+    static QString earlier(int count); ///< of the notifications for which a phone has no room
+    static QString noHeartbeat();
+    static QString since(Time at, Time start);
+
+    /// All that the picture shows of a node's state, in sentences; empty if it shows nothing.
+    static QString spoken(const PictureState& state, const lab::NodeView& node);
+};
+
+/// Its process is not there, so it holds no log and no silences.
+bool isGone(const lab::NodeView& node);
+
+} // namespace halab::app

@@ -1,0 +1,112 @@
+#include "gui/views/topology/topology_accessible.h"
+
+#include "gui/kit/widgets/accessible_list.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/views/topology/topology_view.h"
+
+namespace halab::app {
+
+namespace {
+
+/// A card of the picture; after the cards, its zones and machines, and then its links.
+class PictureNode : public AccessibleItem<TopologyView>, public QAccessibleActionInterface {
+public:
+    using AccessibleItem::AccessibleItem;
+
+    /// A larger cluster lists none: there L walks through the links of the selected node.
+    static constexpr std::size_t linksMax = 60;
+
+    static int countIn(const TopologyView& view)
+    {
+        const auto links = view.snapshot() ? view.snapshot()->links.size() : 0;
+        return int(view.plan().nodes.size() + view.plan().frames.size() + (links > linksMax ? 0 : links));
+    }
+
+    bool isValid() const override { return place() < countIn(*view()); }
+
+    QAccessible::State state() const override
+    {
+        auto state = AccessibleItem::state();
+        const auto focus = view()->focus();
+        const auto* node = card();
+        const auto ends = [](const lab::LinkView& one) { return std::tie(one.from, one.to, one.layer); };
+        if (const auto* line = link())
+            state.selected = view()->selectedLink() && ends(*view()->selectedLink()) == ends(*line);
+        else
+            state.selected = node ? focus.selected == node->name : isValid() && focus.frame == frame();
+        return state;
+    }
+
+    QString text(QAccessible::Text kind) const override
+    {
+        const auto* node = card();
+        const auto* around = frame();
+        const auto* job = node ? view()->plan().jobOf(node->name) : nullptr;
+        if (kind == QAccessible::Name && node)
+            return shownLine(job ? job->title : node->name);
+        if (kind == QAccessible::Description && node)
+            return view()->descriptionOf(*node);
+        if (kind == QAccessible::Name && around)
+            return shownLine(titleOf(*around));
+        if (kind == QAccessible::Description && around && !around->zone.empty())
+            return shownLine(lab::picture::titleOf({.name = around->zone, .isZone = true}));
+        return kind == QAccessible::Name && link() ? TopologyView::linkText(*link()) : QString();
+    }
+
+    QRect rect() const override
+    {
+        if (!isValid())
+            return {};
+        const auto box = boxInView().toRect();
+        return {view()->mapToGlobal(box.topLeft()), box.size()};
+    }
+
+    void* interface_cast(QAccessible::InterfaceType type) override
+    {
+        return type == QAccessible::ActionInterface ? static_cast<QAccessibleActionInterface*>(this) : nullptr;
+    }
+
+    QStringList actionNames() const override { return {pressAction(), showMenuAction()}; }
+    QStringList keyBindingsForAction(const QString& /*action*/) const override { return {}; }
+    void doAction(const QString& action) override
+    {
+        if (card())
+            view()->chooseOnCard(card()->name, rect().center(), action == showMenuAction());
+        else if (frame())
+            view()->chooseFrame(*frame(), rect().center());
+        else if (link())
+            view()->chooseLink({*link()}, rect().center());
+    }
+
+private:
+    QRectF boxInView() const
+    {
+        constexpr qreal reach = 8; // around the point between the ends of a link
+        const auto boxOf = [this](const std::string& node) { return view()->cardOf(QString::fromStdString(node)); };
+        if (const auto* line = link())
+            return QRectF(-reach, -reach, 2 * reach, 2 * reach)
+                .translated((boxOf(line->from).center() + boxOf(line->to).center()) / 2);
+        return card() ? boxOf(card()->name) : view()->titleOf(framePlace());
+    }
+    const lab::NodeView* card() const
+    {
+        const auto& cards = view()->plan().nodes;
+        return std::size_t(place()) < cards.size() ? &cards[std::size_t(place())] : nullptr;
+    }
+    std::size_t framePlace() const { return std::size_t(place()) - view()->plan().nodes.size(); }
+    const lab::picture::Frame* frame() const
+    {
+        return !card() && framePlace() < view()->plan().frames.size() ? &view()->plan().frames[framePlace()] : nullptr;
+    }
+    const lab::LinkView* link() const
+    {
+        const bool isLink = isValid() && !card() && !frame();
+        return isLink ? &view()->snapshot()->links[framePlace() - view()->plan().frames.size()] : nullptr;
+    }
+};
+
+} // namespace
+
+void installTopologyAccessible() { AccessibleList<TopologyView, PictureNode>::install(); }
+
+} // namespace halab::app

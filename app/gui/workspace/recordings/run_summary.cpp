@@ -1,0 +1,151 @@
+#include "gui/workspace/recordings/run_summary.h"
+
+#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/lab_time.h"
+#include "gui/kit/widgets/score_bar.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/guide/step_record.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QScrollArea>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+namespace halab::app {
+
+RunSummary::RunSummary(QWidget* parent)
+    : QFrame(parent)
+    , m_bar(new ScoreBar(this))
+{
+    setObjectName(QStringLiteral("guidePanel"));
+    setAccessibleName(tr("The steps of this run"));
+    auto* outer = new QVBoxLayout(this);
+    outer->setContentsMargins(0, 0, 0, 0);
+    outer->setSpacing(0);
+    auto* head = new QWidget(this);
+    auto* texts = new QVBoxLayout(head);
+    texts->setContentsMargins(16, 14, 16, 10);
+    texts->setSpacing(5);
+    const auto label = [head] {
+        auto* out = new WrapLabel(head);
+        out->setTextFormat(Qt::PlainText);
+        return out;
+    };
+    m_title = label();
+    m_title->setFont(Theme::font(1.1, QFont::DemiBold));
+    m_about = label();
+    m_about->setProperty("role", "muted");
+    m_score = label();
+    m_score->setObjectName(QStringLiteral("recordedScore"));
+    for (QWidget* part : std::initializer_list<QWidget*>{m_title, m_about, m_score, m_bar})
+        texts->addWidget(part);
+    outer->addWidget(head);
+    auto* area = new QScrollArea(this);
+    area->setWidgetResizable(true);
+    area->setFrameShape(QFrame::NoFrame);
+    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    area->setFocusPolicy(Qt::NoFocus);
+    m_list = new QWidget(area);
+    m_column = new QVBoxLayout(m_list);
+    m_column->setContentsMargins(12, 4, 12, 12);
+    m_column->setSpacing(2);
+    m_column->addStretch(1);
+    area->setWidget(m_list);
+    outer->addWidget(area, 1);
+}
+
+void RunSummary::begin(const std::shared_ptr<const lab::GuideView>& guide, Time start, const std::vector<Time>& begins,
+    const QString& about)
+{
+    while (m_column->count() > 1) {
+        auto* item = m_column->takeAt(0);
+        delete item->widget();
+        delete item;
+    }
+    m_steps.clear();
+    m_about->setText(about);
+    m_title->setText(guide ? tr("What happened") : tr("Your own cluster"));
+    m_score->setVisible(guide != nullptr);
+    m_bar->setVisible(guide != nullptr);
+    for (std::size_t i = 0; guide && i < guide->steps.size(); ++i) {
+        auto* box = new QWidget(m_list);
+        auto* column = new QVBoxLayout(box);
+        column->setContentsMargins(0, 0, 0, 6);
+        column->setSpacing(2);
+        auto* row = new QHBoxLayout;
+        row->setSpacing(8);
+        auto* title = new WrapLabel(box);
+        title->setTextFormat(Qt::PlainText);
+        title->setFont(Theme::font(1, QFont::DemiBold));
+        title->setText(QStringLiteral("%1  %2").arg(i + 1).arg(shownLine(guide->steps[i].title)));
+        const auto begun = i < begins.size() ? begins[i] : zeroTime;
+        auto* time = new QToolButton(box);
+        time->setObjectName(QStringLiteral("recordedStep:%1").arg(i + 1));
+        time->setProperty("kind", "link");
+        time->setFocusPolicy(Qt::StrongFocus);
+        time->setVisible(!isZero(begun));
+        if (!isZero(begun)) {
+            time->setText(labTime(begun, start));
+            time->setToolTip(tr("Go to the start of this step"));
+            time->setAccessibleName(tr("Go to step %1, at %2").arg(i + 1).arg(time->text()));
+        }
+        connect(time, &QToolButton::clicked, this, [this, begun] { Q_EMIT momentWanted(begun); });
+        auto* points = new QLabel(box);
+        points->setProperty("role", "muted");
+        row->addWidget(title, 1);
+        row->addWidget(time, 0, Qt::AlignTop);
+        row->addWidget(points, 0, Qt::AlignTop);
+        column->addLayout(row);
+        auto* record = new StepRecord(box);
+        connect(record, &StepRecord::eventWanted, this, &RunSummary::eventWanted);
+        column->addWidget(record);
+        m_column->insertWidget(m_column->count() - 1, box);
+        m_steps.append({.points = points, .record = record});
+    }
+    show(guide);
+}
+
+void RunSummary::addStory(const lab::drill::Finding& finding, Time start, const QString& heading)
+{
+    m_title->setText(heading.isEmpty() ? tr("What happened") : heading);
+    for (const auto& line : finding.story) {
+        const Time at = start + finding.storyBegins + line.at;
+        auto* box = new QWidget(m_list);
+        auto* time = new QToolButton(box);
+        time->setObjectName(QStringLiteral("storyMoment"));
+        time->setProperty("kind", "link");
+        time->setFocusPolicy(Qt::StrongFocus);
+        time->setText(labTime(at, start));
+        time->setAccessibleDescription(shownText(line.text));
+        connect(time, &QToolButton::clicked, this, [this, at] { Q_EMIT momentWanted(at); });
+        auto* text = new WrapLabel(box);
+        text->setText(breakable(shownText(line.text)));
+        text->setProperty("role", line.isHarm ? "error" : "");
+        auto* row = new QHBoxLayout(box);
+        row->setContentsMargins(0, 0, 0, 6);
+        row->addWidget(time);
+        row->addWidget(text, 1);
+        m_column->insertWidget(m_column->count() - 1, box);
+    }
+}
+
+void RunSummary::show(const std::shared_ptr<const lab::GuideView>& guide)
+{
+    if (!guide)
+        return;
+    m_score->setText(tr("%1 of %2 points").arg(guide->score).arg(guide->scoreMax));
+    m_bar->set(guide->scoreMax > 0 ? double(guide->score) / guide->scoreMax : 0, QStringLiteral("ok"));
+    for (qsizetype i = 0; i < m_steps.size() && i < qsizetype(guide->steps.size()); ++i) {
+        const auto& step = guide->steps[std::size_t(i)];
+        const bool wasBegun = step.state != lab::StepState::Waiting;
+        m_steps[i].points->setText(wasBegun ? QStringLiteral("%1/%2").arg(step.earned).arg(step.points) : QString());
+        m_steps[i].points->setAccessibleName(tr("%1 of %2 points").arg(step.earned).arg(step.points));
+        m_steps[i].record->setVisible(wasBegun);
+        if (wasBegun)
+            m_steps[i].record->show(step);
+    }
+}
+
+} // namespace halab::app

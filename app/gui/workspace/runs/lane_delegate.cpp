@@ -1,0 +1,75 @@
+#include "gui/workspace/runs/lane_delegate.h"
+
+#include "gui/kit/theme/theme.h"
+#include "gui/workspace/runs/runs.h"
+
+#include <QPainter>
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+constexpr qreal laneMargin = 12, laneMarkSize = 12, laneMarkDistance = 14;
+constexpr int laneHeight = 34;
+
+} // namespace
+
+Time LaneDelegate::end() const
+{
+    Time last = m_runs.start();
+    for (const auto& run : m_runs.all())
+        last = std::max(last, run.end);
+    return last;
+}
+
+void LaneDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const
+{
+    QStyledItemDelegate::paint(painter, option, index); // the ground of a chosen row
+    if (index.row() >= m_runs.count())
+        return;
+    const auto& run = m_runs.at(index.row());
+    const auto& colors = Theme::instance().colors();
+    const QRectF box = QRectF(option.rect).adjusted(laneMargin, 0, -laneMargin, 0);
+    const double whole = std::max(0.001, seconds(end() - m_runs.start()));
+    const auto xOf = [&](Time at) {
+        return box.left() + std::clamp(seconds(at - m_runs.start()) / whole, 0.0, 1.0) * box.width();
+    };
+    const qreal y = box.center().y();
+    const bool isCurrent = index.row() == m_runs.current();
+    const qreal from = run.parent < 0 ? box.left() : xOf(m_runs.start() + run.from);
+    painter->save();
+    painter->setRenderHint(QPainter::Antialiasing);
+    painter->setClipRect(option.rect);
+    if (m_parts) {
+        painter->setPen(QPen(colors.pending, 1.5, Qt::DashLine));
+        painter->drawLine(QPointF(xOf(*m_parts), option.rect.top()), QPointF(xOf(*m_parts), option.rect.bottom()));
+    }
+    painter->setPen(QPen(colors.hairline, 2, Qt::SolidLine, Qt::RoundCap));
+    painter->drawLine(QPointF(box.left(), y), QPointF(from, y));
+    painter->setPen(QPen(isCurrent ? colors.accent : colors.muted, isCurrent ? 4 : 2.5, Qt::SolidLine, Qt::RoundCap));
+    painter->drawLine(QPointF(from, y), QPointF(std::max(from, xOf(run.end)), y));
+    if (run.parent >= 0) {
+        painter->setBrush(colors.panel);
+        painter->drawEllipse(QPointF(from, y), 4, 4);
+    }
+    // What is done first in a run that left another is done where it left it; at a lab's beginning its nodes start.
+    qreal last = run.parent < 0 ? from : from - laneMarkDistance;
+    for (const auto& mark : run.marks) {
+        const qreal x = xOf(mark.at);
+        if (mark.kind == RunMark::Kind::Step || x - last < laneMarkDistance || x < from || mark.at > run.end)
+            continue;
+        drawRunMark(*painter, {x, y}, laneMarkSize, mark);
+        last = x;
+    }
+    painter->restore();
+}
+
+QSize LaneDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const
+{
+    return {
+        QStyledItemDelegate::sizeHint(option, index).width(), std::max(laneHeight, option.fontMetrics.height() + 14)};
+}
+
+} // namespace halab::app

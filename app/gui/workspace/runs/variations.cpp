@@ -1,0 +1,104 @@
+#include "gui/workspace/runs/variations.h"
+
+#include "gui/kit/widgets/markup.h"
+#include "gui/kit/widgets/shown_text.h"
+#include "gui/learn/guide/guide_panel.h"
+#include "gui/session/lab_access.h"
+#include "gui/workspace/panes/lab_panes.h"
+
+#include <QPushButton>
+
+#include <utility>
+
+namespace halab::app {
+
+Variations::Variations(const LabAccess& lab, GuidePanel& guide, LabPanes& panes)
+    : QObject(&guide)
+    , m_lab(lab)
+    , m_guide(guide)
+    , m_panes(panes)
+{
+    connect(&guide, &GuidePanel::sliderMoved, this, &Variations::playValue);
+    connect(&guide, &GuidePanel::stepShown, this, [this](int step) {
+        if (std::exchange(m_shownStep, step) != step)
+            close();
+    });
+    connect(&m_player, &VariationPlayer::played, this, &Variations::show);
+    connect(&m_player, &VariationPlayer::failed, this, [this](const QString& why) {
+        close();
+        Q_EMIT refused(tr("The simulation failed: %1").arg(why));
+    });
+}
+
+void Variations::playValue(int step, int value)
+{
+    const auto snapshot = m_lab.snapshot();
+    if (!snapshot)
+        return;
+    const auto& slider = *snapshot->guide.steps.at(std::size_t(step)).slider;
+    const auto setting = shownLine(slider.setting + " = " + slider.values.at(std::size_t(value)));
+    m_slider = step;
+    m_guide.showSliderOutcome(step, tr("Playing…"));
+    play(step, std::size_t(value),
+        {.title = setting,
+            .question = shownLine(slider.say.empty() ? slider.title : slider.say),
+            .back = tr("Back to your lab")});
+}
+
+void Variations::playFork(int index)
+{
+    const auto snapshot = m_lab.snapshot();
+    if (!snapshot || index < 0 || index >= int(snapshot->guide.forks.size()))
+        return;
+    const auto& fork = snapshot->guide.forks[std::size_t(index)];
+    m_slider = -1;
+    play(index, std::nullopt,
+        {.title = shownLine(fork.title), .question = plainLabText(fork.say), .back = tr("Back to the result")});
+}
+
+void Variations::play(int index, std::optional<std::size_t> value, const VariationView::Texts& texts)
+{
+    const auto snapshot = m_lab.snapshot();
+    m_texts = texts;
+    m_player.play({.labFolder = m_lab.options().labFolder,
+        .timing = snapshot->timing,
+        .seed = snapshot->seed,
+        .index = std::size_t(index),
+        .value = value});
+}
+
+/// The slider keeps the keyboard, and shows the end at once. A “What if” is watched from its beginning.
+void Variations::show(const PlayedVariationPtr& played)
+{
+    if (!m_view) {
+        m_view = new VariationView(&m_panes);
+        connect(m_view, &VariationView::backWanted, this, &Variations::goBack);
+        connect(m_view, &VariationView::ended, this, &Variations::said);
+    }
+    m_panes.setCover(m_view);
+    if (m_slider >= 0) {
+        m_view->showPlayed(played, m_texts);
+        return m_guide.showSliderOutcome(m_slider, shownText(played->summary));
+    }
+    m_panes.showPage(QStringLiteral("picture"));
+    const QSignalBlocker unsaid(m_view); // its end comes later
+    m_view->showPlayed(played, m_texts);
+    m_view->play();
+    m_view->backButton()->setFocus(Qt::OtherFocusReason);
+}
+
+void Variations::goBack()
+{
+    close();
+    m_panes.showPage(QStringLiteral("guide"));
+    m_guide.focusCurrent();
+}
+
+void Variations::close()
+{
+    m_player.cancel();
+    m_panes.setCover(nullptr);
+    m_guide.showSliderOutcome(-1, {});
+}
+
+} // namespace halab::app

@@ -1,7 +1,0 @@
-#include "platform/abilities.h"
-
-namespace halab::app {
-
-bool can(Ability /*ability*/) { return false; }
-
-} // namespace halab::app

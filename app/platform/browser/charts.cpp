@@ -1,9 +1,0 @@
-#include "platform/charts.h"
-
-#include "charts/painted_chart.h"
-
-namespace halab::app {
-
-std::unique_ptr<ChartDrawing> makeChartDrawing() { return std::make_unique<PaintedChart>(); }
-
-} // namespace halab::app

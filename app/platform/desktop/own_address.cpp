@@ -1,7 +1,0 @@
-#include "platform/own_address.h"
-
-namespace halab::app {
-
-QString ownAddress() { return {}; }
-
-} // namespace halab::app
