@@ -6,7 +6,7 @@ halab_choose_sources(command_sources)
 add_library(halab_commands STATIC ${command_sources})
 set_target_properties(halab_commands PROPERTIES LINKER_LANGUAGE CXX)
 target_include_directories(halab_commands PUBLIC ${CMAKE_SOURCE_DIR}/app)
-target_link_libraries(halab_commands PUBLIC halab::running)
+target_link_libraries(halab_commands PUBLIC halab::engine)
 file(RELATIVE_PATH data_from_programs ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_DATADIR})
 target_compile_definitions(halab_commands PRIVATE HALAB_DATA_FROM_PROGRAMS="${data_from_programs}") # usually ../share
 halab_use_shared_pch(halab_commands pch_engine)

@@ -8,7 +8,7 @@
 #include "common/data_folder.h"
 #include "common/link_file.h"
 #include "common/terminal.h"
-#include "deploy/rules/lab_linter.h"
+#include "check/lab_linter.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

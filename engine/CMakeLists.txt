@@ -33,8 +33,21 @@ halab_embed(halab_alertmanager
     alertmanager/ui/index.html alertmanager/ui/script.js alertmanager/ui/style.css alertmanager/ui/favicon.svg)
 
 halab_module(explain DEPENDS halab::alertmanager)
-halab_module(lab HOT DEPENDS halab::explain halab::prometheus halab::receiver halab::redact halab::kubernetes)
-halab_embed(halab_lab conf/high_availability/prometheus.yml conf/high_availability/rules.yml
+halab_module(exercise HOT DEPENDS halab::prometheus halab::alertmanager halab::redact)
+halab_module(routetest DEPENDS halab::exercise)
+halab_module(cluster HOT DEPENDS halab::exercise halab::explain halab::receiver halab::kubernetes)
+halab_embed(halab_cluster conf/high_availability/prometheus.yml conf/high_availability/rules.yml
     conf/high_availability/alertmanager.yml)
-halab_module(deploy DEPENDS halab::lab)
-halab_module(running DEPENDS halab::deploy)
+halab_module(drill HOT DEPENDS halab::cluster)
+halab_module(deploy DEPENDS halab::cluster)
+halab_module(check DEPENDS halab::deploy)
+halab_module(export DEPENDS halab::check)
+halab_module(lab HOT DEPENDS halab::check halab::drill)
+halab_module(share DEPENDS halab::lab)
+halab_module(analysis DEPENDS halab::lab halab::export)
+halab_module(running DEPENDS halab::analysis)
+
+# All modules that the command line uses.
+add_library(halab_engine INTERFACE)
+add_library(halab::engine ALIAS halab_engine)
+target_link_libraries(halab_engine INTERFACE halab::running halab::share halab::routetest)

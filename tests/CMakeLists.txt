@@ -20,9 +20,9 @@ halab_tests(prometheus DEPENDS halab::prometheus)
 halab_tests(alertmanager DEPENDS halab::alertmanager)
 halab_tests(files DEPENDS halab::prometheus halab::alertmanager) # counts what is allocated, hence on its own
 halab_tests(explain DEPENDS halab::lab)
-halab_tests(lab DEPENDS halab::deploy) # labs ask the linter, which stands above them
-halab_tests(deploy DEPENDS halab::deploy)
-halab_tests(running DEPENDS halab::running)
+halab_tests(lab DEPENDS halab::engine)
+halab_tests(deploy DEPENDS halab::engine)
+halab_tests(running DEPENDS halab::engine)
 halab_tests(app DEPENDS halab_app PRECOMPILE cmake/pch/window.h cmake/pch/tests.h tests/support/registry.h
     tests/app/lab_window.h)
 add_executable(class_student class_student/main.cpp) # who sits in the classes of app.class and web.class
@@ -32,7 +32,7 @@ if(TARGET test_app)
     target_compile_definitions(test_app PRIVATE HALAB_GUI_TESTS)
     add_dependencies(test_app class_student)
 endif()
-halab_tests(oracle DEPENDS halab::deploy)
+halab_tests(oracle DEPENDS halab::engine)
 # The same comparisons with the Alertmanagers of Debian 13 and of Debian's next release.
 halab_test_like(oracle RELEASES 0.28 0.33
     CLASSES alertmanager_api alertmanager_cluster alertmanager_releases alertmanager_web amtool config_errors config_keys
@@ -55,7 +55,7 @@ halab_tests(installed DEPENDS Qt6::Network)
 add_dependencies(test_installed product)
 halab_tests(scripts DEPENDS Qt6::Network)
 add_dependencies(test_scripts test_model) # it has classes that can skip
-halab_tests(web DEPENDS halab::classroom halab::deploy Qt6::Gui) # skipped where web/build.sh has made no page
+halab_tests(web DEPENDS halab::classroom halab::engine Qt6::Gui) # skipped where web/build.sh has made no page
 add_dependencies(test_web class_student)
 include(tiers.cmake)
 # The longest begin first, also in a new build folder, where ctest has no times of an earlier run.
@@ -77,7 +77,7 @@ set_tests_properties(promql.scripts promql.scripts_3 PROPERTIES TIMEOUT 900 LABE
 add_dependencies(test_promql promql_script)
 
 add_executable(replay_drill real_programs/replay_drill.cpp) # findings of a drill, with the real programs
-target_link_libraries(replay_drill PRIVATE halab_options halab::deploy)
+target_link_libraries(replay_drill PRIVATE halab_options halab::engine)
 
 add_subdirectory(fuzz)
 add_subdirectory(benchmarks)

@@ -1,10 +1,10 @@
 // `halab grade` for node.js: plays labs in WebAssembly, to compare their verdicts with the desktop's
 // (tests/web/labs_test.cpp).
 
+#include "check/lab_linter.h"
 #include "cli/commands.h"
 #include "common/own_labs.h"
 #include "common/terminal.h"
-#include "deploy/rules/lab_linter.h"
 
 int main(int argc, char** argv)
 {

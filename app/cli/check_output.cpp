@@ -1,9 +1,9 @@
 #include "cli/check_output.h"
 
+#include "check/formats.h"
+#include "check/server_facts.h"
 #include "common/terminal.h"
 #include "deploy/paths.h"
-#include "deploy/rules/formats.h"
-#include "deploy/rules/server_facts.h"
 #include "running/address.h"
 
 #include <algorithm>

@@ -3,8 +3,8 @@
 // How `halab check` tells its findings, whether they come from files or from running servers.
 
 #include "base/result.h"
-#include "deploy/rules/accepted.h"
-#include "deploy/rules/finding.h"
+#include "check/accepted.h"
+#include "check/finding.h"
 #include "deploy/sources/source.h"
 
 #include <string>

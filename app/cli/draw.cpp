@@ -4,6 +4,7 @@
 
 #include "base/flags.h"
 #include "cli/lab_play.h"
+#include "cluster/picture/svg.h"
 #include "common/data_folder.h"
 #include "common/lab_names.h"
 #include "common/language.h"
@@ -12,7 +13,6 @@
 #include "common/terminal.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
-#include "lab/picture/svg.h"
 
 #include <QFileInfo>
 

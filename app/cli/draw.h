@@ -2,7 +2,7 @@
 
 #include "base/result.h"
 #include "cli/commands.h"
-#include "lab/picture/sheet.h"
+#include "cluster/picture/sheet.h"
 
 #include <functional>
 

@@ -2,6 +2,7 @@
 
 #include "base/flags.h"
 #include "base/text.h"
+#include "check/formats.h"
 #include "cli/asking.h"
 #include "cli/check_output.h"
 #include "cli/commands.h"
@@ -11,7 +12,6 @@
 #include "common/report_file.h"
 #include "common/terminal.h"
 #include "deploy/paths.h"
-#include "deploy/rules/formats.h"
 #include "host/branches.h"
 #include "host/world.h"
 #include "lab/live/drill_recording.h"

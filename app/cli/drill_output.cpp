@@ -3,8 +3,8 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "base/visible.h"
+#include "check/formats.h"
 #include "cli/lab_play.h"
-#include "deploy/rules/formats.h"
 #include "explain/cause_catalog.h"
 
 #include <algorithm>

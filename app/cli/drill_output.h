@@ -3,7 +3,7 @@
 // What `halab drill` prints, in the formats of `halab check`. Nothing in it depends on the machine or its clock, and
 // the user's texts stay text.
 
-#include "deploy/causes/drilled.h"
+#include "analysis/causes/drilled.h"
 
 #include <map>
 #include <string>

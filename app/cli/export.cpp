@@ -1,5 +1,9 @@
 // halab export LAB|FOLDER: a lab, or a deployment that somebody has already, as files for real servers.
 
+#include "analysis/cluster/pictured_export.h"
+#include "analysis/cluster/server_node.h"
+#include "analysis/lab_folder.h"
+#include "analysis/trial/tried_export.h"
 #include "base/flags.h"
 #include "cli/commands.h"
 #include "cli/lab_play.h"
@@ -7,11 +11,7 @@
 #include "common/export_folder.h"
 #include "common/lab_names.h"
 #include "common/terminal.h"
-#include "deploy/cluster/pictured_export.h"
-#include "deploy/cluster/server_node.h"
-#include "deploy/sources/lab_folder.h"
 #include "deploy/sources/variants.h"
-#include "deploy/trial/tried_export.h"
 #include "host/world.h"
 
 #include <QFileInfo>

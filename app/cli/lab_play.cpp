@@ -1,7 +1,7 @@
 #include "cli/lab_play.h"
 
-#include "lab/exercise/exercise.h"
-#include "lab/exercise/snapshot.h"
+#include "exercise/exercise.h"
+#include "exercise/snapshot.h"
 #include "lab/runner/runner.h"
 
 #include <csignal>

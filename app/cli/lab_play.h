@@ -2,7 +2,7 @@
 
 // Plays one lab on the command line: what `run` shows and `grade` counts.
 
-#include "lab/exercise/guide_view.h"
+#include "exercise/guide_view.h"
 #include "lab/session.h"
 
 #include <atomic>

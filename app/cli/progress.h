@@ -4,7 +4,7 @@
 // the steps and their checks, and on a terminal one live line below.
 
 #include "host/trace.h"
-#include "lab/exercise/guide_view.h"
+#include "exercise/guide_view.h"
 #include "lab/session.h"
 #include "redact/secret_set.h"
 

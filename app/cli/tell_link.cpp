@@ -4,9 +4,9 @@
 #include "cli/lab_play.h"
 #include "common/data_folder.h"
 #include "common/terminal.h"
-#include "deploy/links/link_player.h"
-#include "deploy/links/link_text.h"
-#include "deploy/links/link_words.h"
+#include "share/link_player.h"
+#include "share/link_text.h"
+#include "share/link_words.h"
 
 namespace halab::app {
 

@@ -4,8 +4,8 @@
 #include "cli/commands.h"
 #include "common/report_file.h"
 #include "common/terminal.h"
-#include "deploy/routetest/route_tests.h"
 #include "host/world.h"
+#include "routetest/route_tests.h"
 
 #include <algorithm>
 

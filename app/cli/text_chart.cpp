@@ -3,8 +3,8 @@
 #include "base/gotext.h"
 #include "base/url.h"
 #include "common/terminal.h"
+#include "exercise/snapshot.h"
 #include "host/world.h"
-#include "lab/exercise/snapshot.h"
 
 #include <algorithm>
 #include <array>

@@ -3,7 +3,7 @@
 // The charts that a step offers, for a terminal: one row of bars for each series.
 
 #include "base/json.h"
-#include "lab/exercise/step_display.h"
+#include "exercise/step_display.h"
 #include "lab/session.h"
 
 #include <string>

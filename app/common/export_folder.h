@@ -3,7 +3,7 @@
 // An export becomes a folder. Nothing of somebody else is ever written over.
 
 #include "base/result.h"
-#include "deploy/targets/target.h"
+#include "export/target.h"
 
 #include <string>
 #include <vector>

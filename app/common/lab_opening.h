@@ -3,7 +3,7 @@
 // What a lab is allowed when it is opened, and what is said before one from elsewhere is.
 
 #include "base/flags.h"
-#include "lab/exercise/exercise.h"
+#include "exercise/exercise.h"
 #include "lab/session.h"
 
 #include <string>

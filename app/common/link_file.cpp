@@ -1,6 +1,6 @@
 #include "common/link_file.h"
 
-#include "deploy/links/link_text.h"
+#include "share/link_text.h"
 
 #include <QFile>
 #include <QFileInfo>

@@ -1,10 +1,10 @@
 #include "common/new_lab.h"
 
 #include "base/text.h"
+#include "cluster/design/lab_text.h"
 #include "common/data_folder.h"
 #include "common/own_labs.h"
 #include "host/world.h"
-#include "lab/cluster/lab_text.h"
 #include "lab/loading/lab_bundle.h"
 
 #include <QDir>

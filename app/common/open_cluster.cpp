@@ -1,11 +1,11 @@
 #include "common/open_cluster.h"
 
 #include "base/hash.h"
+#include "cluster/design/lab_text.h"
 #include "common/data_folder.h"
 #include "deploy/paths.h"
 #include "deploy/sources/variants.h"
 #include "host/world.h"
-#include "lab/cluster/lab_text.h"
 
 #include <QDir>
 #include <QDirIterator>

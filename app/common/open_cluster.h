@@ -2,8 +2,8 @@
 
 // `halab FILE|FOLDER`: whatever a source of deploy/ can read, as a lab folder that can be opened.
 
+#include "analysis/cluster/cluster.h"
 #include "base/result.h"
-#include "deploy/cluster/cluster.h"
 
 #include <string>
 #include <vector>

@@ -1,9 +1,9 @@
 #include "common/own_labs.h"
 
 #include "base/hash.h"
+#include "cluster/design/lab_text.h"
 #include "common/data_folder.h"
 #include "common/user_settings.h"
-#include "lab/cluster/lab_text.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -1,7 +1,7 @@
 #pragma once
 
 // A student's lab as the teacher may look at it: what the picture needs, and no more. It is sent only while somebody
-// looks. Kinds and states go by their names (lab/exercise/snapshot.h), so that versions understand each other.
+// looks. Kinds and states go by their names (exercise/snapshot.h), so that versions understand each other.
 
 #include "base/json.h"
 

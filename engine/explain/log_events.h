@@ -2,7 +2,7 @@
 
 // What an Alertmanager's log says, as the events that HA Lab's own nodes write: so the picture, the lanes and the
 // checks know a real server as they know one of HA Lab's. Clusters that are watched (running/) and labs with real
-// programs (lab/nodes/) read their logs by it.
+// programs (cluster/nodes/) read their logs by it.
 
 #include "explain/record.h"
 #include "host/trace.h"

@@ -9,7 +9,7 @@
 
 namespace halab::kind {
 
-// The life of a node. Fields: node_kind (a word of lab/nodes/kinds.cpp),
+// The life of a node. Fields: node_kind (a word of cluster/nodes/kinds.cpp),
 // by (student | solve | lab | setup).
 inline constexpr char nodeStarted[] = "node.started";
 inline constexpr char nodeReady[] = "node.ready";       ///< its HTTP API answers
@@ -24,7 +24,7 @@ inline constexpr char nodeFailed[] = "node.failed";     ///< did not start: erro
 inline constexpr char nodeSilent[] = "node.silent";     ///< of a running cluster that is watched: it does not answer: error
 inline constexpr char nodeAnswers[] = "node.answers";   ///< it does again
 inline constexpr char linkChanged[] = "link.changed";   ///< from, to, state (healthy | cut | bad), cut, delay, jitter, loss, duplication; blocked (UDP, ports), place (the machine or zone that is cut off or joined, where that is why)
-inline constexpr char fault[] = "fault";                ///< one without a kind of its own (lab/nodes/faults.cpp): fault (its word), target and other (nodes), place (a machine or zone), value, by
+inline constexpr char fault[] = "fault";                ///< one without a kind of its own (cluster/nodes/faults.cpp): fault (its word), target and other (nodes), place (a machine or zone), value, by
 inline constexpr char log[] = "log";                    ///< level, component, msg, and the line's own fields
 inline constexpr char configReloaded[] = "config.reloaded"; ///< ok, error
 inline constexpr char configChanged[] = "config.changed"; ///< a file that the node is given was written: file

@@ -1,7 +1,7 @@
 #include "lab/saved_run.h"
 
 #include "base/json.h"
-#include "lab/exercise/guide_view.h"
+#include "exercise/guide_view.h"
 
 #include <algorithm>
 

@@ -8,9 +8,9 @@
 #include "base/result.h"
 #include "host/http/message.h"
 #include "host/world.h"
-#include "lab/exercise/lab_command.h"
-#include "lab/exercise/node_state.h"
-#include "lab/exercise/redesign.h"
+#include "exercise/lab_command.h"
+#include "exercise/node_state.h"
+#include "exercise/redesign.h"
 #include "lab/saved_run.h"
 
 #include <functional>

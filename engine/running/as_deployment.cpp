@@ -4,7 +4,7 @@
 #include "base/gotext.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "deploy/rules/server_facts.h"
+#include "check/server_facts.h"
 #include "deploy/sources/programs.h"
 #include "deploy/sources/source.h"
 #include "running/gaps.h"

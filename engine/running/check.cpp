@@ -1,7 +1,7 @@
 #include "running/check.h"
 
-#include "deploy/rules/further_rules.h"
-#include "deploy/rules/linter.h"
+#include "check/further_rules.h"
+#include "check/linter.h"
 #include "running/as_deployment.h"
 #include "running/rules/live_rule.h"
 

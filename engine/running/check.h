@@ -2,7 +2,7 @@
 
 // What is wrong with a running cluster: the rules of the linter, and those that only a running cluster can break.
 
-#include "deploy/rules/finding.h"
+#include "check/finding.h"
 #include "deploy/sources/source.h"
 #include "running/discovery.h"
 #include "running/observation.h"

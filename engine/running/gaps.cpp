@@ -16,7 +16,7 @@ using deploy::Aspect, deploy::Gap;
 struct Page {
     const char* path;
     Aspect aspect;
-    const char* key; ///< by which rules ask for it, see deploy/rules/needs.cpp
+    const char* key; ///< by which rules ask for it, see check/needs.cpp
     const char* text; ///< %1 is the reason
 };
 

@@ -1,7 +1,7 @@
 #include "running/observation.h"
 
 #include "base/words.h"
-#include "deploy/rules/server_facts.h"
+#include "check/server_facts.h"
 
 #include <algorithm>
 #include <array>

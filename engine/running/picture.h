@@ -4,7 +4,7 @@
 // others speak of stands beside them as a guest: a peer that is not watched, and what an Alertmanager notifies. A link
 // is drawn where somebody's figures show that it is used.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "running/changes.h"
 
 #include <map>

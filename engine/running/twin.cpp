@@ -1,10 +1,10 @@
 #include "running/twin.h"
 
+#include "analysis/cluster/server_node.h"
 #include "base/file_path.h"
 #include "base/gotext.h"
 #include "base/words.h"
-#include "deploy/cluster/server_node.h"
-#include "deploy/rules/server_facts.h"
+#include "check/server_facts.h"
 #include "prometheus/rules/heartbeat.h"
 #include "promql/engine.h"
 #include "running/as_deployment.h"

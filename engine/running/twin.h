@@ -4,9 +4,9 @@
 // the alerts that fire now, the silences, and the connections that fail. Receivers and targets are played by stand-ins,
 // as in every such cluster.
 
+#include "analysis/causes/subject.h"
+#include "analysis/cluster/cluster.h"
 #include "base/result.h"
-#include "deploy/causes/subject.h"
-#include "deploy/cluster/cluster.h"
 #include "running/observation.h"
 
 #include <string>

@@ -1,7 +1,7 @@
 #include "running/twin_state.h"
 
+#include "analysis/cluster/server_node.h"
 #include "base/words.h"
-#include "deploy/cluster/server_node.h"
 #include "running/signs.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 // What the Alertmanagers of a running cluster have and lack, beyond their configuration.
 
-#include "deploy/cluster/cluster_nodes.h"
+#include "analysis/cluster/cluster_nodes.h"
 #include "running/facts.h"
 
 #include <string>

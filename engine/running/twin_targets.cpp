@@ -1,11 +1,11 @@
 // A twin sends its alerts where the server does and scrapes what it scrapes, and fails where it fails.
 
+#include "analysis/cluster/cluster_nodes.h"
+#include "analysis/cluster/server_node.h"
 #include "base/text.h"
 #include "base/url.h"
 #include "base/words.h"
 #include "base/yaml.h"
-#include "deploy/cluster/cluster_nodes.h"
-#include "deploy/cluster/server_node.h"
 #include "deploy/yaml_values.h"
 #include "running/address.h"
 #include "running/signs.h"

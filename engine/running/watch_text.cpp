@@ -4,10 +4,10 @@
 #include "base/rfc3339.h"
 #include "base/text.h"
 #include "base/words.h"
+#include "cluster/nodes/kinds.h"
 #include "explain/evidence.h"
 #include "explain/words.h"
 #include "host/vocabulary.h"
-#include "lab/nodes/kinds.h"
 #include "lab/words/event_words.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 // Watches a running cluster: turns one look after the other, and the lines of its logs, into the snapshots and events
 // that the window shows of a lab. It asks nobody itself; `watch.h` does.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "running/changes.h"
 #include "running/log_book.h"
 #include "running/notified.h"

@@ -1,9 +1,9 @@
 // Code in a lab's text: blocks keep their lines, and a name is not broken at the end of a line.
 
+#include "exercise/code_blocks.h"
 #include "gui/kit/widgets/markup.h"
 #include "gui/kit/widgets/shown_text.h"
 #include "gui/teach/present/moment.h"
-#include "lab/exercise/code_blocks.h"
 #include "support/registry.h"
 
 #include <QRegularExpression>

@@ -1,7 +1,7 @@
 // The formats and exit codes of `halab drill`, of a report that is written here.
 
+#include "check/formats.h"
 #include "cli/drill_output.h"
-#include "deploy/rules/formats.h"
 #include "support/registry.h"
 
 #include <QJsonArray>

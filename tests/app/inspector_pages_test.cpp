@@ -3,12 +3,12 @@
 
 #include "app/sample_snapshot.h"
 #include "base/json.h"
+#include "cluster/nodes/kinds.h"
 #include "gui/inspector/pages/answer_cards.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/kit/widgets/card_list.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/session/lab_controller.h"
-#include "lab/nodes/kinds.h"
 #include "support/registry.h"
 
 #include <QSet>

@@ -1,11 +1,11 @@
 // What the window has to know of each kind of node, and of each fault: who forgets one is told here.
 
+#include "cluster/nodes/faults.h"
+#include "cluster/nodes/kinds.h"
+#include "exercise/exercise.h"
 #include "gui/kit/theme/kind_looks.h"
 #include "gui/session/run_mark.h"
 #include "host/vocabulary.h"
-#include "lab/exercise/exercise.h"
-#include "lab/nodes/faults.h"
-#include "lab/nodes/kinds.h"
 #include "lab/placed_pair.h"
 #include "lab/session.h"
 #include "lab/words/event_words.h"

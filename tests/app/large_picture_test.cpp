@@ -2,11 +2,11 @@
 
 #include "app/lab_window.h"
 #include "app/made_cluster.h"
+#include "cluster/picture/ways.h"
 #include "gui/kit/widgets/touch.h"
 #include "gui/views/topology/figure_painting.h"
 #include "gui/views/topology/picture_file.h"
 #include "gui/views/topology/topology_view.h"
-#include "lab/picture/ways.h"
 #include "support/registry.h"
 
 #include <QAccessible>

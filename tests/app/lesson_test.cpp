@@ -2,7 +2,7 @@
 // what it needs. HALAB_LESSONS="ghost watchdog" (or all) leaves a picture of each moment.
 
 #include "app/lab_window.h"
-#include "deploy/rules/lab_linter.h"
+#include "check/lab_linter.h"
 #include "gui/teach/present/lesson_notes.h"
 #include "gui/teach/present/notes_view.h"
 #include "gui/teach/present/presenter.h"

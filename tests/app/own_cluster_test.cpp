@@ -3,12 +3,12 @@
 
 #include "app/lab_window.h"
 #include "app/own_cluster_files.h"
+#include "cluster/nodes/kinds.h"
 #include "gui/kit/widgets/finding_card.h"
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/export/export_page.h"
 #include "gui/shell/own_clusters.h"
-#include "lab/nodes/kinds.h"
 #include "support/registry.h"
 
 #include <QDialog>

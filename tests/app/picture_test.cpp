@@ -3,12 +3,12 @@
 
 #include "app/lab_window.h"
 #include "app/sample_snapshot.h"
+#include "cluster/nodes/wiring.h"
 #include "gui/views/topology/sentence_banner.h"
 #include "gui/views/topology/state_history.h"
 #include "gui/views/topology/topology_view.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
-#include "lab/nodes/wiring.h"
 #include "support/registry.h"
 
 #include <QDir>

@@ -3,9 +3,9 @@
 // An exercise that the lab solves in the simulated world, without a window: its trace, and a snapshot for each second
 // and each step.
 
-#include "deploy/rules/lab_linter.h"
+#include "check/lab_linter.h"
+#include "exercise/snapshot.h"
 #include "host/world.h"
-#include "lab/exercise/snapshot.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
 

@@ -4,7 +4,7 @@
 // alert fires, alertmanager-1 has told the webhook, alertmanager-2 waits for its position.
 
 #include "host/vocabulary.h"
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 
 namespace halab::test {
 

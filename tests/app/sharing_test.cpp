@@ -5,7 +5,6 @@
 #include "app/lab_window.h"
 #include "app/own_cluster_files.h"
 #include "classroom/code.h"
-#include "deploy/links/link_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/drill/drill_page.h"
@@ -18,6 +17,7 @@
 #include "gui/workspace/panes/rewind.h"
 #include "gui/workspace/recordings/recording_page.h"
 #include "lab/journal/repeat.h"
+#include "share/link_text.h"
 #include "support/registry.h"
 #include "support/sample_links.h"
 

@@ -70,9 +70,9 @@ private Q_SLOTS:
         row("app/gui/inspector/pages/x.cpp", "const auto path = QFileDialog::getOpenFileName(this);");
         row("app/gui/session/x.cpp", "#ifdef __EMSCRIPTEN__");
         row("app/unheard_of/x.cpp", "int i;\n#include \"gui/kit/theme/theme.h\"");
-        row("engine/lab/exercise/x.cpp", "#include \"lab/nodes/fleet.h\"");
+        row("engine/exercise/x.cpp", "#include \"cluster/nodes/fleet.h\"");
         row("engine/lab/session.h", "#include \"lab/live/lab_session.h\"");
-        row("engine/deploy/sources/x.cpp", "#include \"deploy/rules/view.h\"");
+        row("engine/deploy/sources/x.cpp", "#include \"check/view.h\"");
         row("engine/alertmanager/config/x.cpp", "#include \"alertmanager/server.h\"");
         row("engine/prometheus/scrape/x.cpp", "#include \"prometheus/api/api.h\"");
     }
@@ -92,7 +92,7 @@ private Q_SLOTS:
         row("engine/promql/x.cpp", "#include \"tsdb/head.h\"");
         row("app/gui/shell/x.cpp", "#include \"gui/session/lab_controller.h\"\n#include \"gui/shell/home_page.h\"");
         row("engine/alertmanager/server.cpp", "#include \"alertmanager/server.h\"\n#include \"alertmanager/api/api.h\"");
-        row("engine/lab/nodes/x.cpp", "#include \"prometheus/server.h\"\n#include <vector>");
+        row("engine/cluster/nodes/x.cpp", "#include \"prometheus/server.h\"\n#include <vector>");
         row("engine/host/loopback/x.cpp", "#include <QTcpSocket>\nQTimer timer; auto t = std::chrono::steady_clock::now();");
         row("engine/base/json.cpp", "#include <QJsonDocument>");
         row("app/main.cpp", "#include <QApplication>\nQFile f;");

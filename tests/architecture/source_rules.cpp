@@ -17,9 +17,10 @@ namespace {
     };
 
     /// From the ground up. Folders of one floor do not know each other, but for the exceptions.
-    constexpr std::array<Folder, 19> folders{{{"base", 0}, {"host", 1}, {"kubernetes", 1}, {"redact", 1}, {"model", 2}, {"exposition", 3}, {"gotemplate", 3}, {"tsdb", 3},
-        {"promql", 3}, {"memberlist", 3}, {"classroom", 3}, {"receiver", 4}, {"prometheus", 4}, {"alertmanager", 4}, {"explain", 5}, {"lab", 6},
-        {"deploy", 7}, {"running", 8}, {"app", 9}}};
+    constexpr std::array<Folder, 27> folders{{{"base", 0}, {"host", 1}, {"kubernetes", 1}, {"redact", 1}, {"model", 2}, {"exposition", 3}, {"gotemplate", 3}, {"tsdb", 3},
+        {"promql", 3}, {"memberlist", 3}, {"classroom", 3}, {"receiver", 4}, {"prometheus", 4}, {"alertmanager", 4}, {"explain", 5}, {"exercise", 5},
+        {"cluster", 6}, {"routetest", 6}, {"drill", 7}, {"deploy", 7}, {"check", 8}, {"export", 9}, {"lab", 9}, {"share", 10},
+        {"analysis", 10}, {"running", 11}, {"app", 12}}};
 
     /// PromQL evaluates over the head, as in the original.
     constexpr std::array<std::pair<std::string_view, std::string_view>, 1> sameFloor{{{"promql", "tsdb"}}};

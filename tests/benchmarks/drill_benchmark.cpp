@@ -2,11 +2,11 @@
 //
 //     benchmark_drill [run] [small] [large] [pairs]     without a word: all of them
 
+#include "analysis/cluster/cluster_nodes.h"
 #include "benchmarks/usage.h"
-#include "deploy/cluster/cluster_nodes.h"
+#include "cluster/nodes/stage.h"
 #include "deploy/sources/source.h"
-#include "lab/drill/drill.h"
-#include "lab/nodes/stage.h"
+#include "drill/drill.h"
 
 #include <algorithm>
 #include <cstdio>

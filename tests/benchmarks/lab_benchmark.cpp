@@ -4,9 +4,9 @@
 //     benchmark_lab [ready] [speed] [memory]        (default: all three)
 
 #include "benchmarks/usage.h"
-#include "lab/exercise/exercise.h"
-#include "lab/exercise/snapshot.h"
-#include "lab/nodes/kinds.h"
+#include "exercise/exercise.h"
+#include "exercise/snapshot.h"
+#include "cluster/nodes/kinds.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
 

@@ -5,12 +5,12 @@
 //     benchmark_past [LAB...]        (default: all)
 
 #include "benchmarks/usage.h"
-#include "deploy/rules/lab_linter.h"
+#include "check/lab_linter.h"
+#include "exercise/exercise.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/lab_opener.h"
 #include "gui/shell/main_window.h"
-#include "lab/exercise/exercise.h"
 #include "lab/journal/repeat.h"
 #include "lab/runner/runner.h"
 

@@ -3,7 +3,7 @@
 //     benchmark_slider LAB_FOLDER...
 
 #include "benchmarks/usage.h"
-#include "deploy/rules/lab_linter.h"
+#include "check/lab_linter.h"
 #include "lab/loading/loader.h"
 #include "lab/pilot/variation_run.h"
 

@@ -1,9 +1,9 @@
 // AlertmanagerConfigs become the file that the operator would write, and stay in a cluster and an export.
 
 #include "alertmanager/config/config.h"
+#include "analysis/cluster/cluster.h"
 #include "base/text.h"
-#include "deploy/cluster/cluster.h"
-#include "deploy/targets/target.h"
+#include "export/target.h"
 #include "kubernetes_texts.h"
 #include "support/registry.h"
 

@@ -1,8 +1,8 @@
 // Two machines that are written down apart from each other, in a folder each: what the linter finds in one deployment
 // it finds here as well, whatever the containers are started with.
 
+#include "check/linter.h"
 #include "deploy/export_support.h"
-#include "deploy/rules/linter.h"
 #include "support/registry.h"
 
 #include <array>

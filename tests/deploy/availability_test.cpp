@@ -1,7 +1,7 @@
 // What `halab check` reports about budgets, placement and policies, for a StatefulSet of two Alertmanagers.
 
 #include "base/text.h"
-#include "deploy/rules/linter.h"
+#include "check/linter.h"
 #include "support/registry.h"
 
 class AvailabilityTest : public QObject {

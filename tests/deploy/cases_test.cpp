@@ -1,6 +1,6 @@
 // The exports in examples/, each as it is and with one mistake at a time.
 
-#include "deploy/rules/linter.h"
+#include "check/linter.h"
 #include "support/examples.h"
 #include "support/registry.h"
 

@@ -1,8 +1,8 @@
 // Each flaw is named with its line, and a repair is only called one when it was seen to work.
 
+#include "analysis/causes/drilled.h"
 #include "base/edit/text_edit.h"
 #include "base/text.h"
-#include "deploy/causes/drilled.h"
 #include "explain/cause_catalog.h"
 #include "explain/trace.h"
 #include "host/world.h"

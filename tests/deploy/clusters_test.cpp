@@ -1,12 +1,12 @@
 // What people have written down runs as a cluster of their own: every server is there, an alert arrives at the stand-in
 // once, and the folder that comes out can be checked and exported.
 
-#include "deploy/cluster/cluster.h"
-#include "deploy/rules/linter.h"
-#include "deploy/sources/lab_folder.h"
-#include "deploy/targets/target.h"
+#include "analysis/cluster/cluster.h"
+#include "analysis/lab_folder.h"
+#include "check/linter.h"
+#include "exercise/snapshot.h"
+#include "export/target.h"
 #include "host/vocabulary.h"
-#include "lab/exercise/snapshot.h"
 #include "lab/loading/loader.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"

@@ -2,8 +2,8 @@
 
 // A sound pair as a compose file with its three configurations, and what the linter says after a change.
 
-#include "deploy/rules/coverage.h"
-#include "deploy/rules/linter.h"
+#include "check/coverage.h"
+#include "check/linter.h"
 #include "deploy/sources/source.h"
 
 #include <QtGlobal>

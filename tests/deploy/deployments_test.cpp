@@ -1,6 +1,6 @@
 // Deployments as people write them. The linter says what is true of them, and nothing else.
 
-#include "deploy/rules/linter.h"
+#include "check/linter.h"
 #include "host/world.h"
 #include "support/registry.h"
 

@@ -1,6 +1,6 @@
 // Everybody else's tools have nothing against an export: those that read the files, and the schemas, read strictly.
 
-#include "deploy/cluster/cluster.h"
+#include "analysis/cluster/cluster.h"
 #include "deploy/export_support.h"
 #include "deploy/strict_schema.h"
 #include "oracle/processes.h"

@@ -2,9 +2,9 @@
 
 // What the tests of exports share: labs as deployments, texts, and folders.
 
-#include "deploy/sources/lab_folder.h"
+#include "analysis/lab_folder.h"
 #include "deploy/sources/source.h"
-#include "deploy/targets/target.h"
+#include "export/target.h"
 #include "host/world.h"
 
 #include <QDir>

@@ -1,8 +1,8 @@
 // An export is tried before it is written, and what the user had keeps its meaning.
 
+#include "analysis/trial/tried_export.h"
 #include "base/text.h"
 #include "deploy/export_support.h"
-#include "deploy/trial/tried_export.h"
 #include "support/registry.h"
 
 using namespace halab;

@@ -1,7 +1,7 @@
 // Findings for people and programs. What users wrote stays text in each format.
 
 #include "base/json.h"
-#include "deploy/rules/formats.h"
+#include "check/formats.h"
 #include "support/registry.h"
 
 #include <QXmlStreamReader>

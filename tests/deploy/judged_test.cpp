@@ -1,7 +1,7 @@
 // What cannot start is the first finding, an error rests on what was read, and the rest is named.
 
+#include "check/needs.h"
 #include "composed_pair.h"
-#include "deploy/rules/needs.h"
 #include "support/registry.h"
 
 #include <QRegularExpression>

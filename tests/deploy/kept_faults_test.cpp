@@ -1,7 +1,7 @@
 // An opened cluster has the faults of its deployment, invents none, and lists how it differs.
 
 #include "base/text.h"
-#include "deploy/rules/linter.h"
+#include "check/linter.h"
 #include "deploy/sources/source.h"
 #include "support/opened_cluster.h"
 #include "support/registry.h"

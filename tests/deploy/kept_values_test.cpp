@@ -1,6 +1,6 @@
 // What is the user's stays, in a cluster of their own and in an export, or it is said.
 
-#include "deploy/cluster/cluster.h"
+#include "analysis/cluster/cluster.h"
 #include "deploy/export_support.h"
 #include "support/registry.h"
 

@@ -2,11 +2,11 @@
 
 #include "base/text.h"
 #include "base/words.h"
-#include "deploy/links/link_text.h"
-#include "deploy/links/link_words.h"
 #include "host/random.h"
 #include "lab/journal/repeat.h"
 #include "lab/runner/runner.h"
+#include "share/link_text.h"
+#include "share/link_words.h"
 #include "support/registry.h"
 #include "support/sample_links.h"
 

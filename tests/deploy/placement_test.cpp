@@ -1,13 +1,13 @@
 // What fails together, from each kind of source into a lab, and through an export and back.
 
+#include "analysis/cluster/cluster_nodes.h"
+#include "analysis/cluster/pictured_export.h"
 #include "base/text.h"
-#include "deploy/cluster/cluster_nodes.h"
-#include "deploy/cluster/pictured_export.h"
+#include "check/linter.h"
+#include "cluster/design/design.h"
+#include "cluster/nodes/wiring.h"
 #include "deploy/export_support.h"
-#include "deploy/rules/linter.h"
-#include "lab/cluster/design.h"
 #include "lab/loading/loader.h"
-#include "lab/nodes/wiring.h"
 #include "support/opened_cluster.h"
 #include "support/registry.h"
 

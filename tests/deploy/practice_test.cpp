@@ -1,7 +1,7 @@
 // What the linter says about small deployments of the kinds that people have: all that it says, and nothing where
 // there is nothing.
 
-#include "deploy/rules/linter.h"
+#include "check/linter.h"
 #include "support/registry.h"
 
 #include <QtTest>

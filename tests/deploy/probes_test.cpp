@@ -1,6 +1,6 @@
 // The rule about probes, on manifests, resources of the operator and values of its chart.
 
-#include "deploy/rules/linter.h"
+#include "check/linter.h"
 #include "kubernetes_texts.h"
 #include "support/registry.h"
 

@@ -1,7 +1,7 @@
 // Whatever a reader of files passes over, cuts off, assumes or cannot parse is a gap at its place.
 
 #include "base/text.h"
-#include "deploy/rules/linter.h"
+#include "check/linter.h"
 #include "deploy/sources/source.h"
 #include "support/registry.h"
 

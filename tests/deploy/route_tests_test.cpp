@@ -1,9 +1,9 @@
 // `halab test notifications` over the files in notifications/: what passes, what a failure shows, what a file is told.
 
 #include "deploy/export_support.h"
-#include "deploy/routetest/route_tests.h"
 #include "host/world.h"
 #include "oracle/processes.h"
+#include "routetest/route_tests.h"
 #include "support/registry.h"
 
 using namespace halab;

@@ -1,6 +1,6 @@
 // Each rule of the linter finds its mistake, and keeps quiet in the neighbouring case.
 
-#include "deploy/rules/rule.h"
+#include "check/rule.h"
 #include "rule_cases.h"
 #include "support/registry.h"
 

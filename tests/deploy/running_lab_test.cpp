@@ -1,8 +1,8 @@
 // A lab that runs is exported as it is now: what was changed in it is there, what its timing has shortened is not.
 
+#include "analysis/running_lab.h"
 #include "deploy/export_support.h"
-#include "deploy/sources/running_lab.h"
-#include "lab/exercise/exercise.h"
+#include "exercise/exercise.h"
 #include "lab/session.h"
 #include "support/registry.h"
 

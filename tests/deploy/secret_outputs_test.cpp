@@ -1,9 +1,9 @@
 // Passes the table of secrets through every output.
 
+#include "analysis/cluster/cluster.h"
 #include "base/gzip_stream.h"
-#include "deploy/cluster/cluster.h"
 #include "deploy/secret_table.h"
-#include "deploy/targets/target.h"
+#include "export/target.h"
 #include "oracle/processes.h"
 #include "redact/redactor.h"
 #include "support/registry.h"

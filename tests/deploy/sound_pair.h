@@ -3,7 +3,7 @@
 // Two Prometheus servers and two Alertmanagers on two machines, against which no rule has anything to say, and small
 // changes to them. A model by hand: what the sources make of files is tested with them.
 
-#include "deploy/rules/linter.h"
+#include "check/linter.h"
 #include "deploy/sources/source.h"
 
 #include <QtGlobal>

@@ -1,8 +1,8 @@
 // Several ways to start one stack are not mixed, and a script says which one is meant.
 
+#include "analysis/cluster/server_node.h"
 #include "base/text.h"
-#include "deploy/cluster/server_node.h"
-#include "deploy/rules/linter.h"
+#include "check/linter.h"
 #include "deploy/sources/variants.h"
 #include "support/registry.h"
 

@@ -1,7 +1,7 @@
 // What a rule says about small deployments, and about their neighbours: where flags, labels or targets may come from
 // elsewhere, there is no error.
 
-#include "deploy/rules/linter.h"
+#include "check/linter.h"
 #include "support/registry.h"
 
 #include <QtTest>

@@ -1,11 +1,11 @@
 // A link, whatever it holds. Bytes that begin with { are its contents, since no fuzzer gets past the checksum. A link
 // that is read is written and read again, listed, cleaned and played for a moment.
 
-#include "deploy/links/link_player.h"
-#include "deploy/links/link_text.h"
-#include "deploy/links/link_words.h"
 #include "fuzz/fuzz.h"
 #include "redact/redactor.h"
+#include "share/link_player.h"
+#include "share/link_text.h"
+#include "share/link_words.h"
 
 using namespace halab;
 

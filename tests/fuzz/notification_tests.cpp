@@ -1,8 +1,8 @@
 // A file of `halab test notifications`: it is refused with a reason, or its cases are played to a verdict.
 
-#include "deploy/routetest/route_tests.h"
 #include "fuzz/fuzz.h"
 #include "host/world.h"
+#include "routetest/route_tests.h"
 
 using namespace halab;
 

@@ -1,11 +1,11 @@
 // A lab without steps is a cluster to play with: it gets ready, never ends, and nodes come and go while it runs.
 
+#include "cluster/design/growth.h"
+#include "cluster/design/lab_text.h"
+#include "cluster/design/workshop.h"
+#include "cluster/nodes/kinds.h"
+#include "exercise/snapshot.h"
 #include "host/vocabulary.h"
-#include "lab/cluster/growth.h"
-#include "lab/cluster/lab_text.h"
-#include "lab/cluster/workshop.h"
-#include "lab/exercise/snapshot.h"
-#include "lab/nodes/kinds.h"
 #include "lab/support.h"
 #include "support/real_time.h"
 

@@ -1,6 +1,6 @@
 // Two servers of a lab on one disk, as two programs on one machine.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "support.h"
 #include "support/real_time.h"
 

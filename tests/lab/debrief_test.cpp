@@ -2,8 +2,8 @@
 // and what the lab did where it solved the step. And what keeps a lab from going on, with its cure.
 
 #include "base/gotext.h"
-#include "lab/exercise/question.h"
-#include "lab/exercise/snapshot.h"
+#include "exercise/question.h"
+#include "exercise/snapshot.h"
 #include "lab/runner/time_sum.h"
 #include "support.h"
 #include "support/registry.h"

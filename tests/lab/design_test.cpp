@@ -1,9 +1,9 @@
 // The machines, zones and receivers of a cluster change while it runs.
 
 #include "base/text.h"
-#include "lab/cluster/design.h"
-#include "lab/cluster/receiver_route.h"
-#include "lab/cluster/workshop.h"
+#include "cluster/design/design.h"
+#include "cluster/design/receiver_route.h"
+#include "cluster/design/workshop.h"
 #include "lab/journal/repeat.h"
 #include "support/opened_cluster.h"
 #include "support/registry.h"

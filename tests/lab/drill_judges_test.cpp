@@ -1,7 +1,7 @@
 // The six judges of a drill and their excuses, on runs that are written down.
 
+#include "drill/judges.h"
 #include "drilled_pair.h"
-#include "lab/drill/judges.h"
 #include "support/registry.h"
 
 #include <QTest>

@@ -4,8 +4,8 @@
 
 #include "base/human_duration.h"
 #include "base/text.h"
-#include "lab/drill/drill.h"
-#include "lab/drill/words.h"
+#include "drill/drill.h"
+#include "drill/words.h"
 #include "placed_pair.h"
 
 namespace halab::test::drilled {

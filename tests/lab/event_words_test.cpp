@@ -65,8 +65,8 @@ private Q_SLOTS:
     void eachWordHasItsText()
     {
         const auto kinds = wordsOf(QStringLiteral("kind")) +
-            wordsOf(QStringLiteral("kind"), QStringLiteral("/engine/lab/cluster/vocabulary.h")) +
-            wordsOf(QStringLiteral("kind"), QStringLiteral("/engine/lab/exercise/vocabulary.h"));
+            wordsOf(QStringLiteral("kind"), QStringLiteral("/engine/cluster/design/vocabulary.h")) +
+            wordsOf(QStringLiteral("kind"), QStringLiteral("/engine/exercise/vocabulary.h"));
         const auto reasons = wordsOf(QStringLiteral("reason"));
         QVERIFY2(kinds.size() > 50 && reasons.size() > 15, "the vocabulary could not be read");
         QCOMPARE(keysOf(eventWords()), sorted(kinds));

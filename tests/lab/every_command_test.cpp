@@ -2,7 +2,7 @@
 // check. A seed chooses a few for each exercise; HALAB_CASES=1000 tries all of them, HALAB_SEED chooses others. And a
 // student who does the right things is never sent back.
 
-#include "lab/nodes/faults.h"
+#include "cluster/nodes/faults.h"
 #include "lab/runner/solver.h"
 #include "student.h"
 #include "support/registry.h"

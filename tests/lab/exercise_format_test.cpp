@@ -1,7 +1,7 @@
 // What an author may write into a lab.yaml, and what each mistake is answered with: file, line,
 // column and a sentence.
 
-#include "lab/exercise/substitute.h"
+#include "exercise/substitute.h"
 #include "support/registry.h"
 #include "support.h"
 

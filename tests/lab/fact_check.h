@@ -2,10 +2,10 @@
 
 // Holds what cards, guide and “Why?” say against a TraceReader. It finds the claims in the English sentences.
 
+#include "exercise/question.h"
+#include "exercise/snapshot.h"
 #include "explain/story.h"
 #include "explain/trace.h"
-#include "lab/exercise/question.h"
-#include "lab/exercise/snapshot.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
 #include "trace_reader.h"

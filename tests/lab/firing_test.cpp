@@ -2,7 +2,7 @@
 // over.
 
 #include "base/json.h"
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "lab/runner/posted_alerts.h"
 #include "support.h"
 #include "support/registry.h"

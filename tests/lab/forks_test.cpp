@@ -1,7 +1,7 @@
 // “What if” at the end of an exercise: the same run once more, with something else in it, comes out as the lab says.
 
+#include "exercise/exercise.h"
 #include "host/vocabulary.h"
-#include "lab/exercise/exercise.h"
 #include "lab/journal/repeat.h"
 #include "support.h"
 #include "support/registry.h"

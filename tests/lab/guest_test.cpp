@@ -1,7 +1,7 @@
 // A real Alertmanager joins a lab: it is shown as a guest, and neither the picture nor the checks take it for a member
 // that is missing or too many.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
 #include "oracle/processes.h"

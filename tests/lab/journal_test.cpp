@@ -1,8 +1,8 @@
 // A simulated run is repeated from the list of what was done to it: to any moment, and with the same trace.
 // HALAB_MOMENTS asks for more of them, HALAB_SEED for others.
 
+#include "exercise/exercise.h"
 #include "host/random.h"
-#include "lab/exercise/exercise.h"
 #include "lab/journal/repeat.h"
 #include "support.h"
 #include "support/registry.h"

@@ -1,7 +1,7 @@
 // The table of the kinds of nodes has no gap: everything walks over it, so that a kind without an entry would be
 // nowhere.
 
-#include "lab/nodes/kinds.h"
+#include "cluster/nodes/kinds.h"
 #include "support/registry.h"
 
 #include <QTest>

@@ -1,6 +1,6 @@
 // The model of Kubernetes: what it refuses in a manifest, and what it decides.
 
-#include "lab/nodes/kubernetes/manifests.h"
+#include "cluster/nodes/kubernetes/manifests.h"
 #include "lab/placed_pair.h"
 #include "lab/words/event_words.h"
 #include "lab/words/step_story.h"

@@ -3,7 +3,7 @@
 
 #include "base/json.h"
 #include "host/vocabulary.h"
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "support.h"
 #include "support/registry.h"
 

@@ -1,8 +1,8 @@
 // In a lab an Alertmanager loses what the real one loses: unsaved changes at a kill, and gossip by chance. Labs,
 // clusters and recordings in version 1 of the format keep the kinder nodes that they were made with.
 
+#include "analysis/cluster/cluster.h"
 #include "base/rfc3339.h"
-#include "deploy/cluster/cluster.h"
 #include "deploy/sources/source.h"
 #include "explain/deliveries.h"
 #include "host/vocabulary.h"

@@ -1,7 +1,7 @@
 // Progress that release 1.0.0 has saved keeps its points. The file has a line for each exercise: its folder, and the
 // saved run of a student who is at its last step, or at its trial.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "support.h"
 #include "support/registry.h"
 

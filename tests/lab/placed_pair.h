@@ -2,10 +2,10 @@
 
 // Two Alertmanagers on two machines in two zones, and a pager on a third machine. Its times are short.
 
+#include "cluster/nodes/faults.h"
+#include "exercise/snapshot.h"
 #include "host/vocabulary.h"
-#include "lab/exercise/snapshot.h"
 #include "lab/loading/loader.h"
-#include "lab/nodes/faults.h"
 #include "lab/runner/posted_alerts.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"

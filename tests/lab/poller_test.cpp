@@ -1,8 +1,8 @@
 // How often the lab asks its nodes, and what it keeps of their answers.
 
+#include "cluster/nodes/poller.h"
 #include "host/http/server.h"
 #include "host/world.h"
-#include "lab/nodes/poller.h"
 #include "support/real_time.h"
 
 using namespace halab;

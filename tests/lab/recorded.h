@@ -2,7 +2,7 @@
 
 // Runs that are taken down, opened from their bytes alone, and judged again.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "lab/recording/recording.h"
 #include "lab/recording/regrade.h"
 #include "support.h"

@@ -1,6 +1,6 @@
 // What `config.set` writes over a value of a file that a student may have changed.
 
-#include "lab/exercise/substitute.h"
+#include "exercise/substitute.h"
 #include "support/registry.h"
 
 using halab::lab::replaceValue;

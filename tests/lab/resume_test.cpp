@@ -1,6 +1,6 @@
 // Who comes back is brought to the step that was left, with the points of that time.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "lab/saved_run.h"
 #include "support.h"
 #include "support/registry.h"

@@ -1,6 +1,6 @@
 // A whole lab, small enough to see through: one receiver that is stopped, in the simulated world.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "support.h"
 #include "support/registry.h"
 

@@ -5,11 +5,11 @@
 #include "base/json.h"
 #include "base/regex.h"
 #include "base/yaml.h"
-#include "lab/nodes/kinds.h"
+#include "cluster/nodes/kinds.h"
 #include "lab/predicates/table.h"
 #include "prometheus/traits.h"
 #include "support/registry.h"
-#include "lab/nodes/faults.h"
+#include "cluster/nodes/faults.h"
 #include "placed_pair.h"
 #include "support.h"
 

@@ -1,7 +1,7 @@
 // What the cards say about Alertmanagers that have several groups at a time.
 
+#include "exercise/snapshot.h"
 #include "host/vocabulary.h"
-#include "lab/exercise/snapshot.h"
 #include "lab/runner/posted_alerts.h"
 #include "support.h"
 #include "support/registry.h"

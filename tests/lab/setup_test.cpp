@@ -1,7 +1,7 @@
 // What a lab does before the first step: the student has to find out, so nothing tells of it before the end.
 
+#include "exercise/snapshot.h"
 #include "host/vocabulary.h"
-#include "lab/exercise/snapshot.h"
 #include "support.h"
 #include "support/real_time.h"
 

@@ -2,7 +2,7 @@
 
 // What the tests share that play every lab by its own solutions.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "support.h"
 
 #include <memory>

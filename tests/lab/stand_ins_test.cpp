@@ -1,6 +1,6 @@
 // Words in a lab that stand for what is known only while it runs: the node that has something, and a timing's values.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "support.h"
 #include "support/registry.h"
 

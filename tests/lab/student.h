@@ -2,8 +2,8 @@
 
 // A run whose steps begin again and are solved as the window does it, and somebody who does the wrong things in it.
 
+#include "exercise/question.h"
 #include "host/random.h"
-#include "lab/exercise/question.h"
 #include "lab/pilot/pilot.h"
 #include "lab/pilot/rehearsal.h"
 #include "support.h"

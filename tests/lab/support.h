@@ -2,9 +2,9 @@
 
 // A small exercise as text, changed line by line by the tests, and ways to open and play one.
 
-#include "deploy/rules/lab_linter.h"
+#include "check/lab_linter.h"
 #include "host/world.h"
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "lab/loading/loader.h"
 #include "lab/loading/loading.h"
 #include "lab/runner/runner.h"

@@ -1,7 +1,7 @@
 // A student predicts, and then sees. No title tells the result before it has happened, and the check that shows the
 // result has a sentence about it.
 
-#include "lab/exercise/question.h"
+#include "exercise/question.h"
 #include "lab/support.h"
 #include "support/registry.h"
 

@@ -1,7 +1,7 @@
 // A student who goes a wrong way is told so, in words that fit that way. The labs are found in labs/; the commands are
 // a table.
 
-#include "lab/exercise/question.h"
+#include "exercise/question.h"
 #include "student.h"
 #include "support/registry.h"
 

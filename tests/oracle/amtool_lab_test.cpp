@@ -1,7 +1,7 @@
 // The guide prints amtool's commands, and amtool has this machine's date: they work in a lab that was paused, slow or
 // fast, and so has another one.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
 #include "oracle/processes.h"

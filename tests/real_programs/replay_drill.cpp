@@ -11,22 +11,22 @@
 // on seconds may be missed. Only webhooks tell the groups that the judges need. Exit code: 0 if
 // each finding breaks its promise with the real programs too, 1 if not, 2 if there was nothing to replay.
 
+#include "analysis/causes/subject.h"
+#include "analysis/cluster/server_node.h"
 #include "base/durations.h"
 #include "base/edit/edited_yaml.h"
 #include "base/rfc3339.h"
 #include "base/text.h"
-#include "deploy/causes/subject.h"
-#include "deploy/cluster/server_node.h"
-#include "deploy/rules/server_facts.h"
+#include "check/server_facts.h"
+#include "cluster/nodes/faults.h"
+#include "cluster/nodes/fleet.h"
+#include "cluster/nodes/names.h"
+#include "cluster/nodes/wires.h"
+#include "drill/cues.h"
+#include "drill/drill.h"
+#include "drill/judges.h"
 #include "host/http/client.h"
 #include "host/vocabulary.h"
-#include "lab/drill/cues.h"
-#include "lab/drill/drill.h"
-#include "lab/drill/judges.h"
-#include "lab/nodes/faults.h"
-#include "lab/nodes/fleet.h"
-#include "lab/nodes/names.h"
-#include "lab/nodes/wires.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>

@@ -1,8 +1,8 @@
 // What the linter says of a running cluster: nothing of a sound one, and each fault at the server that shows it.
 
 #include "base/text.h"
-#include "deploy/rules/accepted.h"
-#include "deploy/rules/rule.h"
+#include "check/accepted.h"
+#include "check/rule.h"
 #include "running/check.h"
 #include "running_cluster.h"
 #include "support/registry.h"

@@ -1,6 +1,6 @@
 // What is asked of running servers, and what becomes of their answers.
 
-#include "deploy/rules/linter.h"
+#include "check/linter.h"
 #include "running/as_deployment.h"
 #include "running/discovery.h"
 #include "running/facts_reading.h"

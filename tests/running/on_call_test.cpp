@@ -1,8 +1,8 @@
 // What `check` says of the troubles that people bring, and that it stays quiet about what only looks like them.
 
 #include "changed_pair.h"
-#include "deploy/rules/coverage.h"
-#include "deploy/rules/needs.h"
+#include "check/coverage.h"
+#include "check/needs.h"
 #include "running/rules/live_rule.h"
 #include "support/registry.h"
 

@@ -1,8 +1,8 @@
 // A running pair as a cluster of one's own: it starts, what fired there fires here, and silences are there again.
 
 #include "base/text.h"
+#include "exercise/exercise.h"
 #include "host/vocabulary.h"
-#include "lab/exercise/exercise.h"
 #include "lab/session.h"
 #include "running/twin.h"
 #include "running_cluster.h"

@@ -53,8 +53,13 @@ private Q_SLOTS:
         const auto modules =
             QDir(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/engine").entryList(QDir::Dirs | QDir::NoDotAndDotDot);
         QVERIFY(modules.contains("base"));
+        // These modules share a test program with their main user, whose fixtures they need.
+        const QMap<QString, QString> sharedTests{{"exercise", "lab.exercise_format"}, {"cluster", "lab.faults"},
+            {"drill", "lab.drill"}, {"check", "deploy.rules"}, {"export", "deploy.exports"},
+            {"routetest", "deploy.route_tests"}, {"share", "deploy.links"}, {"analysis", "deploy.causes"}};
+        const auto tests = selectedBy("");
         for (const auto& name : modules)
-            QVERIFY2(targets.contains("test_" + name), qPrintable(name));
+            QVERIFY2(targets.contains("test_" + name) || tests.contains(sharedTests.value(name)), qPrintable(name));
         QVERIFY(!targets.contains("test_oracle"));
     }
 

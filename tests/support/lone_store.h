@@ -3,9 +3,9 @@
 // A store alone in the simulated world, with the flags of a lab, and a sender that writes to it by hand.
 
 #include "base/json.h"
+#include "cluster/nodes/store.h"
 #include "host/http/client.h"
 #include "host/world.h"
-#include "lab/nodes/store.h"
 #include "support/remote_write.h"
 
 #include <memory>

@@ -2,8 +2,8 @@
 
 // The folder of a cluster, loaded as a lab is and running in the simulated world, with what has happened there.
 
+#include "analysis/cluster/cluster.h"
 #include "base/json.h"
-#include "deploy/cluster/cluster.h"
 #include "host/vocabulary.h"
 #include "lab/session.h"
 

@@ -2,13 +2,13 @@
 
 // Links as the desktop makes them, for the tests of the engine, the window and the page.
 
-#include "deploy/causes/subject.h"
-#include "deploy/links/link_lab.h"
-#include "deploy/links/link_maker.h"
-#include "deploy/rules/lab_linter.h"
+#include "analysis/causes/subject.h"
+#include "check/lab_linter.h"
 #include "deploy/sources/source.h"
-#include "lab/drill/drill.h"
+#include "drill/drill.h"
 #include "lab/pilot/pilot.h"
+#include "share/link_lab.h"
+#include "share/link_maker.h"
 #include "support/drilled_pair.h"
 
 #include <QString>

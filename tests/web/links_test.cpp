@@ -1,8 +1,8 @@
 // Links that the desktop has made give the same trace in Chromium and in Firefox: the page shows the digest of its own
 // run, and that is the desktop's.
 
-#include "deploy/cluster/cluster.h"
-#include "deploy/links/link_text.h"
+#include "analysis/cluster/cluster.h"
+#include "share/link_text.h"
 #include "support/real_time.h"
 #include "support/sample_links.h"
 #include "web/built_page.h"

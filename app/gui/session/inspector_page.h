@@ -2,9 +2,9 @@
 
 // A page of the inspector at work. Which pages there are, and of what, is in page_table.cpp.
 
+#include "exercise/snapshot.h"
 #include "gui/session/node_mark.h"
 #include "gui/session/past_moment.h"
-#include "lab/exercise/snapshot.h"
 
 #include <QString>
 #include <QWidget>

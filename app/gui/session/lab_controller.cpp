@@ -1,12 +1,12 @@
 #include "gui/session/lab_controller.h"
 
-#include "deploy/links/link_lab.h"
+#include "cluster/nodes/faults.h"
 #include "gui/kit/widgets/shown_text.h"
 #include "gui/session/engine_worker.h"
-#include "lab/nodes/faults.h"
 #include "lab/runner/posted_alerts.h"
 #include "lab/runner/runner.h"
 #include "lab/words/event_words.h"
+#include "share/link_lab.h"
 
 #include <QPointer>
 

@@ -5,11 +5,11 @@
 // times a second. The window's thread runs no node code. Every view hears of the lab through here, and in the order in
 // which the picture can show it (gui/session/presentation.h).
 
+#include "exercise/snapshot.h"
 #include "gui/kit/platform/engine_thread.h"
 #include "gui/session/lab_access.h"
 #include "gui/session/presentation.h"
 #include "host/http/message.h"
-#include "lab/exercise/snapshot.h"
 #include "lab/journal/journal.h"
 #include "lab/session.h"
 

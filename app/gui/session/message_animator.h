@@ -6,7 +6,7 @@
 // brought once it has landed here.
 
 #include "host/trace.h"
-#include "lab/exercise/cluster_view.h"
+#include "exercise/cluster_view.h"
 #include "gui/kit/theme/shapes.h"
 
 #include <QString>

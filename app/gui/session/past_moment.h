@@ -2,8 +2,8 @@
 
 // One moment of the past as the panes show it: what was recorded of it, and what the trace tells up to there.
 
+#include "exercise/snapshot.h"
 #include "explain/deliveries.h"
-#include "lab/exercise/snapshot.h"
 
 #include <QByteArray>
 #include <QString>

@@ -10,8 +10,8 @@
 //
 // A plain value that is told the time; LabController owns it and gives the views what take() returns.
 
+#include "exercise/snapshot.h"
 #include "gui/session/message_animator.h"
-#include "lab/exercise/snapshot.h"
 
 #include <cstdint>
 #include <deque>

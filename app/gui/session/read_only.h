@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 
 #include <QString>
 

@@ -5,7 +5,7 @@
 //
 // The events of the same time are in EventModel.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 
 #include <QByteArray>
 

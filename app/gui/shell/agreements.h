@@ -1,7 +1,7 @@
 #pragma once
 
+#include "exercise/exercise.h"
 #include "host/world.h"
-#include "lab/exercise/exercise.h"
 
 #include <QString>
 

@@ -3,8 +3,8 @@
 // What the page of a lab has for a cluster of one's own, which has no steps: further nodes and findings in the guide's
 // place, "Fire an alert" in the inspector's. It also knows of every lab what would be lost with it.
 
-#include "lab/exercise/redesign.h"
-#include "lab/exercise/snapshot.h"
+#include "exercise/redesign.h"
+#include "exercise/snapshot.h"
 
 #include <QObject>
 

@@ -2,8 +2,8 @@
 
 // The menus over a node, a link, a machine and a zone: what can be done there now, from the lab's table of faults.
 
-#include "lab/exercise/snapshot.h"
-#include "lab/nodes/faults.h"
+#include "cluster/nodes/faults.h"
+#include "exercise/snapshot.h"
 
 #include <functional>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "deploy/causes/subject.h"
-#include "lab/drill/report.h"
+#include "analysis/causes/subject.h"
+#include "drill/report.h"
 
 #include <QObject>
 

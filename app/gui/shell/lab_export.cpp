@@ -1,6 +1,6 @@
 #include "gui/shell/lab_export.h"
 
-#include "deploy/sources/running_lab.h"
+#include "analysis/running_lab.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/learn/course/lab_info.h"

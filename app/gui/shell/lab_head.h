@@ -4,8 +4,8 @@
 // of an exercise it has the steps and little else. There, and in a small window, it also stands for the menu bar, and
 // what is seldom needed goes behind a button.
 
+#include "exercise/snapshot.h"
 #include "gui/workspace/panes/run_head.h"
-#include "lab/exercise/snapshot.h"
 
 class QComboBox;
 class QMenu;

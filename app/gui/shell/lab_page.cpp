@@ -1,7 +1,6 @@
 #include "gui/shell/lab_page.h"
 
 #include "base/durations.h"
-#include "deploy/links/link_lab.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/inspector/query/query_page.h"
@@ -35,6 +34,7 @@
 #include "gui/workspace/runs/runs_page.h"
 #include "gui/workspace/runs/variations.h"
 #include "gui/workspace/runs/worlds.h"
+#include "share/link_lab.h"
 
 #include <QSettings>
 #include <QStackedWidget>

@@ -3,10 +3,10 @@
 // A lab being worked on: the guide, or what builds a cluster of one's own; the panes of its run; and the head with time
 // and speed. What each of them does is in a class of its own; here they are put together, and here a lab begins.
 
+#include "exercise/snapshot.h"
 #include "gui/learn/course/lab_info.h"
 #include "gui/shell/lab_head.h"
 #include "gui/workspace/panes/run_panes.h"
-#include "lab/exercise/snapshot.h"
 
 #include <QWidget>
 

@@ -1,9 +1,6 @@
 #include "gui/shell/links.h"
 
 #include "common/report_file.h"
-#include "deploy/links/link_lab.h"
-#include "deploy/links/link_text.h"
-#include "deploy/links/link_words.h"
 #include "gui/kit/platform/frame.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/shown_text.h"
@@ -17,6 +14,9 @@
 #include "gui/shell/temporary_folder.h"
 #include "gui/shell/window_pages.h"
 #include "gui/workspace/recordings/recording_page.h"
+#include "share/link_lab.h"
+#include "share/link_text.h"
+#include "share/link_words.h"
 
 #include <utility>
 

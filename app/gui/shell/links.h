@@ -2,8 +2,8 @@
 
 // Links in the window: offers what is on the screen as one, and shows what one brings. docs/links.md tells the rest.
 
-#include "deploy/links/link_player.h"
 #include "gui/operate/sharing/link_work.h"
+#include "share/link_player.h"
 
 #include <QObject>
 

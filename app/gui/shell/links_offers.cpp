@@ -1,6 +1,5 @@
 // What of the screen can become a link.
 
-#include "deploy/links/link_lab.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/kit/widgets/lab_time.h"
@@ -17,6 +16,7 @@
 #include "gui/workspace/panes/rewind.h"
 #include "gui/workspace/recordings/recording_page.h"
 #include "lab/recording/go_on.h"
+#include "share/link_lab.h"
 
 #include <algorithm>
 

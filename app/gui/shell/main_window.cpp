@@ -1,6 +1,6 @@
 #include "gui/shell/main_window.h"
 
-#include "deploy/rules/lab_linter.h"
+#include "check/lab_linter.h"
 #include "gui/kit/platform/frame.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/button_accessible.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/nodes/faults.h"
+#include "cluster/nodes/faults.h"
 
 #include <QMenu>
 

@@ -1,6 +1,6 @@
 #include "gui/shell/own_clusters.h"
 
-#include "deploy/cluster/cluster.h"
+#include "analysis/cluster/cluster.h"
 #include "gui/kit/platform/abilities.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/platform/storage.h"

@@ -4,8 +4,8 @@
 // exercise the finished steps and what was written for its nodes, the last cluster of one's own, and the last lab that
 // was dropped. A desktop has none of this, and asks before anything is lost.
 
+#include "exercise/guide_view.h"
 #include "gui/shell/location.h"
-#include "lab/exercise/guide_view.h"
 #include "lab/session.h"
 
 #include <QCborMap>

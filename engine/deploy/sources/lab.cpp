@@ -1,9 +1,9 @@
 #include "deploy/sources/lab.h"
 
+#include "cluster/nodes/release.h"
 #include "deploy/paths.h"
 #include "deploy/sources/programs.h"
 #include "deploy/sources/source.h"
-#include "lab/nodes/release.h"
 
 #include <optional>
 #include <string>

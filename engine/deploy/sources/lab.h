@@ -3,7 +3,7 @@
 // A lab as the deployment that it describes: as written, without its timings and whatever happened while it ran.
 
 #include "deploy/deployment.h"
-#include "lab/exercise/exercise.h"
+#include "exercise/exercise.h"
 
 #include <string>
 #include <vector>

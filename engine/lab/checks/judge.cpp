@@ -2,7 +2,7 @@
 
 #include "base/human_duration.h"
 #include "base/words.h"
-#include "lab/exercise/vocabulary.h"
+#include "exercise/vocabulary.h"
 #include "lab/evidence/absence.h"
 #include "lab/evidence/general_causes.h"
 #include "lab/evidence/given_answers.h"

@@ -5,7 +5,7 @@
 // late that a failure may be its own, the check stays unknown for good and says so.
 
 #include "lab/evidence/evidence.h"
-#include "lab/exercise/verdict.h"
+#include "exercise/verdict.h"
 
 #include <string>
 

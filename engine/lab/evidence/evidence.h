@@ -6,9 +6,9 @@
 #include "base/json.h"
 #include "base/time.h"
 #include "lab/evidence/event_log.h"
-#include "lab/exercise/api_sample.h"
-#include "lab/exercise/exercise.h"
-#include "lab/exercise/lint_finding.h"
+#include "exercise/api_sample.h"
+#include "exercise/exercise.h"
+#include "exercise/lint_finding.h"
 
 #include <map>
 #include <optional>

@@ -3,8 +3,8 @@
 // What can spoil a step of any exercise, so that no lab has to write it down: a file that a node cannot read, a flag
 // that waits for a restart, a silence that nobody asked for. Each is read from the trace alone.
 
+#include "exercise/guide_view.h"
 #include "lab/evidence/evidence.h"
-#include "lab/exercise/guide_view.h"
 
 #include <vector>
 

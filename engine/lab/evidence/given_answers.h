@@ -2,8 +2,8 @@
 
 // What the student has said to a question.
 
+#include "exercise/question.h"
 #include "lab/evidence/evidence.h"
-#include "lab/exercise/question.h"
 
 #include <string>
 #include <vector>

@@ -1,6 +1,6 @@
 #include "lab/journal/again.h"
 
-#include "lab/exercise/exercise.h"
+#include "exercise/exercise.h"
 #include "lab/runner/runner.h"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 #include "lab/journal/journal.h"
 
 #include "base/json.h"
+#include "cluster/nodes/fleet.h"
+#include "cluster/nodes/kinds.h"
 #include "lab/journal/fields.h"
-#include "lab/nodes/fleet.h"
-#include "lab/nodes/kinds.h"
 
 #include <algorithm>
 #include <array>

@@ -8,9 +8,9 @@
 //     const auto text = journal::toJson(session->journal());
 //     auto again = journal::repeat(*journal::journalFrom(text), session->place(), options); // repeat.h
 
+#include "cluster/nodes/faults.h"
 #include "host/http/message.h"
 #include "host/trace.h"
-#include "lab/nodes/faults.h"
 #include "lab/runner/posted_alerts.h"
 #include "lab/saved_run.h"
 #include "lab/session.h"

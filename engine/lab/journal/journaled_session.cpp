@@ -1,8 +1,8 @@
 #include "lab/journal/journaled_session.h"
 
+#include "exercise/exercise.h"
 #include "host/steps.h"
 #include "host/vocabulary.h"
-#include "lab/exercise/exercise.h"
 
 namespace halab::lab::journal {
 

@@ -5,7 +5,7 @@
 //
 // Call it between two events: not from the answer to a request, which comes within one.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "lab/journal/journal.h"
 
 #include <memory>

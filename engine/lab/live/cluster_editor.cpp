@@ -1,10 +1,10 @@
 #include "lab/live/cluster_editor.h"
 
-#include "lab/cluster/design.h"
-#include "lab/cluster/growth.h"
-#include "lab/cluster/vocabulary.h"
+#include "cluster/design/design.h"
+#include "cluster/design/growth.h"
+#include "cluster/design/vocabulary.h"
+#include "cluster/nodes/fleet.h"
 #include "lab/live/session_view.h"
-#include "lab/nodes/fleet.h"
 
 #include <algorithm>
 

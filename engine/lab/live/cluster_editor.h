@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/exercise/exercise.h"
+#include "exercise/exercise.h"
 #include "lab/session.h"
 
 #include <map>

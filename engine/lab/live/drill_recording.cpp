@@ -1,7 +1,7 @@
 #include "lab/live/drill_recording.h"
 
-#include "lab/cluster/lab_text.h"
-#include "lab/drill/cues.h"
+#include "cluster/design/lab_text.h"
+#include "drill/cues.h"
 #include "lab/recording/recording.h"
 #include "lab/session.h"
 

@@ -3,7 +3,7 @@
 // The run of a drill's finding as a recording (recording/recording.h), which the window and the web page open.
 
 #include "base/result.h"
-#include "lab/drill/scenario.h"
+#include "drill/scenario.h"
 
 #include <functional>
 #include <optional>

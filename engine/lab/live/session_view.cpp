@@ -4,12 +4,12 @@
 #include "base/durations.h"
 #include "base/rfc3339.h"
 #include "base/words.h"
+#include "cluster/nodes/kinds.h"
+#include "cluster/nodes/kubernetes/controller.h"
+#include "cluster/nodes/names.h"
 #include "explain/group_history.h"
 #include "host/vocabulary.h"
 #include "lab/loading/theory.h"
-#include "lab/nodes/kinds.h"
-#include "lab/nodes/kubernetes/controller.h"
-#include "lab/nodes/names.h"
 
 #include <algorithm>
 #include <cmath>

@@ -3,15 +3,15 @@
 // What a session shows of its nodes and links, folded from the trace and from the nodes' own answers. It only looks:
 // in a simulated world it asks the nodes nothing, or a run would depend on who has looked at it when.
 
+#include "cluster/nodes/fleet.h"
+#include "cluster/nodes/poller.h"
+#include "cluster/nodes/wires.h"
+#include "cluster/nodes/wiring.h"
+#include "exercise/snapshot.h"
 #include "explain/deliveries.h"
 #include "explain/notification_judge.h"
 #include "lab/evidence/evidence.h"
-#include "lab/exercise/snapshot.h"
 #include "lab/live/newest_alert.h"
-#include "lab/nodes/fleet.h"
-#include "lab/nodes/poller.h"
-#include "lab/nodes/wires.h"
-#include "lab/nodes/wiring.h"
 
 #include <map>
 #include <string>

@@ -3,8 +3,8 @@
 // Where a lab's time stands still by itself: at the next event that somebody asked for (RunUntil), and at the pauses
 // that the exercise has placed in its current step.
 
+#include "exercise/snapshot.h"
 #include "lab/evidence/evidence.h"
-#include "lab/exercise/snapshot.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
 

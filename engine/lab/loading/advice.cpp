@@ -2,10 +2,10 @@
 
 #include "base/durations.h"
 #include "base/yaml.h"
+#include "cluster/nodes/linter.h"
 #include "host/vocabulary.h"
 #include "lab/loading/readable.h"
 #include "lab/loading/theory.h"
-#include "lab/nodes/linter.h"
 
 #include <algorithm>
 #include <optional>

@@ -3,7 +3,7 @@
 // What experience has against an author's values: combinations that each broke a lesson while exercises were measured
 // beside the real programs. A lab may want one of them, and says so in a comment: # halab: allow RULE
 
-#include "lab/exercise/exercise.h"
+#include "exercise/exercise.h"
 
 #include <string>
 #include <string_view>

@@ -1,8 +1,8 @@
 #include "lab/loading/course.h"
 
 #include "base/words.h"
-#include "lab/exercise/lab_files.h"
-#include "lab/exercise/map_reader.h"
+#include "exercise/lab_files.h"
+#include "exercise/map_reader.h"
 
 #include <algorithm>
 #include <set>

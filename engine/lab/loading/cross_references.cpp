@@ -2,11 +2,11 @@
 
 #include "base/durations.h"
 #include "base/text.h"
-#include "lab/exercise/question.h"
+#include "exercise/question.h"
 #include "lab/loading/theory.h"
-#include "lab/nodes/faults.h"
-#include "lab/nodes/kinds.h"
-#include "lab/nodes/linter.h"
+#include "cluster/nodes/faults.h"
+#include "cluster/nodes/kinds.h"
+#include "cluster/nodes/linter.h"
 
 #include <algorithm>
 #include <array>

@@ -4,8 +4,8 @@
 #include "base/file_path.h"
 #include "base/hash.h"
 #include "base/text.h"
+#include "exercise/lab_files.h"
 #include "host/world.h"
-#include "lab/exercise/lab_files.h"
 #include "lab/loading/loader.h"
 
 #include <algorithm>

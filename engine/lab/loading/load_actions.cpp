@@ -1,7 +1,7 @@
 // What “solve”, “play” and “setup” do, an action an entry.
 
+#include "cluster/nodes/faults.h"
 #include "lab/loading/loading.h"
-#include "lab/nodes/faults.h"
 
 #include <array>
 

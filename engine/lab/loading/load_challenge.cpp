@@ -1,8 +1,8 @@
 // “moves” and “lost” of a step of the kind “challenge”.
 
 #include "base/text.h"
+#include "cluster/nodes/faults.h"
 #include "lab/loading/loading.h"
-#include "lab/nodes/faults.h"
 
 #include <algorithm>
 

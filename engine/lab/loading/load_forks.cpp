@@ -1,11 +1,11 @@
 // What can be tried in another run: “forks” at the end of an exercise, and the “slider” of a step.
 
 #include "base/durations.h"
-#include "lab/exercise/substitute.h"
+#include "cluster/nodes/kinds.h"
+#include "exercise/substitute.h"
 #include "lab/loading/loading.h"
 #include "lab/loading/theory.h"
 #include "lab/loading/variation.h"
-#include "lab/nodes/kinds.h"
 
 #include <algorithm>
 

@@ -1,10 +1,10 @@
 #include "alertmanager/traits.h"
 #include "host/address.h"
 #include "lab/loading/loading.h"
-#include "lab/exercise/substitute.h"
-#include "lab/nodes/kinds.h"
-#include "lab/nodes/kubernetes/api_node.h"
-#include "lab/nodes/names.h"
+#include "exercise/substitute.h"
+#include "cluster/nodes/kinds.h"
+#include "cluster/nodes/kubernetes/api_node.h"
+#include "cluster/nodes/names.h"
 #include "prometheus/traits.h"
 
 #include <algorithm>

@@ -2,9 +2,9 @@
 
 #include "base/text.h"
 #include "base/words.h"
-#include "lab/exercise/lab_files.h"
+#include "exercise/lab_files.h"
 #include "lab/loading/loading.h"
-#include "lab/nodes/kinds.h"
+#include "cluster/nodes/kinds.h"
 
 #include <algorithm>
 #include <set>

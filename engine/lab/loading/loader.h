@@ -5,7 +5,7 @@
 
 #include "base/result.h"
 #include "host/disk.h"
-#include "lab/exercise/exercise.h"
+#include "exercise/exercise.h"
 
 #include <map>
 #include <string>

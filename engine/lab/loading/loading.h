@@ -3,9 +3,9 @@
 // The parts of the loader (loader.h), one a section of the file. Each complains into the
 // Reading and goes on, so that an author sees every mistake at once.
 
-#include "lab/exercise/exercise.h"
-#include "lab/exercise/lab_files.h"
-#include "lab/exercise/map_reader.h"
+#include "exercise/exercise.h"
+#include "exercise/lab_files.h"
+#include "exercise/map_reader.h"
 
 namespace halab::lab::loading {
 

@@ -3,9 +3,9 @@
 #include "base/letters.h"
 #include "base/url.h"
 #include "base/yaml.h"
+#include "cluster/nodes/kinds.h"
+#include "cluster/nodes/names.h"
 #include "host/address.h"
-#include "lab/nodes/kinds.h"
-#include "lab/nodes/names.h"
 
 #include <algorithm>
 #include <array>

@@ -2,8 +2,8 @@
 
 // What opening a lab brings about on this machine, for people to read before they open one from elsewhere.
 
+#include "exercise/exercise.h"
 #include "host/world.h"
-#include "lab/exercise/exercise.h"
 
 #include <string>
 #include <vector>

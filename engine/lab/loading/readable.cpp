@@ -1,7 +1,7 @@
 #include "lab/loading/readable.h"
 
 #include "base/ascii.h"
-#include "lab/exercise/code_blocks.h"
+#include "exercise/code_blocks.h"
 
 #include <algorithm>
 #include <array>

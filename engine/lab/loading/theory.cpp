@@ -3,7 +3,7 @@
 #include "base/durations.h"
 #include "base/yaml.h"
 #include "host/vocabulary.h"
-#include "lab/nodes/faults.h"
+#include "cluster/nodes/faults.h"
 
 #include <algorithm>
 

@@ -3,8 +3,8 @@
 // When things can happen at all, computed from the nodes' configurations: what the windows of
 // an exercise have to contain.
 
-#include "lab/exercise/exercise.h"
-#include "lab/exercise/intervals.h"
+#include "exercise/exercise.h"
+#include "exercise/intervals.h"
 
 #include <optional>
 #include <string_view>

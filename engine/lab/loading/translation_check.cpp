@@ -2,7 +2,7 @@
 
 #include "base/text.h"
 #include "base/yaml.h"
-#include "lab/exercise/question.h"
+#include "exercise/question.h"
 
 #include <algorithm>
 #include <set>

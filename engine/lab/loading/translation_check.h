@@ -2,7 +2,7 @@
 
 // What is missing in a translation, and what is odd about it.
 
-#include "lab/exercise/exercise.h"
+#include "exercise/exercise.h"
 #include "lab/loading/course.h"
 
 #include <string>

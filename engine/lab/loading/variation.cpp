@@ -1,8 +1,8 @@
 #include "lab/loading/variation.h"
 
-#include "lab/exercise/substitute.h"
+#include "cluster/nodes/kinds.h"
+#include "exercise/substitute.h"
 #include "lab/loading/loader.h"
-#include "lab/nodes/kinds.h"
 
 #include <algorithm>
 

@@ -2,8 +2,8 @@
 
 // An exercise as it is for a “What if”, or for one value of a slider. pilot/variation_run.h plays it.
 
+#include "exercise/exercise.h"
 #include "host/disk.h"
-#include "lab/exercise/exercise.h"
 
 namespace halab::lab {
 

@@ -1,6 +1,6 @@
 #include "lab/pilot/pilot.h"
 
-#include "lab/exercise/exercise.h"
+#include "exercise/exercise.h"
 #include "lab/pilot/rehearsal.h"
 #include "lab/runner/runner.h"
 

@@ -1,7 +1,7 @@
 #include "lab/pilot/rehearsal.h"
 
 #include "base/words.h"
-#include "lab/exercise/exercise.h"
+#include "exercise/exercise.h"
 #include "lab/pilot/solving.h"
 #include "lab/runner/runner.h"
 

@@ -1,6 +1,6 @@
 #include "lab/pilot/resumer.h"
 
-#include "lab/exercise/question.h"
+#include "exercise/question.h"
 #include "lab/runner/runner.h"
 #include "lab/runner/solver.h"
 

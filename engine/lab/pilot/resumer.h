@@ -3,8 +3,8 @@
 // Brings somebody who comes back to the step that they had left: does the `solve` of each finished step once more, with
 // the student's own answers, and gives the points back. It plays faster; only waiting is sped up.
 
+#include "exercise/exercise.h"
 #include "host/world.h"
-#include "lab/exercise/exercise.h"
 #include "lab/saved_run.h"
 
 namespace halab::lab {

@@ -1,6 +1,6 @@
 #include "lab/pilot/setup.h"
 
-#include "lab/nodes/faults.h"
+#include "cluster/nodes/faults.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 
 // What a lab does before the first step, for the student to find out (`setup` in lab.yaml).
 
-#include "lab/exercise/exercise.h"
+#include "exercise/exercise.h"
 #include "lab/runner/solver.h"
 
 namespace halab::lab {

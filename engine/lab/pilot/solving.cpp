@@ -1,7 +1,7 @@
 #include "lab/pilot/solving.h"
 
 #include "base/words.h"
-#include "lab/exercise/exercise.h"
+#include "exercise/exercise.h"
 #include "lab/runner/runner.h"
 
 #include <algorithm>

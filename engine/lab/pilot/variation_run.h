@@ -3,7 +3,7 @@
 // Plays a “What if”, or one value of a slider, in a simulated lab of its own. It knows nothing of the student's run, so
 // it cannot change it. The steps before its own are done by the lab's solutions.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "lab/loading/variation.h"
 #include "lab/session.h"
 

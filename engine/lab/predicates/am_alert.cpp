@@ -1,7 +1,7 @@
 // am.alert: {at, match, state, equal_on, count, exactly}: an alert that an Alertmanager holds.
 
+#include "exercise/intervals.h"
 #include "host/vocabulary.h"
-#include "lab/exercise/intervals.h"
 #include "lab/predicates/answers.h"
 #include "lab/predicates/of_nodes.h"
 #include "lab/predicates/table.h"

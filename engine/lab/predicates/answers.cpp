@@ -1,6 +1,6 @@
 #include "lab/predicates/answers.h"
 
-#include "lab/exercise/map_reader.h"
+#include "exercise/map_reader.h"
 
 namespace halab::lab {
 

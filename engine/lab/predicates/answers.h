@@ -2,8 +2,8 @@
 
 // What predicates share that read the nodes' answers: how things are says their HTTP API, since when says the trace.
 
+#include "exercise/predicate.h"
 #include "lab/evidence/evidence.h"
-#include "lab/exercise/predicate.h"
 
 #include <map>
 #include <optional>

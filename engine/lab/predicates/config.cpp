@@ -4,9 +4,9 @@
 // known, so “not” does not hold of it either.
 
 #include "base/durations.h"
-#include "lab/exercise/documents.h"
-#include "lab/exercise/substitute.h"
-#include "lab/nodes/kinds.h"
+#include "cluster/nodes/kinds.h"
+#include "exercise/documents.h"
+#include "exercise/substitute.h"
 #include "lab/predicates/in_use.h"
 #include "lab/predicates/of_nodes.h"
 #include "lab/predicates/table.h"

@@ -2,11 +2,11 @@
 // reads only the trace, so a recording is judged without another drill.
 
 #include "base/words.h"
+#include "drill/failure.h"
+#include "drill/promise.h"
+#include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
-#include "lab/drill/failure.h"
-#include "lab/drill/promise.h"
 #include "lab/evidence/evidence.h"
-#include "lab/exercise/vocabulary.h"
 #include "lab/loading/loading.h"
 #include "lab/predicates/table.h"
 

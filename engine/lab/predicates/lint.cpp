@@ -1,9 +1,9 @@
 // lint: {rules, except, level, in_use}: the linter has nothing against the nodes, as their files and flags are now;
 // with in_use they have read them, too. While a node cannot load its file, nothing is known about that file.
 
+#include "cluster/nodes/linter.h"
+#include "exercise/map_reader.h"
 #include "lab/evidence/absence.h"
-#include "lab/exercise/map_reader.h"
-#include "lab/nodes/linter.h"
 #include "lab/predicates/in_use.h"
 #include "lab/predicates/table.h"
 

@@ -1,7 +1,7 @@
 // metric: {at, name, op, value}: a number on a node's /metrics; the sum where several series fit.
 
+#include "cluster/nodes/kinds.h"
 #include "exposition/text_parser.h"
-#include "lab/nodes/kinds.h"
 #include "lab/predicates/answers.h"
 #include "lab/predicates/of_nodes.h"
 #include "lab/predicates/table.h"

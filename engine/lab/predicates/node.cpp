@@ -1,7 +1,7 @@
 // node: {name, state}: what a node does now.
 
+#include "cluster/nodes/kinds.h"
 #include "lab/evidence/absence.h"
-#include "lab/nodes/kinds.h"
 #include "lab/predicates/answers.h"
 #include "lab/predicates/of_nodes.h"
 #include "lab/predicates/table.h"

@@ -1,7 +1,7 @@
 #include "lab/predicates/notification.h"
 
+#include "exercise/intervals.h"
 #include "host/vocabulary.h"
-#include "lab/exercise/intervals.h"
 #include "lab/predicates/of_nodes.h"
 #include "lab/predicates/table.h"
 

@@ -2,7 +2,7 @@
 
 // notification: {receiver, status, match, from, reason, alerts}: a receiver was told something.
 
-#include "lab/exercise/map_reader.h"
+#include "exercise/map_reader.h"
 #include "lab/predicates/occurrence.h"
 
 namespace halab::lab {

@@ -2,8 +2,8 @@
 
 // What happens, and can be counted: events of one kind that fit.
 
+#include "exercise/predicate.h"
 #include "lab/evidence/evidence.h"
-#include "lab/exercise/predicate.h"
 
 namespace halab::lab {
 

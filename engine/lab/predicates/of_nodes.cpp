@@ -1,6 +1,6 @@
 #include "lab/predicates/of_nodes.h"
 
-#include "lab/exercise/map_reader.h"
+#include "exercise/map_reader.h"
 
 #include <algorithm>
 

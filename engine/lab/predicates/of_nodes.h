@@ -3,8 +3,8 @@
 // What can be asked of a node, and so of several: it has to be true of all of them, of one where they are "any", or of
 // so many as `exactly` says.
 
+#include "exercise/predicate.h"
 #include "lab/evidence/evidence.h"
-#include "lab/exercise/predicate.h"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 // prom.alert: {at, match, state}: an alert of a Prometheus' rules.
 
+#include "exercise/intervals.h"
 #include "host/vocabulary.h"
-#include "lab/exercise/intervals.h"
 #include "lab/predicates/answers.h"
 #include "lab/predicates/of_nodes.h"
 #include "lab/predicates/table.h"

@@ -2,7 +2,7 @@
 
 #include "base/gotext.h"
 #include "base/url.h"
-#include "lab/nodes/kinds.h"
+#include "cluster/nodes/kinds.h"
 #include "lab/predicates/answers.h"
 #include "lab/predicates/of_nodes.h"
 #include "lab/predicates/table.h"

@@ -3,7 +3,7 @@
 
 #include "base/text.h"
 #include "base/url.h"
-#include "lab/exercise/documents.h"
+#include "exercise/documents.h"
 #include "lab/predicates/answers.h"
 #include "lab/predicates/of_nodes.h"
 #include "lab/predicates/table.h"

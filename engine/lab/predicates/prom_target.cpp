@@ -1,7 +1,7 @@
 // prom.target: {at, instance, health}: whether a Prometheus can scrape something.
 
+#include "exercise/intervals.h"
 #include "host/vocabulary.h"
-#include "lab/exercise/intervals.h"
 #include "lab/predicates/answers.h"
 #include "lab/predicates/of_nodes.h"
 #include "lab/predicates/table.h"

@@ -2,8 +2,8 @@
 
 // All kinds of predicates, by their words. A new one is a file in this folder and a line here and in table.cpp.
 
-#include "lab/exercise/map_reader.h"
-#include "lab/exercise/predicate.h"
+#include "exercise/map_reader.h"
+#include "exercise/predicate.h"
 
 #include <span>
 #include <string_view>

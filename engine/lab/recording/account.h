@@ -3,7 +3,7 @@
 // What there is to tell of a recorded run, for a report: step by step what was asked, done and seen, the points with
 // their reasons, and the moments at which it was decided.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "lab/recording/recording.h"
 
 #include <cstddef>

@@ -2,7 +2,7 @@
 
 // The picture of a recorded run. A recording has its changes; this is what they make.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "lab/recording/recording.h"
 
 namespace halab::lab {

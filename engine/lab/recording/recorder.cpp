@@ -2,8 +2,8 @@
 
 #include "base/gotext.h"
 #include "base/yaml.h"
+#include "exercise/translation.h"
 #include "host/vocabulary.h"
-#include "lab/exercise/translation.h"
 
 #include <utility>
 

@@ -6,10 +6,10 @@
 // docs/recordings.md has the format; recorder.h writes it.
 
 #include "base/result.h"
+#include "exercise/cluster_view.h"
+#include "exercise/exercise.h"
+#include "exercise/verdict.h"
 #include "host/disk.h"
-#include "lab/exercise/cluster_view.h"
-#include "lab/exercise/exercise.h"
-#include "lab/exercise/verdict.h"
 #include "lab/runner/order.h"
 
 #include <cstdint>

@@ -3,8 +3,8 @@
 // Takes down a run, a line at a time, packed at once. What is as it was before is not written again.
 
 #include "base/gzip_stream.h"
+#include "exercise/snapshot.h"
 #include "lab/evidence/evidence.h"
-#include "lab/exercise/snapshot.h"
 #include "lab/recording/recording.h"
 
 #include <map>

@@ -1,6 +1,6 @@
 #include "lab/recording/view_lines.h"
 
-#include "lab/nodes/kinds.h"
+#include "cluster/nodes/kinds.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #include "lab/runner/asked_for.h"
 
+#include "cluster/nodes/faults.h"
 #include "host/vocabulary.h"
-#include "lab/nodes/faults.h"
 
 #include <algorithm>
 #include <map>

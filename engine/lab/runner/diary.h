@@ -3,8 +3,8 @@
 // What happened in each step: what the lab did where it solved the step, and what the step said where the student went
 // a wrong way.
 
+#include "exercise/guide_view.h"
 #include "host/trace.h"
-#include "lab/exercise/guide_view.h"
 
 #include <map>
 #include <optional>

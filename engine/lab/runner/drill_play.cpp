@@ -4,8 +4,8 @@
 #include "base/text.h"
 #include "base/words.h"
 #include "base/yaml.h"
-#include "lab/exercise/substitute.h"
-#include "lab/exercise/vocabulary.h"
+#include "exercise/substitute.h"
+#include "exercise/vocabulary.h"
 
 #include <utility>
 

@@ -3,9 +3,9 @@
 // The action `drill`: a brief drill of a copy of the lab's nodes, with their files and flags as they are now. It
 // computes in short steps, so that the lab and its window go on meanwhile, and writes what it finds into the trace.
 
+#include "drill/drill.h"
+#include "exercise/exercise.h"
 #include "host/host.h"
-#include "lab/drill/drill.h"
-#include "lab/exercise/exercise.h"
 
 #include <functional>
 

@@ -1,9 +1,9 @@
 #include "lab/runner/leftovers.h"
 
 #include "base/words.h"
+#include "cluster/nodes/faults.h"
 #include "host/vocabulary.h"
 #include "lab/evidence/absence.h"
-#include "lab/nodes/faults.h"
 #include "lab/words/event_words.h"
 
 #include <algorithm>

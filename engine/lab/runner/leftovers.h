@@ -3,8 +3,8 @@
 // What a student has switched off although no step asked for it: a node that is away, a link that is cut. It may spoil
 // this step or a later one, and the texts of their checks cannot know that.
 
+#include "exercise/guide_view.h"
 #include "lab/evidence/evidence.h"
-#include "lab/exercise/guide_view.h"
 
 #include <functional>
 #include <vector>

@@ -2,10 +2,10 @@
 
 #include "base/text.h"
 #include "base/words.h"
+#include "cluster/nodes/faults.h"
+#include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
 #include "lab/checks/judge.h"
-#include "lab/exercise/vocabulary.h"
-#include "lab/nodes/faults.h"
 
 #include <algorithm>
 #include <numeric>

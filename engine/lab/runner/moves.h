@@ -3,8 +3,8 @@
 // What a student has done in a challenge, and whether that has lost it. It reads only the trace and the nodes' files,
 // so a recording says the same. A challenge stays lost until it begins again, in a new run.
 
+#include "exercise/guide_view.h"
 #include "lab/evidence/evidence.h"
-#include "lab/exercise/guide_view.h"
 
 #include <string>
 #include <vector>

@@ -3,8 +3,8 @@
 // Alerts that the lab posts itself: once, or again and again as a Prometheus does, which repeats what fires and says at
 // last when it ended.
 
+#include "exercise/cluster_view.h"
 #include "host/clock.h"
-#include "lab/exercise/cluster_view.h"
 #include "lab/session.h"
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "exercise/question.h"
 #include "lab/checks/judge.h"
-#include "lab/exercise/question.h"
 
 #include <string>
 #include <vector>

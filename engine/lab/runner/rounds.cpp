@@ -1,6 +1,6 @@
 #include "lab/runner/rounds.h"
 
-#include "lab/exercise/vocabulary.h"
+#include "exercise/vocabulary.h"
 #include "lab/predicates/occurrence.h"
 
 #include <algorithm>

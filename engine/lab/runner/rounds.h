@@ -3,8 +3,8 @@
 // The rounds of one step (`rounds` in lab.yaml): each has checks of its own, whose clock begins with the round's first
 // event that fits. They may be played again and again; the last trial counts.
 
+#include "exercise/guide_view.h"
 #include "lab/checks/judge.h"
-#include "lab/exercise/guide_view.h"
 
 #include <map>
 #include <string>

@@ -8,7 +8,7 @@
 // that fits its anchor: each is an attempt (step_attempt.h).
 
 #include "lab/checks/judge.h"
-#include "lab/exercise/guide_view.h"
+#include "exercise/guide_view.h"
 #include "lab/runner/diary.h"
 #include "lab/runner/moves.h"
 #include "lab/runner/order.h"

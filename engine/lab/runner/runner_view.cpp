@@ -6,8 +6,8 @@
 #include "base/words.h"
 #include "host/vocabulary.h"
 #include "lab/evidence/given_answers.h"
-#include "lab/exercise/vocabulary.h"
-#include "lab/nodes/linter.h"
+#include "exercise/vocabulary.h"
+#include "cluster/nodes/linter.h"
 #include "lab/runner/step_forms.h"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 // requests to their public APIs. The verdict still comes from the checks.
 
 #include "host/clock.h"
-#include "lab/exercise/action.h"
+#include "exercise/action.h"
 #include "lab/runner/posted_alerts.h"
 #include "lab/session.h"
 

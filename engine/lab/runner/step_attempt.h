@@ -5,8 +5,8 @@
 // It changes in two ways, and each is a table in step_attempt.cpp: note() moves it to another phase, and restart()
 // begins the next attempt. The Runner decides when.
 
+#include "exercise/guide_view.h"
 #include "lab/checks/judge.h"
-#include "lab/exercise/guide_view.h"
 
 #include <map>
 #include <optional>

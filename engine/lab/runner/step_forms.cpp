@@ -1,9 +1,9 @@
 #include "lab/runner/step_forms.h"
 
 #include "base/text.h"
+#include "exercise/choice_place.h"
+#include "exercise/exercise.h"
 #include "lab/evidence/evidence.h"
-#include "lab/exercise/choice_place.h"
-#include "lab/exercise/exercise.h"
 
 #include <algorithm>
 #include <utility>

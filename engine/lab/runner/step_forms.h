@@ -2,7 +2,7 @@
 
 // What the window's forms propose for a step. No lab has to say it: it follows from the step's `solve`.
 
-#include "lab/exercise/guide_view.h"
+#include "exercise/guide_view.h"
 
 namespace halab::lab {
 

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "exercise/guide_view.h"
 #include "lab/checks/judge.h"
-#include "lab/exercise/guide_view.h"
 
 #include <vector>
 

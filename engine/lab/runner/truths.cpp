@@ -1,7 +1,7 @@
 #include "lab/runner/truths.h"
 
+#include "exercise/question.h"
 #include "lab/evidence/given_answers.h"
-#include "lab/exercise/question.h"
 #include "lab/runner/reasons.h"
 #include "lab/runner/time_sum.h"
 

@@ -2,8 +2,8 @@
 
 // What has come of the students' predictions: found in the checks that a question names, and kept.
 
+#include "exercise/guide_view.h"
 #include "lab/checks/judge.h"
-#include "lab/exercise/guide_view.h"
 
 #include <functional>
 #include <map>

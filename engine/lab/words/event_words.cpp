@@ -2,13 +2,13 @@
 
 #include "base/human_duration.h"
 #include "base/words.h"
+#include "cluster/design/vocabulary.h"
+#include "cluster/nodes/faults.h"
+#include "exercise/vocabulary.h"
 #include "explain/words.h"
 #include "host/reason_words.h"
 #include "host/vocabulary.h"
 #include "lab/checks/judge.h"
-#include "lab/cluster/vocabulary.h"
-#include "lab/exercise/vocabulary.h"
-#include "lab/nodes/faults.h"
 
 #include <algorithm>
 #include <array>

@@ -1,9 +1,9 @@
 #include "lab/words/step_story.h"
 
 #include "base/words.h"
+#include "cluster/design/vocabulary.h"
+#include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
-#include "lab/cluster/vocabulary.h"
-#include "lab/exercise/vocabulary.h"
 #include "lab/words/event_words.h"
 
 #include <algorithm>

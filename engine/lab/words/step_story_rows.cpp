@@ -1,8 +1,8 @@
 // What is shown of the story: its rows, and the period of its time axis.
 
 #include "base/words.h"
+#include "exercise/vocabulary.h"
 #include "explain/group_history.h"
-#include "lab/exercise/vocabulary.h"
 #include "lab/words/event_words.h"
 #include "lab/words/step_story.h"
 

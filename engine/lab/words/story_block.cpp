@@ -2,10 +2,10 @@
 
 #include "base/human_duration.h"
 #include "base/words.h"
+#include "cluster/design/vocabulary.h"
+#include "exercise/vocabulary.h"
 #include "explain/words.h"
 #include "host/vocabulary.h"
-#include "lab/cluster/vocabulary.h"
-#include "lab/exercise/vocabulary.h"
 #include "lab/words/event_words.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // The way of an alert: from every Prometheus to every Alertmanager, and from there to a person.
 
 #include "base/words.h"
-#include "deploy/rules/families.h"
+#include "check/families.h"
 #include "model/heartbeat.h"
 #include "running/rules/live_rule.h"
 #include "running/signs.h"

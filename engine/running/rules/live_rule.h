@@ -3,7 +3,7 @@
 // Rules that need a running cluster: they compare what its servers say of themselves. Each has its texts as a rule of
 // the linter, some share those of one that looks for the same in files, and its findings are the linter's.
 
-#include "deploy/rules/rule.h"
+#include "check/rule.h"
 #include "running/facts.h"
 #include "running/observation.h"
 

@@ -1,6 +1,6 @@
 #include "base/durations.h"
 #include "base/words.h"
-#include "deploy/rules/families.h"
+#include "check/families.h"
 #include "running/rules/live_rule.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // What the Alertmanagers of one cluster should all know.
 
 #include "base/words.h"
-#include "deploy/rules/families.h"
+#include "check/families.h"
 #include "running/discovery.h"
 #include "running/rules/live_rule.h"
 #include "running/signs.h"

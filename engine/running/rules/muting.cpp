@@ -4,7 +4,7 @@
 #include "base/ascii.h"
 #include "base/rfc3339.h"
 #include "base/words.h"
-#include "deploy/rules/server_facts.h"
+#include "check/server_facts.h"
 #include "deploy/yaml_values.h"
 #include "model/heartbeat.h"
 #include "running/rules/live_rule.h"

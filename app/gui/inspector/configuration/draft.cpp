@@ -1,8 +1,8 @@
 #include "gui/inspector/configuration/draft.h"
 
+#include "cluster/nodes/kinds.h"
 #include "gui/inspector/configuration/plain_sentence.h"
 #include "gui/kit/widgets/shown_text.h"
-#include "lab/nodes/kinds.h"
 
 #include <algorithm>
 

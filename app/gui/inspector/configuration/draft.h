@@ -3,7 +3,7 @@
 // What is written for one node, beside what the node has and what the lab gave it. Pure: settings and words go in,
 // commands come out.
 
-#include "lab/nodes/faults.h"
+#include "cluster/nodes/faults.h"
 #include "lab/session.h"
 
 #include <QList>

@@ -1,9 +1,9 @@
 #include "gui/inspector/configuration/file_completions.h"
 
+#include "cluster/nodes/kinds.h"
 #include "gui/inspector/configuration/known_keys.h"
 #include "gui/inspector/configuration/written_expression.h"
 #include "gui/inspector/configuration/yaml_place.h"
-#include "lab/nodes/kinds.h"
 #include "prometheus/traits.h"
 
 #include <QCoreApplication>

@@ -3,7 +3,7 @@
 // What is wrong with a file, in the words of the program that will read it. Quick and bounded: it is asked while
 // somebody types.
 
-#include "lab/exercise/node_state.h"
+#include "exercise/node_state.h"
 
 #include <QList>
 #include <QMap>

@@ -1,10 +1,10 @@
 #include "gui/inspector/configuration/flag_list.h"
 
+#include "cluster/nodes/kinds.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/elided_label.h"
 #include "gui/kit/widgets/settled_layout.h"
-#include "lab/nodes/kinds.h"
 
 #include <QHBoxLayout>
 #include <QLineEdit>

@@ -3,7 +3,7 @@
 // The keys that the two servers' files may have, by the block in which they stand, with what they mean.
 
 #include "base/time.h"
-#include "lab/exercise/node_state.h"
+#include "exercise/node_state.h"
 
 #include <QList>
 #include <QString>

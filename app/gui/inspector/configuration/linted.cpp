@@ -1,11 +1,11 @@
 #include "gui/inspector/configuration/linted.h"
 
-#include "deploy/rules/linter.h"
+#include "check/linter.h"
+#include "cluster/nodes/kinds.h"
+#include "cluster/nodes/linter.h"
 #include "deploy/sources/lab.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
-#include "lab/nodes/kinds.h"
-#include "lab/nodes/linter.h"
 
 #include <QCoreApplication>
 

@@ -3,10 +3,10 @@
 // What the linter says about all nodes of a lab together, with what is written for them. Pure: it is asked beside the
 // window's thread, while somebody types.
 
+#include "exercise/lint_finding.h"
+#include "exercise/node_state.h"
 #include "gui/inspector/configuration/draft.h"
 #include "gui/inspector/configuration/findings.h"
-#include "lab/exercise/lint_finding.h"
-#include "lab/exercise/node_state.h"
 
 #include <QList>
 #include <QMap>

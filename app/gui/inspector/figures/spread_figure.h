@@ -2,10 +2,10 @@
 
 // One spread beside what theory expects, as the page draws and says it. Pure.
 
+#include "exercise/snapshot.h"
 #include "gui/inspector/figures/figure_table.h"
 #include "gui/inspector/figures/spread_fold.h"
 #include "gui/inspector/figures/spread_theory.h"
-#include "lab/exercise/snapshot.h"
 
 #include <map>
 #include <optional>

@@ -1,8 +1,8 @@
 #include "gui/inspector/figures/spread_theory.h"
 
 #include "alertmanager/options.h"
+#include "cluster/nodes/alertmanager_defaults.h"
 #include "host/random.h"
-#include "lab/nodes/alertmanager_defaults.h"
 #include "memberlist/transmit_queue.h"
 
 #include <queue>

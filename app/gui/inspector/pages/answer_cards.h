@@ -4,7 +4,7 @@
 // cards tell the lab's time, as the events do, and the date to who points at it.
 
 #include "base/json.h"
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 #include "gui/kit/widgets/card.h"
 
 #include <QList>

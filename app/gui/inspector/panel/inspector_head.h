@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/exercise/cluster_view.h"
+#include "exercise/cluster_view.h"
 
 #include <QWidget>
 

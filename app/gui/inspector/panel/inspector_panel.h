@@ -3,9 +3,9 @@
 // One node from near, or the cluster as a whole: what the public HTTP APIs say, what the trace tells of decisions,
 // files and logs. Has a tab for each page of page_table.cpp, and keeps the one fresh that is looked at.
 
+#include "cluster/nodes/faults.h"
 #include "gui/inspector/panel/page_table.h"
 #include "gui/session/inspector_page.h"
-#include "lab/nodes/faults.h"
 
 #include <QFrame>
 #include <QMap>

@@ -1,11 +1,11 @@
 #include "gui/inspector/panel/node_verbs.h"
 
 #include "base/words.h"
+#include "cluster/nodes/faults.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/flow_layout.h"
 #include "gui/kit/widgets/shown_text.h"
 #include "gui/kit/widgets/small_pieces.h"
-#include "lab/nodes/faults.h"
 
 #include <QPushButton>
 

@@ -2,8 +2,8 @@
 
 // What can be done to a node, as buttons where it is inspected; its menu has the same words and more.
 
+#include "cluster/nodes/faults.h"
 #include "gui/kit/theme/shapes.h"
-#include "lab/nodes/faults.h"
 
 #include <QWidget>
 

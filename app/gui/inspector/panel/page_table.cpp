@@ -1,6 +1,7 @@
 #include "gui/inspector/panel/page_table.h"
 
 #include "base/words.h"
+#include "cluster/nodes/kinds.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/figures/compare_page.h"
 #include "gui/inspector/figures/figures_page.h"
@@ -14,7 +15,6 @@
 #include "gui/inspector/pages/silences_page.h"
 #include "gui/inspector/query/query_page.h"
 #include "host/vocabulary.h"
-#include "lab/nodes/kinds.h"
 
 #include <QCoreApplication>
 

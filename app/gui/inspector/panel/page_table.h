@@ -3,8 +3,8 @@
 // The pages of the inspector. One more is an entry in page_table.cpp; tabs, the way from an event to its page, and what
 // an exercise calls "opened" walk over the table.
 
+#include "exercise/cluster_view.h"
 #include "host/trace.h"
-#include "lab/exercise/cluster_view.h"
 
 #include <QList>
 #include <QString>

@@ -2,7 +2,7 @@
 
 // Answers in words: how much there is, why there is nothing, what went wrong. Pure.
 
-#include "lab/exercise/cluster_view.h"
+#include "exercise/cluster_view.h"
 #include "gui/inspector/query/query_answer.h"
 
 #include <QString>

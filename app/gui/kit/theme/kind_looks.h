@@ -1,8 +1,8 @@
 #pragma once
 
-// How the window shows each kind of node: one table, beside that of the engine (lab/nodes/kinds.h).
+// How the window shows each kind of node: one table, beside that of the engine (cluster/nodes/kinds.h).
 
-#include "lab/picture/columns.h"
+#include "cluster/picture/columns.h"
 
 #include <QPainterPath>
 

@@ -4,7 +4,7 @@
 // follow the palette. The visual language of the lab: a hexagon is a Prometheus, a rounded
 // square an Alertmanager, a house a receiver, a circle a target.
 
-#include "lab/exercise/node_state.h"
+#include "exercise/node_state.h"
 
 #include <QIcon>
 #include <QPainter>

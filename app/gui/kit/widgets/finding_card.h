@@ -3,7 +3,7 @@
 // What the linter says to a place in a file, for people: its weight, where it stands, what is wrong, what helps, and
 // the buttons that do it.
 
-#include "deploy/rules/finding.h"
+#include "check/finding.h"
 
 #include <QFrame>
 

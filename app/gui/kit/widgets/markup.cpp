@@ -1,9 +1,9 @@
 #include "gui/kit/widgets/markup.h"
 
 #include "base/text.h"
+#include "exercise/code_blocks.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/shown_text.h"
-#include "lab/exercise/code_blocks.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>

@@ -6,8 +6,8 @@
 //
 // In the calm view it has one step at a time, and the others are a bar that stands over the work.
 
-#include "lab/exercise/guide_view.h"
-#include "lab/exercise/lab_command.h"
+#include "exercise/guide_view.h"
+#include "exercise/lab_command.h"
 
 #include <QFrame>
 #include <QPointer>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/exercise/guide_view.h"
+#include "exercise/guide_view.h"
 
 #include <QFont>
 #include <QWidget>

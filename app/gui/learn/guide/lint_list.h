@@ -3,7 +3,7 @@
 // What the linter has against the nodes, below the check that asks it: the worst first, each with the way to its place.
 // While somebody types it is about what stands in the editors.
 
-#include "lab/exercise/guide_view.h"
+#include "exercise/guide_view.h"
 
 #include <QWidget>
 

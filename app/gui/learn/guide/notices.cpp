@@ -1,12 +1,12 @@
 #include "gui/learn/guide/notices.h"
 
 #include "base/words.h"
+#include "cluster/nodes/faults.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/score_bar.h"
 #include "gui/kit/widgets/shown_text.h"
 #include "gui/kit/widgets/spinner.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "lab/nodes/faults.h"
 
 #include <QFrame>
 #include <QHBoxLayout>

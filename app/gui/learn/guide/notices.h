@@ -1,7 +1,7 @@
 #pragma once
 
-#include "lab/exercise/guide_view.h"
-#include "lab/exercise/lab_command.h"
+#include "exercise/guide_view.h"
+#include "exercise/lab_command.h"
 
 #include <QFrame>
 #include <QWidget>

@@ -2,7 +2,7 @@
 
 // The rounds of a trial as a table that fills itself: what was missing, how often somebody was told, after how long.
 
-#include "lab/exercise/guide_view.h"
+#include "exercise/guide_view.h"
 
 #include <QList>
 #include <QWidget>

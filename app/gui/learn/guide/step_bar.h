@@ -3,7 +3,7 @@
 // The steps of an exercise in one line over the work: what is done, what is current, what comes. A finished step opens
 // again with what came of it.
 
-#include "lab/exercise/guide_view.h"
+#include "exercise/guide_view.h"
 
 #include <QAbstractButton>
 #include <QWidget>

@@ -1,12 +1,12 @@
 #include "gui/learn/report/write_reports.h"
 
+#include "check/lab_linter.h"
 #include "cli/lab_play.h"
 #include "cli/report_options.h"
 #include "common/language.h"
 #include "common/recording_file.h"
 #include "common/report_file.h"
 #include "common/terminal.h"
-#include "deploy/rules/lab_linter.h"
 #include "gui/kit/platform/running.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/shown_text.h"

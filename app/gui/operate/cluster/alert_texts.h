@@ -5,7 +5,7 @@
 #include "base/result.h"
 #include "common/alert_labels.h"
 #include "deploy/prometheus_setup.h"
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 
 #include <QString>
 

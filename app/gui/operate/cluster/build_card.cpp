@@ -1,5 +1,6 @@
 #include "gui/operate/cluster/build_card.h"
 
+#include "cluster/nodes/kinds.h"
 #include "gui/kit/widgets/flow_layout.h"
 #include "gui/kit/widgets/small_pieces.h"
 #include "gui/kit/widgets/stepper.h"
@@ -8,7 +9,6 @@
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/cluster/kind_label.h"
 #include "gui/views/topology/topology_view.h"
-#include "lab/nodes/kinds.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "deploy/cluster/cluster.h"
-#include "lab/exercise/node_state.h"
+#include "analysis/cluster/cluster.h"
+#include "exercise/node_state.h"
 
 #include <QFrame>
 

@@ -3,9 +3,9 @@
 // The left pane of a cluster of one's own, where an exercise has its guide: further nodes, and what the linter says
 // about the files that it was made from.
 
+#include "exercise/redesign.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/session/node_mark.h"
-#include "lab/exercise/redesign.h"
 
 #include <QFrame>
 #include <QTimer>

@@ -1,11 +1,11 @@
 #include "gui/operate/cluster/cluster_start.h"
 
+#include "cluster/design/lab_text.h"
+#include "cluster/picture/plan.h"
 #include "common/open_cluster.h"
-#include "deploy/links/link_lab.h"
 #include "host/world.h"
-#include "lab/cluster/lab_text.h"
 #include "lab/loading/loader.h"
-#include "lab/picture/plan.h"
+#include "share/link_lab.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

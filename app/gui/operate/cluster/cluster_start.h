@@ -2,10 +2,10 @@
 
 // A cluster of one's own before it runs: what it was made from, the lab folder that it is, and how it will look.
 
-#include "deploy/cluster/cluster.h"
+#include "analysis/cluster/cluster.h"
+#include "exercise/exercise.h"
+#include "exercise/snapshot.h"
 #include "gui/operate/cluster/own_files.h"
-#include "lab/exercise/exercise.h"
-#include "lab/exercise/snapshot.h"
 
 #include <QString>
 

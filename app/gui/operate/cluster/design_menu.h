@@ -2,8 +2,8 @@
 
 // What can be done to the machines and zones of a cluster of one's own, as entries of menus.
 
-#include "lab/exercise/redesign.h"
-#include "lab/exercise/snapshot.h"
+#include "exercise/redesign.h"
+#include "exercise/snapshot.h"
 
 #include <QString>
 

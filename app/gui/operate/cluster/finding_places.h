@@ -2,9 +2,9 @@
 
 // Where in the picture a finding is to be seen.
 
-#include "deploy/rules/finding.h"
+#include "check/finding.h"
+#include "exercise/snapshot.h"
 #include "gui/session/node_mark.h"
-#include "lab/exercise/snapshot.h"
 
 #include <vector>
 

@@ -3,9 +3,9 @@
 // "Fire an alert": by hand, like a rule, or from a payload; and what becomes of it, computed while one types.
 
 #include "alertmanager/defaults.h"
+#include "exercise/snapshot.h"
 #include "gui/operate/cluster/alert_texts.h"
 #include "gui/operate/cluster/sent_counts.h"
-#include "lab/exercise/snapshot.h"
 
 #include <QFrame>
 #include <QTimer>

@@ -3,8 +3,8 @@
 // What would become of an alert if it fired now, by the configuration that an Alertmanager runs with and by what it
 // has: the same routing tree, the same matchers.
 
+#include "exercise/snapshot.h"
 #include "gui/operate/cluster/alert_texts.h"
-#include "lab/exercise/snapshot.h"
 
 #include <optional>
 #include <string>

@@ -2,9 +2,9 @@
 
 // What a change of the user's files means for the nodes that already run with them.
 
-#include "deploy/cluster/cluster.h"
-#include "lab/exercise/exercise.h"
-#include "lab/nodes/faults.h"
+#include "analysis/cluster/cluster.h"
+#include "cluster/nodes/faults.h"
+#include "exercise/exercise.h"
 
 #include <optional>
 #include <string>

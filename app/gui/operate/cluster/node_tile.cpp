@@ -1,10 +1,10 @@
 #include "gui/operate/cluster/node_tile.h"
 
+#include "cluster/nodes/kinds.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/touch.h"
 #include "gui/operate/cluster/kind_label.h"
 #include "gui/views/topology/topology_view.h"
-#include "lab/nodes/kinds.h"
 
 #include <QApplication>
 #include <QLabel>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/exercise/node_state.h"
+#include "exercise/node_state.h"
 
 #include <QPointer>
 #include <QToolButton>

@@ -1,10 +1,10 @@
 #include "gui/operate/cluster/own_files.h"
 
+#include "analysis/lab_folder.h"
 #include "base/unzip.h"
 #include "base/utf8.h"
+#include "check/linter.h"
 #include "deploy/paths.h"
-#include "deploy/rules/linter.h"
-#include "deploy/sources/lab_folder.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/variants.h"
 #include "gui/kit/widgets/shown_text.h"

@@ -3,9 +3,9 @@
 // Files of the user that say how Prometheus and Alertmanager are run. They are read once, and never written: what is
 // mended is mended here.
 
-#include "deploy/cluster/cluster.h"
-#include "deploy/rules/coverage.h"
-#include "deploy/rules/finding.h"
+#include "analysis/cluster/cluster.h"
+#include "check/coverage.h"
+#include "check/finding.h"
 #include "deploy/sources/source.h"
 
 #include <QString>

@@ -2,7 +2,7 @@
 
 // The clusters that were started last, kept in the settings: to start one again is one click.
 
-#include "deploy/cluster/cluster.h"
+#include "analysis/cluster/cluster.h"
 
 #include <QDateTime>
 #include <QList>

@@ -2,7 +2,7 @@
 
 // A drill's failures and promises as a table, which fills in while the drill runs.
 
-#include "lab/drill/report.h"
+#include "drill/report.h"
 
 #include <QTableView>
 

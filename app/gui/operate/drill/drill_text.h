@@ -2,7 +2,7 @@
 
 // The texts beside a drill's table: the story of a finding, a row without one, or the limits of the drill.
 
-#include "deploy/causes/drilled.h"
+#include "analysis/causes/drilled.h"
 
 #include <QList>
 #include <QScrollArea>

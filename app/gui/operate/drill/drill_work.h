@@ -2,7 +2,7 @@
 
 // Runs a drill beside the window, or between its frames where there is one thread, and brings back what is known.
 
-#include "deploy/causes/drilled.h"
+#include "analysis/causes/drilled.h"
 
 #include <QObject>
 

@@ -1,7 +1,7 @@
 #include "gui/operate/export/export_page.h"
 
+#include "analysis/cluster/pictured_export.h"
 #include "common/export_folder.h"
-#include "deploy/cluster/pictured_export.h"
 #include "gui/kit/platform/abilities.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/theme/theme.h"

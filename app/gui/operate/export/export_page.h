@@ -4,7 +4,7 @@
 
 #include "base/result.h"
 #include "deploy/deployment.h"
-#include "deploy/targets/target.h"
+#include "export/target.h"
 
 #include <QWidget>
 

@@ -2,7 +2,7 @@
 
 // What an export asks: where the servers will run, and what the lab cannot know.
 
-#include "deploy/targets/target.h"
+#include "export/target.h"
 
 #include <QWidget>
 

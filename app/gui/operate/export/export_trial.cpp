@@ -1,6 +1,6 @@
 #include "gui/operate/export/export_trial.h"
 
-#include "deploy/trial/tried_export.h"
+#include "analysis/trial/tried_export.h"
 #include "gui/kit/platform/aside.h"
 #include "gui/kit/platform/engine_thread.h"
 #include "gui/kit/widgets/shown_text.h"

@@ -2,7 +2,7 @@
 
 // Tries an export beside the window's thread, and shows how far it has come.
 
-#include "deploy/targets/target.h"
+#include "export/target.h"
 
 #include <QProgressBar>
 #include <QTimer>

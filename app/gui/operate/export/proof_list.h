@@ -1,6 +1,6 @@
 #pragma once
 
-#include "deploy/targets/target.h"
+#include "export/target.h"
 
 #include <QScrollArea>
 

@@ -2,9 +2,9 @@
 
 #include "base/text.h"
 #include "base/url.h"
+#include "cluster/design/lab_text.h"
 #include "common/link_file.h"
 #include "common/report_file.h"
-#include "deploy/links/link_words.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/platform/own_address.h"
 #include "gui/kit/theme/theme.h"
@@ -12,7 +12,7 @@
 #include "gui/kit/widgets/flow_layout.h"
 #include "gui/kit/widgets/shown_text.h"
 #include "gui/kit/widgets/wrap_label.h"
-#include "lab/cluster/lab_text.h"
+#include "share/link_words.h"
 
 #include <QAccessible>
 #include <QClipboard>

@@ -2,8 +2,8 @@
 
 // Copy a link: what it is to lead to, all that it contains, and where the page is.
 
-#include "deploy/links/link_maker.h"
 #include "gui/operate/sharing/link_work.h"
+#include "share/link_maker.h"
 
 #include <QDialog>
 #include <QStringList>

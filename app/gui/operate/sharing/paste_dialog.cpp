@@ -1,11 +1,11 @@
 #include "gui/operate/sharing/paste_dialog.h"
 
 #include "common/link_file.h"
-#include "deploy/links/link_text.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/shown_text.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "share/link_text.h"
 
 #include <QClipboard>
 #include <QDialog>

@@ -4,7 +4,7 @@
 // same immutable values as of a lab. Views can ask its servers what they like, by GET requests; anything else is
 // refused here.
 
-#include "deploy/causes/subject.h"
+#include "analysis/causes/subject.h"
 #include "gui/session/lab_access.h"
 #include "running/watch.h"
 

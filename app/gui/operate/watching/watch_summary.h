@@ -2,7 +2,7 @@
 
 // Beside the picture of a running cluster: that nothing can be changed, how each server is, and which logs are read.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 
 #include <QFrame>
 #include <QStringList>

@@ -2,7 +2,7 @@
 
 // The other thread's side of WatchLink.
 
-#include "deploy/causes/subject.h"
+#include "analysis/causes/subject.h"
 #include "gui/session/lab_access.h"
 #include "host/world.h"
 #include "running/observer.h"

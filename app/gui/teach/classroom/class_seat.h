@@ -4,9 +4,9 @@
 // (kept_seat.h), so that a program that was closed by mistake finds it again. class_seat_task.cpp has the exercise.
 
 #include "classroom/attendance.h"
+#include "exercise/guide_view.h"
 #include "gui/teach/classroom/kept_seat.h"
 #include "host/world.h"
-#include "lab/exercise/guide_view.h"
 
 #include <QObject>
 #include <QString>

@@ -1,6 +1,5 @@
 // The exercise of a seat: how that of the class gets here, and what the class hears of the open one.
 
-#include "deploy/links/link_lab.h"
 #include "gui/kit/widgets/shown_text.h"
 #include "gui/learn/course/lab_list.h"
 #include "gui/session/lab_controller.h"
@@ -8,6 +7,7 @@
 #include "gui/teach/classroom/progress.h"
 #include "gui/teach/classroom/task_lab.h"
 #include "lab/loading/lab_bundle.h"
+#include "share/link_lab.h"
 
 #include <algorithm>
 #include <utility>

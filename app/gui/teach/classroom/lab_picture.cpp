@@ -1,7 +1,7 @@
 #include "gui/teach/classroom/lab_picture.h"
 
+#include "cluster/nodes/kinds.h"
 #include "gui/kit/widgets/shown_text.h"
-#include "lab/nodes/kinds.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "classroom/picture.h"
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 
 namespace halab::app {
 

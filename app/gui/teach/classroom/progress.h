@@ -1,7 +1,7 @@
 #pragma once
 
 #include "classroom/messages.h"
-#include "lab/exercise/guide_view.h"
+#include "exercise/guide_view.h"
 
 namespace halab::app {
 

@@ -1,11 +1,11 @@
 #include "gui/teach/present/lesson.h"
 
 #include "base/words.h"
+#include "exercise/predicate.h"
+#include "exercise/question.h"
 #include "gui/kit/widgets/shown_text.h"
 #include "gui/teach/present/moment.h"
 #include "host/world.h"
-#include "lab/exercise/predicate.h"
-#include "lab/exercise/question.h"
 #include "lab/loading/loader.h"
 
 #include <QRegularExpression>

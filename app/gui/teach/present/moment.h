@@ -1,7 +1,7 @@
 #pragma once
 
+#include "exercise/snapshot.h"
 #include "gui/session/message_animator.h"
-#include "lab/exercise/snapshot.h"
 
 #include <QList>
 #include <QString>

@@ -1,10 +1,10 @@
 // What the presenter hears of the lab, and which moments it makes of it.
 
+#include "cluster/nodes/fleet.h"
 #include "gui/kit/widgets/shown_text.h"
 #include "gui/session/lab_controller.h"
 #include "gui/teach/present/moment_texts.h"
 #include "gui/teach/present/presenter.h"
-#include "lab/nodes/fleet.h"
 
 #include <algorithm>
 #include <limits>

@@ -3,7 +3,7 @@
 // F1: what is here, what can be done, what happens now, what to try next. In words, for who cannot see the picture and
 // for who has lost the thread.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 
 #include <QDialog>
 #include <QString>

@@ -3,7 +3,7 @@
 // What happens, in the sentences that a screen reader says: what the picture shows to those who see it. How much of it
 // is a choice of whoever listens.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 
 #include <QString>
 #include <QStringList>

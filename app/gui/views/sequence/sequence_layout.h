@@ -2,9 +2,9 @@
 
 // Where the things of the lanes stand in a picture: pure geometry, by which it is painted, clicked and read.
 
+#include "exercise/cluster_view.h"
 #include "gui/views/sequence/sequence_item.h"
 #include "gui/views/sequence/time_scale.h"
-#include "lab/exercise/cluster_view.h"
 
 #include <QFont>
 #include <QLineF>

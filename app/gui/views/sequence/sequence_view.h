@@ -6,9 +6,9 @@
 // Ctrl it zooms around the pointer. Keys: up and down change the lane, left and right go along it, Enter opens, + and −
 // zoom.
 
+#include "exercise/snapshot.h"
 #include "gui/views/sequence/sequence_items.h"
 #include "gui/views/sequence/sequence_layout.h"
-#include "lab/exercise/snapshot.h"
 
 #include <QAbstractScrollArea>
 #include <QTimer>

@@ -3,8 +3,8 @@
 // The story of the current step below the picture: a row for each node, on a time axis to scale. It
 // stands still while a question asks about it.
 
+#include "exercise/snapshot.h"
 #include "gui/views/sequence/step_story_view.h"
-#include "lab/exercise/snapshot.h"
 #include "lab/words/step_story.h"
 
 #include <QTimer>

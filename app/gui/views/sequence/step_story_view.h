@@ -6,8 +6,8 @@
 // Mouse: a click on a block asks for its event, on a name for its node. Keys: the arrows go from block to block, Page
 // Up and Page Down through time, Enter asks for the event, End leads back to what happens now.
 
+#include "exercise/snapshot.h"
 #include "gui/views/sequence/step_story_layout.h"
-#include "lab/exercise/snapshot.h"
 
 #include <QAbstractScrollArea>
 

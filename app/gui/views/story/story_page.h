@@ -3,7 +3,7 @@
 // "Why did two notifications come?": the sentence that explains it, the line of time that it is built on, and the
 // source of each mark. From logs and snapshots of any Alertmanagers, or from the events of nodes that run here.
 
-#include "deploy/cluster/cluster.h"
+#include "analysis/cluster/cluster.h"
 #include "explain/story.h"
 #include "host/trace.h"
 

@@ -3,7 +3,7 @@
 // The run's time for all views: back and forth by what mattered, the line itself, the clock of the lab that goes on,
 // and, in the past alone, the way back to it, or on from here.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 
 #include <QWidget>
 

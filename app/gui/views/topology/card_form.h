@@ -2,7 +2,7 @@
 
 // How the cards of a picture are written: with the largest letters with which all have room, and no name is cut.
 
-#include "lab/picture/layout.h"
+#include "cluster/picture/layout.h"
 
 #include <QFont>
 #include <QSizeF>

@@ -1,8 +1,8 @@
 #pragma once
 
-// The engine's figures (lab/picture/figures.h) in the theme's colours and fonts.
+// The engine's figures (cluster/picture/figures.h) in the theme's colours and fonts.
 
-#include "lab/picture/figures.h"
+#include "cluster/picture/figures.h"
 
 #include <QPainter>
 #include <QPainterPath>

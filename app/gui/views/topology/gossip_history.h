@@ -3,8 +3,8 @@
 // What each Alertmanager has written or heard by gossip, and what was lost at a cut, for any moment of a run. The trace
 // does not say what a node reads from its disk, so nothing from before its last start is told.
 
+#include "exercise/cluster_view.h"
 #include "gui/views/topology/picture_state.h"
-#include "lab/exercise/cluster_view.h"
 
 #include <deque>
 #include <map>

@@ -1,6 +1,6 @@
 #include "gui/views/topology/node_table.h"
 
-#include "lab/nodes/kinds.h"
+#include "cluster/nodes/kinds.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/row_table.h"

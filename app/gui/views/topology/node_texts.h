@@ -2,8 +2,8 @@
 
 // What the nodes of the picture share, whatever their form.
 
+#include "exercise/cluster_view.h"
 #include "gui/session/node_mark.h"
-#include "lab/exercise/cluster_view.h"
 
 #include <QColor>
 #include <QFont>

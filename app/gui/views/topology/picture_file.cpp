@@ -1,8 +1,9 @@
 #include "gui/views/topology/picture_file.h"
 
+#include "check/lab_linter.h"
 #include "cli/draw.h"
+#include "cluster/picture/svg.h"
 #include "common/report_file.h"
-#include "deploy/rules/lab_linter.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/platform/running.h"
 #include "gui/kit/theme/theme.h"
@@ -10,7 +11,6 @@
 #include "gui/kit/widgets/shown_text.h"
 #include "gui/views/topology/figure_painting.h"
 #include "gui/views/topology/topology_view.h"
-#include "lab/picture/svg.h"
 
 #include <QApplication>
 #include <QBuffer>

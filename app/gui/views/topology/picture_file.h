@@ -4,7 +4,7 @@
 
 #include "base/result.h"
 #include "cli/commands.h"
-#include "lab/picture/sheet.h"
+#include "cluster/picture/sheet.h"
 
 #include <QString>
 

@@ -3,8 +3,8 @@
 // What the nodes hold at one moment, as far as a step wants it in the picture. Plain values: StateHistory makes them
 // from the trace, state_texts.h has their words, and state_painting.h draws them.
 
+#include "exercise/step_display.h"
 #include "explain/notification_judge.h"
-#include "lab/exercise/step_display.h"
 
 #include <map>
 #include <optional>

@@ -4,7 +4,7 @@
 // still, with a button that lets it go on. The picture keeps room for it, also while there is nothing to say: it covers
 // no card, and nothing moves when it comes and goes.
 
-#include "lab/exercise/snapshot.h"
+#include "exercise/snapshot.h"
 
 #include <QElapsedTimer>
 #include <QFrame>

@@ -3,11 +3,11 @@
 // The state that the picture shows, for any moment of a run. It knows nothing but the events that it was given, so it
 // is the same live, in the past and in a recording. It keeps them for itself: the table of events forgets old scrapes.
 
+#include "exercise/snapshot.h"
 #include "gui/views/topology/gossip_history.h"
 #include "gui/views/topology/phone_history.h"
 #include "gui/views/topology/picture_state.h"
 #include "gui/views/topology/scrape_history.h"
-#include "lab/exercise/snapshot.h"
 
 #include <map>
 #include <string>

@@ -2,8 +2,8 @@
 
 // The words for what nodes hold (picture_state.h): those on the cards, and the same for a screen reader.
 
+#include "exercise/cluster_view.h"
 #include "gui/views/topology/picture_state.h"
-#include "lab/exercise/cluster_view.h"
 
 #include <QCoreApplication>
 #include <QString>

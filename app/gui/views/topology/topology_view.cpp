@@ -2,6 +2,7 @@
 
 #include "gui/views/topology/topology_view.h"
 
+#include "cluster/picture/ways.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/shown_text.h"
 #include "gui/views/topology/figure_painting.h"
@@ -9,7 +10,6 @@
 #include "gui/views/topology/picture_port.h"
 #include "gui/views/topology/state_texts.h"
 #include "gui/views/topology/topology_accessible.h"
-#include "lab/picture/ways.h"
 
 #include <algorithm>
 #include <tuple>

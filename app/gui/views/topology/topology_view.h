@@ -4,19 +4,19 @@
 // still is painted into a pixmap, of which only those parts are painted again that change. What travels is drawn over
 // it, and only where it was and where it is.
 //
-// Where everything stands, and which lines are drawn, is the engine's business (lab/picture).
+// Where everything stands, and which lines are drawn, is the engine's business (cluster/picture).
 //
 // Keyboard: arrows walk from node to node, L through its links, G through machines and zones. Enter or Space selects,
 // the menu key (or M) opens the verbs, Delete stops a node, Esc chooses the cluster as a whole. On a job Enter lists
 // its nodes.
 
+#include "cluster/picture/figures.h"
+#include "exercise/snapshot.h"
 #include "gui/session/message_animator.h"
 #include "gui/session/node_mark.h"
 #include "gui/views/topology/card_form.h"
 #include "gui/views/topology/label_room.h"
 #include "gui/views/topology/picture_state.h"
-#include "lab/exercise/snapshot.h"
-#include "lab/picture/figures.h"
 
 #include <QPixmap>
 #include <QRegion>

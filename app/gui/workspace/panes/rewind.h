@@ -3,12 +3,12 @@
 // Takes the panes of a lab back to any moment of its run, and to live again. Records the run, and stands between the
 // lab and the panes: what is new reaches them only while it is live. The guide is not among them, it goes on.
 
+#include "exercise/snapshot.h"
 #include "gui/session/message_animator.h"
 #include "gui/session/playhead.h"
 #include "gui/session/view_history.h"
 #include "gui/views/topology/state_history.h"
 #include "gui/workspace/panes/replay.h"
-#include "lab/exercise/snapshot.h"
 
 #include <QObject>
 #include <QTimer>

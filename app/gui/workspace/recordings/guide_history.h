@@ -2,7 +2,7 @@
 
 // The guide of a recorded run as it was at each moment: the checks judge the run once more, and each change is kept.
 
-#include "lab/exercise/guide_view.h"
+#include "exercise/guide_view.h"
 #include "lab/recording/recording.h"
 
 #include <memory>

@@ -2,9 +2,9 @@
 
 // A recorded run: its time line with all views of a lab, to look at and not to change.
 
+#include "drill/report.h"
 #include "gui/session/lab_access.h"
 #include "gui/workspace/recordings/guide_history.h"
-#include "lab/drill/report.h"
 #include "lab/recording/recording.h"
 
 #include <QWidget>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "lab/drill/report.h"
-#include "lab/exercise/guide_view.h"
+#include "drill/report.h"
+#include "exercise/guide_view.h"
 
 #include <QFrame>
 #include <QList>

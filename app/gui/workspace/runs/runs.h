@@ -3,8 +3,8 @@
 // The runs of one lab that a student has made by changing the past. Nothing of a run is kept but what was done in it
 // (lab/journal) and its marks: it is repeated when somebody wants to see it again.
 
+#include "exercise/snapshot.h"
 #include "gui/workspace/runs/comparison.h"
-#include "lab/exercise/snapshot.h"
 #include "lab/journal/journal.h"
 
 #include <QObject>

@@ -1,10 +1,10 @@
 #include "gui/workspace/runs/worlds.h"
 
-#include "deploy/links/link_lab.h"
 #include "gui/kit/platform/abilities.h"
 #include "gui/kit/widgets/button_menu.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/session/lab_controller.h"
+#include "share/link_lab.h"
 
 #include <QActionGroup>
 #include <QCoreApplication>

@@ -1,0 +1,48 @@
+#pragma once
+
+// Adds to a diagnosed Cause the user's lines that are responsible for it, and the edits that should repair it.
+// If a file does not have the expected form, a function adds only the location.
+
+#include "analysis/causes/cause.h"
+#include "analysis/causes/finding_context.h"
+
+#include <set>
+
+namespace halab::deploy {
+
+/// Adds a location with the text of its line. Ignores duplicates, and all after the first four.
+void addLocation(const FindingContext& context, Cause& cause, const Place& place);
+/// Adds the locations, edits and advice of the first of `rules` that `halab check` reports. Returns that finding, or
+/// nullptr.
+const lint::Finding* addLinted(
+    const FindingContext& context, Cause& cause, std::initializer_list<std::string_view> rules);
+
+/// Changes the value of a flag on all servers of one kind that set it.
+void setFlag(const FindingContext& context, Cause& cause, Kind kind, std::string_view flag, const std::string& value);
+/// Changes the duration under `key` in the mapping that begins at `map`.
+void setDuration(const FindingContext& context, Cause& cause, const std::string& node, const Place& map,
+    std::string_view key, Duration duration);
+void removeListItem(const FindingContext& context, Cause& cause, const Place& item);
+/// If no Alertmanager has --cluster.peer, lists all of them on each one, under the names that Prometheus uses.
+void addPeers(const FindingContext& context, Cause& cause);
+/// Gives the rule `name` the most urgent severity that the deployment uses.
+void raiseSeverity(const FindingContext& context, Cause& cause, const std::string& name);
+/// Raises the timeout of the integration that `failure` names, on every Alertmanager.
+void raiseReceiverTimeout(const FindingContext& context, Cause& cause, const Event& failure);
+/// Makes every Prometheus drop these external labels from its alerts.
+void dropAlertLabels(const FindingContext& context, Cause& cause, const std::set<std::string>& names);
+/// Publishes the Compose ports at the locations of `cause` for UDP, too.
+void publishUdpPorts(const FindingContext& context, Cause& cause);
+/// Points at the storage of these nodes. In a lab, also gives them a volume.
+void addVolumes(const FindingContext& context, Cause& cause, const NodeNames& lost);
+/// Gives the Prometheus `node` the target or job that `alert` needs.
+void copyScrapeTarget(
+    const FindingContext& context, Cause& cause, const std::string& node, const lab::drill::TestAlert& alert);
+/// Gives the Prometheus `node` the rule of `alert`, which another server must have.
+void copyRule(const FindingContext& context, Cause& cause, const std::string& node, const lab::drill::TestAlert& alert);
+/// Restores the default timeout for sending alerts.
+void resetSendTimeouts(const FindingContext& context, Cause& cause);
+/// Adds an alerting rule to every Prometheus.
+void addAlertRule(const FindingContext& context, Cause& cause, const std::string& name, const std::string& expression);
+
+} // namespace halab::deploy

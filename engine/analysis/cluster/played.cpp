@@ -1,0 +1,52 @@
+// A cluster that is told of one group of alerts, as logs have told it.
+
+#include "analysis/cluster/cluster.h"
+#include "analysis/cluster/server_node.h"
+#include "base/durations.h"
+#include "base/text.h"
+#include "cluster/design/lab_text.h"
+#include "cluster/design/workshop.h"
+#include "cluster/nodes/kinds.h"
+
+#include <algorithm>
+
+namespace halab::deploy {
+
+namespace played_detail {
+
+std::string configuration(const PlayedMessage& message, const lab::NodeSpec& receiver)
+{
+    const std::string team = yaml::quoteScalar(message.receiver);
+    return "route:\n  receiver: " + team + "\n  group_by: [" + joined(message.groupedBy, ", ", yaml::quoteScalar) +
+        "]\n  group_wait: 2s\n  group_interval: 5m\n  repeat_interval: 4h\n\nreceivers:\n- name: " + team +
+        "\n  webhook_configs:\n  - url: http://" + receiver.name + ":" + std::to_string(receiver.webPort) + "/\n";
+}
+
+} // namespace played_detail
+
+ClusterFiles playedCluster(const PlayedMessage& message)
+{
+    std::set<std::string> taken;
+    auto receiver = lab::workshopNode(lab::NodeKind::Receiver, {});
+    receiver.name = nodeName(message.receiver, taken);
+    setFlag(receiver, "answer.delay", {formatGoDuration(message.answer)});
+    std::vector<lab::NodeSpec> nodes;
+    std::vector<std::string> peers;
+    const auto count = std::clamp<std::size_t>(message.members, 2, clusterCountMax);
+    for (std::size_t i = 1; i <= count; ++i)
+        peers.push_back("alertmanager-" + std::to_string(i) + ":9094");
+    const auto text = played_detail::configuration(message, receiver);
+    for (std::size_t i = 0; i < count; ++i) {
+        auto& node = nodes.emplace_back(lab::workshopNode(lab::NodeKind::Alertmanager, {receiver}));
+        node.name = nodeName("alertmanager-" + std::to_string(i + 1), taken);
+        node.publish = {{node.webPort, static_cast<std::uint16_t>(node.webPort + i)}};
+        for (auto& [path, file] : node.files)
+            file = node.originalFiles[path] = text;
+        setFlag(node, "cluster.peer", peers);
+        setFlag(node, "cluster.peer-timeout", {formatGoDuration(message.turn)});
+    }
+    nodes.push_back(std::move(receiver));
+    return {.files = lab::labFiles({.title = "A message, played again", .timings = {}}, nodes), .notes = {}};
+}
+
+} // namespace halab::deploy

@@ -1,0 +1,136 @@
+// The dead man's switch: an alert that always fires, so that its silence means something.
+
+#include "prometheus/rules/heartbeat.h"
+
+#include "base/durations.h"
+#include "base/words.h"
+#include "check/families.h"
+#include "check/server_facts.h"
+
+#include <algorithm>
+
+namespace halab::deploy::lint {
+
+namespace heartbeat {
+
+bool alwaysFires(const View& view, const AlertRule& alert)
+{
+    return prometheus::isHeartbeatRule(alert.name.value, view.expressionOf(alert));
+}
+
+void lookForNone(const View& view, Report& report)
+{
+    const auto isHeartbeat = [&](const AlertRule& alert) { return alwaysFires(view, alert); };
+    const PrometheusSetup* first = nullptr;
+    for (const Server& server : view.deployment().servers) {
+        if (!server.prometheus)
+            continue;
+        const PrometheusSetup& setup = *server.prometheus;
+        if (!areRulesAtHand(setup) || std::ranges::any_of(setup.alerts, isHeartbeat))
+            return;
+        if (first == nullptr && maySendAlerts(setup))
+            first = &setup;
+    }
+    if (first != nullptr)
+        report.add(first->ruleFiles.empty() ? first->place : first->ruleFiles.front().place,
+            Words::tr("There is no heartbeat alert. If the whole monitoring fails, nobody is notified."));
+}
+
+/// As Alertmanager gets it; nothing where a label depends on the moment.
+std::optional<std::map<std::string, std::string>> labelsOf(const Server& server, const AlertRule& alert)
+{
+    auto out = externalLabelsOf(server);
+    if (!out || !server.prometheus->isAlertRelabellingKnown)
+        return std::nullopt;
+    for (const auto& [name, value] : alert.labels) {
+        if (value.find("{{") != std::string::npos)
+            return std::nullopt;
+        (*out)[name] = value;
+    }
+    (*out)["alertname"] = alert.name.value;
+    auto labels = model::Labels::from({out->begin(), out->end()});
+    if (!prometheus::relabel(labels, server.prometheus->alertRelabelling))
+        return std::nullopt;
+    out->clear();
+    for (const auto& [name, value] : labels)
+        (*out)[std::string(name)] = value;
+    return out;
+}
+
+std::string complaintAbout(const AlertRule& alert, const AlertmanagerSetup& setup, const Route& route)
+{
+    constexpr Duration rare = std::chrono::hours{1};
+    const Receiver* receiver = setup.receiver(route.receiver.value);
+    if (receiver == nullptr || !route.receiver.known)
+        return {};
+    if (receiver->integrations.empty())
+        return filled(Words::tr("The heartbeat alert %1 goes to the receiver %2, which notifies nobody."),
+            {alert.name.value, route.receiver.value});
+    if (route.repeatInterval > rare)
+        return filled(
+            Words::tr("The heartbeat alert %1 is only sent every %2. A failure would be noticed just as late."),
+            {alert.name.value, formatDuration(route.repeatInterval)});
+    return {};
+}
+
+/// The heartbeat of one Prometheus at one Alertmanager.
+void follow(const Server& from, const AlertRule& alert, const Server& to, Report& report)
+{
+    const auto labels = labelsOf(from, alert);
+    if (!labels || !to.alertmanager)
+        return;
+    const auto routes = to.alertmanager->routesOf(*labels);
+    std::string complaint;
+    for (const Route* route : routes) {
+        complaint = complaintAbout(alert, *to.alertmanager, *route);
+        if (complaint.empty())
+            return; // one good way is enough
+    }
+    if (!complaint.empty())
+        report.add(routes.front()->place, complaint);
+}
+
+void lookForMuted(const View& view, Report& report)
+{
+    for (const Server& server : view.deployment().servers) {
+        if (!server.prometheus)
+            continue;
+        const auto alert = std::ranges::find_if(
+            server.prometheus->alerts, [&](const AlertRule& one) { return alwaysFires(view, one); });
+        if (alert == server.prometheus->alerts.end())
+            continue;
+        for (const AlertmanagerTargets& entry : server.prometheus->alertmanagers)
+            for (const auto* targets : {&entry.targets.fixed, &entry.targets.lookedUp})
+                for (const Text& target : *targets)
+                    for (const Server* member : view.reach(server, target, Kind::Alertmanager).servers)
+                        follow(server, *alert, *member, report);
+    }
+}
+
+} // namespace heartbeat
+
+const Rule noDeadMansSwitch{
+    .id = "no-dead-mans-switch",
+    .severity = Severity::Warning,
+    .found = "No alert fires all the time. Such a heartbeat alert needs no metric: its expression is vector(1).",
+    .happens = "If both Prometheus servers, all Alertmanagers or the connection to the pager fail, you hear nothing. "
+               "That looks the same as a quiet day.",
+    .fix = Words::marked("Add an alert called Watchdog with expr: vector(1). Send it to an external service that warns "
+                         "you when the notifications stop."),
+    .evidence = "AM#1593 P#1879 https://github.com/ministryofjustice/cloud-platform/issues/146",
+    .look = heartbeat::lookForNone,
+};
+
+const Rule deadMansSwitchMuted{
+    .id = "dead-mans-switch-muted",
+    .severity = Severity::Warning,
+    .found = "The heartbeat alert goes to a receiver without integrations, or is repeated less than once an hour.",
+    .happens = "Nobody notices in time when the monitoring fails. This is the default in kube-prometheus-stack.",
+    .fix = Words::marked("Give the heartbeat alert its own route to a heartbeat service, with repeat_interval: 5m."),
+    .evidence =
+        "https://github.com/alexbakker/alertmanager-ntfy/issues/17 "
+        "https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/values.yaml",
+    .look = heartbeat::lookForMuted,
+};
+
+} // namespace halab::deploy::lint

@@ -1,0 +1,78 @@
+#include "check/lab_linter.h"
+
+#include "check/linter.h"
+#include "check/rule.h"
+#include "cluster/nodes/linter.h"
+#include "deploy/paths.h"
+#include "deploy/sources/lab.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace lab_linter_detail {
+
+constexpr char flagsOfNode[] = "lab.yaml"; ///< where a lab says them
+
+/// Each node has a folder of its own name, since nodes that share a file may have different texts in it by now.
+Reading readNodes(const std::vector<lab::NodeSpec>& nodes)
+{
+    Reading reading;
+    reading.deployment.isLab = true;
+    for (auto node : nodes) {
+        node.originalFiles = node.files;
+        for (const auto& [path, text] : node.files) {
+            node.sources[path] = path.substr(path.starts_with('/') ? 1 : 0);
+            reading.files[pathFrom(node.name, node.sources[path])] = text;
+        }
+        auto one = deploymentOf({node}, node.name).servers.front();
+        one.site.clear(); // they know each other
+        reading.deployment.servers.push_back(std::move(one));
+    }
+    return reading;
+}
+
+lab::LintFinding told(const lint::Finding& finding, const std::vector<lab::NodeSpec>& nodes)
+{
+    using Weight = lab::LintFinding::Weight;
+    lab::LintFinding out{.rule = lint::isOfLoader(finding) ? lab::LintFinding::unreadable : finding.rule,
+        .weight = finding.severity == lint::Severity::Error ? Weight::Error
+            : finding.severity == lint::Severity::Warning   ? Weight::Warning
+                                                            : Weight::Hint,
+        .message = finding.message,
+        .fix = finding.fix};
+    for (const auto& node : nodes) {
+        const auto path = below(node.name, finding.place.file);
+        if (path.empty())
+            continue;
+        out.node = node.name;
+        for (const auto& [file, text] : node.files) {
+            if (path != flagsOfNode && file.ends_with(path))
+                out.file = file;
+        }
+        out.line = out.file.empty() ? 0 : finding.place.line;
+    }
+    return out;
+}
+
+std::vector<lab::LintFinding> check(const std::vector<lab::NodeSpec>& nodes)
+{
+    std::vector<lab::LintFinding> out;
+    const auto findings = lint::check(readNodes(nodes));
+    std::ranges::transform(
+        findings, std::back_inserter(out), [&](const lint::Finding& finding) { return told(finding, nodes); });
+    std::ranges::stable_sort(out, {}, &lab::LintFinding::weight);
+    return out;
+}
+
+bool knows(std::string_view rule) { return lint::findRule(rule) != nullptr; }
+
+constexpr lab::Linter ours{.check = check, .knows = knows};
+
+} // namespace lab_linter_detail
+
+void lintLabs() { lab::useLinter(lab_linter_detail::ours); }
+
+} // namespace halab::deploy

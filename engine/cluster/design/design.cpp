@@ -1,0 +1,178 @@
+#include "cluster/design/design.h"
+
+#include "cluster/nodes/names.h"
+#include "cluster/nodes/wiring.h"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+namespace halab::lab {
+
+namespace design_detail {
+
+using Nodes = std::vector<NodeSpec>;
+
+bool isZone(const Site& site, const std::string& name)
+{
+    return std::ranges::find(site.zones, name) != site.zones.end();
+}
+
+bool isEmpty(const Nodes& nodes, const std::string& machine)
+{
+    return std::ranges::find(nodes, machine, &NodeSpec::machine) == nodes.end();
+}
+
+bool isTaken(const Site& site, const Nodes& nodes, const std::string& name)
+{
+    return isZone(site, name) || site.machine(name) != nullptr ||
+        std::ranges::find(nodes, name, &NodeSpec::name) != nodes.end();
+}
+
+tl::unexpected<Error> missing(const std::string& what, const std::string& name)
+{
+    return fail(ErrorKind::NotFound, "there is no " + what + " “" + name + "” in this cluster");
+}
+
+tl::unexpected<Error> tooMany(std::size_t count, const std::string& what)
+{
+    return fail(
+        ErrorKind::Limit, "the cluster already has " + std::to_string(count) + " " + what + ", which is the limit");
+}
+
+Result<std::string> addMachine(Site& site, const Nodes& nodes, std::string zone)
+{
+    if (!zone.empty() && !isZone(site, zone))
+        return missing("zone", zone);
+    if (site.machines.size() >= designedMachinesMax)
+        return tooMany(site.machines.size(), "machines");
+    if (zone.empty() && !site.zones.empty())
+        zone = *std::ranges::min_element(site.zones, {},
+            [&](const std::string& one) { return std::ranges::count(site.machines, one, &MachineSpec::zone); });
+    std::string name;
+    for (int number = 1; name.empty() || isTaken(site, nodes, name); ++number)
+        name = "machine-" + std::to_string(number);
+    site.machines.push_back({.name = name, .zone = zone});
+    return name;
+}
+
+Result<std::string> addZone(Site& site, const Nodes& nodes)
+{
+    if (site.zones.size() >= designedZonesMax)
+        return tooMany(site.zones.size(), "zones");
+    constexpr int letters = 26;
+    std::string name;
+    for (int n = 0; name.empty() || isTaken(site, nodes, name); ++n)
+        name = "zone-" + (n < letters ? std::string(1, char('a' + n)) : std::to_string(n + 1));
+    site.zones.push_back(name);
+    return name;
+}
+
+/// Who reaches whom, by files and by peers.
+std::set<std::pair<std::string, std::string>> linksOf(const Nodes& nodes)
+{
+    constexpr std::string_view peer = "--cluster.peer=";
+    Exercise exercise;
+    exercise.nodes = nodes;
+    std::set<std::pair<std::string, std::string>> out;
+    for (const LinkView& link : wiringOf(exercise))
+        if (link.layer != LinkLayer::Gossip)
+            out.emplace(link.from, link.to);
+    const NodeNames names(nodes);
+    for (const NodeSpec& node : nodes)
+        for (const std::string& argument : node.arguments)
+            if (argument.starts_with(peer))
+                for (const std::string& other : names.at(node, argument.substr(peer.size())))
+                    out.emplace(node.name, other);
+    return out;
+}
+
+Result<std::string> machineIn(Site& site, const Nodes& nodes, const std::string& zone)
+{
+    const auto free = std::ranges::find_if(
+        site.machines, [&](const MachineSpec& one) { return one.zone == zone && isEmpty(nodes, one.name); });
+    return free == site.machines.end() ? addMachine(site, nodes, zone) : Result<std::string>(free->name);
+}
+
+Result<std::string> moveNode(Site& site, Nodes& nodes, NodeSpec& node, const std::string& to)
+{
+    if (!to.empty() && site.machine(to) == nullptr && !isZone(site, to))
+        return missing("machine or zone", to);
+    const MachineSpec* own = site.machine(node.machine);
+    if (to == node.machine || (own != nullptr && !to.empty() && own->zone == to))
+        return fail(ErrorKind::InvalidInput, node.name + " is there already");
+    auto machine = to.empty() || site.machine(to) != nullptr ? Result<std::string>(to) : machineIn(site, nodes, to);
+    HALAB_TRY(machine);
+    const auto before = linksOf(nodes);
+    node.machine = *machine;
+    node.mayShareMachine = false; // its place is known now
+    const auto after = linksOf(nodes);
+    for (const auto& link : before)
+        if (!after.contains(link))
+            return fail(ErrorKind::InvalidInput,
+                link.first + " reaches " + link.second + " at localhost, which works only on one machine. Write “" +
+                    link.second + "” in its configuration first");
+    return machine;
+}
+
+Result<std::string> moveAny(Site& site, Nodes& nodes, const Redesign& change)
+{
+    if (const auto node = std::ranges::find(nodes, change.name, &NodeSpec::name); node != nodes.end())
+        return moveNode(site, nodes, *node, change.to);
+    const auto machine = std::ranges::find(site.machines, change.name, &MachineSpec::name);
+    if (machine == site.machines.end())
+        return missing("node or machine", change.name);
+    if (!change.to.empty() && !isZone(site, change.to))
+        return missing("zone", change.to);
+    machine->zone = change.to;
+    return change.to;
+}
+
+Result<std::string> removePlace(Site& site, const Nodes& nodes, const std::string& name)
+{
+    if (site.machine(name) != nullptr) {
+        if (!isEmpty(nodes, name))
+            return fail(ErrorKind::InvalidInput, "nodes run on " + name + ". Move or remove them first");
+        std::erase_if(site.machines, [&](const MachineSpec& one) { return one.name == name; });
+        return name;
+    }
+    if (std::erase(site.zones, name) == 0)
+        return missing("machine or zone", name);
+    for (MachineSpec& one : site.machines)
+        if (one.zone == name)
+            one.zone.clear();
+    return name;
+}
+
+} // namespace design_detail
+
+Result<std::string> redesign(Site& site, std::vector<NodeSpec>& nodes, const Redesign& change)
+{
+    namespace detail = design_detail;
+    if (change.verb == Redesign::move)
+        return detail::moveAny(site, nodes, change);
+    if (change.verb == Redesign::addMachine)
+        return detail::addMachine(site, nodes, change.to);
+    if (change.verb == Redesign::addZone)
+        return detail::addZone(site, nodes);
+    if (change.verb == Redesign::remove)
+        return detail::removePlace(site, nodes, change.name);
+    return fail(ErrorKind::InvalidInput, "“" + change.verb + "” is no change of a design");
+}
+
+std::string safestMachine(const Site& site, const std::vector<NodeSpec>& nodes, NodeKind kind)
+{
+    const auto crowd = [&](const MachineSpec& machine) {
+        int siblings = 0, inZone = 0, all = 0;
+        for (const NodeSpec& node : nodes) {
+            const MachineSpec* its = site.machine(node.machine);
+            all += its == &machine ? 1 : 0;
+            siblings += its == &machine && node.kind == kind ? 1 : 0;
+            inZone += its != nullptr && its->zone == machine.zone && node.kind == kind ? 1 : 0;
+        }
+        return std::tuple(siblings, inZone, all);
+    };
+    return site.machines.empty() ? std::string() : std::ranges::min_element(site.machines, {}, crowd)->name;
+}
+
+} // namespace halab::lab

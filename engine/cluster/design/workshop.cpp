@@ -1,0 +1,117 @@
+#include "cluster/design/workshop.h"
+
+#include "base/edit/edited_yaml.h"
+#include "cluster/nodes/kinds.h"
+#include "cluster/nodes/release.h"
+#include "conf/high_availability/alertmanager.yml.h"
+#include "conf/high_availability/prometheus.yml.h"
+#include "conf/high_availability/rules.yml.h"
+
+#include <algorithm>
+
+namespace halab::lab {
+
+namespace workshop_detail {
+
+using namespace edit;
+
+constexpr char prometheusYml[] = "/etc/prometheus/prometheus.yml", rulesYml[] = "/etc/prometheus/rules.yml",
+               alertmanagerYml[] = "/etc/alertmanager/alertmanager.yml";
+
+std::vector<std::string> addressesOf(const std::vector<NodeSpec>& nodes, std::initializer_list<NodeKind> kinds)
+{
+    std::vector<std::string> out;
+    for (const NodeKind kind : kinds)
+        for (const NodeSpec& node : nodes)
+            if (node.kind == kind)
+                out.push_back(node.name + ":" + std::to_string(node.webPort));
+    return out;
+}
+
+/// The list in the chapter's file has its own nodes.
+void setTargets(EditedYaml& file, const YamlPath& list, const std::vector<std::string>& targets)
+{
+    const auto has = [](const std::vector<yaml::Node>& items, const std::string& target) {
+        return std::ranges::any_of(items, [&](const yaml::Node& item) { return item.scalar == target; });
+    };
+    for (const std::string& target : targets)
+        if (!has(file.at(list)->items, target))
+            (void)file.addItem(list, "- " + target + "\n", {});
+    for (std::size_t i = 0; file.at(list) && i < file.at(list)->items.size();) {
+        if (std::ranges::find(targets, file.at(list)->items[i].scalar) != targets.end())
+            ++i;
+        else if (!file.removeItem(list / i, {}))
+            return;
+    }
+}
+
+std::string prometheusFor(const std::vector<NodeSpec>& nodes)
+{
+    auto file = EditedYaml::open(embedded::conf_high_availability_prometheus_yml, "prometheus.yml");
+    if (!file)
+        return std::string(embedded::conf_high_availability_prometheus_yml);
+    const YamlPath managers{"alerting", "alertmanagers", "0", "static_configs", "0", "targets"};
+    const YamlPath scraped{"scrape_configs", "0", "static_configs", "0", "targets"};
+    const auto targets = addressesOf(nodes, {NodeKind::Target});
+    setTargets(*file, managers, addressesOf(nodes, {NodeKind::Alertmanager}));
+    setTargets(*file, scraped, addressesOf(nodes, {NodeKind::Prometheus, NodeKind::Alertmanager}));
+    std::string job = "\n- job_name: app\n  static_configs:\n  - targets:\n";
+    for (const std::string& target : targets)
+        job += "    - " + target + "\n";
+    if (!targets.empty())
+        (void)file->addItem({"scrape_configs"}, job, {});
+    return edit::textOf(file->lines());
+}
+
+std::string alertmanagerFor(const std::vector<NodeSpec>& nodes)
+{
+    std::string text(embedded::conf_high_availability_alertmanager_yml);
+    const auto receiver = std::ranges::find(nodes, NodeKind::Receiver, &NodeSpec::kind);
+    auto file = EditedYaml::open(text, "alertmanager.yml");
+    if (!file || receiver == nodes.end())
+        return text;
+    (void)file->replace({"receivers", "0", "webhook_configs", "0", "url"},
+        "http://" + receiver->name + ":" + std::to_string(receiver->webPort) + "/", {});
+    return edit::textOf(file->lines());
+}
+
+void give(NodeSpec& node, const std::string& path, std::string text)
+{
+    node.sources[path] = "conf/" + path.substr(path.rfind('/') + 1);
+    node.originalFiles[path] = node.files[path] = std::move(text);
+}
+
+} // namespace workshop_detail
+
+NodeSpec workshopNode(NodeKind kind, const std::vector<NodeSpec>& others)
+{
+    namespace detail = workshop_detail;
+    const auto& info = kindOf(kind);
+    NodeSpec node;
+    node.kind = kind;
+    node.name = info.firstName;
+    node.webPort = info.webPort;
+    if (kind == NodeKind::Prometheus) {
+        node.publish = {{9090, 9090}};
+        node.arguments = {
+            "--config.file=/etc/prometheus/prometheus.yml", workshopLike(kind), "--storage.tsdb.path=/prometheus"};
+        auto all = others;
+        if (std::ranges::find(all, node.name, &NodeSpec::name) == all.end())
+            all.insert(all.begin(), node);
+        detail::give(node, detail::prometheusYml, detail::prometheusFor(all));
+        detail::give(node, detail::rulesYml, std::string(embedded::conf_high_availability_rules_yml));
+    } else if (kind == NodeKind::Alertmanager) {
+        node.publish = {{9093, 9093}};
+        node.arguments = {
+            "--config.file=/etc/alertmanager/alertmanager.yml", workshopLike(kind), "--storage.path=/alertmanager"};
+        detail::give(node, detail::alertmanagerYml, detail::alertmanagerFor(others));
+    } else if (kind == NodeKind::Receiver) {
+        node.publish = {{8080, 8080}};
+    }
+    if (!info.targetFlag.empty())
+        for (const auto& address : detail::addressesOf(others, {NodeKind::Alertmanager}))
+            node.arguments.push_back(asArgument(std::string(info.targetFlag), address));
+    return node;
+}
+
+} // namespace halab::lab

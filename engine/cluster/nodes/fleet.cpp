@@ -1,0 +1,449 @@
+#include "cluster/nodes/fleet.h"
+
+#include "base/text.h"
+#include "host/vocabulary.h"
+#include "exercise/substitute.h"
+#include "cluster/nodes/binaries.h"
+#include "cluster/nodes/common_disk.h"
+#include "cluster/nodes/kinds.h"
+#include "cluster/nodes/names.h"
+#include "cluster/nodes/program_node.h"
+#include "cluster/nodes/replay.h"
+#include "receiver/receiver.h"
+#include "redact/messages.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::lab {
+
+namespace fleet_detail {
+
+Error refusal(const std::string& node, NodeState state, const char* verb)
+{
+    return {.kind = ErrorKind::InvalidInput,
+        .message = node + " is " + std::string(nodeStateName(state)) + ", so it cannot be " + verb,
+        .file = {}};
+}
+
+/// A program that is still starting: it listens nowhere and has nothing to save.
+class NotYet final : public Node {
+public:
+    Status start() override { return {}; }
+    void stop(std::function<void()> done) override { done(); }
+    Status reload() override { return {}; }
+};
+
+} // namespace fleet_detail
+
+std::string_view actorName(Actor actor)
+{
+    switch (actor) {
+    case Actor::Student: return "student";
+    case Actor::Solve: return "solve";
+    case Actor::Lab: return "lab";
+    case Actor::Setup: return "setup";
+    case Actor::Kubernetes: return "kubernetes";
+    }
+    return {};
+}
+
+Fleet::Fleet(World& world, Host& student, Exercise& exercise, std::function<void(const std::string&)> gone)
+    : m_world(world), m_exercise(exercise), m_student(student), m_gone(std::move(gone)), m_isCluster(exercise.isCluster())
+{
+    for (auto& spec : exercise.nodes)
+        m_slots.push_back(makeSlot(spec));
+}
+
+Fleet::Slot Fleet::makeSlot(NodeSpec& spec)
+{
+    const auto hasCertificate = [](const std::string& argument) { return argument.starts_with("--web.config.file="); };
+    Slot slot;
+    slot.spec = &spec;
+    slot.host = &m_world.addHost({.name = spec.name,
+        .publishedPorts = spec.publish,
+        .mountedFiles = spec.files,
+        .aliases = aliasesOf(spec),
+        .machine = localhostOf(spec),
+        .speaksPlainly = m_isCluster && std::ranges::none_of(spec.arguments, hasCertificate)});
+    slot.since = m_world.now();
+    for (const auto& [other, what] : spec.blocked)
+        m_world.links().set(spec.name, other, what == Blocked::All ? LinkFaults{.cut = true} : LinkFaults{.blocksUdp = true});
+    if (!spec.sharesDisk)
+        return slot;
+    if (m_commonHost.empty()) {
+        m_commonHost = spec.name;
+        return slot;
+    }
+    std::vector<std::string> mounted;
+    mounted.reserve(spec.files.size());
+    for (const auto& [path, text] : spec.files)
+        mounted.push_back(path);
+    auto disk = std::make_unique<CommonDisk>(slot.host->disk(), m_world.host(m_commonHost)->disk(), mounted);
+    slot.onCommonDisk = std::make_unique<HostWithDisk>(*slot.host, std::move(disk));
+    slot.host = slot.onCommonDisk.get();
+    return slot;
+}
+
+const Fleet::Slot* Fleet::neighbour(const Slot& slot) const
+{
+    const auto found = std::ranges::find_if(m_slots,
+        [&](const Slot& one) { return slot.spec->sharesDisk && one.spec->sharesDisk && one.node && &one != &slot; });
+    return found == m_slots.end() ? nullptr : &*found;
+}
+
+Fleet::~Fleet() = default;
+
+const Fleet::Slot* Fleet::find(const std::string& node) const
+{
+    const auto found = std::find_if(m_slots.begin(), m_slots.end(), [&](const Slot& s) { return s.spec->name == node; });
+    return found == m_slots.end() ? nullptr : &*found;
+}
+
+Result<Fleet::Slot*> Fleet::slot(const std::string& node)
+{
+    for (auto* slots : {&m_slots, &m_aside}) // who is stopping may have been taken out
+        for (auto& slot : *slots)
+            if (slot.spec->name == node)
+                return &slot;
+    return fail(ErrorKind::NotFound, "there is no node “" + node + "” in this lab");
+}
+
+bool Fleet::isUp(const std::string& node) const
+{
+    const auto* found = find(node);
+    return found && found->node && found->state != NodeState::Stopping && found->state != NodeState::Paused;
+}
+
+bool Fleet::isFormer(const std::string& address) const
+{
+    return m_formerAddresses.contains(address.substr(0, address.rfind(':')));
+}
+
+void Fleet::enter(Slot& slot, NodeState state, Actor by)
+{
+    slot.state = state;
+    slot.since = m_world.now();
+    slot.by = actorName(by);
+}
+
+EventId Fleet::record(Slot& slot, std::string_view kind, Actor by, Fields more)
+{
+    Fields fields{{"node_kind", std::string(kindOf(slot.spec->kind).word)}, {"by", std::string(actorName(by))}};
+    fields.insert(fields.end(), more.begin(), more.end());
+    return slot.host->trace().record(kind, std::move(fields));
+}
+
+Status Fleet::start(const std::string& node, Actor by)
+{
+    auto found = slot(node);
+    HALAB_TRY(found);
+    auto& slot = **found;
+    if (slot.node && slot.state != NodeState::Stopping)
+        return tl::unexpected(fleet_detail::refusal(node, slot.state, "started"));
+    return restartWith(node, {.starts = true}, by);
+}
+
+Status Fleet::restartWith(const std::string& node, const Then& then, Actor by)
+{
+    auto found = slot(node);
+    HALAB_TRY(found);
+    auto& slot = **found;
+    HALAB_TRY(checkPower(slot));
+    if (!slot.node) {
+        if (then.moves && slot.state != NodeState::Stopped)
+            loseData(slot);
+        return carryOut(slot, then, by);
+    }
+    if (slot.state != NodeState::Stopping)
+        HALAB_TRY(stop(node, by));
+    slot.then = {.wipes = slot.then.wipes,
+        .moves = slot.then.moves || then.moves,
+        .starts = true,
+        .startTakes = std::max(slot.then.startTakes, then.startTakes)};
+    return {};
+}
+
+Status Fleet::carryOut(Slot& slot, const Then& then, Actor by)
+{
+    if (then.wipes)
+        HALAB_TRY(wipe(slot.spec->name, by));
+    if (then.moves) {
+        auto old = slot.host->network().ownAddress().toString();
+        HALAB_TRY(m_world.renumber(slot.spec->name));
+        m_formerAddresses.insert(std::move(old));
+    }
+    return then.starts ? begin(slot, then.startTakes, by) : Status{};
+}
+
+Status Fleet::begin(Slot& slot, Duration takes, Actor by)
+{
+    Fields more;
+    if (std::exchange(slot.startsWithMachine, false))
+        more.emplace_back("place", slot.spec->machine);
+    enter(slot, NodeState::Starting, by);
+    slot.error.clear();
+    slot.startedEvent = record(slot, kind::nodeStarted, by, std::move(more));
+    slot.replays = slot.hasData && slot.spec->replay > Duration::zero();
+    if (takes == Duration::zero() && !slot.replays)
+        return launch(slot, by);
+    slot.replays = takes == Duration::zero();
+    slot.node = slot.replays ? makeReplay(*slot.host, *slot.spec) : std::make_unique<fleet_detail::NotYet>();
+    (void)slot.node->start(); // where it cannot listen, the program will say so
+    slot.launch = slot.host->clock().after(slot.replays ? slot.spec->replay : takes, [this, node = slot.spec->name, by] {
+        (void)launch(**this->slot(node), by); // a failure is an event and the node's state
+    });
+    return {};
+}
+
+Status Fleet::launch(Slot& slot, Actor by)
+{
+    const auto node = slot.spec->name;
+    const auto because = slot.host->trace().because(slot.startedEvent);
+    slot.hasData = true;
+    slot.replays = false;
+    auto made = make(slot);
+    auto status = made ? Status{} : Status{tl::unexpected(made.error())};
+    if (made) {
+        slot.node = std::move(*made);
+        slot.node->onQuit([this, node, by](const Status& why) { quit(node, why, by); });
+        receiver::setAnswers(*slot.node, slot.answerDelay, slot.answerStatus);
+        status = slot.node->start();
+    }
+    if (status)
+        return {};
+    slot.node.reset();
+    m_world.powerOff(node, false);
+    enter(slot, NodeState::Failed, by);
+    slot.error = redact::redactMessage(status.error().toString(), redact::findSecretsInFiles(slot.spec->files));
+    record(slot, kind::nodeFailed, by, {{"error", slot.error}});
+    return tl::unexpected(Error{.kind = status.error().kind, .message = node + " did not start: " + slot.error, .file = {}});
+}
+
+Result<std::unique_ptr<Node>> Fleet::make(const Slot& slot)
+{
+    if (m_world.programs() == nullptr || !isProgram(slot.spec->kind))
+        return kindOf(slot.spec->kind).make(*slot.spec, *slot.host);
+    return makeProgramNode(*slot.spec, *slot.host, m_world, slot.onCommonDisk ? m_commonHost : std::string());
+}
+
+/// It ends by itself: as if somebody had stopped it, or because it cannot go on. A program learns that only now.
+void Fleet::quit(const std::string& node, const Status& why, Actor by)
+{
+    auto& slot = **this->slot(node);
+    if (why || m_world.programs() == nullptr)
+        return (void)stop(node, by);
+    slot.burial = m_student.clock().after(Duration::zero(), [this, node, by, error = why.error().toString()] {
+        auto& slot = **this->slot(node);
+        bury(slot, false);
+        enter(slot, NodeState::Failed, by);
+        slot.error = error;
+        record(slot, kind::nodeFailed, by, {{"error", error}});
+    });
+}
+
+Status Fleet::stop(const std::string& node, Actor by)
+{
+    auto found = slot(node);
+    HALAB_TRY(found);
+    auto& slot = **found;
+    if (!slot.node || slot.state == NodeState::Stopping || slot.state == NodeState::Paused)
+        return tl::unexpected(fleet_detail::refusal(node, slot.state, "stopped"));
+    slot.launch.stop();
+    enter(slot, NodeState::Stopping, by);
+    const auto because = slot.host->trace().because(record(slot, kind::nodeStopping, by));
+    slot.node->stop([this, node, by] {
+        auto found = this->slot(node);
+        if (!found || !(*found)->node)
+            return;
+        (*found)->burial = m_student.clock().after(Duration::zero(), [this, node, by] {
+            auto& slot = **this->slot(node);
+            if (!slot.node)
+                return;
+            bury(slot, false);
+            enter(slot, NodeState::Stopped, by);
+            record(slot, kind::nodeStopped, by);
+            loseData(slot);
+            (void)carryOut(slot, std::exchange(slot.then, {}), by); // a failed start is an event and the node's state
+        });
+    });
+    return {};
+}
+
+Status Fleet::restart(const std::string& node, Actor by)
+{
+    HALAB_TRY(stop(node, by));
+    (*slot(node))->then.starts = true;
+    return {};
+}
+
+Status Fleet::restartElsewhere(const std::string& node, Actor by)
+{
+    return restartWith(node, {.moves = true, .starts = true}, by);
+}
+
+Status Fleet::restartSlowly(const std::string& node, Duration takes, Actor by)
+{
+    return restartWith(node, {.starts = true, .startTakes = takes}, by);
+}
+
+Status Fleet::setAnswers(const std::string& node, std::optional<Duration> delay, std::optional<int> status, Actor by)
+{
+    auto found = slot(node);
+    HALAB_TRY(found);
+    auto& slot = **found;
+    slot.answerDelay = delay ? delay : slot.answerDelay;
+    slot.answerStatus = status ? status : slot.answerStatus;
+    slot.areAnswersSecret = by == Actor::Setup;
+    if (slot.node)
+        receiver::setAnswers(*slot.node, delay, status);
+    return {};
+}
+
+void Fleet::loseData(Slot& slot)
+{
+    if (slot.spec->hasVolume)
+        return;
+    slot.hasData = false;
+    m_world.wipeDisk(slot.spec->name);
+    record(slot, kind::nodeWiped, Actor::Lab, {{"no_volume", true}});
+}
+
+Status Fleet::skew(const std::string& node, Duration offset, Actor by)
+{
+    auto found = slot(node);
+    HALAB_TRY(found);
+    if (m_world.programs() != nullptr && isProgram((*found)->spec->kind))
+        return fail(ErrorKind::Unsupported, node + " is a real program and has the clock of this machine");
+    m_world.setSkew(node, offset);
+    record(**found, kind::nodeSkewed, by, {{"by_seconds", seconds(offset)}});
+    return {};
+}
+
+Status Fleet::kill(const std::string& node, Actor by)
+{
+    auto found = slot(node);
+    HALAB_TRY(found);
+    auto& slot = **found;
+    if (!slot.node)
+        return tl::unexpected(fleet_detail::refusal(node, slot.state, "killed"));
+    crash(slot, by, {});
+    return {};
+}
+
+void Fleet::crash(Slot& slot, Actor by, Fields more)
+{
+    slot.burial.stop();
+    slot.launch.stop();
+    slot.then = {};
+    bury(slot, true);
+    enter(slot, NodeState::Killed, by);
+    record(slot, kind::nodeKilled, by, std::move(more));
+}
+
+void Fleet::bury(Slot& slot, bool killed)
+{
+    slot.node.reset();
+    m_world.powerOff(slot.spec->name, killed);
+    if (m_world.isPaused(slot.spec->name))
+        m_world.resume(slot.spec->name);
+    m_gone(slot.spec->name);
+}
+
+Status Fleet::pause(const std::string& node, Actor by)
+{
+    auto found = slot(node);
+    HALAB_TRY(found);
+    auto& slot = **found;
+    if (!slot.node || slot.state == NodeState::Paused)
+        return tl::unexpected(fleet_detail::refusal(node, slot.state, "paused"));
+    slot.beforePause = slot.state;
+    m_world.pause(node);
+    enter(slot, NodeState::Paused, by);
+    record(slot, kind::nodePaused, by);
+    return {};
+}
+
+Status Fleet::resume(const std::string& node, Actor by)
+{
+    auto found = slot(node);
+    HALAB_TRY(found);
+    auto& slot = **found;
+    if (slot.state != NodeState::Paused)
+        return tl::unexpected(fleet_detail::refusal(node, slot.state, "resumed"));
+    enter(slot, slot.beforePause, by);
+    record(slot, kind::nodeResumed, by);
+    m_world.resume(node);
+    return {};
+}
+
+Status Fleet::wipe(const std::string& node, Actor by)
+{
+    auto found = slot(node);
+    HALAB_TRY(found);
+    auto& slot = **found;
+    if (slot.node && slot.state != NodeState::Stopping)
+        return tl::unexpected(fleet_detail::refusal(node, slot.state, "wiped; stop it first"));
+    if (const auto* other = neighbour(slot))
+        return fail(ErrorKind::InvalidInput,
+            node + " shares its disk with " + other->spec->name + ", which is running; stop it first");
+    if (slot.node) {
+        slot.then.wipes = true;
+        return {};
+    }
+    slot.hasData = false;
+    m_world.wipeDisk(slot.spec->sharesDisk ? m_commonHost : node);
+    record(slot, kind::nodeWiped, by);
+    return {};
+}
+
+Status Fleet::reload(const std::string& node, Actor /*by*/)
+{
+    auto found = slot(node);
+    HALAB_TRY(found);
+    auto& slot = **found;
+    if (!slot.node || slot.state == NodeState::Stopping || slot.state == NodeState::Paused)
+        return tl::unexpected(fleet_detail::refusal(node, slot.state, "reloaded"));
+    (void)slot.node->reload();
+    return {};
+}
+
+Status Fleet::configure(
+    const std::string& node, const std::string& file, const std::string& path, const std::string& text, Actor by)
+{
+    auto found = slot(node);
+    HALAB_TRY(found);
+    auto& slot = **found;
+    const auto mounted = slot.spec->files.find(file);
+    if (mounted == slot.spec->files.end())
+        return fail(ErrorKind::NotFound, node + " has no file “" + file + "”");
+    auto whole = path.empty() ? Result<std::string>(text) : replaceValue(mounted->second, path, text);
+    HALAB_TRY(whole);
+    HALAB_TRY(slot.host->disk().replace(file, *whole));
+    mounted->second = std::move(*whole);
+    record(slot, kind::configChanged, by, {{"file", file}});
+    return {};
+}
+
+Status Fleet::setFlags(const std::string& node, const FlagValues& flags, Actor by)
+{
+    auto found = slot(node);
+    HALAB_TRY(found);
+    auto& slot = **found;
+    const auto arguments = withFlags(slot.spec->arguments, flags);
+    HALAB_TRY(kindOf(slot.spec->kind).check(arguments));
+    slot.spec->arguments = arguments;
+    record(slot, kind::flagsChanged, by, {{"flags", joined(arguments, " ")}});
+    return {};
+}
+
+void Fleet::markReady(const std::string& node)
+{
+    auto found = slot(node);
+    if (!found || (*found)->state != NodeState::Starting)
+        return;
+    (*found)->state = NodeState::Running;
+    (*found)->since = m_world.now();
+}
+
+} // namespace halab::lab

@@ -1,0 +1,53 @@
+#include "cluster/nodes/services.h"
+
+#include "alertmanager/config/config.h"
+#include "alertmanager/notify/integrations/integrations.h"
+#include "base/url.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace halab::lab {
+
+namespace services_detail {
+
+Endpoint placeOf(const alertmanager::IntegrationConfig& integration)
+{
+    const auto& settings = integration.settings;
+    if (integration.type == "pushover")
+        return {.host = "api.pushover.net", .port = 443};
+    if (integration.type == "sns")
+        return alertmanager::snsPlace(settings);
+    if (integration.type == "email") {
+        const auto parts = splitHostPort(settings.text("smarthost"));
+        Endpoint out{.host = parts ? parts->first : std::string(), .port = 25};
+        if (parts)
+            std::from_chars(parts->second.data(), parts->second.data() + parts->second.size(), out.port);
+        return out;
+    }
+    for (const auto* key : {"url", "api_url", "webhook_url"})
+        if (const auto url = parseUrl(settings.text(key)); url && !url->host.empty())
+            return {.host = url->host, .port = url->portOrDefault()};
+    return {};
+}
+
+} // namespace services_detail
+
+std::vector<ServicePlace> servicesOf(const std::string& alertmanagerYml)
+{
+    std::vector<ServicePlace> out;
+    const auto config = alertmanager::loadConfig(
+        alertmanagerYml, "alertmanager.yml", alertmanager::newestRelease()); // which knows most
+    if (!config)
+        return out;
+    for (const auto& receiver : config->receivers) {
+        for (const auto& integration : receiver.integrations) {
+            const auto place = services_detail::placeOf(integration);
+            if (!place.host.empty() && std::ranges::find(out, place, &ServicePlace::place) == out.end())
+                out.push_back({.integration = integration.type, .place = place});
+        }
+    }
+    return out;
+}
+
+} // namespace halab::lab

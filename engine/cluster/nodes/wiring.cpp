@@ -1,0 +1,196 @@
+#include "cluster/nodes/wiring.h"
+
+#include "base/url.h"
+#include "base/yaml.h"
+#include "host/vocabulary.h"
+#include "cluster/nodes/kinds.h"
+#include "cluster/nodes/names.h"
+#include "cluster/nodes/services.h"
+
+#include <algorithm>
+#include <fnmatch.h>
+#include <set>
+
+namespace halab::lab {
+
+namespace wiring_detail {
+
+using Names = std::vector<std::string>;
+
+const std::vector<yaml::Node>& itemsOf(const yaml::Node* node, std::string_view key)
+{
+    static const std::vector<yaml::Node> none;
+    const auto* found = node ? node->find(key) : nullptr;
+    return found ? found->items : none;
+}
+
+void add(const Names& nodes, Names& out)
+{
+    std::copy_if(nodes.begin(), nodes.end(), std::back_inserter(out),
+        [&](const std::string& node) { return std::find(out.begin(), out.end(), node) == out.end(); });
+}
+
+/// Those that a job or an entry of `alertmanagers` lists: itself, or in files of the node. `folder` is that of its file.
+Names addressesOf(const yaml::Node& job, const NodeSpec& node, const std::string& folder)
+{
+    Names out;
+    const auto take = [&](const std::vector<yaml::Node>& groups) {
+        for (const auto& group : groups)
+            for (const auto& target : itemsOf(&group, "targets"))
+                out.push_back(target.scalar);
+    };
+    take(itemsOf(&job, "static_configs"));
+    for (const auto& source : itemsOf(&job, "file_sd_configs")) {
+        for (const auto& name : itemsOf(&source, "files")) {
+            const auto pattern = name.scalar.starts_with('/') ? name.scalar : folder + name.scalar;
+            for (const auto& [path, text] : node.files)
+                if (::fnmatch(pattern.c_str(), path.c_str(), FNM_PATHNAME) == 0)
+                    if (const auto groups = yaml::load(text, path, yaml::Dialect::GoV2))
+                        take(groups->items);
+        }
+    }
+    return out;
+}
+
+/// How all Prometheus servers together scrape a node.
+struct Scraped {
+    std::set<std::string> jobs, addresses;
+};
+using ScrapedNodes = std::map<std::string, Scraped>;
+
+void addLinks(const std::string& from, const Names& to, LinkLayer layer, std::vector<LinkView>& out)
+{
+    for (const auto& name : to) {
+        if (name != from)
+            out.push_back({.from = from, .to = name, .layer = layer});
+    }
+}
+
+void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const std::string& folder, const NodeNames& names,
+    ScrapedNodes& all, std::vector<LinkView>& out)
+{
+    Names scraped, told;
+    for (const auto& job : itemsOf(&config, "scrape_configs")) {
+        const auto* jobName = job.find("job_name");
+        for (const auto& address : addressesOf(job, node, folder)) {
+            const auto found = names.at(node, address);
+            add(found, scraped);
+            for (const auto& name : found) {
+                all[name].jobs.insert(jobName ? jobName->scalar : std::string());
+                if (!kernel::Aliases::isLocalhost(address.substr(0, address.rfind(':')))) // others have its real one
+                    all[name].addresses.insert(address);
+            }
+        }
+    }
+    for (const auto& managers : itemsOf(config.find("alerting"), "alertmanagers"))
+        for (const auto& address : addressesOf(managers, node, folder))
+            add(names.at(node, address), told);
+    Names stores;
+    for (const auto& write : itemsOf(&config, "remote_write"))
+        if (const auto* address = write.find("url"))
+            if (const auto url = parseUrl(address->scalar))
+                add(names.at(node, Endpoint{url->host, url->portOrDefault()}), stores);
+    addLinks(node.name, stores, LinkLayer::Write, out);
+    addLinks(node.name, scraped, LinkLayer::Scrape, out);
+    addLinks(node.name, told, LinkLayer::Alert, out);
+}
+
+void alertmanagerLinks(const NodeSpec& node, const std::string& config, const NodeNames& names, std::vector<LinkView>& out)
+{
+    Names receivers;
+    for (const auto& service : servicesOf(config))
+        add(names.at(node, service.place), receivers);
+    for (const auto& [path, text] : node.files) // url_file and its like
+        if (text.starts_with("http") && config.find(path.substr(path.rfind('/') + 1)) != std::string::npos)
+            if (const auto url = parseUrl(text.substr(0, text.find('\n'))))
+                add(names.at(node, Endpoint{url->host, url->portOrDefault()}), receivers);
+    addLinks(node.name, receivers, LinkLayer::Notification, out);
+}
+
+/// Of a node that passes alerts on.
+void targetLinks(const NodeSpec& node, std::string_view targetFlag, const NodeNames& names, std::vector<LinkView>& out)
+{
+    const auto flag = "--" + std::string(targetFlag) + "=";
+    Names told;
+    for (const auto& argument : node.arguments) {
+        if (argument.starts_with(flag))
+            add(names.at(node, argument.substr(flag.size())), told);
+    }
+    addLinks(node.name, told, LinkLayer::Alert, out);
+}
+
+} // namespace wiring_detail
+
+std::vector<LinkView> wiringOf(const Exercise& exercise)
+{
+    std::vector<LinkView> out;
+    const NodeNames names(exercise.nodes);
+    wiring_detail::ScrapedNodes scraped;
+    for (const auto& node : exercise.nodes) {
+        for (const auto& [path, text] : node.files) {
+            const auto config = yaml::load(text, path, yaml::Dialect::GoV2);
+            if (!config)
+                continue;
+            if (node.kind == NodeKind::Prometheus)
+                wiring_detail::prometheusLinks(node, *config, path.substr(0, path.rfind('/') + 1), names, scraped, out);
+            else if (node.kind == NodeKind::Alertmanager && config->find("receivers"))
+                wiring_detail::alertmanagerLinks(node, text, names, out);
+        }
+        if (const auto flag = kindOf(node.kind).targetFlag; !flag.empty())
+            wiring_detail::targetLinks(node, flag, names, out);
+        if (node.kind != NodeKind::Alertmanager)
+            continue;
+        for (const auto& other : exercise.nodes) {
+            if (other.kind == NodeKind::Alertmanager && other.name != node.name)
+                out.push_back({.from = node.name, .to = other.name, .layer = LinkLayer::Gossip});
+        }
+    }
+    for (auto& link : out) {
+        if (link.layer != LinkLayer::Scrape)
+            continue;
+        const auto& [jobs, addresses] = scraped.at(link.to);
+        link.job = jobs.size() == 1 ? *jobs.begin() : std::string();
+        link.addresses = std::clamp(static_cast<int>(addresses.size()), 1, LinkView::addressesMax);
+    }
+    return out;
+}
+
+void Traffic::add(const Event& event)
+{
+    const auto& k = event.kind;
+    LinkLayer layer = LinkLayer::Scrape;
+    if (k == kind::gossipSend)
+        layer = LinkLayer::Gossip;
+    else if (k == kind::remoteWrite)
+        layer = LinkLayer::Write;
+    else if (k == kind::alertPost)
+        layer = LinkLayer::Alert;
+    else if (k == kind::notificationSend)
+        layer = LinkLayer::Notification;
+    else if (k != kind::scrapeOk && k != kind::scrapeFailed)
+        return;
+    auto& seconds = m_links[{event.node, event.fieldText("to"), layer}];
+    const auto second = unixNanoseconds(event.at) / 1'000'000'000;
+    const auto slot = static_cast<std::size_t>(second % slots);
+    if (seconds.second[slot] != second) {
+        seconds.second[slot] = second;
+        seconds.count[slot] = 0;
+    }
+    ++seconds.count[slot];
+}
+
+double Traffic::perSecond(const LinkView& link, Time now) const
+{
+    const auto found = m_links.find({link.from, link.to, link.layer});
+    if (found == m_links.end())
+        return 0;
+    const auto second = unixNanoseconds(now) / 1'000'000'000;
+    std::int64_t sum = 0;
+    for (int i = 0; i < slots; ++i) {
+        if (found->second.second[i] > second - slots)
+            sum += found->second.count[i];
+    }
+    return static_cast<double>(sum) / slots;
+}
+
+} // namespace halab::lab

@@ -1,0 +1,87 @@
+#include "cluster/picture/svg.h"
+
+#include "base/html.h"
+
+#include <array>
+#include <cmath>
+
+namespace halab::lab {
+
+namespace picture {
+
+namespace {
+
+/// In the order of Tone: the window's colours, light and dark.
+constexpr std::array<std::array<const char*, 2>, 12> svgColors{
+    {{"none", "none"}, {"#F8FAFC", "#14181D"}, {"#FFFFFF", "#1B2026"}, {"#1B2430", "#E7ECF2"}, {"#5B6776", "#A3AFBC"},
+        {"#064171", "#5AAEFF"}, {"#047D4C", "#21D993"}, {"#906C05", "#F0AF0D"}, {"#696F7C", "#838B92"},
+        {"#762409", "#EB683F"}, {"#064171", "#0E86F8"}, {"#AA35BF", "#E7B5F1"}}};
+static_assert(svgColors.size() == std::size_t(Tone::Notification) + 1);
+
+/// With up to two digits after a point, whatever the locale. Nothing in a picture is negative.
+std::string svgNumber(double value)
+{
+    const auto hundredths = std::llround(std::max(value, 0.0) * 100);
+    auto text = std::to_string(hundredths / 100) + "." + std::to_string(100 + hundredths % 100).substr(1);
+    text.erase(text.find_last_not_of('0') + 1);
+    return text.ends_with('.') ? text.substr(0, text.size() - 1) : text;
+}
+
+std::string attribute(const char* name, const std::string& value)
+{
+    return std::string(" ") + name + "=\"" + value + "\"";
+}
+std::string attribute(const char* name, double value) { return attribute(name, svgNumber(value)); }
+
+std::string elementOf(const Figure& figure, bool isDark)
+{
+    const auto color = [&](Tone tone) { return std::string(svgColors[std::size_t(tone)][isDark ? 1 : 0]); };
+    const auto& box = figure.box;
+    if (figure.kind == Figure::Kind::Text) {
+        constexpr double baseline = 0.35; // below the middle, in letters
+        return "<text" + attribute("x", box.x) + attribute("y", box.middle().y + baseline * figure.width) +
+            attribute("font-size", figure.width) + (figure.isBold ? attribute("font-weight", 600) : "") +
+            attribute("fill", color(figure.ink)) + ">" + escapeXml(figure.text) + "</text>\n";
+    }
+    auto look =
+        attribute("fill", color(figure.fill)) + (figure.opacity < 1 ? attribute("opacity", figure.opacity) : "");
+    if (figure.ink != Tone::None)
+        look += attribute("stroke", color(figure.ink)) + attribute("stroke-width", figure.width);
+    if (figure.stroke != Figure::Stroke::Solid)
+        look += attribute("stroke-dasharray",
+            svgNumber(figure.width * (figure.stroke == Figure::Stroke::Dashed ? 4 : 1)) + " " +
+                svgNumber(figure.width * 2));
+    if (figure.kind == Figure::Kind::Box)
+        return "<rect" + attribute("x", box.x) + attribute("y", box.y) + attribute("width", box.width) +
+            attribute("height", box.height) + attribute("rx", figure.radius) + look + "/>\n";
+    std::string points;
+    for (const auto& point : figure.way)
+        points += (points.empty() ? "" : " ") + svgNumber(point.x) + "," + svgNumber(point.y);
+    return "<polyline" + attribute("points", points) + look + "/>\n";
+}
+
+} // namespace
+
+std::string svgOf(const Sheet& sheet, bool isDark)
+{
+    const Box all{0, 0, std::ceil(sheet.size.width), std::ceil(sheet.size.height)};
+    auto out = "<svg" + attribute("xmlns", "http://www.w3.org/2000/svg") + attribute("width", all.width) +
+        attribute("height", all.height) +
+        attribute("viewBox", "0 0 " + svgNumber(all.width) + " " + svgNumber(all.height)) +
+        attribute("font-family", "Inter, 'Segoe UI', Helvetica, Arial, sans-serif") + ">\n";
+    if (!sheet.title.empty())
+        out += "<title>" + escapeXml(sheet.title) + "</title>\n";
+    out += elementOf({.box = all, .fill = Tone::Canvas}, isDark);
+    for (const auto& figure : sheet.figures)
+        out += elementOf(figure, isDark);
+    return out + "</svg>\n";
+}
+
+} // namespace picture
+
+std::string pictureSvg(const Exercise& exercise)
+{
+    return picture::svgOf(picture::sheetOf(stillSnapshot(exercise), {}), false);
+}
+
+} // namespace halab::lab

@@ -1,0 +1,135 @@
+#include "drill/servers.h"
+
+#include "base/durations.h"
+#include "base/json.h"
+#include "base/url.h"
+#include "cluster/nodes/alertmanager_defaults.h"
+#include "cluster/nodes/names.h"
+#include "cluster/nodes/stage.h"
+#include "prometheus/config/external_labels.h"
+#include "prometheus/config/load.h"
+#include "prometheus/flags/options.h"
+#include "prometheus/services.h"
+
+#include <algorithm>
+
+namespace halab::lab::drill {
+
+namespace servers_detail {
+
+constexpr Duration lookEvery = std::chrono::seconds{20};
+constexpr int looksMax = 4; ///< a target that is scraped later counts as healthy
+
+template <class Options> Result<Options> withArguments(Options options, const NodeSpec& node)
+{
+    Flags flags("", "");
+    bindFlags(flags, options);
+    HALAB_TRY(flags.parse(node.arguments));
+    return options;
+}
+
+Result<Servers::Prometheus> readPrometheus(const NodeSpec& node, Host& host)
+{
+    const auto options = withArguments(prometheus::Options(prometheus::usualRelease()), node);
+    HALAB_TRY(options);
+    const prometheus::Traits& release = options->traits();
+    auto config = prometheus::loadConfigFile(host.disk(), options->configFile, release, true);
+    HALAB_TRY(config);
+    auto groups = prometheus::loadRuleFiles(host.disk(), *config, release, prometheus::semanticsOf(*options));
+    HALAB_TRY(groups);
+    auto environment = node.environment;
+    environment.emplace("HOSTNAME", node.name);
+    model::Labels& external = config->global.externalLabels;
+    if (release.expandsExternalLabels || options->hasFeature("expand-external-labels"))
+        external = prometheus::expandExternalLabels(external, environment, host.trace());
+    return Servers::Prometheus{.name = node.name,
+        .configFile = options->configFile,
+        .config = std::move(*config),
+        .release = &release,
+        .groups = std::move(*groups)};
+}
+
+Result<Servers::Alertmanager> readAlertmanager(const NodeSpec& node, Host& host)
+{
+    const auto options = withArguments(alertmanagerDefaults(), node);
+    HALAB_TRY(options);
+    const auto text = host.disk().read(options->configFile);
+    HALAB_TRY(text);
+    auto config = alertmanager::loadConfig(*text, options->configFile, options->traits());
+    HALAB_TRY(config);
+    std::shared_ptr<const alertmanager::Route> route = alertmanager::Route::build(config->route);
+    return Servers::Alertmanager{.name = node.name, .config = std::move(*config), .route = std::move(route)};
+}
+
+/// False while one of them was not scraped yet.
+bool readTargets(Stage& stage, const std::vector<NodeSpec>& nodes, Servers::Prometheus& server)
+{
+    const auto body = stage.ask(server.name, "/api/v1/targets?state=active");
+    const json::Value answer = json::parse(body.value_or("{}")).value_or(json::Value());
+    const json::Value& found = answer["data"]["activeTargets"];
+    const NodeNames names(nodes);
+    const NodeSpec& asking = *std::ranges::find(nodes, server.name, &NodeSpec::name);
+    const auto isServer = [&](const std::string& name) {
+        const NodeKind kind = std::ranges::find(nodes, name, &NodeSpec::name)->kind;
+        return kind == NodeKind::Prometheus || kind == NodeKind::Alertmanager;
+    };
+    bool areScraped = true;
+    server.targets.clear();
+    for (std::size_t i = 0; i < found.size(); ++i) {
+        const json::Value& one = found.at(i);
+        Servers::Target& target = server.targets.emplace_back();
+        if (const auto* labels = one["labels"].object())
+            for (const auto& [name, value] : *labels)
+                target.labels.set(name, value.text());
+        target.pool = one["scrapePool"].text();
+        target.interval = parseDuration(one["scrapeInterval"].text()).value_or(server.config.global.scrapeInterval);
+        target.isDown = one["health"].text() == "down";
+        if (const auto url = parseUrl(one["scrapeUrl"].text()))
+            for (const std::string& name : names.at(asking, Endpoint{url->host, url->portOrDefault()}))
+                target.server = isServer(name) ? name : target.server;
+        areScraped = areScraped && one["health"].text() != "unknown";
+    }
+    return areScraped;
+}
+
+bool isAstray(Stage& stage, const Servers::Prometheus& server)
+{
+    const auto discovers = [](const prometheus::AlertmanagerConfig& entry) { return entry.staticConfigs.empty(); };
+    if (std::ranges::none_of(server.config.alertmanagers, discovers))
+        return false;
+    const auto answer = json::parse(stage.ask(server.name, "/api/v1/alertmanagers").value_or(""));
+    return answer && (*answer)["data"]["activeAlertmanagers"].size() == 0;
+}
+
+} // namespace servers_detail
+
+Result<Servers> serversOf(const Cluster& cluster, std::uint64_t seed)
+{
+    using namespace servers_detail;
+    Stage stage(cluster.nodes, cluster.site, seed);
+    HALAB_TRY(stage.start());
+    Servers out;
+    for (const NodeSpec& node : cluster.nodes) {
+        if (node.start && node.kind == NodeKind::Prometheus) {
+            auto server = readPrometheus(node, *stage.world().host(node.name));
+            HALAB_TRY(server);
+            out.prometheus.push_back(std::move(*server));
+        } else if (node.start && node.kind == NodeKind::Alertmanager) {
+            auto server = readAlertmanager(node, *stage.world().host(node.name));
+            HALAB_TRY(server);
+            out.alertmanagers.push_back(std::move(*server));
+        }
+    }
+    bool areScraped = false;
+    for (int look = 0; look < looksMax && !areScraped; ++look) {
+        stage.pass(lookEvery);
+        areScraped = true;
+        for (Servers::Prometheus& server : out.prometheus)
+            areScraped = readTargets(stage, cluster.nodes, server) && areScraped;
+    }
+    for (Servers::Prometheus& server : out.prometheus)
+        server.isAstray = isAstray(stage, server);
+    return out;
+}
+
+} // namespace halab::lab::drill

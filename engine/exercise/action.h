@@ -1,0 +1,47 @@
+#pragma once
+
+// What "Solve this step" and headless runs do, and what the lab does before the first step.
+
+#include "base/time.h"
+#include "exercise/lab_command.h"
+
+#include <map>
+#include <string>
+#include <vector>
+
+namespace halab::lab {
+
+/// What a drill of the lab's nodes tries, in the words of drill.
+struct DrillWish {
+    std::vector<std::string> failures, promises;
+};
+
+struct Action {
+    enum class Kind {
+        Fault,                            ///< command: what is done to a node or a link
+        SilenceCreate,                    ///< node, labels: the matchers, duration, comment
+        SilenceExpire,                    ///< node, labels: of the silence's matchers
+        SilencesSave,                     ///< node: all that it has, as a file would hold them
+        SilencesImport,                   ///< node: those that were saved last
+        AlertPost,                        ///< nodes, labels, since, duration: it is over then, 0 = open; every: repeated
+        Wait,                             ///< duration
+        RunUntil,                         ///< id of a check: until it is decided
+        UiOpen,                           ///< id: what
+        Answer,                           ///< id, value
+        Round,                            ///< id: its name, value: its title; it begins
+        Play,                             ///< presses the step's button
+        Drill,                            ///< drill
+    };
+
+    Kind kind = Kind::Wait;
+    LabCommand command;        ///< its nodes: names, roles or {{variables}}
+    std::string node; ///< likewise
+    std::vector<std::string> nodes; ///< likewise
+    std::map<std::string, std::string> labels;
+    Duration duration{}, since{}, every{};
+    std::string id, value, comment;
+    DrillWish drill;
+    std::map<std::string, std::string> when; ///< only if these variables have these values
+};
+
+} // namespace halab::lab

@@ -1,0 +1,116 @@
+#include "exercise/exercise.h"
+
+#include "base/hash.h"
+#include "base/text.h"
+#include "exercise/question.h"
+
+#include <algorithm>
+#include <array>
+
+namespace halab::lab {
+
+bool isRole(std::string_view name)
+{
+    static constexpr std::array<std::string_view, 5> roles{"stopped", "survivor", "sender", "not-sender", "any"};
+    return canNameNode(name) || std::find(roles.begin(), roles.end(), name) != roles.end();
+}
+
+bool canNameNode(std::string_view role)
+{
+    return role == "first" || role == "second" || role == "holder" || role == "elected";
+}
+
+std::string localhostOf(const NodeSpec& node)
+{
+    return node.hasOwnLocalhost ? node.machine + "\n" + node.name : node.machine;
+}
+
+const MachineSpec* Site::machine(const std::string& name) const
+{
+    const auto found = std::ranges::find(machines, name, &MachineSpec::name);
+    return found == machines.end() ? nullptr : &*found;
+}
+
+Status Site::has(bool isZone, const std::string& name) const
+{
+    if (isZone ? std::ranges::find(zones, name) != zones.end() : machine(name) != nullptr)
+        return {};
+    const std::string what = isZone ? "zone" : "machine";
+    const auto known = isZone ? joined(zones) : joined(machines, ", ", &MachineSpec::name);
+    return fail(ErrorKind::NotFound,
+        "there is no " + what + " “" + name + "”; " +
+            (known.empty() ? "this lab has no " + what + "s" : "the " + what + "s are: " + known));
+}
+
+Site Site::completedBy(const std::vector<NodeSpec>& nodes) const
+{
+    Site out = *this;
+    for (const NodeSpec& node : nodes)
+        if (!node.machine.empty() && !out.machine(node.machine))
+            out.machines.push_back({.name = node.machine});
+    for (const MachineSpec& one : out.machines)
+        if (!one.zone.empty() && std::ranges::find(out.zones, one.zone) == out.zones.end())
+            out.zones.push_back(one.zone);
+    return out;
+}
+
+bool Exercise::hidesBySeed() const
+{
+    const auto dependsOnIt = [](const Variable& variable) { return variable.bySeed; };
+    return !setup.empty() && std::any_of(variables.begin(), variables.end(), dependsOnIt);
+}
+
+const NodeSpec* Exercise::node(const std::string& name) const
+{
+    const auto found =
+        std::find_if(nodes.begin(), nodes.end(), [&](const NodeSpec& node) { return node.name == name; });
+    return found == nodes.end() ? nullptr : &*found;
+}
+
+const Check* Exercise::check(const std::string& id) const
+{
+    for (const auto& step : steps) {
+        for (const auto& check : step.checks) {
+            if (check.id == id)
+                return &check;
+        }
+    }
+    return nullptr;
+}
+
+const Question* Exercise::question(const std::string& id) const
+{
+    for (const auto& step : steps) {
+        for (const auto& check : step.checks) {
+            for (const auto* const question : check.predicate->questions()) {
+                if (question->id == id)
+                    return question;
+            }
+        }
+    }
+    return nullptr;
+}
+
+std::string Exercise::variable(const std::string& name, std::uint64_t seed) const
+{
+    const auto named = [this](const std::string& wanted) {
+        return std::find_if(
+            variables.begin(), variables.end(), [&](const Variable& one) { return one.name == wanted; });
+    };
+    const auto variable = named(name);
+    if (variable == variables.end() || variable->pool.empty())
+        return {};
+    auto leader = variable;
+    while (!leader->like.empty()) // it stands above
+        leader = named(leader->like);
+    const auto index = leader->bySeed ? fnv1a(leader->name + std::to_string(seed)) % leader->pool.size() : 0;
+    return variable->pool[index];
+}
+
+bool runsOn(const std::vector<std::string>& runtimes, const std::string& runtime)
+{
+    const auto has = [&](std::string_view name) { return std::ranges::find(runtimes, name) != runtimes.end(); };
+    return has(runtime) || (runtime == "binaries" && has("loopback"));
+}
+
+} // namespace halab::lab

@@ -1,0 +1,70 @@
+#include "exercise/substitute.h"
+
+#include "base/edit/edited_yaml.h"
+#include "base/letters.h"
+#include "base/text.h"
+#include "base/yaml.h"
+
+#include <charconv>
+#include <vector>
+
+namespace halab::lab {
+
+namespace substitute_detail {
+
+const yaml::Node* childOf(const yaml::Node& node, const std::string& name)
+{
+    if (node.kind == yaml::Node::Kind::Map)
+        return node.find(name);
+    std::size_t index = 0;
+    const auto parsed = std::from_chars(name.data(), name.data() + name.size(), index);
+    if (node.kind == yaml::Node::Kind::Sequence && parsed.ptr == name.data() + name.size() && index < node.items.size())
+        return &node.items[index];
+    return nullptr;
+}
+
+} // namespace substitute_detail
+
+const yaml::Node* valueAt(const yaml::Node& root, std::string_view path)
+{
+    const auto* node = &root;
+    if (path.empty())
+        return node;
+    for (const auto& name : splitAt(path, '.')) {
+        if (node)
+            node = substitute_detail::childOf(*node, name);
+    }
+    return node;
+}
+
+Result<std::string> substituteScalar(const std::string& file, std::string_view path, const std::string& value)
+{
+    auto edited = edit::EditedYaml::openVerbatim(file, "configuration");
+    HALAB_TRY(edited);
+    HALAB_TRY(edited->substitute(splitAt(path, '.'), value));
+    auto text = edit::textOf(edited->lines());
+    if (!toUtf8(file).ends_with('\n'))
+        text.pop_back();
+    return text;
+}
+
+Result<std::string> replaceValue(const std::string& file, std::string_view path, const std::string& value)
+{
+    auto edited = edit::EditedYaml::open(file, "the file");
+    HALAB_TRY(edited);
+    const auto before = edit::textOf(edited->lines());
+    const auto names = splitAt(path, '.');
+    const edit::YamlPath place(names.begin(), names.end()), above(names.begin(), names.end() - 1);
+    if (!edited->has(place)) {
+        const bool isItem = names.back().find_first_not_of("0123456789") == std::string::npos;
+        const auto* owner = edited->at(above);
+        if (isItem || (owner && owner->kind != yaml::Node::Kind::Map))
+            return fail(ErrorKind::NotFound, "the file has no “" + std::string(path) + "”");
+        HALAB_TRY(edited->addMembers(above, names.back() + ": new\n", {}));
+    }
+    HALAB_TRY(edited->set(place, value, {}));
+    auto after = edit::textOf(edited->lines());
+    return after == before ? file : after;
+}
+
+} // namespace halab::lab

@@ -1,0 +1,137 @@
+#include "base/durations.h"
+#include "export/plan.h"
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <set>
+
+namespace halab::deploy {
+
+namespace ha_rules_detail {
+
+constexpr std::string_view head = R"(# The pair watches itself. Written by the export; this file is not part of the lab.
+groups:
+- name: high-availability
+  rules:
+)";
+
+constexpr std::string_view watchdog = R"(  - alert: Watchdog
+    # Always fires. Its notifications are a heartbeat: if they stop, alerting no longer works.
+    expr: vector(1)
+    labels:
+      severity: none
+    annotations:
+      summary: Alerting works from end to end.
+
+)";
+
+constexpr std::string_view stops = R"(  - alert: PrometheusDown
+    expr: @STOPPED@
+    for: @HOLDS@
+    labels:
+      severity: @SEVERITY@
+    annotations:
+      summary: "{{ $labels.instance }} is down. The remaining Prometheus servers still send alerts."
+
+)";
+
+constexpr std::string_view cluster = R"(  - alert: AlertmanagerAlone
+    expr: max_over_time(alertmanager_cluster_members[5m]) < @N@
+    for: 5m
+    labels:
+      severity: @SEVERITY@
+    annotations:
+      summary: "{{ $labels.instance }} sees {{ $value }} of @N@ members of its cluster: notifications may come twice."
+
+  - alert: AlertmanagerCannotNotify
+    expr: sum by (instance, integration) (increase(alertmanager_notifications_failed_total[15m])) > 0
+    for: 1m
+    labels:
+      severity: @SEVERITY@
+    annotations:
+      summary: "{{ $labels.instance }} has given up a notification by {{ $labels.integration }}."
+
+  - alert: AlertmanagerConfigsDiffer
+    expr: count(count_values("config_hash", alertmanager_config_hash)) > 1
+    for: 20m
+    labels:
+      severity: @SEVERITY@
+    annotations:
+      summary: The Alertmanagers run with different configurations.
+
+)";
+
+constexpr std::string_view delivery = R"(  - alert: PrometheusMissesAlertmanagers
+    expr: max_over_time(prometheus_notifications_alertmanagers_discovered[5m]) < @N@
+    for: 10m
+    labels:
+      severity: @SEVERITY@
+    annotations:
+      summary: "{{ $labels.instance }} knows {{ $value }} of @N@ Alertmanagers."
+
+  - alert: PrometheusCannotNotify
+    expr: rate(prometheus_notifications_errors_total[5m]) > 0
+    for: 15m
+    labels:
+      severity: @SEVERITY@
+    annotations:
+      summary: "{{ $labels.instance }} cannot deliver alerts to {{ $labels.alertmanager }}."
+)";
+
+/// Usual words, the most urgent first.
+constexpr std::array<std::string_view, 14> urgentWords{"page", "critical", "crit", "emergency", "disaster", "fatal",
+    "p1", "sev1", "high", "error", "major", "alert", "warning", "warn"};
+
+/// What rules give their alerts, and what routes ask for; not what a heartbeat has, and no templates.
+std::set<std::string> severitiesIn(const Deployment& deployment)
+{
+    std::set<std::string> out;
+    const auto add = [&](const std::string& word) {
+        if (word != "none" && word != "info" && word.find_first_of("{$") == std::string::npos && !word.empty())
+            out.insert(word);
+    };
+    const std::function<void(const Route&)> addAsked = [&](const Route& route) {
+        for (const model::Matcher& matcher : route.matchers)
+            if (matcher.name() == "severity" && matcher.type() == model::Matcher::Type::Equal)
+                add(matcher.value());
+        std::ranges::for_each(route.routes, addAsked);
+    };
+    for (const Server& server : deployment.servers) {
+        for (const AlertRule& alert : server.prometheus ? server.prometheus->alerts : std::vector<AlertRule>())
+            if (const auto severity = alert.labels.find("severity"); severity != alert.labels.end())
+                add(severity->second);
+        if (server.alertmanager)
+            addAsked(server.alertmanager->route);
+    }
+    return out;
+}
+
+} // namespace ha_rules_detail
+
+std::string severityIn(const Deployment& deployment)
+{
+    const auto known = ha_rules_detail::severitiesIn(deployment);
+    for (const std::string_view word : ha_rules_detail::urgentWords)
+        if (known.contains(std::string(word)))
+            return std::string(word);
+    return known.empty() ? std::string(ha_rules_detail::urgentWords.front()) : *known.begin(); // "s1" before "s2"
+}
+
+std::string haRules(const Plan& plan, const Watch& watch)
+{
+    namespace detail = ha_rules_detail;
+    const std::size_t members = plan.alertmanager.size();
+    std::string out(detail::head);
+    out.append(plan.hasOwnHeartbeat || members == 0 ? "" : detail::watchdog)
+        .append(watch.servers.empty() ? "" : detail::stops)
+        .append(members > 1 ? detail::cluster : "")
+        .append(watch.told > 0 ? detail::delivery : "");
+    while (out.ends_with("\n\n"))
+        out.pop_back();
+    return fillBlanks(out,
+        {{"N", std::to_string(watch.told)}, {"SEVERITY", yaml::quoteScalar(plan.severity)},
+            {"STOPPED", yaml::quoteScalar(watch.servers + " == 0")}, {"HOLDS", formatDuration(watch.holds)}});
+}
+
+} // namespace halab::deploy

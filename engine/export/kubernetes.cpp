@@ -1,0 +1,403 @@
+// Plain manifests for Kubernetes, put together by kustomize.
+
+#include "base/text.h"
+#include "export/versions.h"
+#include "export/writers.h"
+
+namespace halab::deploy {
+
+namespace kubernetes_detail {
+
+constexpr std::string_view kustomization = R"yaml(apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+namespace: monitoring
+resources:
+- namespace.yaml
+@RESOURCES@
+# The generated names contain a hash of the content. If you change a file, the pods restart one by one.
+@GENERATORS@
+images:
+- name: prom/prometheus
+  newTag: @PROMETHEUS@
+- name: prom/alertmanager
+  newTag: @ALERTMANAGER@
+)yaml";
+
+constexpr std::string_view space = R"yaml(apiVersion: v1
+kind: Namespace
+metadata:
+  name: monitoring
+)yaml";
+
+constexpr std::string_view alertmanager = R"yaml(# Gives each Alertmanager its own name: @PODS@.
+# This is not a load balancer. Do not put one between Prometheus and the Alertmanagers.
+apiVersion: v1
+kind: Service
+metadata:
+  name: alertmanager
+  labels: {app.kubernetes.io/name: alertmanager}
+spec:
+  clusterIP: None
+  # The Alertmanagers must find each other before they are ready.
+  publishNotReadyAddresses: true
+  selector: {app.kubernetes.io/name: alertmanager}
+  ports:
+  - {name: web, port: 9093}
+  # Gossip needs both: UDP for probes, TCP for full state syncs.
+  - {name: gossip-tcp, port: 9094, protocol: TCP}
+  - {name: gossip-udp, port: 9094, protocol: UDP}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: alertmanager
+spec:
+  # Draining nodes stops only one Alertmanager at a time.
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app.kubernetes.io/name: alertmanager}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: alertmanager
+  labels: {app.kubernetes.io/name: alertmanager}
+spec:
+  serviceName: alertmanager
+  replicas: @REPLICAS@
+  # Numbers the pods from 1, as in the lab. This needs Kubernetes 1.27. Older versions start with 0. Then also change
+  # the numbers in the configuration.
+  ordinals: {start: 1}
+  podManagementPolicy: Parallel
+  # A new pod has time to get the notification log before the next one stops.
+  minReadySeconds: 30
+  selector:
+    matchLabels: {app.kubernetes.io/name: alertmanager}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: alertmanager}
+    spec:
+      automountServiceAccountToken: false
+      affinity:
+        podAntiAffinity:
+          # Never two on one node. If your cluster has only one node, the second pod never starts. Use
+          # preferredDuringSchedulingIgnoredDuringExecution there.
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - topologyKey: kubernetes.io/hostname
+            labelSelector:
+              matchLabels: {app.kubernetes.io/name: alertmanager}
+      @ZONES@
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 65534
+        runAsGroup: 65534
+        fsGroup: 65534
+        seccompProfile: {type: RuntimeDefault}
+      terminationGracePeriodSeconds: 60
+      containers:
+      - name: alertmanager
+        image: prom/alertmanager
+        args:
+        - --config.file=/etc/alertmanager/alertmanager.yml
+        - --storage.path=/alertmanager
+        @MORE@
+        # Without this flag, Alertmanager looks for a private address. In some clusters, pods have none.
+        - --cluster.advertise-address=$(POD_IP):9094
+        @PEERS@
+        # Pod addresses are reused. The label keeps Alertmanagers of other clusters out. The timeout makes Alertmanager
+        # forget a dead address after 5 minutes, not after 6 hours.
+        - --cluster.label=monitoring/alertmanager
+        - --cluster.reconnect-timeout=5m
+        env:
+        - name: POD_IP
+          valueFrom: {fieldRef: {fieldPath: status.podIP}}
+        ports:
+        - {name: web, containerPort: 9093}
+        - {name: gossip-tcp, containerPort: 9094, protocol: TCP}
+        - {name: gossip-udp, containerPort: 9094, protocol: UDP}
+        readinessProbe:
+          httpGet: {path: @PATH@/-/ready, port: web}
+        livenessProbe:
+          httpGet: {path: @PATH@/-/healthy, port: web}
+          failureThreshold: 10
+        resources:
+          requests: {cpu: 10m, memory: 64Mi}
+          limits: {memory: 256Mi}
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities: {drop: [ALL]}
+        volumeMounts:
+        - {name: config, mountPath: /etc/alertmanager, readOnly: true}
+        - {name: data, mountPath: /alertmanager}
+      volumes:
+      - name: config
+        @CONFIG@
+  # Each Alertmanager needs its own volume, for silences and the notification log.
+  volumeClaimTemplates:
+  - metadata: {name: data}
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests: {storage: 1Gi}
+)yaml";
+
+constexpr std::string_view prometheus = R"yaml(# Gives each server its own name: @PODS@.
+apiVersion: v1
+kind: Service
+metadata:
+  name: prometheus
+  labels: {app.kubernetes.io/name: prometheus}
+spec:
+  clusterIP: None
+  selector: {app.kubernetes.io/name: prometheus}
+  ports:
+  - {name: web, port: 9090}
+---
+# For dashboards. @THE-TWO@ hold slightly different samples. Without affinity, graphs would jump at each refresh.
+apiVersion: v1
+kind: Service
+metadata:
+  name: prometheus-query
+  labels: {app.kubernetes.io/name: prometheus}
+spec:
+  sessionAffinity: ClientIP
+  selector: {app.kubernetes.io/name: prometheus}
+  ports:
+  - {name: web, port: 9090, targetPort: web}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: prometheus
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app.kubernetes.io/name: prometheus}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: prometheus
+  labels: {app.kubernetes.io/name: prometheus}
+spec:
+  serviceName: prometheus
+  replicas: @REPLICAS@
+  ordinals: {start: 1}
+  podManagementPolicy: Parallel
+  # A new server has time to scrape and evaluate before the next one stops.
+  minReadySeconds: 120
+  selector:
+    matchLabels: {app.kubernetes.io/name: prometheus}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: prometheus}
+    spec:
+      @ACCOUNT@
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - topologyKey: kubernetes.io/hostname
+            labelSelector:
+              matchLabels: {app.kubernetes.io/name: prometheus}
+      @ZONES@
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 65534
+        runAsGroup: 65534
+        fsGroup: 65534
+        seccompProfile: {type: RuntimeDefault}
+      terminationGracePeriodSeconds: 300
+      containers:
+      - name: prometheus
+        image: prom/prometheus
+        args:
+        - --config.file=/etc/prometheus/prometheus.yml
+        - --storage.tsdb.path=/prometheus
+        - --storage.tsdb.retention.time=@RETENTION@
+        # Deletes the oldest blocks before the volume is full.
+        - --storage.tsdb.retention.size=@SIZE@
+        @MORE@
+        env:
+        # Becomes the label that tells @THEM@ apart. Everything else is the same.
+        - name: REPLICA
+          valueFrom: {fieldRef: {fieldPath: metadata.name}}
+        ports:
+        - {name: web, containerPort: 9090}
+        # Replaying the write-ahead log can take minutes. Until then, Kubernetes must not restart the server.
+        startupProbe:
+          httpGet: {path: @PATH@/-/ready, port: web}
+          periodSeconds: 15
+          failureThreshold: 60
+        readinessProbe:
+          httpGet: {path: @PATH@/-/ready, port: web}
+        livenessProbe:
+          httpGet: {path: @PATH@/-/healthy, port: web}
+          failureThreshold: 6
+        resources:
+          requests: {cpu: 100m, memory: 512Mi}
+          limits: {memory: 2Gi}
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities: {drop: [ALL]}
+        volumeMounts:
+        - {name: config, mountPath: /etc/prometheus, readOnly: true}
+        - {name: data, mountPath: /prometheus}
+      volumes:
+      - name: config
+        @CONFIG@
+  # Each server needs its own volume. Never share one, and never use NFS.
+  volumeClaimTemplates:
+  - metadata: {name: data}
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests: {storage: 20Gi}
+)yaml";
+
+constexpr std::string_view networkPolicy =
+    R"yaml(# Limits which pods can connect to the Alertmanagers. Remove it if your network does not support policies.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: alertmanager
+spec:
+  podSelector:
+    matchLabels: {app.kubernetes.io/name: alertmanager}
+  policyTypes: [Ingress]
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels: {app.kubernetes.io/name: prometheus}
+    ports:
+    - {port: web, protocol: TCP}
+  - from:
+    - podSelector:
+        matchLabels: {app.kubernetes.io/name: alertmanager}
+    ports:
+    # Gossip needs both. With only one, the Alertmanagers lose each other.
+    - {port: gossip-tcp, protocol: TCP}
+    - {port: gossip-udp, protocol: UDP}
+)yaml";
+
+/// "conf/prometheus.yml, conf/rules.yml": the configuration itself first.
+std::string listOf(const Fleet& fleet)
+{
+    const ConfigFiles& files = fleet.files.front();
+    std::string out = "conf/" + files.back().path;
+    for (std::size_t i = 0; i + 1 < files.size(); ++i)
+        out += ", conf/" + files[i].path;
+    return out;
+}
+
+std::string secretsIn(const std::vector<std::string>& names, const std::string& fleet)
+{
+    const auto list = joined(names, ", ", [](const std::string& name) { return "secrets/" + name; });
+    return names.empty() ? "" : "- name: " + fleet + "-secrets\n  files: [" + list + "]\n";
+}
+
+std::string generators(const Plan& plan)
+{
+    std::string out;
+    if (!plan.prometheus.empty())
+        out = "configMapGenerator:\n- name: prometheus\n  files: [" + listOf(plan.prometheus) + "]\n";
+    std::string secrets;
+    if (!plan.alertmanager.empty())
+        secrets = "# A Secret, because the URLs of receivers are usually secret.\n- name: alertmanager\n  files: [" +
+            listOf(plan.alertmanager) + "]\n";
+    secrets += secretsIn(plan.alertmanagerSecrets, "alertmanager") + secretsIn(plan.prometheusSecrets, "prometheus");
+    return out + (secrets.empty() ? "" : "secretGenerator:\n" + secrets);
+}
+
+/// The volume with the configuration, and with what it reads from files.
+std::string configuration(const std::vector<std::string>& secrets, bool isPrometheus)
+{
+    const std::string name = isPrometheus ? "prometheus" : "alertmanager";
+    if (secrets.empty())
+        return isPrometheus ? "        configMap: {name: prometheus}\n"
+                            : "        secret: {secretName: alertmanager}\n";
+    std::string out = "        projected:\n          sources:\n          - " +
+        std::string(isPrometheus ? "configMap" : "secret") + ": {name: " + name +
+        "}\n          - secret:\n              name: " + name + "-secrets\n              items:\n";
+    for (const std::string& one : secrets)
+        out += fillBlanks("              - {key: @ONE@, path: secrets/@ONE@}\n", {{"ONE", one}});
+    return out;
+}
+
+/// The address that the user has for it. Below a path it needs one in any case: each pod has its own.
+std::string urlThere(const Fleet& fleet)
+{
+    std::string url = commonUrl(fleet);
+    const std::string path = webPath(fleet);
+    if (!url.empty() || path.empty())
+        return url;
+    return (fleet.kind == Kind::Prometheus ? "http://$(REPLICA).prometheus:9090" : "http://$(POD_IP):9093") + path;
+}
+
+std::string manifest(const Plan& plan, const Fleet& fleet)
+{
+    const std::string url = urlThere(fleet);
+    const bool isPrometheus = fleet.kind == Kind::Prometheus;
+    std::string pods, peers;
+    for (const Member& member : fleet.members) {
+        pods.append(pods.empty() ? "" : ", ").append(member.host);
+        if (fleet.size() > 1)
+            peers += "        - --cluster.peer=" + member.host + ":9094\n";
+    }
+    return fillBlanks(isPrometheus ? prometheus : alertmanager,
+        {{"PODS", pods}, {"PEERS", peers}, {"REPLICAS", std::to_string(fleet.size())},
+            {"RETENTION", retentionTime(fleet)}, {"SIZE", fleet.argument("storage.tsdb.retention.size", "16GB")},
+            {"THEM", fleet.size() == 2 ? "the two" : "them"}, {"THE-TWO", fleet.size() == 2 ? "The two" : "They"},
+            {"MORE",
+                otherArguments(fleet, "        - @A@\n", quotedForYaml) +
+                    (url.empty() ? "" : "        - " + quotedForYaml("--web.external-url=" + url) + "\n")},
+            {"PATH", servedPath(fleet)}, {"ZONES", zoneSpread(fleet, "", 6)},
+            {"ACCOUNT",
+                discoversInCluster(plan) ? "      serviceAccountName: prometheus\n"
+                                         : "      automountServiceAccountToken: false\n"},
+            {"CONFIG", configuration(isPrometheus ? plan.prometheusSecrets : plan.alertmanagerSecrets, isPrometheus)}});
+}
+
+} // namespace kubernetes_detail
+
+void writeKubernetes(const Plan& plan, Export& out)
+{
+    namespace detail = kubernetes_detail;
+    std::string resources;
+    for (const Fleet* fleet : {&plan.alertmanager, &plan.prometheus}) {
+        if (fleet->empty())
+            continue;
+        const std::string name = fleet->kind == Kind::Prometheus ? "prometheus.yaml" : "alertmanager.yaml";
+        resources += "- " + name + "\n";
+        const bool isPrometheus = fleet->kind == Kind::Prometheus;
+        addNew(out, name,
+            detail::manifest(plan, *fleet) + (isPrometheus ? discoveryRights(plan, "prometheus", true) : ""));
+    }
+    if (!plan.alertmanager.empty()) {
+        resources += "- network-policy.yaml\n";
+        addNew(out, "network-policy.yaml", detail::networkPolicy);
+    }
+    addNew(out, "namespace.yaml", detail::space);
+    addNew(out, "kustomization.yaml",
+        fillBlanks(detail::kustomization,
+            {{"RESOURCES", resources}, {"GENERATORS", detail::generators(plan)},
+                {"PROMETHEUS", std::string(versions::prometheus)},
+                {"ALERTMANAGER", std::string(versions::alertmanager)}}));
+    addConfiguration(plan, out);
+    tellOwnUrls(plan, out);
+
+    const std::string kubectl = "kubectl --namespace monitoring ";
+    addProofs(plan, out,
+        {.up = "kubectl apply --kustomize .",
+            .run = kubectl + "exec @NAME@ -- ",
+            .logs = "",
+            .stop = kubectl + "scale statefulset/prometheus --replicas=" + std::to_string(plan.prometheus.size() - 1),
+            .start = kubectl + "scale statefulset/prometheus --replicas=" + std::to_string(plan.prometheus.size()),
+            .reload = "kubectl apply --kustomize ."});
+    if (!plan.prometheus.empty())
+        out.proofs.push_back({kubectl + "port-forward prometheus-1 9090",
+            "Now the web page of prometheus-1 is at http://127.0.0.1:9090" + servedPath(plan.prometheus) + "."});
+}
+
+} // namespace halab::deploy

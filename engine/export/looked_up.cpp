@@ -1,0 +1,103 @@
+// "tasks.alertmanager" of a Swarm and a cluster's headless Service are known to nobody elsewhere. Whose addresses
+// Prometheus looked up there are written down by their names.
+
+#include "base/url.h"
+#include "check/server_facts.h"
+#include "export/plan.h"
+
+#include <algorithm>
+
+namespace halab::deploy {
+
+namespace looked_up_detail {
+
+bool leadsTo(const Deployment& deployment, const std::string& name, const Server& server)
+{
+    const auto has = [](const auto& list, const std::string& one) {
+        return std::ranges::find(list, one) != list.end();
+    };
+    return server.name == name || has(server.names, name) ||
+        std::ranges::any_of(
+            deployment.fronts, [&](const auto& one) { return has(one.names, name) && has(one.servers, server.name); });
+}
+
+/// Empty if one of the names is somebody else's.
+std::string targetsBehind(const Deployment& deployment, const Plan& plan, const yaml::Node& configs)
+{
+    std::string out;
+    for (const yaml::Node& config : configs.items) {
+        const yaml::Node* names = config.find("names");
+        const yaml::Node* port = config.find("port");
+        for (std::size_t i = 0; i < (names == nullptr ? 1 : names->items.size()); ++i) {
+            const auto before = out.size();
+            for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
+                for (const Member& member : fleet->members)
+                    if (names != nullptr && port != nullptr && member.server != nullptr &&
+                        port->scalar == std::to_string(lint::webPortOf(*member.server)) &&
+                        leadsTo(deployment, names->items[i].scalar, *member.server))
+                        out += (out.empty() ? "'" : ", '") + member.host + ":" + std::to_string(webPort(fleet->kind)) +
+                            "'";
+            if (out.size() == before)
+                return {};
+        }
+    }
+    return out;
+}
+
+int lastLineOf(const yaml::Node& node)
+{
+    int last = node.line;
+    for (const yaml::Node& item : node.items)
+        last = std::max(last, lastLineOf(item));
+    for (const yaml::Member& member : node.members)
+        last = std::max({last, member.key.line, lastLineOf(member.value)});
+    return last;
+}
+
+/// Into the lines of the file, unless the user has it in braces.
+void writeTargets(std::vector<std::string>& lines, const yaml::Member& configs, const std::string& targets)
+{
+    const auto first = static_cast<std::size_t>(configs.key.line - 1);
+    const auto last = static_cast<std::size_t>(lastLineOf(configs.value));
+    const auto column = static_cast<std::size_t>(configs.key.column - 1);
+    if (last > lines.size() || lines[first].find_first_not_of(" -") != column ||
+        lines[first].compare(column, configs.key.scalar.size(), configs.key.scalar) != 0)
+        return; // or jobs that are merged into others have brought it here before
+    const auto dash = first + 1 < last ? lines[first + 1].find("- ") : column;
+    lines[first] = lines[first].substr(0, column) + "static_configs:";
+    lines.erase(
+        lines.begin() + static_cast<std::ptrdiff_t>(first + 1), lines.begin() + static_cast<std::ptrdiff_t>(last));
+    lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(first + 1),
+        std::string(dash == std::string::npos ? column : std::max(dash, column), ' ') + "- targets: [" + targets + "]");
+}
+
+} // namespace looked_up_detail
+
+std::string withoutLookups(const Deployment& deployment, const Plan& plan, const std::string& text)
+{
+    using namespace looked_up_detail;
+    const auto root = yaml::load(text, {}, yaml::Dialect::GoV2);
+    if (!root || text.find("dns_sd_configs") == std::string::npos)
+        return text;
+    std::vector<std::pair<const yaml::Member*, std::string>> found;
+    const yaml::Node* alerting = root->find("alerting");
+    for (const yaml::Node* list :
+        {alerting == nullptr ? nullptr : alerting->find("alertmanagers"), root->find("scrape_configs")})
+        for (std::size_t i = 0; list != nullptr && i < list->items.size(); ++i)
+            for (const yaml::Member& member : list->items[i].members)
+                if (member.key.scalar == "dns_sd_configs" && list->items[i].find("static_configs") == nullptr)
+                    if (auto targets = targetsBehind(deployment, plan, member.value); !targets.empty())
+                        found.emplace_back(&member, std::move(targets));
+    std::ranges::sort(found, std::greater{}, [](const auto& one) { return one.first->key.line; });
+    std::vector<std::string> lines;
+    for (const Line& line : linesOf(text))
+        lines.push_back(line.text);
+    for (const auto& [member, targets] : found)
+        writeTargets(lines, *member, targets);
+    std::string out;
+    for (const std::string& line : lines)
+        out += line + "\n";
+    return yaml::load(out, {}, yaml::Dialect::GoV2) ? out : text;
+}
+
+} // namespace halab::deploy

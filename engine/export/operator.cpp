@@ -1,0 +1,322 @@
+// Custom resources of prometheus-operator.
+
+#include "export/operators_words.h"
+#include "export/reasons.h"
+#include "export/versions.h"
+#include "export/writers.h"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <set>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace operator_detail {
+
+constexpr std::string_view alertmanager =
+    R"yaml(# The operator sets the peers, the advertised address and the cluster label by itself.
+apiVersion: monitoring.coreos.com/v1
+kind: Alertmanager
+metadata:
+  name: ha
+  namespace: monitoring
+spec:
+  version: @VERSION@
+  @WHY-THREE@
+  replicas: @REPLICAS@
+  configSecret: alertmanager-ha
+  @SECRETS@
+  @MORE@
+  # Must be longer than every repeat_interval. Otherwise forgotten notifications are sent again.
+  retention: @RETENTION@
+  @WRITABLE@
+  affinity:
+    podAntiAffinity:
+      # Never two on one node. With fewer than three nodes, use two replicas or
+      # preferredDuringSchedulingIgnoredDuringExecution.
+      requiredDuringSchedulingIgnoredDuringExecution:
+      - topologyKey: kubernetes.io/hostname
+        labelSelector:
+          matchLabels: {app.kubernetes.io/name: alertmanager, alertmanager: ha}
+  @ZONES@
+  resources:
+    requests: {cpu: 10m, memory: 64Mi}
+    limits: {memory: 256Mi}
+  # Keeps silences and the notification log when the pods are deleted.
+  storage:
+    volumeClaimTemplate:
+      spec:
+        resources:
+          requests: {storage: 1Gi}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: alertmanager-ha
+  namespace: monitoring
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app.kubernetes.io/name: alertmanager, alertmanager: ha}
+---
+# Contains alertmanager.yml. An AlertmanagerConfig would not work here: it adds a namespace matcher to each route, and
+# these alerts have no namespace.
+apiVersion: v1
+kind: Secret
+metadata:
+  name: alertmanager-ha
+  namespace: monitoring
+stringData:
+)yaml";
+
+constexpr std::string_view prometheus = R"yaml(apiVersion: monitoring.coreos.com/v1
+kind: Prometheus
+metadata:
+  name: ha
+  namespace: monitoring
+spec:
+  version: @VERSION@
+  # @WHO@
+  replicas: @REPLICAS@
+  @GLOBAL@
+  retention: @RETENTION@
+  retentionSize: @SIZE@
+  @ALERTING@
+  @SECRETS@
+  @LISTS@
+  @JOBS@
+  serviceAccountName: prometheus-ha
+  @WRITABLE@
+  ruleSelector:
+    matchLabels: {prometheus: ha}
+  scrapeConfigSelector:
+    matchLabels: {prometheus: ha}
+  affinity:
+    podAntiAffinity:
+      requiredDuringSchedulingIgnoredDuringExecution:
+      - topologyKey: kubernetes.io/hostname
+        labelSelector:
+          matchLabels: {app.kubernetes.io/name: prometheus, prometheus: ha}
+  @ZONES@
+  # A new server has time to scrape and evaluate before the next one stops.
+  minReadySeconds: 120
+  resources:
+    requests: {cpu: 100m, memory: 512Mi}
+    limits: {memory: 2Gi}
+  storage:
+    volumeClaimTemplate:
+      spec:
+        resources:
+          requests: {storage: 20Gi}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: prometheus-ha
+  namespace: monitoring
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app.kubernetes.io/name: prometheus, prometheus: ha}
+---
+)yaml";
+
+/// New disks belong to root, and both programs run as somebody else.
+constexpr std::string_view writable = R"yaml(  # Makes the volumes writable for the server, which does not run as root.
+  securityContext:
+    runAsNonRoot: true
+    runAsUser: 65534
+    runAsGroup: 65534
+    fsGroup: 65534
+    seccompProfile: {type: RuntimeDefault}
+)yaml";
+
+constexpr std::string_view rules = R"yaml(apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: ha
+  namespace: monitoring
+  labels: {prometheus: ha}
+spec:
+  groups:
+)yaml";
+
+constexpr std::string_view account = R"yaml(---
+# Prometheus needs these rights to find the Alertmanagers behind alertmanager-operated.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: prometheus-ha
+  namespace: monitoring
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: prometheus-ha
+  namespace: monitoring
+rules:
+- apiGroups: [""]
+  resources: [services, endpoints, pods]
+  verbs: [get, list, watch]
+- apiGroups: [discovery.k8s.io]
+  resources: [endpointslices]
+  verbs: [get, list, watch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: prometheus-ha
+  namespace: monitoring
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: prometheus-ha}
+subjects:
+- {kind: ServiceAccount, name: prometheus-ha, namespace: monitoring}
+)yaml";
+
+/// A name that Kubernetes takes.
+std::string resourceName(std::string_view job)
+{
+    std::string out;
+    for (const char c : job)
+        if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'))
+            out += c;
+        else if (c >= 'A' && c <= 'Z')
+            out += static_cast<char>(c - 'A' + 'a');
+        else if (!out.empty() && out.back() != '-')
+            out += '-';
+    while (out.ends_with('-'))
+        out.pop_back();
+    return out.empty() ? "job" : out.substr(0, 60);
+}
+
+std::string scrapeConfig(const OperatorsWords::Job& job, const std::string& name)
+{
+    static constexpr std::array<std::pair<std::string_view, std::string_view>, 4> words{
+        {{"scrape_interval", "scrapeInterval"}, {"scrape_timeout", "scrapeTimeout"}, {"metrics_path", "metricsPath"},
+            {"scheme", "scheme"}}};
+    std::string out = "apiVersion: monitoring.coreos.com/v1alpha1\nkind: ScrapeConfig\nmetadata:\n  name: " + name +
+        "\n  namespace: monitoring\n  labels: {prometheus: ha}\nspec:\n  jobName: " + quotedForYaml(job.name) + "\n";
+    for (const auto& [theirs, ours] : words)
+        if (const yaml::Node* value = job.node->find(theirs))
+            out += "  " + std::string(ours) + ": " + quotedForYaml(value->scalar) + "\n";
+    out += "  staticConfigs:\n";
+    const yaml::Node* configs = job.node->find("static_configs");
+    for (std::size_t i = 0; configs != nullptr && i < configs->items.size(); ++i) {
+        out += "  - targets:\n";
+        if (const yaml::Node* targets = configs->items[i].find("targets"))
+            for (const yaml::Node& target : targets->items)
+                out += "    - " + quotedForYaml(target.scalar) + "\n";
+        const yaml::Node* labels = configs->items[i].find("labels");
+        out += labels != nullptr ? "    labels:\n" : "";
+        for (std::size_t k = 0; labels != nullptr && k < labels->members.size(); ++k)
+            out += "      " + quotedForYaml(labels->members[k].key.scalar) + ": " +
+                quotedForYaml(labels->members[k].value.scalar) + "\n";
+    }
+    return out + "---\n";
+}
+
+void append(Lines& to, Lines more) { std::ranges::move(more, std::back_inserter(to)); }
+
+Lines alertmanagerFile(const Plan& plan)
+{
+    const Fleet& fleet = plan.alertmanager;
+    Lines out = explained(fillBlanks(alertmanager,
+        {{"WHY-THREE", indentedText(whyThree(fleet), 2)}, {"REPLICAS", std::to_string(fleet.size())},
+            {"SECRETS", indentedText(secretsList(plan.alertmanagerSecrets), 2)}, {"WRITABLE", std::string(writable)},
+            {"MORE", indentedText(additionalArguments(fleet), 2)},
+            {"ZONES", zoneSpread(fleet, ", alertmanager: ha", 2)},
+            {"RETENTION", fleet.argument("data.retention", "120h")},
+            {"VERSION", std::string(versions::alertmanager)}}));
+    const ConfigFiles& files = fleet.files.front();
+    for (std::size_t i = files.size(); i-- > 0;) { // the configuration first
+        const std::string name = files[i].path == "alertmanager.yml" ? "alertmanager.yaml" : files[i].path;
+        append(out, linesOf("  " + name + ": |\n"));
+        append(out, indented(files[i].lines, 4));
+    }
+    return out;
+}
+
+/// Jobs that say more than a ScrapeConfig's few words stay as they are, in a Secret.
+Lines jobs(const OperatorsWords& words)
+{
+    constexpr std::string_view why = "# These targets are listed by name. With discovery, a missing pod would "
+                                     "disappear from the list, and no alert would fire.\n";
+    Lines out, others;
+    std::set<std::string> names;
+    for (const OperatorsWords::Job& job : words.jobs()) {
+        if (!job.isSimple) {
+            append(others, indented(job.text, 4));
+            continue;
+        }
+        std::string name = resourceName(job.name);
+        while (!names.insert(name).second)
+            name += "-2";
+        append(out, linesOf((out.empty() ? std::string(why) : std::string()) + scrapeConfig(job, name)));
+    }
+    if (!others.empty()) {
+        append(out,
+            linesOf("apiVersion: v1\nkind: Secret\nmetadata:\n  name: prometheus-ha-jobs\n  namespace: "
+                    "monitoring\nstringData:\n  "
+                    "jobs.yaml: |\n"));
+        append(out, std::move(others));
+        append(out, linesOf("---\n"));
+    }
+    return out;
+}
+
+Lines prometheusFile(const Plan& plan, Export& written)
+{
+    const Fleet& fleet = plan.prometheus;
+    const OperatorsWords words(plan, written);
+    const bool hasOthers = std::ranges::any_of(words.jobs(), [](const auto& job) { return !job.isSimple; });
+    const std::string path = servedPath(plan.alertmanager);
+    const std::string alerting = plan.alertmanager.empty()
+        ? ""
+        : "  alerting:\n    alertmanagers:\n"
+          "    # The operator creates this headless service. Prometheus sends alerts to every Alertmanager behind it.\n"
+          "    - {namespace: monitoring, name: alertmanager-operated, port: web" +
+            (path.empty() ? "" : ", pathPrefix: " + path) + "}\n";
+    Lines lists = targetLists(fleet);
+    const std::string who = fleet.size() == 1
+        ? "A single server."
+        : "The servers are independent: each one scrapes all targets and evaluates all rules.";
+    Lines out = explained(fillBlanks(prometheus,
+        {{"WHO", who}, {"ZONES", zoneSpread(fleet, ", prometheus: ha", 2)}, {"WRITABLE", std::string(writable)},
+            {"REPLICAS", std::to_string(fleet.size())},
+            {"GLOBAL", indentedText(words.labels() + words.intervals(true), 2)}, {"RETENTION", retentionTime(fleet)},
+            {"SIZE", fleet.argument("storage.tsdb.retention.size", "16GB")}, {"ALERTING", alerting},
+            {"SECRETS", indentedText(secretsList(plan.prometheusSecrets) + additionalArguments(fleet), 2)},
+            {"LISTS", lists.empty() ? "" : "  configMaps: [prometheus-ha-targets]\n"},
+            {"JOBS", hasOthers ? "  additionalScrapeConfigs: {name: prometheus-ha-jobs, key: jobs.yaml}\n" : ""},
+            {"VERSION", std::string(versions::prometheus)}}));
+    append(out, jobs(words));
+    if (!lists.empty()) {
+        append(out,
+            linesOf("# The target lists that jobs read. Prometheus notices changes by itself.\napiVersion: v1\nkind: "
+                    "ConfigMap\nmetadata:\n  name: prometheus-ha-targets\n  namespace: monitoring\ndata:\n"));
+        append(out, std::move(lists));
+        append(out, linesOf("---\n"));
+    }
+    if (Lines groups = ruleGroups(fleet, true); !groups.empty()) {
+        append(out, linesOf(rules));
+        append(out, indented(std::move(groups), 2));
+    }
+    append(out, linesOf(std::string(account) + discoveryRights(plan, "prometheus-ha", false)));
+    return out;
+}
+
+} // namespace operator_detail
+
+void writeOperator(const Plan& plan, Export& out)
+{
+    namespace detail = operator_detail;
+    if (!plan.alertmanager.empty())
+        out.files.push_back({.path = "alertmanager.yaml", .lines = detail::alertmanagerFile(plan)});
+    if (!plan.prometheus.empty())
+        out.files.push_back({.path = "prometheus.yaml", .lines = detail::prometheusFile(plan, out)});
+    tellOwnUrls(plan, out);
+    addOperatorsProofs(plan, out, "kubectl create namespace monitoring; kubectl apply --filename .", "ha");
+}
+
+} // namespace halab::deploy

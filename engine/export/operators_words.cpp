@@ -1,0 +1,275 @@
+#include "export/operators_words.h"
+
+#include "deploy/written_yaml.h"
+#include "deploy/yaml_values.h"
+#include "export/writers.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace halab::deploy {
+
+namespace operators_words_detail {
+
+/// What a job may say to be simple.
+constexpr std::array<std::string_view, 6> simple{
+    "job_name", "static_configs", "scrape_interval", "scrape_timeout", "metrics_path", "scheme"};
+/// What is said in other words, or by the operator itself.
+constexpr std::array<std::string_view, 4> translated{"global", "alerting", "rule_files", "scrape_configs"};
+constexpr std::array<std::string_view, 4> translatedGlobals{
+    "scrape_interval", "scrape_timeout", "evaluation_interval", "external_labels"};
+
+template <class Words> bool isAmong(const Words& words, std::string_view word)
+{
+    return std::ranges::find(words, word) != words.end();
+}
+
+bool isOfPair(const yaml::Node& job, const Plan& plan)
+{
+    const yaml::Node* configs = job.find("static_configs");
+    if (std::ranges::any_of(
+            job.members, [](const yaml::Member& one) { return one.key.text().ends_with("_sd_configs"); }))
+        return false;
+    std::vector<std::string> own;
+    for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
+        for (const Member& member : fleet->members)
+            own.push_back(member.host + ":" + std::to_string(webPort(fleet->kind)));
+    for (std::size_t i = 0; configs != nullptr && i < configs->items.size(); ++i) {
+        const yaml::Node* targets = configs->items[i].find("targets");
+        for (std::size_t k = 0; targets != nullptr && k < targets->items.size(); ++k)
+            if (!isAmong(own, targets->items[k].scalar))
+                return false;
+    }
+    return configs != nullptr;
+}
+
+/// External labels that tell the servers apart, in their order.
+std::vector<std::string> replicaLabels(const yaml::Node& root)
+{
+    std::vector<std::string> out;
+    if (const yaml::Node* labels = memberOf(memberOf(&root, "global"), "external_labels"))
+        for (const auto& [key, value] : labels->members)
+            if (value.scalar.find("${REPLICA}") != std::string::npos)
+                out.push_back(key.scalar);
+    return out;
+}
+
+/// The items of a list that has no lines of its own.
+Lines itemsWritten(const Lines& file, std::string_view key)
+{
+    const auto root = yaml::load(textOf(file), {}, yaml::Dialect::GoV2);
+    const yaml::Node* list = root ? memberOf(&*root, key) : nullptr;
+    std::string out;
+    for (const yaml::Node& item : deploy::itemsOf(list)) {
+        yaml::Node one;
+        one.kind = yaml::Node::Kind::Sequence;
+        one.items.push_back(item);
+        std::string text = writtenYaml(one);
+        if (constexpr std::string_view open = "-\n  "; text.starts_with(open))
+            text.replace(0, open.size(), "- ");
+        out += text;
+    }
+    return linesOf(out);
+}
+
+/// One list's items apart, each with the comments above it.
+std::vector<Lines> itemsApart(Lines items)
+{
+    std::vector<Lines> out;
+    Lines waiting;
+    for (Line& line : items) {
+        const bool begins = line.text.starts_with("- ") || line.text == "-";
+        const bool isBetween = line.text.empty() || line.text.starts_with('#');
+        if (begins)
+            out.emplace_back();
+        if (begins || (!isBetween && !waiting.empty())) {
+            std::ranges::move(waiting, std::back_inserter(out.back()));
+            waiting.clear();
+        }
+        (isBetween || out.empty() ? waiting : out.back()).push_back(std::move(line));
+    }
+    for (Lines& one : out)
+        while (!one.empty() && one.front().text.empty())
+            one.erase(one.begin());
+    return out;
+}
+
+} // namespace operators_words_detail
+
+Lines itemsOf(const Lines& file, std::string_view key)
+{
+    const std::string head = std::string(key) + ":";
+    const auto isHead = [&](const Line& line) {
+        const auto rest = line.text.starts_with(head) ? line.text.find_first_not_of(' ', head.size()) : 0;
+        return rest == std::string::npos || (rest != 0 && line.text[rest] == '#');
+    };
+    auto at = std::ranges::find_if(file, isHead);
+    Lines out;
+    for (at = at == file.end() ? at : at + 1; at != file.end(); ++at) {
+        const bool isNext =
+            !at->text.empty() && std::string_view(" -#").find(at->text.front()) == std::string_view::npos;
+        if (isNext || at->text.starts_with("---"))
+            break;
+        out.push_back(*at);
+    }
+    while (!out.empty() && (out.back().text.empty() || out.back().text.starts_with('#')))
+        out.pop_back();
+    if (out.empty()) // it is written in braces
+        return operators_words_detail::itemsWritten(file, key);
+    const auto first =
+        std::ranges::find_if(out, [](const Line& line) { return line.text.find("- ") != std::string::npos; });
+    const std::size_t indent = first == out.end() ? 0 : indentOf(first->text);
+    for (Line& line : out)
+        line.text.erase(0, std::min(indent, indentOf(line.text)));
+    return out;
+}
+
+OperatorsWords::OperatorsWords(const Plan& plan, Export& out)
+{
+    namespace detail = operators_words_detail;
+    const Lines& lines = plan.prometheus.files.front().back().lines;
+    m_root = yaml::load(textOf(lines), "prometheus.yml", yaml::Dialect::GoV2).value_or(yaml::Node{});
+    const auto tell = [&out](const std::string& what) {
+        out.leftOut.push_back(
+            "`" + what + "` in prometheus.yml: the operator has its own settings for this. Set them if you need them.");
+    };
+    for (const yaml::Member& member : m_root.members)
+        if (!detail::isAmong(detail::translated, member.key.scalar))
+            tell(member.key.scalar);
+    if (const yaml::Node* global = m_root.find("global"))
+        for (const yaml::Member& member : global->members)
+            if (!detail::isAmong(detail::translatedGlobals, member.key.scalar))
+                tell(member.key.scalar);
+    const yaml::Node* alerting = m_root.find("alerting");
+    const yaml::Node* relabelling = alerting != nullptr ? alerting->find("alert_relabel_configs") : nullptr;
+    const auto replicas = detail::replicaLabels(m_root);
+    const auto isOperators = [&](const yaml::Node& rule) { // it drops the replica label itself
+        return replicas.size() == 1 && textOf(memberOf(&rule, "action"), {}).value == "labeldrop" &&
+            textOf(memberOf(&rule, "regex"), {}).value == replicas.front();
+    };
+    if (!std::ranges::all_of(deploy::itemsOf(relabelling), isOperators))
+        tell("alert_relabel_configs");
+    for (std::size_t i = 0; i + 1 < replicas.size(); ++i)
+        out.leftOut.push_back("The external label `" + replicas[i] +
+            "`: the operator has only one label that tells "
+            "the servers apart, here `" +
+            replicas.back() + "`.");
+    const yaml::Node* jobs = m_root.find("scrape_configs");
+    const auto texts = detail::itemsApart(itemsOf(lines, "scrape_configs"));
+    for (std::size_t i = 0; jobs != nullptr && i < jobs->items.size(); ++i) {
+        const yaml::Node& job = jobs->items[i];
+        const yaml::Node* name = job.find("job_name");
+        const bool isSimple = std::ranges::all_of(
+            job.members, [](const yaml::Member& one) { return detail::isAmong(detail::simple, one.key.scalar); });
+        m_jobs.push_back({.name = name != nullptr ? name->scalar : "",
+            .node = &job,
+            .text = i < texts.size() ? texts[i] : Lines{},
+            .isSimple = isSimple,
+            .isOfPair = detail::isOfPair(job, plan)});
+    }
+}
+
+std::string OperatorsWords::labels() const
+{
+    const yaml::Node* global = m_root.find("global");
+    const yaml::Node* labels = global != nullptr ? global->find("external_labels") : nullptr;
+    std::string others, replica;
+    for (std::size_t i = 0; labels != nullptr && i < labels->members.size(); ++i) {
+        const auto& [key, value] = labels->members[i];
+        if (value.scalar.find("${REPLICA}") != std::string::npos)
+            replica = key.scalar;
+        else
+            others += "  " + quotedForYaml(key.scalar) + ": " + quotedForYaml(value.scalar) + "\n";
+    }
+    if (!others.empty())
+        others.insert(0, "externalLabels:\n");
+    if (replica.empty())
+        return others;
+    return others +
+        "# The operator sets this label to the pod's name, and removes it from alerts to avoid duplicates.\n"
+        "replicaExternalLabelName: " +
+        replica + "\n";
+}
+
+std::string OperatorsWords::intervals(bool hasTimeout) const
+{
+    static constexpr std::array<std::pair<std::string_view, std::string_view>, 3> words{
+        {{"scrape_interval", "scrapeInterval"}, {"scrape_timeout", "scrapeTimeout"},
+            {"evaluation_interval", "evaluationInterval"}}};
+    const yaml::Node* global = m_root.find("global");
+    std::string out;
+    for (const auto& [theirs, ours] : words) {
+        const yaml::Node* value = global != nullptr ? global->find(theirs) : nullptr;
+        // 10s is the operator's own.
+        const bool isDefault = theirs == "scrape_timeout" && value != nullptr && value->scalar == "10s" && !hasTimeout;
+        if (value != nullptr && !isDefault)
+            out += std::string(ours) + ": " + value->scalar + "\n";
+    }
+    return out;
+}
+
+Lines targetLists(const Fleet& prometheus)
+{
+    Lines out;
+    for (const WrittenFile& file : prometheus.files.front()) {
+        const auto root = yaml::load(textOf(file.lines), file.path, yaml::Dialect::GoV2);
+        if (file.isNew || !root || root->kind != yaml::Node::Kind::Sequence)
+            continue;
+        out.push_back({.text = "  " + file.path + ": |"});
+        std::ranges::move(indented(file.lines, 4), std::back_inserter(out));
+    }
+    return out;
+}
+
+Lines ruleGroups(const Fleet& prometheus, bool hasOurs)
+{
+    Lines out;
+    for (const WrittenFile& file : prometheus.files.front()) {
+        Lines groups =
+            file.path == "prometheus.yml" || (file.isNew && !hasOurs) ? Lines{} : itemsOf(file.lines, "groups");
+        if (!out.empty() && !groups.empty())
+            out.emplace_back();
+        std::ranges::move(groups, std::back_inserter(out));
+    }
+    return out;
+}
+
+std::string indentedText(std::string_view text, std::size_t blanks) { return textOf(indented(linesOf(text), blanks)); }
+
+std::string additionalArguments(const Fleet& fleet)
+{
+    std::string out;
+    const std::string served = servedPath(fleet);
+    std::string url = commonUrl(fleet);
+    if (url.empty() && !served.empty())
+        url = (fleet.kind == Kind::Prometheus ? "http://prometheus-operated.monitoring:9090"
+                                              : "http://alertmanager-operated.monitoring:9093") +
+            served;
+    const std::string address = (url.empty() ? "" : "externalUrl: " + quotedForYaml(url) + "\n") +
+        (served.empty() ? "" : "routePrefix: " + quotedForYaml(served) + "\n");
+    for (const std::string& argument : fleet.arguments) {
+        const auto equals = argument.find('=');
+        const std::string name = argument.substr(2, equals == std::string::npos ? equals : equals - 2);
+        const bool isOperators = name == "web.enable-lifecycle" || name == "web.route-prefix"; // it sets them itself
+        if (isOperators || name.find("retention") != std::string::npos)
+            continue;
+        out += "- name: " + name + "\n";
+        if (equals != std::string::npos)
+            out += "  value: " + quotedForYaml(argument.substr(equals + 1)) + "\n";
+    }
+    return address + (out.empty() ? out : "additionalArgs:\n" + out);
+}
+
+std::string secretsList(const std::vector<std::string>& names)
+{
+    return names.empty() ? "" : "secrets: [ha-secrets]\n";
+}
+
+std::string whyThree(const Fleet& alertmanagers)
+{
+    return alertmanagers.size() == 3 ? "# With three Alertmanagers, two are still running while a node is drained.\n"
+                                     : "";
+}
+
+} // namespace halab::deploy

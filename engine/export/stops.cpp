@@ -1,0 +1,185 @@
+// Whether anybody is alerted when one of the Prometheus servers stops. The rules are tried on what the others would
+// see: its `up` falls to 0.
+
+#include "base/text.h"
+#include "deploy/yaml_values.h"
+#include "export/plan.h"
+#include "promql/engine.h"
+#include "tsdb/head.h"
+
+#include <algorithm>
+#include <map>
+
+namespace halab::deploy {
+
+namespace stops_detail {
+
+using std::chrono::minutes;
+using std::chrono::seconds;
+
+constexpr Duration stopsAfter = minutes{10}, judgedAfter = minutes{16};
+constexpr Duration holdsMost = minutes{10}; ///< an alert that waits longer is about something else
+
+std::int64_t inMilliseconds(Duration span)
+{
+    return std::chrono::duration_cast<std::chrono::milliseconds>(span).count();
+}
+
+/// As the series `up` of a target has them; none for one that is dropped.
+std::optional<model::Labels> labelsOfTarget(
+    const std::string& address, const std::string& job, const yaml::Node* own, const prometheus::RelabelConfigs& rules)
+{
+    std::vector<model::Labels::Pair> pairs{
+        {"__address__", address}, {"__scheme__", "http"}, {"__metrics_path__", "/metrics"}, {"job", job}};
+    for (const auto& [name, value] : textsOf(own))
+        pairs.emplace_back(name, value);
+    model::Labels labels = model::Labels::from(std::move(pairs));
+    if (!prometheus::relabel(labels, rules))
+        return std::nullopt;
+    std::vector<model::Labels::Pair> kept{
+        {model::metricNameLabel, "up"}, {"instance", std::string(labels.get("__address__"))}};
+    for (const auto& [name, value] : labels)
+        if (!name.starts_with("__"))
+            kept.emplace_back(name, value);
+    return model::Labels::from(std::move(kept)); // of a name given twice the last stays
+}
+
+/// By the addresses that are written in the configuration.
+std::multimap<std::string, model::Labels> upSeries(const yaml::Node& configuration)
+{
+    std::multimap<std::string, model::Labels> out;
+    for (const yaml::Node& job : itemsOf(memberOf(&configuration, "scrape_configs"))) {
+        const auto rules = readRelabelling(memberOf(&job, "relabel_configs"));
+        const yaml::Node* name = memberOf(&job, "job_name");
+        for (const yaml::Node& group : itemsOf(memberOf(&job, "static_configs")))
+            for (const yaml::Node& target : itemsOf(memberOf(&group, "targets")))
+                if (name != nullptr && rules)
+                    if (auto labels = labelsOfTarget(target.scalar, name->scalar, memberOf(&group, "labels"), *rules))
+                        out.emplace(target.scalar, std::move(*labels));
+    }
+    return out;
+}
+
+/// All targets are up, and after a while one server is not.
+class Trial {
+public:
+    Trial(const std::multimap<std::string, model::Labels>& series, const std::string& stopped)
+    {
+        auto appender = m_head.appender();
+        for (const auto& [address, labels] : series)
+            for (Duration now{}; now <= judgedAfter; now += seconds{15})
+                appender.append(0, labels, inMilliseconds(now), address == stopped && now >= stopsAfter ? 0 : 1);
+        (void)appender.commit(); // there is no log that could fail
+    }
+
+    /// The labels of what an expression finds then, and did not find before.
+    std::vector<model::Labels> newlyFound(const std::string& expression) const
+    {
+        const auto parsed = promql::parseOfAnyRelease(expression);
+        if (!parsed)
+            return {};
+        const auto before = found(*parsed, stopsAfter - seconds{15});
+        auto after = found(*parsed, judgedAfter);
+        std::erase_if(after, [&](const model::Labels& one) { return std::ranges::find(before, one) != before.end(); });
+        return after;
+    }
+
+private:
+    std::vector<model::Labels> found(const promql::Expr& expression, Duration at) const
+    {
+        std::vector<model::Labels> out;
+        const promql::Engine engine(promql::EngineOptions{.semantics = promql::Semantics::newest()});
+        const auto value = engine.instant(m_head, expression, inMilliseconds(at));
+        if (const auto* vector = value ? std::get_if<promql::Vector>(&*value) : nullptr)
+            for (const promql::VectorSample& sample : *vector)
+                out.push_back(sample.metric);
+        return out;
+    }
+
+    tsdb::Head m_head;
+};
+
+/// Whether its notifications go anywhere, as far as the files tell.
+bool isHeard(const Plan& plan, const std::string& alert, const yaml::Node* ruleLabels, const model::Labels& found)
+{
+    std::map<std::string, std::string> labels;
+    for (const auto& [name, value] : found)
+        labels.emplace(name, value);
+    for (const auto& [name, value] : textsOf(ruleLabels))
+        labels[name] = value;
+    labels["alertname"] = alert;
+    labels.erase(model::metricNameLabel);
+    const Server* server = plan.alertmanager.empty() ? nullptr : plan.alertmanager.members.front().server;
+    if (server == nullptr || !server->alertmanager)
+        return true;
+    const auto routes = server->alertmanager->routesOf(labels);
+    return routes.empty() || std::ranges::any_of(routes, [&](const Route* route) {
+        const Receiver* receiver = server->alertmanager->receiver(route->receiver.value);
+        return receiver == nullptr || !receiver->integrations.empty();
+    });
+}
+
+/// The first alert that fires, and that somebody hears of.
+std::string alertThatFires(const Plan& plan, const Trial& trial, const ConfigFiles& files)
+{
+    for (const WrittenFile& file : files) {
+        const auto root = yaml::load(textOf(file.lines), file.path, yaml::Dialect::GoV2);
+        for (const yaml::Node& group : itemsOf(root ? memberOf(&*root, "groups") : nullptr))
+            for (const yaml::Node& rule : itemsOf(memberOf(&group, "rules"))) {
+                const yaml::Node *alert = memberOf(&rule, "alert"), *expression = memberOf(&rule, "expr");
+                if (alert == nullptr || expression == nullptr ||
+                    spanOf(memberOf(&rule, "for")).value_or(Duration{}) > holdsMost)
+                    continue;
+                for (const model::Labels& found : trial.newlyFound(expression->scalar))
+                    if (isHeard(plan, alert->scalar, memberOf(&rule, "labels"), found))
+                        return alert->scalar;
+            }
+    }
+    return {};
+}
+
+/// Returns a PromQL matcher for any of the values. Dots stay unescaped, so that addresses remain readable.
+std::string matcherForAny(const std::string& label, const std::set<std::string>& values)
+{
+    using Type = model::Matcher::Type;
+    static const Regex special = *Regex::compile(R"([\\+*?()\[\]{}^$|])");
+    const auto pattern =
+        joined(values, "|", [](const std::string& value) { return special.replaceAll(value, "\\$0"); });
+    const auto matcher = values.size() == 1 ? model::Matcher::make(Type::Equal, label, *values.begin())
+                                            : model::Matcher::make(Type::Regex, label, pattern);
+    return matcher ? matcher->toString() : label + "!=\"\""; // only an oversized pattern fails
+}
+
+} // namespace stops_detail
+
+std::string alertOfStops(const Plan& plan, const yaml::Node& configuration, const ConfigFiles& files)
+{
+    namespace detail = stops_detail;
+    const auto series = detail::upSeries(configuration);
+    std::string last;
+    for (const Member& member : plan.prometheus.members) {
+        const detail::Trial trial(series, member.host + ":" + std::to_string(webPort(Kind::Prometheus)));
+        last = detail::alertThatFires(plan, trial, files);
+        if (last.empty())
+            return {};
+    }
+    return last;
+}
+
+std::string selectorOfServers(const Plan& plan, const yaml::Node& configuration)
+{
+    namespace detail = stops_detail;
+    const auto series = detail::upSeries(configuration);
+    std::set<std::string> jobs, instances;
+    for (const Member& member : plan.prometheus.members) {
+        const std::string address = member.host + ":" + std::to_string(webPort(Kind::Prometheus));
+        const auto found = series.find(address);
+        instances.emplace(found == series.end() ? address : found->second.get("instance"));
+        if (found != series.end())
+            jobs.emplace(found->second.get("job"));
+    }
+    return "up{" + (jobs.empty() ? "" : detail::matcherForAny("job", jobs) + ", ") +
+        detail::matcherForAny("instance", instances) + "}";
+}
+
+} // namespace halab::deploy

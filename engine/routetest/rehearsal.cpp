@@ -1,0 +1,290 @@
+#include "routetest/rehearsal.h"
+
+#include "alertmanager/dispatch/dispatcher.h"
+#include "alertmanager/notify/templates.h"
+#include "base/durations.h"
+#include "base/text.h"
+#include "base/url.h"
+#include "host/vocabulary.h"
+#include "host/world.h"
+#include "prometheus/rules/group.h"
+
+#include <algorithm>
+
+namespace halab::deploy::routetest {
+
+namespace {
+
+namespace am = alertmanager;
+
+constexpr std::size_t workMax = 2'000'000; ///< evaluations of rules, and alerts in evaluations and flushes
+constexpr std::size_t draftBytesMax = 128 * 1024 * 1024;
+
+/// Takes what the real notifier would send, and answers that it has arrived.
+class DraftingNotifier : public am::Notifier {
+public:
+    using Drafted = std::function<void(const am::MessageContext&, const am::Alerts&, Result<Draft>)>;
+
+    DraftingNotifier(Clock& clock, std::unique_ptr<am::Notifier> real, Drafted drafted)
+        : m_clock(clock)
+        , m_real(std::move(real))
+        , m_drafted(std::move(drafted))
+    {
+    }
+
+    Result<Draft> draft(const am::MessageContext& context, const am::Alerts& alerts) override
+    {
+        return m_real->draft(context, alerts);
+    }
+    std::string target() const override { return {}; }
+    Call send(const am::MessageContext& context, const am::Alerts& alerts, Duration /*limit*/, Done done) override
+    {
+        m_drafted(context, alerts, draft(context, alerts));
+        auto answer = std::make_unique<Answering>();
+        answer->timer = m_clock.after({}, [done = std::move(done)] { Done{done}({}); }); // which drops the timer
+        return answer;
+    }
+
+private:
+    struct Answering : Pending {
+        Timer timer;
+    };
+
+    Clock& m_clock;
+    std::unique_ptr<am::Notifier> m_real;
+    Drafted m_drafted;
+};
+
+/// A host on which each file of a secret exists, with a text that fits every use.
+HostSpec hostWithStandIns(const am::Config& config)
+{
+    HostSpec spec{.name = "alertmanager"};
+    for (const auto& receiver : config.receivers)
+        for (const auto& integration : receiver.integrations)
+            for (const auto& setting : integration.settings.all())
+                if (setting.key.ends_with("_file") && integration.settings.isSet(setting.key))
+                    spec.mountedFiles[integration.settings.text(setting.key)] =
+                        setting.key == "chat_id_file" ? "1" : "https://secret.invalid/";
+    return spec;
+}
+
+class RehearsalRun {
+public:
+    RehearsalRun(const RehearsalParts& parts, const TestCase& test)
+        : m_parts(parts)
+        , m_routing(parts.routing)
+        , m_test(test)
+        , m_world(makeSimulatedWorld({.start = test.start()}))
+        , m_host(m_world->addHost(hostWithStandIns(m_routing.config())))
+        , m_holds(m_routing, test, parts.file.name)
+        , m_marker(m_metrics, traits())
+        , m_store(m_host, std::chrono::minutes{30}, m_marker, m_metrics, {.traits = traits()})
+    {
+        m_world->trace().keepNoDigest();
+        m_world->trace().subscribe([this](const Event& flush) { flushed(flush); }, kind::groupFlush);
+    }
+
+    Result<Rehearsal> play()
+    {
+        auto templates = am::Templates::load(
+            m_parts.rules.host.disk(), m_parts.templates, {}, {traits(), [this] { return m_world->now(); }});
+        HALAB_TRY(templates);
+        const auto& config = m_routing.config();
+        am::NotifyMetrics notifyMetrics(m_metrics, traits());
+        am::NotificationLog log(m_host, {.traits = traits()}, m_metrics);
+        am::Inhibitor inhibitor(m_host, config.inhibitRules, m_store, m_marker, traits());
+        const auto subscription = m_store.subscribe([this](const am::AlertPtr& alert) { m_holds.add(alert); });
+        am::Pipeline pipeline({.host = m_host,
+            .config = config,
+            .inhibitor = inhibitor,
+            .silencer =
+                [this](const model::Labels& labels) {
+                    return m_holds.silence(labels, m_world->now()).empty() ? Names() : Names{"silence"};
+                },
+            .marker = m_marker,
+            .log = log,
+            .metrics = notifyMetrics,
+            .externalUrl = "http://alertmanager:9093",
+            .templates = std::move(*templates),
+            .traits = traits(),
+            .notifierOf = [this](
+                              const auto& parts, const auto& integration) { return notifierOf(parts, integration); }});
+        const am::Dispatcher dispatcher({.host = m_host,
+            .alerts = m_store,
+            .config = config,
+            .pipeline = pipeline,
+            .metrics = m_metrics,
+            .traits = traits()});
+        for (const auto& alert : m_test.alerts)
+            if (alert.fires)
+                put(alertOf(alert, m_test), [&] { return placeText(m_parts.file.name, alert.line); });
+        HALAB_TRY(playRules());
+        if (!passTo(m_test.duration))
+            return fail(
+                ErrorKind::InvalidInput, "the case is too large to play; use a shorter duration or fewer alerts");
+        noteGroups(dispatcher);
+        return std::move(m_out);
+    }
+
+private:
+    const am::Traits& traits() const { return m_routing.traits(); }
+    Duration elapsed() const { return m_world->now() - m_test.start(); }
+
+    /// False if a bound was reached.
+    bool passTo(Duration time)
+    {
+        return !m_world->runUntil([this] { return m_work > workMax || m_bytes > draftBytesMax; }, time - elapsed());
+    }
+
+    std::unique_ptr<am::Notifier> notifierOf(const am::NotifierParts& parts, const am::IntegrationConfig& config)
+    {
+        const auto drafted = [this, &config](const am::MessageContext& context, const am::Alerts& alerts,
+                                 Result<am::Notifier::Draft> draft) {
+            const auto isOver = [this](const am::AlertPtr& alert) { return alert->isResolvedAt(m_world->now()); };
+            m_bytes += sizeof(Rehearsal::Notification) + (draft ? draft->text.size() + draft->shown.size() : 0);
+            m_out.notifications.push_back({.at = elapsed(),
+                .receiver = context.receiver,
+                .integration = config.label(),
+                .status = std::ranges::all_of(alerts, isOver) ? "resolved" : "firing",
+                .route = m_groups[{context.groupKey, context.receiver}].route,
+                .group = context.groupLabels,
+                .draft = std::move(draft)});
+        };
+        return std::make_unique<DraftingNotifier>(m_host.clock(), am::makeNotifier(parts, config), drafted);
+    }
+
+    void put(am::Alert alert, const std::function<std::string()>& place)
+    {
+        if (auto& story = m_out.alerts[alert.labels]; !story.firedAt) {
+            story.firedAt = elapsed();
+            story.origin = place() + alert.labels.toString() + " fires after " + formatDuration(elapsed());
+            for (const auto* route : m_routing.root().match(alert.labels)) {
+                auto& group = m_groups[{route->groupKey(route->groupLabels(alert.labels)), route->options().receiver}];
+                group.route = route;
+                group.unflushed.emplace_back(alert.labels, route);
+            }
+        }
+        m_store.put(std::move(alert));
+    }
+
+    void flushed(const Event& flush)
+    {
+        m_work += static_cast<std::size_t>(flush.fieldInteger("alerts")) + 4; // an empty flush is work, too
+        auto& group = m_groups[{flush.fieldText("group"), flush.fieldText("receiver")}];
+        for (const auto& [labels, route] : std::exchange(group.unflushed, {})) {
+            auto why = m_holds.inhibition(labels, flush.at);
+            if (why.empty())
+                why = m_routing.isMuted(*route, flush.at) ? m_routing.intervalsText(*route, flush.at)
+                                                          : m_holds.silence(labels, flush.at);
+            m_out.alerts[labels].held[route->index()] = why;
+        }
+    }
+
+    Status playRules()
+    {
+        if (m_test.series.input.empty())
+            return {};
+        auto series = m_test.series;
+        series.start = m_test.start().time_since_epoch();
+        series.externalUrl = "http://prometheus:9090";
+        const auto errors = prometheus::playRules(
+            m_parts.rules, series, m_test.duration, [&](Duration at, const prometheus::RuleGroup& group) {
+                m_work += group.rules().size() + 1;
+                if (!passTo(at))
+                    return false;
+                for (std::size_t i = 0; i < group.rules().size(); ++i)
+                    if (const auto* rule = dynamic_cast<const prometheus::AlertingRule*>(group.rules()[i].get()))
+                        for (const auto& [hash, alert] : rule->alerts())
+                            take(alert, *rule, [&] { return placeOfRule(group.config(), i); });
+                return true;
+            });
+        if (!errors.empty())
+            return fail(ErrorKind::InvalidInput, joined(errors, "\n", trimSpace));
+        return {};
+    }
+
+    /// What Prometheus' notifier does with it, without relabelling.
+    void take(
+        const prometheus::ActiveAlert& active, const prometheus::Rule& rule, const std::function<std::string()>& place)
+    {
+        ++m_work;
+        const bool isPending = active.state == prometheus::AlertState::Pending;
+        if ((isPending ? active.activeAt : active.lastSentAt) != m_world->now())
+            return;
+        std::map<std::string, std::string> pairs;
+        for (const auto* labels : {&active.labels, &m_test.series.externalLabels})
+            for (const auto& [name, value] : *labels)
+                pairs.emplace(name, value);
+        am::Alert alert;
+        alert.labels = model::Labels::from({pairs.begin(), pairs.end()});
+        if (isPending) {
+            if (auto& story = m_out.alerts[alert.labels]; !story.firedAt)
+                story.origin = place() + alert.labels.toString() + " is pending after " + formatDuration(elapsed()) +
+                    " and never fires; its rule has “for: " + formatDuration(rule.config().holdDuration) + "”";
+            return;
+        }
+        alert.annotations.insert(active.annotations.begin(), active.annotations.end());
+        alert.startsAt = {active.firedAt, 0};
+        alert.endsAt = {isZero(active.resolvedAt) ? active.validUntil : active.resolvedAt, 0};
+        alert.updatedAt = {m_world->now(), 0};
+        alert.generatorUrl = "http://prometheus:9090/graph?g0.expr=" + queryEscape(rule.query()) + "&g0.tab=1";
+        put(std::move(alert), place);
+    }
+
+    std::string placeOfRule(const prometheus::RuleGroupConfig& group, std::size_t index)
+    {
+        const auto [document, isNew] = m_ruleFiles.try_emplace(group.file);
+        if (isNew)
+            document->second =
+                yaml::load(m_parts.rules.host.disk().read(group.file).value_or(""), group.file, yaml::Dialect::GoV3)
+                    .value_or(yaml::Node());
+        if (const auto* groups = document->second.find("groups"))
+            for (const auto& node : groups->items)
+                if (const auto *name = node.find("name"), *rules = node.find("rules");
+                    name != nullptr && name->scalar == group.name && rules != nullptr && index < rules->items.size())
+                    return placeText(group.file, rules->items[index].line);
+        return group.file + ": ";
+    }
+
+    void noteGroups(const am::Dispatcher& dispatcher)
+    {
+        std::vector<const Route*> routes; // ours, which outlive the dispatcher's
+        m_routing.root().walk([&](const Route& route) { routes.push_back(&route); });
+        for (const auto& [key, group] : dispatcher.groups()) {
+            const auto firing = std::ranges::count_if(
+                group->alerts(), [this](const auto& entry) { return !entry.second->isResolvedAt(m_world->now()); });
+            if (firing > 0)
+                m_out.groups.push_back({.route = routes[static_cast<std::size_t>(key.route->index())],
+                    .labels = key.labels,
+                    .alerts = static_cast<int>(firing)});
+        }
+    }
+
+    struct Members {
+        const Route* route = nullptr;
+        std::vector<std::pair<model::Labels, const Route*>> unflushed;
+    };
+
+    const RehearsalParts& m_parts;
+    const Routing& m_routing;
+    const TestCase& m_test;
+    std::unique_ptr<World> m_world;
+    Host& m_host;
+    Holds m_holds;
+    exposition::Registry m_metrics;
+    am::Marker m_marker;
+    am::AlertStore m_store;
+    std::map<std::pair<std::string, std::string>, Members> m_groups; ///< by key and receiver
+    std::map<std::string, yaml::Node> m_ruleFiles;
+    std::size_t m_work = 0, m_bytes = 0;
+    Rehearsal m_out;
+};
+
+} // namespace
+
+Result<Rehearsal> rehearse(const RehearsalParts& parts, const TestCase& test)
+{
+    return RehearsalRun(parts, test).play();
+}
+
+} // namespace halab::deploy::routetest
