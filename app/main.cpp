@@ -8,7 +8,6 @@
 #include "common/data_folder.h"
 #include "common/link_file.h"
 #include "common/terminal.h"
-#include "check/lab_linter.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -177,6 +176,5 @@ int dispatch(int argc, char** argv)
 int main(int argc, char** argv)
 {
     halab::app::terminal::begin();
-    halab::deploy::lintLabs();
     return halab::app::terminal::finish(dispatch(argc, argv));
 }

@@ -2,7 +2,6 @@
 
 #include "check/linter.h"
 #include "check/rule.h"
-#include "cluster/nodes/linter.h"
 #include "deploy/paths.h"
 #include "deploy/sources/lab.h"
 
@@ -57,22 +56,37 @@ lab::LintFinding told(const lint::Finding& finding, const std::vector<lab::NodeS
     return out;
 }
 
-std::vector<lab::LintFinding> check(const std::vector<lab::NodeSpec>& nodes)
+} // namespace lab_linter_detail
+
+} // namespace halab::deploy
+
+namespace halab::lab {
+
+std::vector<LintFinding> lintNodes(const std::vector<NodeSpec>& nodes)
 {
-    std::vector<lab::LintFinding> out;
-    const auto findings = lint::check(readNodes(nodes));
-    std::ranges::transform(
-        findings, std::back_inserter(out), [&](const lint::Finding& finding) { return told(finding, nodes); });
-    std::ranges::stable_sort(out, {}, &lab::LintFinding::weight);
+    std::vector<LintFinding> out;
+    const auto findings = deploy::lint::check(deploy::lab_linter_detail::readNodes(nodes));
+    std::ranges::transform(findings, std::back_inserter(out),
+        [&](const deploy::lint::Finding& finding) { return deploy::lab_linter_detail::told(finding, nodes); });
+    std::ranges::stable_sort(out, {}, &LintFinding::weight);
     return out;
 }
 
-bool knows(std::string_view rule) { return lint::findRule(rule) != nullptr; }
+bool isLintRule(std::string_view rule) { return deploy::lint::findRule(rule) != nullptr; }
 
-constexpr lab::Linter ours{.check = check, .knows = knows};
+const std::vector<LintFinding>* LintedNodes::look(const std::vector<NodeSpec>& nodes)
+{
+    const bool isAsked = nodes.size() == m_asked.size() && std::ranges::all_of(nodes, [&](const NodeSpec& node) {
+        const auto known = m_asked.find(node.name);
+        return known != m_asked.end() && known->second.flags == node.arguments && known->second.files == node.files;
+    });
+    if (isAsked)
+        return &m_findings;
+    m_findings = lintNodes(nodes);
+    m_asked.clear();
+    for (const auto& node : nodes)
+        m_asked[node.name] = {.flags = node.arguments, .files = node.files};
+    return &m_findings;
+}
 
-} // namespace lab_linter_detail
-
-void lintLabs() { lab::useLinter(lab_linter_detail::ours); }
-
-} // namespace halab::deploy
+} // namespace halab::lab

@@ -1,8 +1,36 @@
 #pragma once
 
-namespace halab::deploy {
+// Applies the rules of `halab check` to the nodes of a lab, for the lab loader, the checks and the editor.
 
-/// From now on labs can ask the linter about their nodes (`lint` in lab.yaml). Programs that open labs call it first.
-void lintLabs();
+#include "exercise/lint_finding.h"
 
-} // namespace halab::deploy
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace halab::lab {
+
+struct NodeSpec;
+
+/// Returns the findings about all nodes together, errors first.
+std::vector<LintFinding> lintNodes(const std::vector<NodeSpec>& nodes);
+bool isLintRule(std::string_view name);
+
+/// Asks again where a file or a flag has changed.
+class LintedNodes {
+public:
+    const std::vector<LintFinding>* look(const std::vector<NodeSpec>& nodes);
+
+private:
+    struct Written {
+        std::vector<std::string> flags;
+        std::map<std::string, std::string> files;
+        bool operator==(const Written&) const = default;
+    };
+
+    std::map<std::string, Written> m_asked; ///< by node
+    std::vector<LintFinding> m_findings;
+};
+
+} // namespace halab::lab

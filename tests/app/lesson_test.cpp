@@ -2,7 +2,6 @@
 // what it needs. HALAB_LESSONS="ghost watchdog" (or all) leaves a picture of each moment.
 
 #include "app/lab_window.h"
-#include "check/lab_linter.h"
 #include "gui/teach/present/lesson_notes.h"
 #include "gui/teach/present/notes_view.h"
 #include "gui/teach/present/presenter.h"
@@ -182,7 +181,6 @@ private Q_SLOTS:
         QStandardPaths::setTestModeEnabled(true);
         test::LabWindow::useOwnSettings();
         Theme::instance().apply(Theme::Mode::Projector);
-        deploy::lintLabs(); // as in the program
     }
 
     void spaceAloneLeadsToTheEnd_data()

@@ -3,7 +3,6 @@
 // An exercise that the lab solves in the simulated world, without a window: its trace, and a snapshot for each second
 // and each step.
 
-#include "check/lab_linter.h"
 #include "exercise/snapshot.h"
 #include "host/world.h"
 #include "lab/runner/runner.h"
@@ -20,7 +19,6 @@ namespace halab::test {
 inline void playLab(
     const QString& name, const std::function<void(const lab::Snapshot&, const std::vector<Event>&)>& look)
 {
-    deploy::lintLabs(); // as in the program
     const auto labs = qEnvironmentVariable("HALAB_SOURCE_DIR", QStringLiteral(".")) + QStringLiteral("/labs/");
     std::vector<Event> events;
     const auto opened = lab::Session::open({.labFolder = (labs + name).toStdString(),

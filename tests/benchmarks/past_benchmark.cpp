@@ -5,7 +5,6 @@
 //     benchmark_past [LAB...]        (default: all)
 
 #include "benchmarks/usage.h"
-#include "check/lab_linter.h"
 #include "exercise/exercise.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/session/lab_controller.h"
@@ -129,7 +128,6 @@ int main(int argc, char** argv)
         qputenv("QT_QPA_PLATFORM", "offscreen");
     const QApplication application(argc, argv);
     app::Theme::instance().apply(app::Theme::Mode::Light);
-    deploy::lintLabs();
     auto labs = QApplication::arguments().mid(1);
     if (labs.isEmpty())
         labs = QDir(labsFolder()).entryList(QDir::Dirs | QDir::NoDotAndDotDot);

@@ -3,7 +3,6 @@
 //     benchmark_slider LAB_FOLDER...
 
 #include "benchmarks/usage.h"
-#include "check/lab_linter.h"
 #include "lab/loading/loader.h"
 #include "lab/pilot/variation_run.h"
 
@@ -47,7 +46,6 @@ void measure(const lab::Exercise& exercise, std::size_t step)
 int main(int argc, char** argv)
 {
     const QCoreApplication application(argc, argv);
-    deploy::lintLabs();
     const auto machine = makeMachineHost();
     for (const auto& argument : QCoreApplication::arguments().mid(1)) {
         const auto folder = argument.toStdString();

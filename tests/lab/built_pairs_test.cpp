@@ -1,7 +1,7 @@
 // "Build a highly available pair" takes every sound answer: pairs that are written in different ways pass the linter
 // and the trial with all points, and the linter speaks of what is wrong with the others.
 
-#include "cluster/nodes/linter.h"
+#include "check/lab_linter.h"
 #include "support.h"
 #include "support/registry.h"
 

@@ -2,7 +2,6 @@
 
 // A small exercise as text, changed line by line by the tests, and ways to open and play one.
 
-#include "check/lab_linter.h"
 #include "host/world.h"
 #include "exercise/snapshot.h"
 #include "lab/loading/loader.h"
@@ -31,7 +30,6 @@ namespace halab::test::lab {
 
 /// As in the program: labs can ask the linter.
 inline const bool hasLinter = [] {
-    deploy::lintLabs();
     return true;
 }();
 

@@ -3,7 +3,6 @@
 // Links as the desktop makes them, for the tests of the engine, the window and the page.
 
 #include "analysis/causes/subject.h"
-#include "check/lab_linter.h"
 #include "deploy/sources/source.h"
 #include "drill/drill.h"
 #include "lab/pilot/pilot.h"
@@ -33,7 +32,6 @@ inline lab::RecordedLab courseLab(const std::string& name)
 /// The end of an exercise that the lab has solved, and the digest that the run had there.
 inline links::Link solvedDraft(const std::string& name)
 {
-    deploy::lintLabs(); // as both programs do: checks ask the linter
     lab::Pilot::Listener nobody;
     lab::Pilot pilot(nobody);
     pilot.openSolved(

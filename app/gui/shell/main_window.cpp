@@ -1,6 +1,5 @@
 #include "gui/shell/main_window.h"
 
-#include "check/lab_linter.h"
 #include "gui/kit/platform/frame.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/button_accessible.h"
@@ -45,7 +44,6 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     takeTextsAsTheyAre();
     installButtonAccessible();
     Touch::install();
-    deploy::lintLabs();
     setWindowTitle(tr("HA Lab"));
     fitMinimum();
     connect(&Theme::instance(), &Theme::changed, this, &MainWindow::fitMinimum);

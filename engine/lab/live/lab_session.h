@@ -5,7 +5,7 @@
 #include "host/http/client.h"
 #include "lab/evidence/evidence.h"
 #include "lab/live/cluster_editor.h"
-#include "cluster/nodes/linter.h"
+#include "check/lab_linter.h"
 #include "cluster/nodes/fleet.h"
 #include "cluster/nodes/kubernetes/controller.h"
 #include "cluster/nodes/poller.h"

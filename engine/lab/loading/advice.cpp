@@ -2,7 +2,7 @@
 
 #include "base/durations.h"
 #include "base/yaml.h"
-#include "cluster/nodes/linter.h"
+#include "check/lab_linter.h"
 #include "host/vocabulary.h"
 #include "lab/loading/readable.h"
 #include "lab/loading/theory.h"
@@ -221,9 +221,7 @@ void narrowWindow(const Desk& desk)
 /// The linter of deployments and `expect` have to agree: what is wrong is the lesson, and the lesson is there.
 void flaws(const Desk& desk)
 {
-    if (!linter())
-        return;
-    const auto findings = linter()->check(desk.exercise.nodes);
+    const auto findings = lintNodes(desk.exercise.nodes);
     const auto& expected = desk.exercise.expected;
     const LintWish unexpectedErrors{.rules = {}, .except = expected, .atLeast = LintFinding::Weight::Error};
     for (const auto& one : findings) {

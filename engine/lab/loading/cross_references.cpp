@@ -6,7 +6,7 @@
 #include "lab/loading/theory.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
-#include "cluster/nodes/linter.h"
+#include "check/lab_linter.h"
 
 #include <algorithm>
 #include <array>
@@ -283,9 +283,7 @@ void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
 void flaws(const yaml::Node& root, const yaml::Node& nodes, const Exercise& exercise, Reading& reading)
 {
     static constexpr std::array breaking{"gossip-port-as-target", "alertmanager-unknown", "shared-data-folder"};
-    if (!linter())
-        return;
-    const auto findings = linter()->check(exercise.nodes);
+    const auto findings = lintNodes(exercise.nodes);
     const auto isBreaking = [](const std::string& flaw) { return std::ranges::find(breaking, flaw) != breaking.end(); };
     for (const auto& one : findings) {
         const auto* node = nodes.find(one.node);
@@ -293,7 +291,7 @@ void flaws(const yaml::Node& root, const yaml::Node& nodes, const Exercise& exer
             reading.complain(node ? *node : nodes, one.message + " (" + one.rule + ")");
     }
     for (const auto& flaw : exercise.expected) {
-        if (!linter()->knows(flaw))
+        if (!isLintRule(flaw))
             reading.complain(*root.find("expect"),
                 "“expect” names “" + flaw + "”, which is not a rule of halab check; --explain lists the rules");
         else if (isBreaking(flaw) && std::ranges::find(findings, flaw, &LintFinding::rule) == findings.end())

@@ -1,7 +1,7 @@
 // lint: {rules, except, level, in_use}: the linter has nothing against the nodes, as their files and flags are now;
 // with in_use they have read them, too. While a node cannot load its file, nothing is known about that file.
 
-#include "cluster/nodes/linter.h"
+#include "check/lab_linter.h"
 #include "exercise/map_reader.h"
 #include "lab/evidence/absence.h"
 #include "lab/predicates/in_use.h"
@@ -17,7 +17,7 @@ namespace lint_predicate_detail {
 void complainOfUnknown(const std::vector<std::string>& rules, const yaml::Node& where, Reading& reading)
 {
     for (const auto& rule : rules) {
-        if (linter() && !linter()->knows(rule))
+        if (!isLintRule(rule))
             reading.complain(where, "the linter has no rule “" + rule + "”; halab check --explain lists all rules");
     }
 }

@@ -3,7 +3,7 @@
 // Judges a recorded run once more, from the file alone: the same checks look at the same moments, and are told the
 // same. So the verdict is that of the run, whatever the machine and the runtime, and no node is started.
 
-#include "cluster/nodes/linter.h"
+#include "check/lab_linter.h"
 #include "lab/evidence/evidence.h"
 #include "lab/recording/recording.h"
 #include "lab/runner/runner.h"

@@ -1,8 +1,8 @@
 #include "gui/inspector/configuration/linted.h"
 
+#include "check/lab_linter.h"
 #include "check/linter.h"
 #include "cluster/nodes/kinds.h"
-#include "cluster/nodes/linter.h"
 #include "deploy/sources/lab.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
@@ -174,9 +174,8 @@ std::vector<lab::LintFinding> lintForGuide(const std::string& labFolder, const Q
         for (const auto& [path, text] : written->files.asKeyValueRange())
             spec.files[path.toStdString()] = text.toStdString();
     }
-    if (lab::linter())
-        std::ranges::copy_if(lab::linter()->check(specs), std::back_inserter(out),
-            [](const lab::LintFinding& finding) { return finding.rule != lab::LintFinding::unreadable; });
+    std::ranges::copy_if(lab::lintNodes(specs), std::back_inserter(out),
+        [](const lab::LintFinding& finding) { return finding.rule != lab::LintFinding::unreadable; });
     return out;
 }
 

@@ -1,6 +1,5 @@
 #include "gui/learn/report/write_reports.h"
 
-#include "check/lab_linter.h"
 #include "cli/lab_play.h"
 #include "cli/report_options.h"
 #include "common/language.h"
@@ -106,7 +105,6 @@ int writeReports(const Arguments& arguments)
     const auto application = makeApplication();
     std::setlocale(LC_NUMERIC, "C"); // Qt took the user's
     takeTextsAsTheyAre();
-    deploy::lintLabs();
     speak(languageFor(QString::fromStdString(options->language)));
     Theme::instance().apply(Theme::Mode::Light);
     for (const auto& path : options->recordings) {

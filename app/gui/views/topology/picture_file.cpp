@@ -1,6 +1,5 @@
 #include "gui/views/topology/picture_file.h"
 
-#include "check/lab_linter.h"
 #include "cli/draw.h"
 #include "cluster/picture/svg.h"
 #include "common/report_file.h"
@@ -91,7 +90,6 @@ int drawWithFonts(const Arguments& arguments)
 {
     const auto application = makeApplication();
     std::setlocale(LC_NUMERIC, "C"); // Qt took the user's
-    deploy::lintLabs();
     return drawPicture(arguments, [](const lab::picture::Sheet& sheet, bool isDark) {
         Theme::instance().apply(isDark ? Theme::Mode::Dark : Theme::Mode::Light);
         return pngOf(sheet);
