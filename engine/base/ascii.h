@@ -3,10 +3,14 @@
 // Letters of ASCII alone, whatever the locale: protocol words, schemes, host names. For texts of people see letters.h.
 
 #include <algorithm>
+#include <concepts>
 #include <string>
 #include <string_view>
 
 namespace halab {
+
+/// Accepts bytes and code points alike.
+template <std::integral Character> constexpr bool isAsciiDigit(Character c) { return c >= '0' && c <= '9'; }
 
 inline char lowerAscii(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c; }
 

@@ -1,5 +1,6 @@
 #include "base/duration_units.h"
 
+#include "base/ascii.h"
 #include "base/gotext.h"
 
 #include <algorithm>
@@ -14,14 +15,13 @@ Result<Duration> parseDurationNamingUnits(std::string_view text)
     auto span = parseDuration(text);
     if (span)
         return span;
-    const auto isDigit = [](char c) { return c >= '0' && c <= '9'; };
     static constexpr std::array<std::string_view, 7> units{"y", "w", "d", "h", "m", "s", "ms"};
     const auto* lastUnit = units.begin();
-    for (const auto* at = text.begin(); at != text.end() && isDigit(*at);) {
-        const auto* begin = std::find_if_not(at, text.end(), isDigit);
+    for (const auto* at = text.begin(); at != text.end() && isAsciiDigit(*at);) {
+        const auto* begin = std::find_if_not(at, text.end(), isAsciiDigit<char>);
         if (std::uint64_t count = 0; std::from_chars(at, begin, count).ec != std::errc{})
             return fail(ErrorKind::InvalidInput, "not a valid duration string: " + goQuote(text));
-        at = std::find_if(begin, text.end(), isDigit);
+        at = std::find_if(begin, text.end(), isAsciiDigit<char>);
         const std::string_view unit(begin, static_cast<std::size_t>(at - begin));
         const auto* known = std::ranges::find(units, unit);
         if (!unit.empty() && known == units.end())

@@ -1,5 +1,6 @@
 // RFC 8259, in one pass over the text and without a copy in between: the bodies of POSTed alerts go through here.
 
+#include "base/ascii.h"
 #include "base/json.h"
 #include "base/json_plain.h"
 #include "base/utf8.h"
@@ -13,8 +14,6 @@ namespace halab::json {
 namespace {
 
     constexpr int depthMax = 1024;
-
-    bool isDigit(char c) { return c >= '0' && c <= '9'; }
 
     class Parser {
     public:
@@ -243,7 +242,7 @@ namespace {
         const auto begin = m_at;
         const auto digits = [this] {
             const auto from = m_at;
-            while (isDigit(peek()))
+            while (isAsciiDigit(peek()))
                 ++m_at;
             return m_at > from;
         };
@@ -252,7 +251,7 @@ namespace {
             m_at = isCut() ? m_at : begin;
             return fault("illegal value");
         }
-        if (isDigit(peek()) || (take('.') && !digits()))
+        if (isAsciiDigit(peek()) || (take('.') && !digits()))
             return fault("illegal number");
         if (take('e') || take('E')) {
             if (!take('+'))

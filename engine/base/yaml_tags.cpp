@@ -1,5 +1,6 @@
 // What a plain scalar means, by the rules of Go's yaml.v2 (resolve.go), and the conversions.
 
+#include "base/ascii.h"
 #include "base/gotext.h"
 #include "base/yaml.h"
 
@@ -26,11 +27,9 @@ namespace {
     constexpr std::array<std::string_view, 12> specialNumbers{".nan", ".NaN", ".NAN", ".inf", ".Inf", ".INF", "+.inf",
         "+.Inf", "+.INF", "-.inf", "-.Inf", "-.INF"};
 
-    bool isDigit(char c) { return c >= '0' && c <= '9'; }
-
     bool startsLikeNumber(std::string_view text)
     {
-        return !text.empty() && (isDigit(text.front()) || text.front() == '+' || text.front() == '-' || text.front() == '.');
+        return !text.empty() && (isAsciiDigit(text.front()) || text.front() == '+' || text.front() == '-' || text.front() == '.');
     }
 
     std::string withoutUnderscores(std::string_view text)
@@ -75,7 +74,7 @@ namespace {
         }
         const auto plain = withoutUnderscores(text);
         double value = 0;
-        const bool hasDigit = std::any_of(plain.begin(), plain.end(), isDigit);
+        const bool hasDigit = std::any_of(plain.begin(), plain.end(), isAsciiDigit<char>);
         const bool endsInPoint = !plain.empty() && plain.back() == '.' && plain.front() != '.';
         if (!hasDigit || endsInPoint || !goParseFloat(plain, value))
             return std::nullopt;
@@ -88,7 +87,7 @@ namespace {
         std::size_t i = 0;
         const auto digits = [&](std::size_t least, std::size_t most) {
             std::size_t count = 0;
-            for (; i < text.size() && isDigit(text[i]) && count < most; ++i)
+            for (; i < text.size() && isAsciiDigit(text[i]) && count < most; ++i)
                 ++count;
             return count >= least;
         };

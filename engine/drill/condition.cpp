@@ -1,5 +1,6 @@
 #include "drill/condition.h"
 
+#include "base/ranges.h"
 #include "drill/words.h"
 #include "promql/ast.h"
 #include "promql/engine.h"
@@ -96,7 +97,7 @@ model::Labels Condition::kept(const model::Labels& series) const
     model::Labels out = series;
     for (const Grouping& grouping : m_groupings)
         for (const auto& [name, value] : series)
-            if (has(grouping.labels, std::string(name)) == grouping.without)
+            if (containsValue(grouping.labels, std::string(name)) == grouping.without)
                 out.remove(name);
     return out;
 }

@@ -1,5 +1,6 @@
 #include "drill/drill.h"
 
+#include "base/ranges.h"
 #include "base/words.h"
 #include "drill/damage.h"
 #include "drill/findings.h"
@@ -153,7 +154,7 @@ void Drill::State::planSingles()
     std::size_t number = 0;
     for (const Failure& failure : singleFailures(*scenario, *judges)) {
         const bool isOfKind = options.kinds.empty() || std::ranges::count(options.kinds, failure.kind) > 0;
-        const auto isAsked = [&](const std::string& name) { return has(options.names, name); };
+        const auto isAsked = [&](const std::string& name) { return containsValue(options.names, name); };
         if (isOfKind && (options.names.empty() || std::ranges::any_of(failure.names, isAsked)) &&
             (wantsPairs() || isInShard(number++)))
             addRow({failure}, asked());

@@ -1,6 +1,7 @@
 #include "drill/excuses.h"
 
 #include "alertmanager/defaults.h"
+#include "base/ranges.h"
 #include "drill/words.h"
 
 #include <algorithm>
@@ -66,7 +67,7 @@ bool Excuses::hasWayTo(const std::string& receiver) const
 bool Excuses::isGossipCut() const
 {
     const auto isApart = [&](const auto& ends) {
-        return drill::has(m_alertmanagers, ends.first) && drill::has(m_alertmanagers, ends.second);
+        return containsValue(m_alertmanagers, ends.first) && containsValue(m_alertmanagers, ends.second);
     };
     return has(Failure::Kind::BlockUdp) || std::ranges::any_of(m_damage.cut, isApart);
 }
@@ -86,7 +87,7 @@ bool Excuses::isSenderLost(const Notification& first) const
             at <= first.at + delayOf(first.node) + excuses_detail::gossipTakes;
     };
     for (const Failure& failure : m_run.failures)
-        if (failure.kind == Failure::Kind::RestartInTurn && drill::has(failure.names, first.sender))
+        if (failure.kind == Failure::Kind::RestartInTurn && containsValue(failure.names, first.sender))
             return isClose(
                 m_run.at + (std::ranges::find(failure.names, first.sender) - failure.names.begin()) * failure.span);
     return (m_damage.away.contains(first.sender) || m_damage.isCut(first.sender, first.node)) && isClose(m_run.at);

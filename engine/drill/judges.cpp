@@ -1,5 +1,6 @@
 #include "drill/judges.h"
 
+#include "base/ranges.h"
 #include "drill/damage.h"
 #include "drill/excuses.h"
 #include "drill/words.h"
@@ -21,7 +22,8 @@ bool isPassing(const Cluster& cluster, const Failure& failure)
     using Kind = Failure::Kind;
     if (failure.kind == Kind::Cut) { // a third Alertmanager passes on the gossip of two
         const Names members = nodesOf(cluster, NodeKind::Alertmanager);
-        return members.size() > 2 && has(members, failure.names.front()) && has(members, failure.names.back());
+        return members.size() > 2 && containsValue(members, failure.names.front()) &&
+            containsValue(members, failure.names.back());
     }
     return failure.kind == Kind::Restart || failure.kind == Kind::RestartInTurn || failure.kind == Kind::SlowReceiver;
 }
@@ -115,8 +117,9 @@ bool Judges::isSamePlace(const Notification& one, const Notification& other) con
 
 bool Judges::isBeat(const Notification& one) const
 {
-    return !one.node.empty() &&
-        std::ranges::any_of(one.names, [&](const std::string& name) { return has(m_scenario.heartbeats, name); });
+    return !one.node.empty() && std::ranges::any_of(one.names, [&](const std::string& name) {
+        return containsValue(m_scenario.heartbeats, name);
+    });
 }
 
 std::vector<Notification> Judges::arrivals(const Seen& seen, std::size_t alert, const Notification* like) const
@@ -124,8 +127,9 @@ std::vector<Notification> Judges::arrivals(const Seen& seen, std::size_t alert, 
     const TestAlert& test = m_scenario.alerts[alert];
     std::vector<Notification> out;
     std::ranges::copy_if(seen.notifications, std::back_inserter(out), [&](const Notification& one) {
-        const bool isOfIt = test.part == TestAlert::Part::Mixed ? one.at >= test.begins && has(one.names, test.name)
-                                                                : one.alert == alert;
+        const bool isOfIt = test.part == TestAlert::Part::Mixed
+            ? one.at >= test.begins && containsValue(one.names, test.name)
+            : one.alert == alert;
         return isOfIt && !one.node.empty() && (like == nullptr || isSamePlace(one, *like));
     });
     std::ranges::stable_sort(out, {}, &Notification::at);
@@ -202,7 +206,7 @@ Judgement Judges::silenced(const Run& run, const Seen& seen) const
     // The silenced alerts are copies of the first. If that one notifies nobody, their silence shows nothing.
     const bool isTelling = std::ranges::any_of(m_due, [](const Notification& due) { return due.alert == 0U; });
     for (std::size_t i = 0; i < m_scenario.alerts.size() && isTelling; ++i) {
-        if (!judges_detail::isSilenced(m_scenario.alerts[i]) || !has(seen.silences, std::to_string(i)))
+        if (!judges_detail::isSilenced(m_scenario.alerts[i]) || !containsValue(seen.silences, std::to_string(i)))
             continue;
         out.isJudged = true;
         for (const Notification& one : arrivals(seen, i))
@@ -217,7 +221,7 @@ bool Judges::isNews(const Notification& one) const
 {
     const auto isUsualName = [&](const std::string& name) {
         return std::ranges::any_of(m_usual.notifications,
-            [&](const Notification& usual) { return usual.group == one.group && has(usual.names, name); });
+            [&](const Notification& usual) { return usual.group == one.group && containsValue(usual.names, name); });
     };
     const auto isAsLarge = [&](const Notification& usual) {
         return usual.group == one.group && usual.firing >= one.firing;

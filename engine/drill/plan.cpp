@@ -1,5 +1,6 @@
 #include "drill/plan.h"
 
+#include "base/ranges.h"
 #include "base/words.h"
 #include "cluster/nodes/wiring.h"
 #include "drill/cues.h"
@@ -102,7 +103,7 @@ Duration edgeOf(const Scenario& scenario, const Judges& judges)
 /// Requests to it hang, so it matters where in its round of sending alerts again a Prometheus is.
 bool makesWait(const Cluster& cluster, const Failure& failure)
 {
-    const auto is = [&](NodeKind kind) { return has(nodesOf(cluster, kind), failure.names.front()); };
+    const auto is = [&](NodeKind kind) { return containsValue(nodesOf(cluster, kind), failure.names.front()); };
     return sectionOf({failure}) == Row::Section::Machines || failure.kind == Kind::MachinesApart ||
         failure.kind == Kind::ZonesApart || (failure.kind == Kind::Pause && is(NodeKind::Alertmanager)) ||
         (failure.kind == Kind::Cut && is(NodeKind::Prometheus));
@@ -221,7 +222,8 @@ void tellOfPlan(const Scenario& scenario, const Judges& judges, Report& report)
         if (scenario.alerts[i].part == TestAlert::Part::Edge && std::ranges::none_of(judges.due(), isIts))
             silent.push_back(scenario.alerts[i].name);
     }
-    std::erase_if(unused, [used = judges.usedReceivers()](const std::string& node) { return has(used, node); });
+    std::erase_if(
+        unused, [used = judges.usedReceivers()](const std::string& node) { return containsValue(used, node); });
     for (const NodeSpec& node : scenario.cluster.nodes)
         if (node.start && node.machine.empty() && plan_detail::isServer(scenario.cluster, node.name))
             unplaced.push_back(node.name);

@@ -1,5 +1,6 @@
 #include "drill/scenario.h"
 
+#include "base/ranges.h"
 #include "base/words.h"
 #include "cluster/nodes/kinds.h"
 #include "drill/test_files.h"
@@ -127,7 +128,7 @@ std::vector<TestRule> addAlerts(const std::vector<Way>& ways, Scenario& scenario
         for (const Duration begins : {at - lead / 2, at, at + later})
             addAlert(way, Part::Plain, begins, scenario, out);
         // Two test alerts in one group would wait for each other.
-        const auto isTaken = [&](const std::string& group) { return has(mixed, group); };
+        const auto isTaken = [&](const std::string& group) { return containsValue(mixed, group); };
         if (!way.mixedGroups.empty() && std::ranges::none_of(way.mixedGroups, isTaken)) {
             mixed.insert(mixed.end(), way.mixedGroups.begin(), way.mixedGroups.end());
             addAlert(way, Part::Mixed, at + later, scenario, out);
@@ -168,7 +169,7 @@ void tellOf(const std::vector<Way>& ways, Scenario& scenario)
         if (!way.assumedLabels.empty())
             labels.push_back(way.name + way.assumedLabels.toString());
     }
-    std::erase_if(alike, [&](const std::string& name) { return has(copied, name); });
+    std::erase_if(alike, [&](const std::string& name) { return containsValue(copied, name); });
     const auto tell = [&](const std::vector<std::string>& names, const std::string& sentence) {
         if (!names.empty())
             scenario.assumed.push_back(filled(sentence, {fewOf(names)}));

@@ -3,6 +3,7 @@
 #include "base/durations.h"
 #include "base/gotext.h"
 #include "base/letters.h"
+#include "base/ranges.h"
 #include "base/text.h"
 #include "base/yaml.h"
 #include "drill/scenario.h"
@@ -120,7 +121,7 @@ std::string ruleText(const TestRule& rule)
 void groupApart(yaml::Node& route, const alertmanager::RouteConfig& config, bool isRoot)
 {
     const bool hasOwn = isRoot || !config.groupBy.empty() || config.groupsAllTogether;
-    if (hasOwn && !has(config.groupBy, "...") && !has(config.groupBy, numberLabel))
+    if (hasOwn && !containsValue(config.groupBy, "...") && !containsValue(config.groupBy, numberLabel))
         listAt(route, "group_by").push_back(textNode(numberLabel));
     for (std::size_t i = 0; i < config.routes.size() && i < listAt(route, "routes").size(); ++i)
         groupApart(listAt(route, "routes")[i], config.routes[i], false);

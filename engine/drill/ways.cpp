@@ -1,5 +1,6 @@
 #include "drill/ways.h"
 
+#include "base/ranges.h"
 #include "drill/condition.h"
 #include "drill/scenario.h"
 #include "drill/words.h"
@@ -157,7 +158,7 @@ std::string route(Way& way, const model::Labels& labels, const Servers::Alertman
         if (server.config.receiver(options.receiver)->integrations.empty())
             continue;
         way.routes.push_back(route);
-        if (!options.groupByAll && !has(options.groupBy, model::alertNameLabel))
+        if (!options.groupByAll && !containsValue(options.groupBy, model::alertNameLabel))
             addOnce(way.mixedGroups, route->groupKey(route->groupLabels(labels)));
     }
     for (const alertmanager::InhibitRuleConfig& rule : server.config.inhibitRules)

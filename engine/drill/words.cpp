@@ -3,6 +3,7 @@
 #include "drill/words.h"
 
 #include "base/human_duration.h"
+#include "base/ranges.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "drill/report.h"
@@ -163,20 +164,15 @@ std::string fewOf(const std::vector<std::string>& names)
     constexpr std::size_t shownMax = 6;
     std::vector<std::string> shown;
     for (const std::string& name : names)
-        if (!has(shown, name))
+        if (!containsValue(shown, name))
             addOnce(shown, shown.size() < shownMax ? name : "…");
     return joined(shown);
 }
 
 void addOnce(std::vector<std::string>& names, const std::string& name)
 {
-    if (!has(names, name))
+    if (!containsValue(names, name))
         names.push_back(name);
-}
-
-bool has(const std::vector<std::string>& names, const std::string& name)
-{
-    return std::ranges::find(names, name) != names.end();
 }
 
 } // namespace halab::lab::drill

@@ -13,6 +13,5 @@ namespace halab::lab::drill {
 std::string fewOf(const std::vector<std::string>& names);
 /// Adds it unless it is there.
 void addOnce(std::vector<std::string>& names, const std::string& name);
-bool has(const std::vector<std::string>& names, const std::string& name);
 
 } // namespace halab::lab::drill

@@ -1,6 +1,7 @@
 #include "explain/file_names.h"
 
 #include "base/ascii.h"
+#include "base/ranges.h"
 #include "base/text.h"
 
 #include <algorithm>
@@ -10,11 +11,6 @@
 namespace halab::explain {
 
 namespace file_names_detail {
-
-template <std::size_t size> bool isAmong(const std::array<std::string_view, size>& names, std::string_view name)
-{
-    return std::find(names.begin(), names.end(), name) != names.end();
-}
 
 constexpr std::array<std::string_view, 3> packers{"gz", "zst", "zstd"};
 constexpr std::array<std::string_view, 10> forms{
@@ -32,7 +28,7 @@ std::string_view withoutEndings(std::string_view name)
             return name;
         const auto ending = name.substr(dot + 1);
         const bool isDated = ending.starts_with("log-") && isNumber(ending.substr(4));
-        if (!isNumber(ending) && !isDated && !isAmong(forms, ending) && !isAmong(packers, ending))
+        if (!isNumber(ending) && !isDated && !containsValue(forms, ending) && !containsValue(packers, ending))
             return name;
         name = name.substr(0, dot);
     }
@@ -43,7 +39,7 @@ std::string_view unrotated(std::string_view name)
 {
     for (auto dot = name.rfind('.'); dot != std::string_view::npos && dot > 0; dot = name.rfind('.')) {
         const auto ending = name.substr(dot + 1);
-        if (!isAmong(packers, ending) && !isNumber(ending))
+        if (!containsValue(packers, ending) && !isNumber(ending))
             break;
         name = name.substr(0, dot);
     }

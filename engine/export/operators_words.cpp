@@ -1,5 +1,6 @@
 #include "export/operators_words.h"
 
+#include "base/ranges.h"
 #include "deploy/written_yaml.h"
 #include "deploy/yaml_values.h"
 #include "export/writers.h"
@@ -20,11 +21,6 @@ constexpr std::array<std::string_view, 4> translated{"global", "alerting", "rule
 constexpr std::array<std::string_view, 4> translatedGlobals{
     "scrape_interval", "scrape_timeout", "evaluation_interval", "external_labels"};
 
-template <class Words> bool isAmong(const Words& words, std::string_view word)
-{
-    return std::ranges::find(words, word) != words.end();
-}
-
 bool isOfPair(const yaml::Node& job, const Plan& plan)
 {
     const yaml::Node* configs = job.find("static_configs");
@@ -38,7 +34,7 @@ bool isOfPair(const yaml::Node& job, const Plan& plan)
     for (std::size_t i = 0; configs != nullptr && i < configs->items.size(); ++i) {
         const yaml::Node* targets = configs->items[i].find("targets");
         for (std::size_t k = 0; targets != nullptr && k < targets->items.size(); ++k)
-            if (!isAmong(own, targets->items[k].scalar))
+            if (!containsValue(own, targets->items[k].scalar))
                 return false;
     }
     return configs != nullptr;
@@ -135,11 +131,11 @@ OperatorsWords::OperatorsWords(const Plan& plan, Export& out)
             "`" + what + "` in prometheus.yml: the operator has its own settings for this. Set them if you need them.");
     };
     for (const yaml::Member& member : m_root.members)
-        if (!detail::isAmong(detail::translated, member.key.scalar))
+        if (!containsValue(detail::translated, member.key.scalar))
             tell(member.key.scalar);
     if (const yaml::Node* global = m_root.find("global"))
         for (const yaml::Member& member : global->members)
-            if (!detail::isAmong(detail::translatedGlobals, member.key.scalar))
+            if (!containsValue(detail::translatedGlobals, member.key.scalar))
                 tell(member.key.scalar);
     const yaml::Node* alerting = m_root.find("alerting");
     const yaml::Node* relabelling = alerting != nullptr ? alerting->find("alert_relabel_configs") : nullptr;
@@ -161,7 +157,7 @@ OperatorsWords::OperatorsWords(const Plan& plan, Export& out)
         const yaml::Node& job = jobs->items[i];
         const yaml::Node* name = job.find("job_name");
         const bool isSimple = std::ranges::all_of(
-            job.members, [](const yaml::Member& one) { return detail::isAmong(detail::simple, one.key.scalar); });
+            job.members, [](const yaml::Member& one) { return containsValue(detail::simple, one.key.scalar); });
         m_jobs.push_back({.name = name != nullptr ? name->scalar : "",
             .node = &job,
             .text = i < texts.size() ? texts[i] : Lines{},

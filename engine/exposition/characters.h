@@ -2,6 +2,8 @@
 
 // Classes of characters that both formats share. In a header, because a parser asks for every byte.
 
+#include "base/ascii.h"
+
 #include <array>
 #include <cstddef>
 
@@ -34,6 +36,5 @@ inline bool isMetricPart(char c) { return characters::is(c, characters::metricPa
 inline bool isLabelStart(char c) { return characters::is(c, characters::labelStart); }
 inline bool isLabelPart(char c) { return characters::is(c, characters::labelPart); }
 inline bool isBlank(char c) { return c == ' ' || c == '\t'; }
-inline bool isDigit(char c) { return c >= '0' && c <= '9'; }
 
 } // namespace halab::exposition

@@ -1,5 +1,6 @@
 #include "exposition/lexer.h"
 
+#include "base/ascii.h"
 #include "base/gotext.h"
 
 #include <algorithm>
@@ -165,9 +166,9 @@ Token TextLexer::next()
     case State::Timestamp:
         if (c == '\n')
             return take(Token::Linebreak, State::Init);
-        if (!isDigit(c))
+        if (!isAsciiDigit(c))
             return Token::Invalid;
-        while (isDigit(advance())) { }
+        while (isAsciiDigit(advance())) { }
         return Token::Timestamp;
     default:
         return Token::Invalid;

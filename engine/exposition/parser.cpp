@@ -1,5 +1,6 @@
 #include "exposition/parser.h"
 
+#include "base/ascii.h"
 #include "exposition/characters.h"
 #include "exposition/openmetrics_parser.h"
 #include "exposition/page_writer.h"
@@ -71,7 +72,7 @@ namespace {
 
     const char* readDigits(const char* at, const char* end, std::uint64_t& digits)
     {
-        for (; at != end && isDigit(*at); ++at)
+        for (; at != end && isAsciiDigit(*at); ++at)
             digits = digits * 10 + static_cast<std::uint64_t>(*at - '0');
         return at;
     }
@@ -93,7 +94,7 @@ namespace {
             ++p;
         int written = 0;
         const char* const first = p;
-        for (; p != end && isDigit(*p) && p - first < 5; ++p)
+        for (; p != end && isAsciiDigit(*p) && p - first < 5; ++p)
             written = written * 10 + (*p - '0');
         exponent += isNegative ? -written : written;
         return p == first ? nullptr : p;

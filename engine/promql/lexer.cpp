@@ -1,5 +1,6 @@
 #include "promql/lexer.h"
 
+#include "base/ascii.h"
 #include "base/gotext.h"
 #include "base/runes.h"
 
@@ -10,9 +11,8 @@ namespace halab::promql {
 namespace {
 
 bool isLexSpace(char32_t c) { return c == ' ' || c == '\t' || c == '\n' || c == '\r'; }
-bool isDigit(char32_t c) { return c >= '0' && c <= '9'; }
 bool isAlpha(char32_t c) { return c == '_' || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
-bool isAlphaNumeric(char32_t c) { return isAlpha(c) || isDigit(c); }
+bool isAlphaNumeric(char32_t c) { return isAlpha(c) || isAsciiDigit(c); }
 
 } // namespace
 
@@ -99,7 +99,7 @@ Item Lexer::outside()
         m_finished = true;
         return emit(Token::EndOfInput);
     }
-    if (isDigit(c) || (c == '.' && isDigit(peek()))) {
+    if (isAsciiDigit(c) || (c == '.' && isAsciiDigit(peek()))) {
         m_position = m_start;
         return numberOrDuration();
     }
@@ -241,7 +241,7 @@ Item Lexer::value()
         skipSpaces();
         return space;
     }
-    if (isDigit(c) || (c == '.' && isDigit(peek()))) {
+    if (isAsciiDigit(c) || (c == '.' && isAsciiDigit(peek()))) {
         m_position = m_start;
         if (scanNumber())
             return emit(Token::Number);
@@ -386,7 +386,7 @@ Item Lexer::durationInBracket()
 Item Lexer::calculationInBracket()
 {
     const auto c = advance();
-    if (isDigit(c) || (c == '.' && isDigit(peek()))) {
+    if (isAsciiDigit(c) || (c == '.' && isAsciiDigit(peek()))) {
         m_position = m_start;
         m_durationNext = false;
         m_gotDuration = true;

@@ -1,6 +1,7 @@
 #include "alertmanager/json/json_syntax.h"
 
 #include "alertmanager/json/json_body.h"
+#include "base/ascii.h"
 #include "base/gotext.h"
 #include "base/json_plain.h"
 #include "base/utf8.h"
@@ -55,7 +56,6 @@ public:
     const std::string& complaint() const { return m_complaint; }
 
 private:
-    static bool isDigit(char c) { return c >= '0' && c <= '9'; }
 
     /// A value that is no string.
     bool other(int depth, JsonValue::Kind& kind)
@@ -78,7 +78,7 @@ private:
             return literal("null");
         default:
             kind = Kind::Number;
-            return c == '-' || isDigit(c) ? number() : invalid("looking for beginning of value");
+            return c == '-' || isAsciiDigit(c) ? number() : invalid("looking for beginning of value");
         }
     }
 
@@ -120,9 +120,9 @@ private:
 
     bool digits(const char* context)
     {
-        if (atEnd() || !isDigit(m_text[m_at]))
+        if (atEnd() || !isAsciiDigit(m_text[m_at]))
             return invalid(m_isV2 ? "in numeric literal" : context);
-        while (!atEnd() && isDigit(m_text[m_at]))
+        while (!atEnd() && isAsciiDigit(m_text[m_at]))
             ++m_at;
         return true;
     }

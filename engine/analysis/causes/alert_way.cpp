@@ -4,6 +4,7 @@
 #include "analysis/causes/repairs.h"
 #include "base/durations.h"
 #include "base/human_duration.h"
+#include "base/ranges.h"
 #include "base/words.h"
 #include "check/server_facts.h"
 #include "deploy/yaml_values.h"
@@ -13,18 +14,8 @@
 
 namespace halab::deploy {
 
-namespace alert_way_detail {
-
-bool has(const std::vector<std::string>& nodes, const std::string& node)
-{
-    return std::ranges::find(nodes, node) != nodes.end();
-}
-
-} // namespace alert_way_detail
-
 std::optional<Cause> onTheWay(const FindingContext& context)
 {
-    using alert_way_detail::has;
     using enum lab::drill::Promise;
     const auto promise = context.finding.promise;
     for (const Kind kind : {Kind::Prometheus, Kind::Alertmanager})
@@ -40,7 +31,7 @@ std::optional<Cause> onTheWay(const FindingContext& context)
     });
     const auto managers = promise == Truthful ? NodeNames{context.finding.sender} : context.left(Kind::Alertmanager);
     const bool isReceived = std::ranges::any_of(context.trace.all(kind::alertReceived, context.from, context.to),
-        [&](const Event* one) { return has(managers, one->node) && one->fieldText("status") == "firing"; });
+        [&](const Event* one) { return containsValue(managers, one->node) && one->fieldText("status") == "firing"; });
     if (!isReceived)
         return firing.empty() ? notFiring(context) : notHandedOver(context, firing, managers);
     if (promise == Truthful) { // it has come again since
@@ -87,12 +78,11 @@ std::optional<Cause> noneLeft(const FindingContext& context, Kind kind)
 /// No Prometheus that is left fires the alert.
 std::optional<Cause> notFiring(const FindingContext& context)
 {
-    using alert_way_detail::has;
     const auto* alert = context.testAlert();
     const NodeNames staying = context.left(Kind::Prometheus);
     if (alert == nullptr || alert->servers.empty())
         return std::nullopt;
-    if (std::ranges::none_of(staying, [&](const std::string& node) { return has(alert->servers, node); }))
+    if (std::ranges::none_of(staying, [&](const std::string& node) { return containsValue(alert->servers, node); }))
         return lacks(context, staying.front(), *alert);
     const auto restarted = startsAgain(context);
     return restarted ? restarted : firesLater(context);
@@ -112,7 +102,7 @@ std::optional<Cause> startsAgain(const FindingContext& context)
         return std::nullopt;
     const NodeNames staying = context.left(Kind::Prometheus);
     for (const std::string& node : staying)
-        if (!alert_way_detail::has(alert->servers, node))
+        if (!containsValue(alert->servers, node))
             return lacks(context, node, *alert);
     if (context.nodes(Kind::Prometheus).size() == 1)
         return noneLeft(context, Kind::Prometheus);
@@ -237,10 +227,9 @@ std::optional<Cause> sendingWaits(const FindingContext& context)
 /// These fire the alert, and none of those receives it.
 std::optional<Cause> notHandedOver(const FindingContext& context, const NodeNames& firing, const NodeNames& managers)
 {
-    using alert_way_detail::has;
     const auto first = [&](std::string_view kind, const NodeNames& to) -> const Event* {
         for (const Event* one : context.trace.all(kind, context.from, context.to))
-            if (has(firing, one->node) && has(to, one->fieldText("to")))
+            if (containsValue(firing, one->node) && containsValue(to, one->fieldText("to")))
                 return one;
         return nullptr;
     };

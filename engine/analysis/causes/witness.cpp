@@ -1,6 +1,7 @@
 #include "analysis/causes/witness.h"
 
 #include "alertmanager/config/matcher_utf8.h"
+#include "base/ranges.h"
 #include "base/text.h"
 #include "drill/drill.h"
 #include "host/vocabulary.h"
@@ -32,11 +33,6 @@ const std::map<std::string_view, About>& kinds()
     return all;
 }
 
-template <class Names> bool isAmong(const Names& names, std::string_view name)
-{
-    return std::ranges::find(names, name) != names.end();
-}
-
 bool isOfFinding(const drill::Scenario& scenario, const drill::Finding& finding, const Event& event)
 {
     const std::string name = event.fieldText("alertname"), labels = event.fieldText("labels");
@@ -44,7 +40,7 @@ bool isOfFinding(const drill::Scenario& scenario, const drill::Finding& finding,
     const bool isTest = has(std::string(drill::testLabel) + "=");
     if (finding.promise == drill::Promise::Noticed)
         return !isTest &&
-            (isAmong(finding.alerts, name) ||
+            (containsValue(finding.alerts, name) ||
                 (event.kind == kind::alertPending && Witness::timeOf(event) > finding.run.at));
     if (!finding.alert || !isTest)
         return isTest;
@@ -83,14 +79,14 @@ Result<Witness> Witness::of(const lab::drill::Scenario& scenario, const lab::dri
     std::vector<Event> diagnosed;
     HALAB_TRY(drill::repeat(scenario, finding.run, [&](const Event& event) {
         if (finding.promise == drill::Promise::Once && diagnosed.size() < eventsMax &&
-            isAmong(diagnosedKinds, event.kind))
+            containsValue(diagnosedKinds, event.kind))
             diagnosed.push_back(event);
         const auto about = kinds().find(event.kind);
         if (about == kinds().end())
             return;
         if (event.kind == kind::notificationSent)
             for (const std::string& name : splitAt(event.fieldText("firing_names"), ','))
-                out.m_lastHeartbeat = isAmong(scenario.heartbeats, name) ? timeOf(event) : out.m_lastHeartbeat;
+                out.m_lastHeartbeat = containsValue(scenario.heartbeats, name) ? timeOf(event) : out.m_lastHeartbeat;
         if (out.m_events.size() >= eventsMax || !isKept(event, about->second))
             return;
         if (const auto labels = event.fieldText("labels");
@@ -118,7 +114,7 @@ const Event* Witness::last(const std::string& node, std::initializer_list<std::s
 {
     const Event* out = nullptr;
     for (const Event& event : m_events)
-        if (event.node == node && timeOf(event) <= to && witness_detail::isAmong(kinds, event.kind))
+        if (event.node == node && timeOf(event) <= to && containsValue(kinds, event.kind))
             out = &event;
     return out;
 }

@@ -1,5 +1,6 @@
 #include "host/web/bcrypt.h"
 
+#include "base/ascii.h"
 #include "base/gotext.h"
 
 #include <crypt.h>
@@ -15,8 +16,6 @@ namespace {
 constexpr std::size_t hashBytesMin = 59;
 constexpr std::size_t saltChars = 22, digestChars = 31;
 constexpr int costMin = 4, costMax = 31;
-
-bool isDigit(char c) { return c >= '0' && c <= '9'; }
 
 struct HashParts {
     int cost = 0;
@@ -37,7 +36,7 @@ Result<HashParts> splitHash(std::string_view hash)
             + "' requested is newer than current version '2'");
     hash.remove_prefix(hash[2] == '$' ? 3 : 4);
     const auto cost = hash.substr(0, 2);
-    if (!isDigit(cost[0]) || !isDigit(cost[1]))
+    if (!isAsciiDigit(cost[0]) || !isAsciiDigit(cost[1]))
         return refuse("strconv.Atoi: parsing " + goQuote(cost) + ": invalid syntax");
     HashParts parts;
     parts.cost = (cost[0] - '0') * 10 + (cost[1] - '0');

@@ -1,5 +1,6 @@
 #include "lab/loading/translation_check.h"
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "base/yaml.h"
 #include "exercise/question.h"
@@ -17,7 +18,6 @@ bool isLetter(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || static_cast<unsigned char>(c) >= 0x80;
 }
-bool isDigit(char c) { return c >= '0' && c <= '9'; }
 
 /// What stands between `open` and `close`, with them; it is taken out of `text`.
 Spans takeSpans(std::string& text, std::string_view open, std::string_view close)
@@ -53,7 +53,7 @@ std::string listed(const Spans& spans) { return spans.empty() ? "none" : joined(
 /// "alertmanager-1", and not the beginning of "alertmanager-12".
 bool names(const std::string& text, const std::string& node)
 {
-    const auto goesOn = [](char c) { return isLetter(c) || isDigit(c); };
+    const auto goesOn = [](char c) { return isLetter(c) || isAsciiDigit(c); };
     for (auto at = text.find(node); at != std::string::npos; at = text.find(node, at + 1)) {
         const auto end = at + node.size();
         if ((at == 0 || !goesOn(text[at - 1])) && (end == text.size() || !goesOn(text[end])))

@@ -1,5 +1,6 @@
 #include "lab/runner/moves.h"
 
+#include "base/ranges.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "cluster/nodes/faults.h"
@@ -68,11 +69,6 @@ int changedLinesOf(const NodeSpec& given, const NodeSpec& now)
     return out;
 }
 
-bool isAmong(const std::vector<std::string>& words, const std::string& word)
-{
-    return std::ranges::find(words, word) != words.end();
-}
-
 } // namespace moves_detail
 
 int changedLines(const std::string& before, const std::string& after)
@@ -136,12 +132,12 @@ void Moves::noteSilence(const Event& event)
     if (event.kind == kind::silenceCreated && std::ranges::any_of(m_exercise->steps.front().play, isIt))
         return;
     add(Challenge::silence, filled(Words::tr("Silence (%1)", "a move"), {event.node}), true,
-        moves_detail::isAmong(m_rules->spared, event.node));
+        containsValue(m_rules->spared, event.node));
 }
 
 void Moves::add(const std::string& word, const std::string& name, bool counts, bool isSpared)
 {
-    if (isSpared || (!m_rules->only.empty() && !moves_detail::isAmong(m_rules->only, word)))
+    if (isSpared || (!m_rules->only.empty() && !containsValue(m_rules->only, word)))
         lose(filled(Words::tr("“%1” is against the rules of this challenge."), {name}));
     if (!counts)
         return;

@@ -1,3 +1,4 @@
+#include "base/ascii.h"
 #include "base/gotext.h"
 #include "promql/native/histogram.h"
 
@@ -48,7 +49,6 @@ void addBuckets(std::vector<std::string>& parts, const Counts& counts, const std
 }
 
 bool isLetter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
-bool isDigit(char c) { return c >= '0' && c <= '9'; }
 
 class Reader {
 public:
@@ -148,7 +148,7 @@ private:
         const auto begin = m_at;
         if (next() == '-')
             ++m_at;
-        while (isDigit(next()) || next() == '.' || isLetter(next()) ||
+        while (isAsciiDigit(next()) || next() == '.' || isLetter(next()) ||
             ((next() == '+' || next() == '-') && m_at > begin && (m_text[m_at - 1] | 0x20) == 'e'))
             ++m_at;
         return m_text.substr(begin, m_at - begin);
@@ -190,7 +190,7 @@ private:
                 ++m_at;
                 continue;
             }
-            if (!isDigit(next()) && next() != '-' && next() != '.' && !isLetter(next()))
+            if (!isAsciiDigit(next()) && next() != '-' && next() != '.' && !isLetter(next()))
                 return failsHere("invalid character in buckets description: ");
             out.emplace_back();
             if (!value(out.back()))

@@ -1,5 +1,7 @@
 #include "prometheus/discovery/kubernetes/objects.h"
 
+#include "base/ranges.h"
+
 #include <algorithm>
 #include <array>
 #include <string_view>
@@ -15,11 +17,6 @@ constexpr std::array<std::string_view, 22> ballast{"affinity", "args", "command"
 
 /// Their members have names that people chose.
 constexpr std::array<std::string_view, 3> texts{"annotations", "deprecatedTopology", "labels"};
-
-template <class Names> bool isAmong(const Names& names, std::string_view name)
-{
-    return std::ranges::find(names, name) != names.end();
-}
 
 } // namespace
 
@@ -42,8 +39,8 @@ json::Value withoutBallast(const json::Value& value)
         json::Value::Object out;
         out.reserve(members->size());
         for (const auto& [name, member] : *members)
-            if (!isAmong(ballast, name))
-                out.emplace_back(name, isAmong(texts, name) ? member : withoutBallast(member));
+            if (!containsValue(ballast, name))
+                out.emplace_back(name, containsValue(texts, name) ? member : withoutBallast(member));
         return json::Value(std::move(out));
     }
     return value;
