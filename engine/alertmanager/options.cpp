@@ -246,7 +246,7 @@ Status checkRelease(const Options& options)
             return fail(
                 ErrorKind::InvalidInput, "unknown long flag '--" + given[i].first + "': " + knownSinceText(row->since));
     }
-    return options.traits().knows(34) ? checkDurations(options) : Status{};
+    return options.traits().knows(v0_34) ? checkDurations(options) : Status{};
 }
 
 std::optional<ReleaseFlag> releaseFlag(std::string_view name)

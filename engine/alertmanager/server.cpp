@@ -199,7 +199,7 @@ Status AlertmanagerNode::startGossip()
     auto& cluster = m_options.cluster;
     cluster.forgetLeftNodes = cluster.forgetLeftNodes || m_traits.forgetsLeftMembers;
     cluster.countsConflicts = m_traits.countsRequests;
-    if (m_traits.knows(30) && cluster.resolveTimeout == Duration{})
+    if (m_traits.knows(v0_30) && cluster.resolveTimeout == Duration{})
         cluster.resolveTimeout = resolveTimeoutDefault;
     if (!m_options.clusterTlsConfig.empty()) {
         auto transport = makeTlsTransportFactory(m_host, m_options.clusterTlsConfig, m_metrics);
@@ -344,7 +344,7 @@ void AlertmanagerNode::declareMetrics()
             "alertmanager was built, and the goos and goarch for the build.",
             names, values)
         .set(1);
-    exposition::declareProcessMetrics(m_host, m_metrics, m_traits.knows(28));
+    exposition::declareProcessMetrics(m_host, m_metrics, m_traits.knows(v0_28));
 }
 
 /// As 0.33 counts: what has not been flushed is unprocessed, and before --dispatch.start-delay is over there is nothing.

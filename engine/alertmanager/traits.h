@@ -11,6 +11,9 @@
 
 namespace halab::alertmanager {
 
+/// The release numbers that Traits::knows() is asked about.
+inline constexpr int v0_28 = 28, v0_29 = 29, v0_30 = 30, v0_31 = 31, v0_32 = 32, v0_33 = 33, v0_34 = 34;
+
 /// A release as its behaviours. The number behind a behaviour is the first version that has it.
 struct Traits {
     std::string_view name; ///< "0.33", of --like

@@ -145,7 +145,7 @@ Status Loader::load(const std::string& text, Loads loads, int release) const
         const auto config = passesOver ? prometheus::readConfigPassingOver(text, fileName, passedOver, traits)
                                        : prometheus::readConfig(text, fileName, traits);
         // Prometheus 3 only warns of the feature.
-        const bool runsAsAgent = traits.knows(300) ? m_server.flag("agent") != nullptr : isAgent(m_server);
+        const bool runsAsAgent = traits.knows(prometheus::v3_0) ? m_server.flag("agent") != nullptr : isAgent(m_server);
         return config && runsAsAgent ? prometheus::checkAgentConfig(*config) : statusOf(config);
     }
     if (loads == Loads::Jobs) {
@@ -156,7 +156,8 @@ Status Loader::load(const std::string& text, Loads loads, int release) const
     // What an unknown flag may switch on is taken to be on.
     const bool mayHaveAny = !m_server.areFlagsKnown || m_server.isOperated ||
         !std::ranges::all_of(m_server.flagsNamed("enable-feature"), &Text::known);
-    auto semantics = hasFeature("promql-3") && !traits.knows(300) ? promql::Semantics::v3 : *traits.semantics;
+    auto semantics =
+        hasFeature("promql-3") && !traits.knows(prometheus::v3_0) ? promql::Semantics::v3 : *traits.semantics;
     if (m_mayBeNewer && release == m_releases.front()) // what was announced needs no flag there
         semantics = *prometheus::closestRelease(release + 1).semantics;
     semantics.hasExperimentalFunctions = mayHaveAny || hasFeature("promql-experimental-functions");

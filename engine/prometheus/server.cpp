@@ -195,7 +195,7 @@ void PrometheusNode::tellOfRetention()
             {{"deprecation_notice",
                 std::string("'storage.tsdb.retention' flag is deprecated use 'storage.tsdb.retention.time' instead.")}});
     if (storage.retentionOld == Duration::zero() && storage.retentionTime == Duration::zero()
-        && storage.retentionSizeBytes == 0 && !m_options.traits().knows(308))
+        && storage.retentionSizeBytes == 0 && !m_options.traits().knows(v3_8))
         trace.log("info", "", "No time or size retention was set so using the default time retention",
             {{"duration", formatDuration(retentionDefault)}});
 }
@@ -219,7 +219,7 @@ void PrometheusNode::applyOwnKeys(Config& config)
         job.extraScrapeMetrics = job.extraScrapeMetrics.value_or(hasExtraMetrics);
     if (m_options.onLogLevel)
         m_options.onLogLevel(config.runtime.logLevel.empty() ? m_options.logLevel : config.runtime.logLevel);
-    if (!m_options.traits().knows(308) || m_options.agent.isOn)
+    if (!m_options.traits().knows(v3_8) || m_options.agent.isOn)
         return;
     takeRetention(config);
     const Retention retention = m_storage.retention();
@@ -379,7 +379,7 @@ Status PrometheusNode::listen()
     if (!m_state.routePrefix.empty() && m_state.routePrefix.front() != '/')
         m_state.routePrefix.insert(0, "/");
     m_state.flags = flagsOfRelease(m_options);
-    auto origins = AllowedOrigins::make(m_options.corsOrigin, m_options.traits().knows(305));
+    auto origins = AllowedOrigins::make(m_options.corsOrigin, m_options.traits().knows(v3_5));
     if (!origins)
         return failed("could not compile CORS regex string", origins.error());
     m_api = std::make_unique<Api>(
@@ -415,7 +415,7 @@ void PrometheusNode::declareMetrics()
     std::vector<std::string> names{"branch", "goarch", "goos", "goversion", "revision", "version"};
     exposition::LabelValues values{
         "halab", "", "linux", "none: C++20", "halab-" HALAB_VERSION, std::string(traits.version)};
-    if (traits.knows(253)) {
+    if (traits.knows(v2_53)) {
         names.insert(names.end() - 1, "tags");
         values.insert(values.end() - 1, "");
     }
@@ -425,7 +425,7 @@ void PrometheusNode::declareMetrics()
             "was built, and the goos and goarch for the build.",
             names, values)
         .set(1);
-    exposition::declareProcessMetrics(m_host, m_metrics, traits.knows(253));
+    exposition::declareProcessMetrics(m_host, m_metrics, traits.knows(v2_53));
     m_metrics.collect("gauge", "prometheus_ready",
         "Whether Prometheus startup was fully completed and the server is ready for normal operation.", {}, [this] {
             return std::vector<std::pair<exposition::LabelValues, double>>{{{}, m_state.isReady ? 1.0 : 0.0}};

@@ -9,8 +9,8 @@ std::unique_ptr<outbound::Client> makeClient(const Services& services, outbound:
     const Options& options = services.options;
     return std::make_unique<outbound::Client>(services.host, services.client, std::move(config),
         outbound::ProgramHabits{
-            .proxies = outbound::proxiesOf(options.environment), .isEarly = !options.traits().knows(250),
-            .trustsRedirects = !options.traits().knows(300)});
+            .proxies = outbound::proxiesOf(options.environment), .isEarly = !options.traits().knows(v2_50),
+            .trustsRedirects = !options.traits().knows(v3_0)});
 }
 
 std::unique_ptr<outbound::Client> makeClient(
@@ -32,7 +32,7 @@ std::unique_ptr<outbound::Client> makeClient(
 promql::Semantics semanticsOf(const Options& options)
 {
     const auto& traits = options.traits();
-    const bool isAhead = options.hasFeature("promql-3") && !traits.knows(300);
+    const bool isAhead = options.hasFeature("promql-3") && !traits.knows(v3_0);
     auto semantics = isAhead ? promql::Semantics::v3 : *traits.semantics;
     semantics.hasExperimentalFunctions = options.hasFeature("promql-experimental-functions");
     semantics.calculatesDurations = semantics.calculatesDurations || options.hasFeature("promql-duration-expr");

@@ -14,6 +14,12 @@
 
 namespace halab::prometheus {
 
+/// The release numbers that Traits::knows() is asked about.
+inline constexpr int v2_43 = 243, v2_44 = 244, v2_45 = 245, v2_46 = 246, v2_47 = 247, v2_49 = 249, v2_50 = 250,
+                     v2_53 = 253, v2_54 = 254, v2_55 = 255, v3_0 = 300, v3_2 = 302, v3_3 = 303, v3_5 = 305, v3_6 = 306,
+                     v3_7 = 307, v3_8 = 308, v3_9 = 309, v3_10 = 310, v3_12 = 312, v3_13 = 313, v3_14 = 314,
+                     v3_15 = 315;
+
 /// A release as its behaviours. The number behind a behaviour is the first version that has it.
 struct Traits {
     std::string_view name; ///< "3.5", of --like

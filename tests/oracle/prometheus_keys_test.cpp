@@ -56,7 +56,7 @@ class PrometheusKeysTest : public QObject {
         static const QRegularExpression signer("field (azuread|google_iam) not found in type");
         const auto found = discovery.match(verdict);
         if (found.hasMatch())
-            return found.captured(1) != "stackit" || traits.knows(305);
+            return found.captured(1) != "stackit" || traits.knows(halab::prometheus::v3_5);
         const auto ofWrites = signer.match(verdict);
         return ofWrites.hasMatch() && traits.knows(ofWrites.captured(1) == "azuread" ? 248 : 255);
     }

@@ -89,7 +89,7 @@ QList<Case> casesOfAnswers()
         for (const auto& [status, answer] : answers) {
             if (integration == "telegram" && status.startsWith("20"))
                 continue; // a success without a chat crashes the original
-            if (integration == "sns" && (status == "429" || status == "503" || (status == "500" && comparedTraits().knows(33))))
+            if (integration == "sns" && (status == "429" || status == "503" || (status == "500" && comparedTraits().knows(halab::alertmanager::v0_33))))
                 continue; // Amazon's library waits for long before it says so, or tries again by itself
             QList<QPair<QByteArray, ServicesSink::Answer>> given{{"", answer}};
             if (integration == "wechat")
@@ -448,7 +448,7 @@ public:
     explicit Comparison(const Pem& pem)
         : m_cases(casesOfAnswers() + casesOfGoodServices() + casesOfFailures() + casesOfHttpConfig())
     {
-        const bool isLater = comparedTraits().knows(33);
+        const bool isLater = comparedTraits().knows(halab::alertmanager::v0_33);
         if (isLater)
             m_cases += casesOfLater();
         writeFile(m_folder.filePath("secret.txt"), " sekret \n");
@@ -590,7 +590,7 @@ private:
     /// What the library of 0.33 for HTTP adds by itself to requests for SNS, and takes off those that were led elsewhere.
     static QByteArray withoutLaterGo(QByteArray request)
     {
-        if (!comparedTraits().knows(33))
+        if (!comparedTraits().knows(halab::alertmanager::v0_33))
             return request;
         if (request.contains("Amz-Sdk-Request"))
             request.replace("Accept-Encoding: gzip\r\n", "");

@@ -72,7 +72,7 @@ private Q_SLOTS:
             // Since 0.32 another library reads the records. Ours reads these as the earlier releases do.
             static const QByteArrayList ofEarlierReleases{"silences: cut after a length", "silences: cut inside a length",
                 "silences: the year 10000", "silences: no UTF-8", "nflog: index is text"};
-            if (!comparedTraits().knows(32) || !ofEarlierReleases.contains(name))
+            if (!comparedTraits().knows(halab::alertmanager::v0_32) || !ofEarlierReleases.contains(name))
                 QTest::newRow(name) << store << bytes;
         };
         const auto good = record(silence());
@@ -107,7 +107,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, bytes);
         const auto real = outcomeWith(true, store, bytes), ours = outcomeWith(false, store, bytes);
         QCOMPARE(ours.exitCode, real.exitCode);
-        if (comparedTraits().knows(32))
+        if (comparedTraits().knows(halab::alertmanager::v0_32))
             return; // that library has other words, and another order of fields
         QCOMPARE(ours.complaint, real.complaint);
         QCOMPARE(ours.fileAfter.toHex(), real.fileAfter.toHex());

@@ -223,7 +223,7 @@ private Q_SLOTS:
             "mattermost.default.username", "mattermost.default.title", "mattermost.default.titlelink",
             "mattermost.default.fallback", "mattermost.default.text"};
         QString text = "{{ template \"pagerduty.default.instances\" .Alerts.Firing }}|{{ template \"__text_alert_list\" .Alerts }}";
-        for (const auto& name : halab::test::comparedTraits().knows(33) ? names + laterNames : names)
+        for (const auto& name : halab::test::comparedTraits().knows(halab::alertmanager::v0_33) ? names + laterNames : names)
             text += "\n=== " + name + "\n{{ template \"" + name + "\" . }}|";
         // In other places than the text of a page too.
         const QString places = "<a title=\"{{ template \"__subject\" . }}\" href='{{ template \"__alertmanagerURL\" . }}'>"

@@ -207,7 +207,7 @@ api::Answer ApiV2::getSilences(const http::Request& request, const std::string&)
         return filter.error();
     std::vector<SilenceState> leftOut;
     for (const auto state : {SilenceState::Active, SilenceState::Pending, SilenceState::Expired})
-        if (m_parts.traits.knows(34) && !query.boolean(silenceStateName(state), true))
+        if (m_parts.traits.knows(v0_34) && !query.boolean(silenceStateName(state), true))
             leftOut.push_back(state);
     const Time asked = m_parts.host.clock().now();
     return api::listSilences(

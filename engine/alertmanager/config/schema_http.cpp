@@ -77,7 +77,7 @@ const Schema& oauth2Schema()
             {"tls_config", FieldType::ZeroBlock, {}, true, tlsSchema}, since(28, {"proxy_url", FieldType::AnyUrl}),
             since(28, {"no_proxy"}), since(28, {"proxy_from_environment", FieldType::Bool}),
             since(28, {"proxy_connect_header", FieldType::SecretLists})},
-        [](Settings& s, const Traits& traits) { return traits.knows(28) ? checkProxy(s) : Complaint(); }, false,
+        [](Settings& s, const Traits& traits) { return traits.knows(v0_28) ? checkProxy(s) : Complaint(); }, false,
         nullptr, 28};
     return schema;
 }

@@ -31,7 +31,7 @@ void addDetails(SettingValue& details, const Traits& traits)
         {"num_resolved", "{{ .Alerts.Resolved | len }}"},
         {"resolved", R"({{ template "pagerduty.default.instances" .Alerts.Resolved }})"},
     };
-    if (!traits.knows(30)) {
+    if (!traits.knows(v0_30)) {
         const auto* given = std::get_if<StringMap>(&details);
         auto map = given ? Presets(given->begin(), given->end()) : Presets{};
         map.insert(texts.begin(), texts.end());

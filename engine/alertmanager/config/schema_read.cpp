@@ -260,7 +260,7 @@ void FieldReader::readSecretLists(const yaml::Node& node, Setting& out)
     const auto* before = std::get_if<SecretLists>(&out.value);
     auto map = before ? std::map<std::string, SecretList>(before->begin(), before->end())
                       : std::map<std::string, SecretList>{};
-    const auto* type = m_errors.traits().knows(28) ? "config.ProxyHeader" : "config.Header";
+    const auto* type = m_errors.traits().knows(v0_28) ? "config.ProxyHeader" : "config.Header";
     yaml::readPairs(node, type, m_errors.shape(), [&](const yaml::Node& key, const yaml::Node& value) {
         return map.emplace(key.text(), readSecrets(value)).second;
     });
@@ -374,7 +374,7 @@ SettingValue zeroValue(const Field& field, const Traits& traits)
 
 Result<Duration> parseSpan(std::string_view text, const Traits& traits)
 {
-    return traits.knows(28) ? parseDurationNamingUnits(text) : parseDuration(text);
+    return traits.knows(v0_28) ? parseDurationNamingUnits(text) : parseDuration(text);
 }
 
 std::string typeName(const Schema& schema, const char* name, const Traits& traits)

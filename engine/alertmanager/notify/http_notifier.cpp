@@ -78,7 +78,7 @@ HttpNotifier::HttpNotifier(const NotifierParts& parts, const IntegrationConfig& 
     , m_traits(parts.traits)
     , m_config(config)
     , m_http(parts.host, parts.client, clientConfig(config.settings.block("http_config")),
-          {.proxies = parts.proxies, .isEarly = !parts.traits.knows(28), .trustsRedirects = parts.traits.trustsRedirects})
+          {.proxies = parts.proxies, .isEarly = !parts.traits.knows(v0_28), .trustsRedirects = parts.traits.trustsRedirects})
     , m_tokenComplaint(tokenReferenceComplaint(config.settings.block("http_config")))
     , m_secrets(secretsOf(config.settings))
 {

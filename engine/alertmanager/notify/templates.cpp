@@ -109,7 +109,7 @@ private:
 
     gotemplate::ExecuteOptions words() const
     {
-        return {.goRelease = m_traits.knows(33) ? 26 : m_traits.knows(28) ? 24 : 19};
+        return {.goRelease = m_traits.knows(v0_33) ? 26 : m_traits.knows(v0_28) ? 24 : 19};
     }
 
     Result<SetPtr> parse(std::string_view text) const

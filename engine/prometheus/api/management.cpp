@@ -24,7 +24,7 @@ http::Response text(int status, std::string body)
 http::Response Api::notReady() const
 {
     http::Response response = plainError(503, "Service Unavailable");
-    if (m_sources.services.options.traits().knows(313))
+    if (m_sources.services.options.traits().knows(v3_13))
         response.headers.set("X-Prometheus-Stopping", m_sources.state.isStopping ? "true" : "false");
     return response;
 }
@@ -109,7 +109,7 @@ http::Response Api::writePage(const http::Request& request)
         return notReady();
     if (!options.takesRemoteWrite())
         return plainError(404,
-            options.traits().knows(300)
+            options.traits().knows(v3_0)
                 ? "remote write receiver needs to be enabled with --web.enable-remote-write-receiver"
                 : "remote write receiver needs to be enabled with --enable-feature=remote-write-receiver");
     return m_writes.handle(request);

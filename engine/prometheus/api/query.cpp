@@ -47,7 +47,7 @@ tl::expected<Duration, ApiError> timeoutOf(const ApiParameters& parameters)
 tl::expected<Duration, ApiError> lookbackOf(const ApiParameters& parameters, const Traits& traits)
 {
     const std::string text = parameters.get("lookback_delta");
-    if (text.empty() || !traits.knows(243))
+    if (text.empty() || !traits.knows(v2_43))
         return Duration{};
     const auto lookback = parseApiDuration(text);
     if (!lookback)
@@ -192,7 +192,7 @@ QueryRunner::Render Api::renderer(const http::Request& request, const ApiParamet
 {
     return [coding = acceptedCoding(request.headers.value("Accept-Encoding")), text = parameters.get("query"),
                withStatistics = !parameters.get("stats").empty(), limit = parameters.limit(302).value_or(0),
-               tellsWhoLeft = parameters.traits().knows(243)](
+               tellsWhoLeft = parameters.traits().knows(v2_43)](
                const Result<promql::QueryValue>& value, const promql::Query* query) {
         const auto cut = value ? cutTo(limit, *value) : std::nullopt;
         const auto annotations = [&] {

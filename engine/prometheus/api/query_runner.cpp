@@ -45,7 +45,7 @@ struct QueryRunner::Metrics {
         , queue(slice(registry, "queue_time"))
         , sort(slice(registry, "result_sort"))
     {
-        if (traits.knows(253))
+        if (traits.knows(v2_53))
             samples = &registry.counter(
                 "prometheus_engine_query_samples_total", "The total number of samples loaded by all queries.");
     }

@@ -79,7 +79,7 @@ exposition::Scalar& Api::requests(const std::string& handler, int status) const
 
 void Api::declare(const std::string& handler) const
 {
-    if (m_sources.services.options.traits().knows(253))
+    if (m_sources.services.options.traits().knows(v2_53))
         requests(handler, 200);
 }
 
@@ -288,7 +288,7 @@ void Api::installApi()
     api("GET", "/status/buildinfo", &Api::statusBuildInfo);
     api("GET", "/status/runtimeinfo", &Api::statusRuntimeInfo);
     api("GET", "/status/tsdb", &Api::statusTsdb);
-    if (!m_sources.services.options.traits().knows(300))
+    if (!m_sources.services.options.traits().knows(v3_0))
         return;
     api("GET", "/parse_query", &Api::parseQuery);
     api("POST", "/parse_query", &Api::parseQuery);

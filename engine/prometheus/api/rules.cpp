@@ -53,7 +53,7 @@ void writeHealth(json::Writer& out, const Rule& rule)
 void writeAlertingRule(json::Writer& out, const AlertingRule& rule, bool withAlerts, const Traits& traits)
 {
     out.beginObject();
-    const bool isUnknown = traits.knows(308) && isZero(rule.lastEvaluation);
+    const bool isUnknown = traits.knows(v3_8) && isZero(rule.lastEvaluation);
     out.field("state", isUnknown ? "unknown" : alertStateName(rule.state()));
     out.field("name", rule.config().alert);
     out.field("query", rule.query());
@@ -129,20 +129,20 @@ tl::expected<RuleFilter, ApiError> filterOf(
         return invalidParameter("type", "not supported value " + goQuote(type));
     filter.alerting = type != "record";
     filter.recording = type != "alert";
-    filter.keepsEmptyGroups = !traits.knows(244);
-    if (!traits.knows(244))
+    filter.keepsEmptyGroups = !traits.knows(v2_44);
+    if (!traits.knows(v2_44))
         return filter;
     filter.names = parameters.all("rule_name[]");
     filter.groups = parameters.all("rule_group[]");
     filter.files = parameters.all("file[]");
-    if (const std::string text = parameters.get("exclude_alerts"); !text.empty() && traits.knows(249)) {
+    if (const std::string text = parameters.get("exclude_alerts"); !text.empty() && traits.knows(v2_49)) {
         const auto excluded = goBool(text);
         if (!excluded)
             return invalidParameter("exclude_alerts",
                 "error converting exclude_alerts: strconv.ParseBool: parsing " + goQuote(text) + ": invalid syntax");
         filter.withAlerts = !*excluded;
     }
-    for (const std::string& text : traits.knows(254) ? parameters.all("match[]") : std::vector<std::string>()) {
+    for (const std::string& text : traits.knows(v2_54) ? parameters.all("match[]") : std::vector<std::string>()) {
         auto set = promql::parseMetricSelector(text, semantics);
         if (!set)
             return badData(set.error().message);
@@ -160,7 +160,7 @@ struct GroupPage {
 tl::expected<GroupPage, ApiError> pageOf(const ApiParameters& parameters, const Traits& traits)
 {
     GroupPage page;
-    if (!traits.knows(300))
+    if (!traits.knows(v3_0))
         return page;
     const std::string limit = parameters.get("group_limit");
     page.token = parameters.get("group_next_token");

@@ -45,7 +45,7 @@ void tlsKeys(Keys& keys, std::optional<outbound::TlsConfig>& tls)
 
 std::string proxyComplaint(const outbound::ProxyConfig& proxy, const Traits& traits)
 {
-    if (!traits.knows(243))
+    if (!traits.knows(v2_43))
         return proxy.connectHeader.empty() || !proxy.url.empty()
             ? ""
             : "if proxy_connect_header is configured proxy_url must also be configured";
@@ -91,17 +91,17 @@ std::string oauth2Complaint(const outbound::OAuth2& oauth2, const Traits& traits
 {
     if (oauth2.clientId.empty())
         return "oauth2 client_id must be configured";
-    if (!oauth2.clientSecret.isSet() && !traits.knows(253))
+    if (!oauth2.clientSecret.isSet() && !traits.knows(v2_53))
         return "either oauth2 client_secret or client_secret_file must be configured";
     if (oauth2.tokenUrl.empty())
         return "oauth2 token_url must be configured";
     if (!areSeveralSet({&oauth2.clientSecret.value, &oauth2.clientSecret.file, &oauth2.clientSecretRef}))
         return {};
-    if (!traits.knows(253))
+    if (!traits.knows(v2_53))
         return "at most one of oauth2 client_secret & client_secret_file must be configured";
     return std::string(
                "at most one of oauth2 client_secret, client_secret_file & client_secret_ref must be configured") +
-        (traits.knows(305) ? " using grant-type=client_credentials" : "");
+        (traits.knows(v3_5) ? " using grant-type=client_credentials" : "");
 }
 
 /// The order of HTTPClientConfig.Validate.
@@ -114,8 +114,9 @@ std::string clientComplaint(outbound::ClientConfig& client, const outbound::Text
     if (client.basicAuth && areSeveralSet({&client.basicAuth->username.value, &client.basicAuth->username.file}))
         return "at most one of basic_auth username, username_file & username_ref must be configured";
     if (client.basicAuth && areSeveralSet({&client.basicAuth->password.value, &client.basicAuth->password.file}))
-        return traits.knows(253) ? "at most one of basic_auth password, password_file & password_ref must be configured"
-                                 : "at most one of basic_auth password & password_file must be configured";
+        return traits.knows(v2_53)
+            ? "at most one of basic_auth password, password_file & password_ref must be configured"
+            : "at most one of basic_auth password & password_file must be configured";
     if (client.authorization) {
         if (bearer.isSet())
             return "authorization is not compatible with bearer_token & bearer_token_file";
@@ -137,7 +138,7 @@ std::string clientComplaint(outbound::ClientConfig& client, const outbound::Text
 
 std::string tlsComplaint(const outbound::TlsConfig& tls, const Traits& traits)
 {
-    if (!traits.knows(253)) {
+    if (!traits.knows(v2_53)) {
         if (!tls.cert.file.empty() && tls.key.file.empty())
             return "client cert file " + goQuote(tls.cert.file) + " specified without client key file";
         if (!tls.key.file.empty() && tls.cert.file.empty())
@@ -222,10 +223,10 @@ void keysOf(Keys& keys, outbound::OAuth2& oauth2)
     keys.texts("scopes", oauth2.scopes);
     keys.text(Key("token_url").alwaysUntilVersion(305), oauth2.tokenUrl);
     keys.textsByName("endpoint_params", oauth2.endpointParams);
-    if (!keys.traits().knows(243))
+    if (!keys.traits().knows(v2_43))
         keys.url("proxy_url", oauth2.proxy.url);
     tlsKeys(keys, oauth2.tls);
-    if (keys.traits().knows(243)) {
+    if (keys.traits().knows(v2_43)) {
         proxyKeys(keys, oauth2.proxy);
         keys.check([&oauth2, &keys] { return Complaint(proxyComplaint(oauth2.proxy, keys.traits())); });
     }
@@ -242,10 +243,10 @@ void clientKeys(Keys& keys, outbound::ClientConfig& client, bool isChecked)
 {
     std::string& token = keys.note();
     std::string& tokenFile = keys.note();
-    const bool isOld = !keys.traits().knows(243);
+    const bool isOld = !keys.traits().knows(v2_43);
     keys.block("basic_auth", "config.plain", client.basicAuth);
     keys.block("authorization", "config.Authorization", client.authorization);
-    keys.block("oauth2", keys.traits().knows(253) ? "config.plain" : "config.OAuth2", client.oauth2);
+    keys.block("oauth2", keys.traits().knows(v2_53) ? "config.plain" : "config.OAuth2", client.oauth2);
     keys.secret("bearer_token", token);
     keys.path("bearer_token_file", tokenFile);
     if (isOld)

@@ -20,7 +20,7 @@ constexpr std::array<std::string_view, 5> knownProtocols{
 /// The last one came with 3.0.
 std::span<const std::string_view> protocolsOf(const Traits& traits)
 {
-    return std::span(knownProtocols).first(traits.knows(300) ? 5 : 4);
+    return std::span(knownProtocols).first(traits.knows(v3_0) ? 5 : 4);
 }
 
 template <class Texts> std::string listed(const Texts& texts)
@@ -102,9 +102,9 @@ Complaint completeNames(ScrapeFormats& job, const ScrapeFormats& global)
 
 std::vector<std::string> defaultProtocols(const Traits& traits)
 {
-    if (!traits.knows(249))
+    if (!traits.knows(v2_49))
         return {};
-    if (!traits.knows(300))
+    if (!traits.knows(v3_0))
         return {"OpenMetricsText1.0.0", "OpenMetricsText0.0.1", "PrometheusText0.0.4"};
     return {"OpenMetricsText1.0.0", "OpenMetricsText0.0.1", "PrometheusText1.0.0", "PrometheusText0.0.4"};
 }
@@ -113,7 +113,7 @@ std::vector<std::string> unsetProtocols() { return {""}; }
 
 Complaint checkProtocols(const std::vector<std::string>& protocols, const Traits& traits, const std::string& where)
 {
-    if (!traits.knows(249))
+    if (!traits.knows(v2_49))
         return {};
     if (protocols.empty())
         return {"scrape_protocols cannot be empty for " + where, "scrape_protocols"};
@@ -156,7 +156,7 @@ Complaint completeJob(ScrapeConfig& job, const GlobalConfig& global, const Trait
         histograms.convertClassic = global.convertClassicHistograms.value_or(false);
     if (!histograms.alwaysScrapeClassic)
         histograms.alwaysScrapeClassic = global.alwaysScrapeClassicHistograms.value_or(false);
-    if (traits.knows(307) && job.formats.readsLegacyNames() && job.formats.escapingScheme.empty())
+    if (traits.knows(v3_7) && job.formats.readsLegacyNames() && job.formats.escapingScheme.empty())
         job.formats.escapingScheme = "underscores";
     return completeNames(job.formats, global.formats);
 }

@@ -24,9 +24,9 @@ Complaint completeGlobal(GlobalConfig& global, const Traits& traits)
         global.scrapeTimeout = std::min(defaults.scrapeTimeout, global.scrapeInterval);
     if (global.evaluationInterval == Duration{})
         global.evaluationInterval = defaults.evaluationInterval;
-    if (traits.knows(308) && global.formats.validationScheme.empty())
+    if (traits.knows(v3_8) && global.formats.validationScheme.empty())
         global.formats.validationScheme = "utf8";
-    if (global.formats.protocols == unsetProtocols() && traits.knows(308)) {
+    if (global.formats.protocols == unsetProtocols() && traits.knows(v3_8)) {
         global.formats.protocols.clear(); // each job chooses
         return {};
     }
@@ -155,7 +155,7 @@ Complaint checkTranslation(const Config& config)
 GlobalConfig defaultGlobal(const Traits& traits)
 {
     GlobalConfig global;
-    if (!traits.knows(308))
+    if (!traits.knows(v3_8))
         global.formats.protocols = defaultProtocols(traits);
     if (traits.readsUtf8) {
         global.formats.validationScheme = "utf8";
@@ -170,7 +170,7 @@ void keysOf(Keys& keys, GlobalConfig& global)
 {
     if (keys.isNew()) {
         global.scrapeInterval = global.scrapeTimeout = global.evaluationInterval = {}; // until all is read
-        global.formats.protocols = keys.traits().knows(308) ? unsetProtocols() : defaultProtocols(keys.traits());
+        global.formats.protocols = keys.traits().knows(v3_8) ? unsetProtocols() : defaultProtocols(keys.traits());
     }
     keys.duration("scrape_interval", global.scrapeInterval);
     keys.duration("scrape_timeout", global.scrapeTimeout);
@@ -221,7 +221,7 @@ void keysOf(Keys& keys, Config& config)
     if (keys.isNew())
         config.global = defaultGlobal(keys.traits());
     keys.block("global", "config.plain", config.global, defaultGlobal(keys.traits()));
-    keys.block(keys.traits().knows(315) ? Key("runtime") : Key("runtime").from(253).idle(), "config.RuntimeConfig",
+    keys.block(keys.traits().knows(v3_15) ? Key("runtime") : Key("runtime").from(253).idle(), "config.RuntimeConfig",
         config.runtime);
     const auto clearAlerting = [&config] {
         config.alertRelabelConfigs.clear();

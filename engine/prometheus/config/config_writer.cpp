@@ -37,7 +37,7 @@ public:
     {
         if (!isShown(key, !value.empty()))
             return;
-        const bool isNamed = traits().knows(243); // before, it was the protocol's number
+        const bool isNamed = traits().knows(v2_43); // before, it was the protocol's number
         line(key.name + (": " + (isNamed ? value : std::to_string(0x0301 + (value.back() - '0')))));
     }
     void path(const Key& key, std::string& value) override { text(key, value); }
@@ -200,17 +200,17 @@ void KeyPrinter::relabel(const RelabelConfig& config)
     const std::string regex = config.pattern();
     if (!config.sourceLabels.empty())
         line("source_labels: [" + joined(config.sourceLabels, ", ", yaml::quoteScalar) + "]");
-    if (!config.separator.empty() || traits().knows(314))
+    if (!config.separator.empty() || traits().knows(v3_14))
         pair("separator", config.separator);
     if (regex.empty())
         line("regex: null"); // as Go's reader of expressions writes none
-    else if (regex != defaultRelabelRegex || !traits().knows(254))
+    else if (regex != defaultRelabelRegex || !traits().knows(v2_54))
         pair("regex", regex);
     if (config.modulus != 0)
         line("modulus: " + std::to_string(config.modulus));
     if (!config.targetLabel.empty())
         pair("target_label", config.targetLabel);
-    if (!config.replacement.empty() || traits().knows(314))
+    if (!config.replacement.empty() || traits().knows(v3_14))
         pair("replacement", config.replacement);
     pair("action", relabelActionName(config.action));
 }

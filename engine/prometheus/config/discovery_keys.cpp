@@ -45,7 +45,7 @@ Complaint checkDns(const DnsDiscovery& discovery, const Traits& traits)
         return {"DNS-SD config must contain at least one SRV record name"};
     const std::string type = upperAscii(discovery.type);
     const bool isKnown =
-        type == "SRV" || type == "A" || type == "AAAA" || type == "MX" || (type == "NS" && traits.knows(249));
+        type == "SRV" || type == "A" || type == "AAAA" || type == "MX" || (type == "NS" && traits.knows(v2_49));
     if (!isKnown)
         return {"invalid DNS-SD records type " + discovery.type};
     if (type != "SRV" && discovery.port == 0)
@@ -194,7 +194,7 @@ void keysOf(Keys& keys, DnsDiscovery& discovery)
 
 void keysOf(Keys& keys, HttpDiscovery& discovery)
 {
-    clientKeys(keys, discovery.client, keys.traits().knows(253));
+    clientKeys(keys, discovery.client, keys.traits().knows(v2_53));
     keys.duration("refresh_interval", discovery.refreshInterval);
     keys.text(Key("url").always(), discovery.url);
     keys.check([&discovery] { return checkHttp(discovery); });
@@ -216,7 +216,7 @@ void keysOf(Keys& keys, DockerDiscovery& discovery)
     keys.duration(Key("refresh_interval").always(), discovery.refreshInterval);
     keys.boolean(Key("match_first_network").from(254).always(), discovery.matchFirstNetwork);
     if (keys.isNew())
-        discovery.matchFirstNetwork = keys.traits().knows(254);
+        discovery.matchFirstNetwork = keys.traits().knows(v2_54);
     keys.check([&discovery] { return checkDocker(discovery); });
 }
 

@@ -17,7 +17,7 @@ Complaint checkOtlp(const OtlpConfig& otlp, const Traits& traits)
 {
     static constexpr std::array<std::string_view, 4> strategies{
         "", "UnderscoreEscapingWithSuffixes", "NoUTF8EscapingWithSuffixes", "NoTranslation"};
-    const bool isLater = otlp.translationStrategy == "UnderscoreEscapingWithoutSuffixes" && traits.knows(306);
+    const bool isLater = otlp.translationStrategy == "UnderscoreEscapingWithoutSuffixes" && traits.knows(v3_6);
     if (!isLater && std::ranges::find(strategies, otlp.translationStrategy) == strategies.end())
         return {"unsupported OTLP translation strategy " + goQuote(otlp.translationStrategy)};
     if (otlp.promoteAllResourceAttributes && !otlp.promoteResourceAttributes.empty())
@@ -54,7 +54,7 @@ Complaint checkTracing(const TracingConfig& tracing)
 void keysOf(Keys& keys, RuntimeConfig& runtime)
 {
     // Until 3.15 the whole block is idle.
-    keys.integer(keys.traits().knows(315) ? Key("gogc").idle() : Key("gogc"), runtime.gogc);
+    keys.integer(keys.traits().knows(v3_15) ? Key("gogc").idle() : Key("gogc"), runtime.gogc);
     keys.text(Key("log_level").from(315), runtime.logLevel);
     keys.check([&level = runtime.logLevel] {
         static constexpr std::array<std::string_view, 5> levels{"", "debug", "info", "warn", "error"};

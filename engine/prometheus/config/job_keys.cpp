@@ -40,9 +40,9 @@ Complaint checkAlertmanager(const AlertmanagerConfig& block, const Traits& trait
     const bool hasOther = block.client.basicAuth || block.client.authorization || block.client.oauth2;
     if (block.sigv4 && hasOther)
         return {"at most one of basic_auth, authorization, oauth2, & sigv4 must be configured"};
-    const bool isKnown = block.apiVersion == "v2" || (block.apiVersion == "v1" && !traits.knows(300));
+    const bool isKnown = block.apiVersion == "v2" || (block.apiVersion == "v1" && !traits.knows(v3_0));
     if (!isKnown)
-        return {"expected Alertmanager api version to be one of [" + std::string(traits.knows(300) ? "v2" : "v1 v2") +
+        return {"expected Alertmanager api version to be one of [" + std::string(traits.knows(v3_0) ? "v2" : "v1 v2") +
                 "] but got " + block.apiVersion,
             "api_version"};
     return block.relabelConfigs.empty() ? checkStaticTargets(block.staticConfigs) : Complaint();
@@ -52,7 +52,7 @@ Complaint checkAlertmanager(const AlertmanagerConfig& block, const Traits& trait
 
 void keysOf(Keys& keys, ScrapeConfig& job)
 {
-    if (keys.isNew() && keys.traits().knows(249))
+    if (keys.isNew() && keys.traits().knows(v2_49))
         job.formats.protocols = unsetProtocols();
     keys.text(Key("job_name").always(), job.jobName);
     keys.boolean("honor_labels", job.honorLabels);

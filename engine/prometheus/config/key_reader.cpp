@@ -217,7 +217,7 @@ void KeyReader::listsByName(const Key& key, std::map<std::string, std::vector<st
 
 void KeyReader::secretsByName(const Key& key, std::map<std::string, std::vector<std::string>>& out)
 {
-    readLists(key, traits().knows(253) ? "config.ProxyHeader" : "config.Header", "[]config.Secret", out);
+    readLists(key, traits().knows(v2_53) ? "config.ProxyHeader" : "config.Header", "[]config.Secret", out);
 }
 
 void KeyReader::labels(const Key& key, model::Labels& out, const char* type)

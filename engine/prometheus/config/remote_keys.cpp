@@ -19,7 +19,7 @@ Complaint checkRemoteWrite(const RemoteWriteConfig& config, const Traits& traits
         return complaint;
     static constexpr std::array<std::string_view, 2> messages{
         "prometheus.WriteRequest", "io.prometheus.write.v2.Request"};
-    if (traits.knows(254) && std::ranges::find(messages, config.protobufMessage) == messages.end())
+    if (traits.knows(v2_54) && std::ranges::find(messages, config.protobufMessage) == messages.end())
         return {"invalid protobuf_message value: unknown remote write protobuf message " + config.protobufMessage +
                 ", supported: prometheus.WriteRequest, io.prometheus.write.v2.Request",
             "protobuf_message"};
@@ -36,7 +36,7 @@ Complaint checkSigner(const RemoteWriteConfig& config, const Traits& traits)
                                          : nullptr;
     if (!config.sigv4 || !other)
         return {};
-    return traits.knows(300)
+    return traits.knows(v3_0)
         ? Complaint("at most one of basic_auth, authorization, oauth2, or sigv4 must be configured. "
                     "Currently configured: [" +
               std::string(other) + " sigv4]")
@@ -59,9 +59,9 @@ Complaint checkQueue(const QueueConfig& queue)
 
 void setDefaults(RemoteWriteConfig& config, const Traits& traits)
 {
-    config.client.enableHttp2 = !traits.knows(300);
-    config.metadata.maxSamplesPerSend = traits.knows(244) ? 2000 : 500;
-    if (traits.knows(244))
+    config.client.enableHttp2 = !traits.knows(v3_0);
+    config.metadata.maxSamplesPerSend = traits.knows(v2_44) ? 2000 : 500;
+    if (traits.knows(v2_44))
         return;
     config.queue.capacity = 2500;
     config.queue.maxShards = 200;
@@ -99,7 +99,7 @@ void keysOf(Keys& keys, QueueConfig& queue)
     keys.duration("max_backoff", queue.maxBackoff);
     keys.boolean("retry_on_http_429", queue.retryOnRateLimit);
     keys.duration(Key("sample_age_limit").from(250), queue.sampleAgeLimit);
-    if (keys.traits().knows(312))
+    if (keys.traits().knows(v3_12))
         keys.check([&queue] { return checkQueue(queue); });
 }
 

@@ -64,7 +64,7 @@ void RuleChecks::checkHead(const yaml::Node& node, const RuleConfig& rule)
         add(record, place(record) + place(alert) + m_where + "only one of 'record' and 'alert' must be set");
     if (rule.record.empty() && rule.alert.empty())
         add(&node,
-            (m_traits.knows(253) ? place(record) + place(alert) : "0:0: ") + m_where +
+            (m_traits.knows(v2_53) ? place(record) + place(alert) : "0:0: ") + m_where +
                 "one of 'record' or 'alert' must be set");
     if (rule.expr.empty())
         add(&node, place(expr) + m_where + "field 'expr' must be set in rule");

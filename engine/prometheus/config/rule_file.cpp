@@ -59,7 +59,7 @@ public:
         , m_traits(traits)
         , m_isForPlaces(pass == Pass::Places)
         , m_takesAnyKey(m_isForPlaces || ignoresUnknownFields)
-        , m_isDeep(pass == Pass::Values || traits.knows(300))
+        , m_isDeep(pass == Pass::Values || traits.knows(v3_0))
     {
     }
 
@@ -104,7 +104,7 @@ public:
 
 private:
     std::string groupType() const { return m_isForPlaces ? "rulefmt.RuleGroupNode" : "rulefmt.RuleGroup"; }
-    std::string ruleType() const { return m_isForPlaces || !m_traits.knows(300) ? "rulefmt.RuleNode" : "rulefmt.Rule"; }
+    std::string ruleType() const { return m_isForPlaces || !m_traits.knows(v3_0) ? "rulefmt.RuleNode" : "rulefmt.Rule"; }
 
     ReadGroup group(const yaml::Node& node)
     {

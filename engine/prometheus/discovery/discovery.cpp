@@ -117,7 +117,7 @@ void Discovery::forward()
 TargetGroups Discovery::all() const
 {
     TargetGroups out = m_lists;
-    const bool tellsOfSilent = m_services.options.traits().knows(300);
+    const bool tellsOfSilent = m_services.options.traits().knows(v3_0);
     for (const auto& provider : m_providers)
         for (const std::string& job : provider->jobs)
             if (const auto known = out.find(job); !tellsOfSilent && known != out.end() && known->second.empty())

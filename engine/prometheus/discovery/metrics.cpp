@@ -55,7 +55,7 @@ KubernetesQueue::KubernetesQueue(exposition::Registry& registry, const std::stri
 DiscoveryMetrics::DiscoveryMetrics(exposition::Registry& registry, const std::string& name, const Traits& traits)
     : m_registry(registry)
     , m_name(name)
-    , m_keepsGone(traits.knows(253))
+    , m_keepsGone(traits.knows(v2_53))
 {
     registry.gauge("prometheus_sd_failed_configs",
         "Current number of service discovery configurations that failed to load.", {"name"}, {name});
@@ -63,7 +63,7 @@ DiscoveryMetrics::DiscoveryMetrics(exposition::Registry& registry, const std::st
         if (traits.knows(family.since) && !traits.knows(family.until))
             registry.counter(family.name, family.help);
     registry.gauge("prometheus_treecache_watcher_goroutines", "The current number of watcher goroutines.");
-    if (traits.knows(253)) {
+    if (traits.knows(v2_53)) {
         registry.counter("prometheus_sd_updates_delayed_total",
             "Total number of update events that couldn't be sent immediately.", {"name"}, {name});
         for (const char* const role : {"endpoints", "endpointslice", "ingress", "node", "pod", "service"})

@@ -164,7 +164,7 @@ void bindIdleFlags(Flags& flags, Options& options)
 Status checkRelease(const Options& options)
 {
     const Traits& traits = options.traits();
-    if (options.webListenAddresses.size() > 1 && !traits.knows(255))
+    if (options.webListenAddresses.size() > 1 && !traits.knows(v2_55))
         return fail(ErrorKind::InvalidInput, "flag 'web.listen-address' cannot be repeated");
     const auto usual = valuesOf(Options(traits)), given = valuesOf(options);
     for (std::size_t i = 0; i < given.size() && i < usual.size(); ++i) {
@@ -181,7 +181,7 @@ Status checkRelease(const Options& options)
 std::vector<std::pair<std::string, std::string>> flagsOfRelease(Options options)
 {
     const Traits& traits = options.traits();
-    if (traits.knows(308)) { // they show what is in force
+    if (traits.knows(v3_8)) { // they show what is in force
         const Retention retention = retentionOf(options.storage);
         options.storage.retentionTime = retention.time;
         options.storage.retentionSizeBytes = retention.sizeBytes;
@@ -211,12 +211,12 @@ const ReleaseFlag* releaseFeature(std::string_view name)
 
 const char* replacedFeatureWarning(std::string_view feature, const Traits& traits)
 {
-    if (feature == "native-histograms" && traits.knows(309))
+    if (feature == "native-histograms" && traits.knows(v3_9))
         return "This option for --enable-feature is a no-op. To scrape native histograms, set the "
                "scrape_native_histograms scrape config setting to true.";
-    if (feature == "extra-scrape-metrics" && traits.knows(310))
+    if (feature == "extra-scrape-metrics" && traits.knows(v3_10))
         return "This option for --enable-feature is being phased out. Set extra_scrape_metrics in the config instead.";
-    if (feature == "auto-reload-config" && traits.knows(312))
+    if (feature == "auto-reload-config" && traits.knows(v3_12))
         return "This option for --enable-feature is deprecated. Use --config.auto-reload instead.";
     return nullptr;
 }

@@ -72,15 +72,15 @@ WriteMetrics::WriteMetrics(exposition::Registry& registry, const Traits& traits,
     ofReader(false, "current_segment", segmentHelp);
     ofReader(true, "record_decode_failures_total", unreadableHelp);
     declareHistograms();
-    if (traits.knows(305))
+    if (traits.knows(v3_5))
         declareSent();
-    if (traits.knows(307))
+    if (traits.knows(v3_7))
         m_highestQueued = &scalar(false, "queue_highest_timestamp_seconds",
             "Highest timestamp that was enqueued, in seconds since epoch. Initialized to 0 when no data has been "
             "received yet.");
     ofReader(true, "samples_sent_pre_tailing_total",
         "Number of sample records read by the WAL watcher and sent to remote write during replay of existing WAL.");
-    if (traits.knows(253))
+    if (traits.knows(v2_53))
         ofReader(true, "notifications_skipped_total",
             "The number of WAL write notifications that the Watcher has skipped due to already being in a WAL read "
             "routine.");

@@ -95,12 +95,12 @@ WriteReceiver::WriteReceiver(Services& services)
 void WriteReceiver::declareMetrics()
 {
     const Traits& traits = m_services.options.traits();
-    if (traits.knows(253))
+    if (traits.knows(v2_53))
         m_invalid = &m_services.metrics.counter("prometheus_api_remote_write_invalid_labels_samples_total",
-            traits.knows(305) ? "The total number of received remote write samples and histogram samples which were "
+            traits.knows(v3_5) ? "The total number of received remote write samples and histogram samples which were "
                                 "rejected due to invalid labels."
                               : "The total number of remote write samples which contains invalid labels.");
-    if (traits.knows(305)) // what comes with a sample is kept with it
+    if (traits.knows(v3_5)) // what comes with a sample is kept with it
         m_services.metrics.counter("prometheus_api_remote_write_without_metadata_appended_samples_total",
             "The total number of received remote write samples (and histogram samples) which were ingested without "
             "corresponding metadata.");
@@ -315,7 +315,7 @@ WriteReceiver::Outcome WriteReceiver::appendSeries(
             return {500, why + ": " + fault, {}};
         }
         // 2.42 takes it for a fault of its own, so that the sender tries for ever.
-        if (fault == tooOldText && !m_services.options.traits().knows(253))
+        if (fault == tooOldText && !m_services.options.traits().knows(v2_53))
             return {500, fault, {}};
         logBadSample(fault, labels, sample.t);
         return {400, fault, {}};

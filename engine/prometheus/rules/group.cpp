@@ -80,7 +80,7 @@ void RuleGroup::iterate()
     m_metrics.lastDuration.set(seconds(m_evaluationDuration));
     m_metrics.groupDuration.observe(seconds(m_evaluationDuration));
     const Traits& traits = m_services.options.traits();
-    if (traits.knows(305)) {
+    if (traits.knows(v3_5)) {
         Duration rules{};
         for (const auto& rule : m_rules)
             rules += rule->evaluationDuration;
@@ -95,7 +95,7 @@ void RuleGroup::iterate()
         for (const auto& rule : m_rules)
             if (auto* alerting = dynamic_cast<AlertingRule*>(rule.get()))
                 alerting->restore(m_services, m_services.host.clock().now());
-        if (traits.knows(253))
+        if (traits.knows(v2_53))
             RuleMetrics::restored(m_services.metrics, key(), m_services.host.clock().elapsed() - restoring);
     }
 }

@@ -69,7 +69,7 @@ std::string samplesText(const std::vector<SampleTexts>& samples, const Traits& t
 
 const auto& debugOutput(const RuleTestContext& context)
 {
-    return context.traits.knows(309) ? context.output.error : context.output.out;
+    return context.traits.knows(v3_9) ? context.output.error : context.output.out;
 }
 
 class GroupTest {
@@ -85,7 +85,7 @@ public:
 
     std::vector<std::string> run()
     {
-        auto input = LazyInput::read(m_group, m_semantics, m_context.traits.knows(253));
+        auto input = LazyInput::read(m_group, m_semantics, m_context.traits.knows(v2_53));
         if (!input)
             return {input.error().message};
         m_input = std::move(*input);
@@ -131,7 +131,7 @@ private:
     static promql::Semantics semanticsOf(const RuleTestContext& context, promql::native::Store& histograms)
     {
         auto semantics = context.semantics;
-        semantics.histograms = context.traits.knows(305) ? &histograms : nullptr;
+        semantics.histograms = context.traits.knows(v3_5) ? &histograms : nullptr;
         return semantics;
     }
 

@@ -67,7 +67,7 @@ public:
 
     RuleTestSuite test(const std::string& file)
     {
-        if (!m_options.traits().knows(300)) // later it says so only where something is to be found out
+        if (!m_options.traits().knows(v3_0)) // later it says so only where something is to be found out
             m_output.out("Unit Testing:  " + visibleLine(file) + "\n");
         RuleTestSuite suite{.file = file, .time = {}, .cases = {}, .error = {}};
         if (const auto tested = test(suite); !tested)
@@ -103,7 +103,7 @@ private:
             RuleTestGroup& group = groups[i];
             if (m_names && !m_names->matches(group.name))
                 continue;
-            if (group.interval == Duration{} && context.traits.knows(253))
+            if (group.interval == Duration{} && context.traits.knows(v2_53))
                 group.interval = context.evaluationInterval;
             auto name = group.name.empty() ? "unnamed#" + std::to_string(i) : group.name;
             auto failures = runRuleTestGroup(context, group, name);

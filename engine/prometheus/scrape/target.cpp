@@ -36,7 +36,7 @@ model::Labels discover(
     setIfMissing(timeoutLabel, formatDuration(config.scrapeTimeout));
     setIfMissing(pathLabel, config.metricsPath);
     setIfMissing(schemeLabel, config.scheme);
-    if (const auto& histograms = config.nativeHistograms; traits.knows(313))
+    if (const auto& histograms = config.nativeHistograms; traits.knows(v3_13))
         for (const auto& [name, isOn] : {std::pair{"__scrape_native_histograms__", histograms.scrapeNative},
                  {"__always_scrape_classic_histograms__", histograms.alwaysScrapeClassic},
                  {"__convert_classic_histograms_to_nhcb__", histograms.convertClassic}})

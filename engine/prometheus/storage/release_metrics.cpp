@@ -50,8 +50,8 @@ void Storage::declareReleaseMetrics(exposition::Registry& metrics, const Traits&
     // Later releases have native histograms there, which show nothing but the last bucket.
     metrics.histogram("prometheus_tsdb_tombstone_cleanup_seconds",
         "The time taken to recompact blocks to remove tombstones.",
-        traits.knows(253) ? std::vector<double>{}
-                          : std::vector<double>{.005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10});
+        traits.knows(v2_53) ? std::vector<double>{}
+                            : std::vector<double>{.005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10});
     const auto declare = [&](const std::string& before, const LogFamily& family, std::unique_ptr<Log> Storage::*log) {
         if (traits.knows(family.since))
             metrics.collect(family.type, before + family.name, family.help, {}, [this, log, value = family.value] {
@@ -67,7 +67,7 @@ void Storage::declareReleaseMetrics(exposition::Registry& metrics, const Traits&
         declare("prometheus_tsdb_out_of_order_wbl_", family, &Storage::m_lateLog);
 
     // Native histograms are counted beside the others, and there are none.
-    const bool hasTypes = traits.knows(253), hasHistograms = traits.knows(305);
+    const bool hasTypes = traits.knows(v2_53), hasHistograms = traits.knows(v3_5);
     const std::vector<std::string> type = hasTypes ? std::vector<std::string>{"type"} : std::vector<std::string>{};
     metrics.collect("counter", "prometheus_tsdb_head_out_of_order_samples_appended_total",
         "Total number of appended out of order samples.", type, [this, hasTypes, hasHistograms] {
@@ -76,7 +76,7 @@ void Storage::declareReleaseMetrics(exposition::Registry& metrics, const Traits&
                 return Figures{{{}, late}};
             return hasHistograms ? Figures{{{"float"}, late}, {{"histogram"}, 0}} : Figures{{{"float"}, late}};
         });
-    if (!traits.knows(253))
+    if (!traits.knows(v2_53))
         return;
     metrics
         .gauge(
@@ -87,7 +87,7 @@ void Storage::declareReleaseMetrics(exposition::Registry& metrics, const Traits&
         "gauge", "prometheus_tsdb_retention_limit_seconds", "How long to retain samples in storage.", {}, [this] {
             return Figures{{{}, seconds(retention().time)}};
         });
-    if (!traits.knows(305))
+    if (!traits.knows(v3_5))
         return;
     metrics.collect("counter", "prometheus_tsdb_wal_record_bytes_saved_total",
         "Total number of bytes saved by the optional record compression. Use this metric to learn about the "

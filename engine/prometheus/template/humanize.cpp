@@ -135,9 +135,9 @@ gotemplate::FunctionMap humanizeFunctions(const Traits& release)
         {"humanizePercentage", {ofNumber<humanizePercentage>, anything}},
         {"humanizeTimestamp", {humanizeTimestamp, anything}},
         {"toTime", {toTime, anything}},
-        {"parseDuration", {release.knows(306) ? signedDurationSeconds : durationSeconds, {"string"}}},
+        {"parseDuration", {release.knows(v3_6) ? signedDurationSeconds : durationSeconds, {"string"}}},
     };
-    if (release.knows(306))
+    if (release.knows(v3_6))
         table["toDuration"] = {toDuration, anything};
     return table;
 }

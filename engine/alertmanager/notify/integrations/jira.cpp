@@ -81,7 +81,7 @@ private:
     }
 
     /// As 0.28, which brought the integration. 0.25 has none, and sends as the newest.
-    bool isFirst() const { return traits().knows(28) && !traits().knows(33); }
+    bool isFirst() const { return traits().knows(v0_28) && !traits().knows(v0_33); }
 
     std::string urlOf(const std::string& path) const
     {

@@ -114,7 +114,7 @@ std::string Delivery::worded(const std::string& said) const
     const bool isReply = text.size() >= codeSize && text.find_first_not_of("0123456789") == codeSize - 1 &&
         text[codeSize - 1] == ' ';
     const auto begin = text.starts_with(shortOne) ? shortOne.size() : isReply ? codeSize : 0;
-    return begin == 0 || !m_parts.templates.traits().knows(33) ? text
+    return begin == 0 || !m_parts.templates.traits().knows(v0_33) ? text
                                                               : text.substr(0, begin) + goQuote(text.substr(begin));
 }
 
@@ -336,7 +336,7 @@ void Delivery::sendMessage()
             secretsOf(m_settings));
     Notifier::Answer answer{false, std::move(message.error)};
     // What the server says to the message did not count until 0.28.
-    const bool counts = m_parts.templates.traits().knows(28);
+    const bool counts = m_parts.templates.traits().knows(v0_28);
     m_client->send(message.bytes, [this, counts, answer = std::move(answer)](const Status& said) mutable {
         if (!answer.error && !said && counts)
             return refuse(true, "delivery failure", said.error());
