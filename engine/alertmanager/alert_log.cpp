@@ -69,7 +69,7 @@ void muted(
     if (!traits.logsAsSlog || open.size() == all.size() || !trace.isHeard(kind::log))
         return;
     Alerts out;
-    auto next = open.begin(); // in the order of `all`
+    auto next = open.begin(); // `unmuted` has the same order as `alerts`.
     for (const auto& alert : all)
         if (next != open.end() && *next == alert)
             ++next;

@@ -1,5 +1,7 @@
 #pragma once
 
+// Logs the warnings of the matcher parser.
+
 #include "alertmanager/config/matcher_utf8.h"
 #include "host/host.h"
 
@@ -7,7 +9,7 @@
 
 namespace halab::alertmanager {
 
-/// `origin`: where the matchers stand, "config" or "api".
+/// Logs `notice` as a warning. `origin` is where the matchers came from: "config" or "api".
 inline void logNotice(Host& host, const MatcherNotice& notice, const char* origin)
 {
     Fields fields{{"input", notice.input}, {"origin", std::string(origin)}};

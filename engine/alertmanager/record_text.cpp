@@ -9,10 +9,11 @@ namespace halab::alertmanager {
 
 namespace record_text {
 
-/// Fields of one message. Those with the value that a missing one has are left out.
+/// Writes the fields of one protobuf message as text. Zero numbers and empty strings are omitted.
 class Fields {
 public:
-    /// Old: `timestamp:<seconds:1 > `, a blank behind each. Today: `timestamp:{seconds:1}`, blanks between them.
+    /// The legacy format is `timestamp:<seconds:1 > `, with a space after each field. The current one is
+    /// `timestamp:{seconds:1}`, with spaces between fields.
     explicit Fields(bool isOld)
         : m_isOld(isOld)
     {
@@ -56,7 +57,8 @@ private:
             m_text += ' ';
     }
 
-    /// Bytes that are no letters of ASCII have three octal digits; today's format leaves UTF-8 as it is.
+    /// Quotes and escapes `value`. Control bytes become three octal digits. So do non-ASCII bytes in the legacy format;
+    /// the current one leaves UTF-8 unchanged.
     std::string quoted(std::string_view value) const
     {
         std::string out = "\"";

@@ -1,6 +1,6 @@
 #pragma once
 
-// Gossiped records in protobuf's text format, as the original's log shows them at the level debug.
+// Formats gossiped records in protobuf's text format, as upstream Alertmanager's debug log shows them.
 
 #include "alertmanager/state.pb.h"
 #include "alertmanager/traits.h"

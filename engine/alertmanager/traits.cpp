@@ -151,7 +151,7 @@ constexpr Traits since34()
     return traits;
 }
 
-/// The last one is the newest: a later release follows it, and begins as the one before.
+/// All emulated releases, oldest first. Append a new release, starting from a copy of its predecessor.
 constexpr std::array allReleases{v0_25, since28(), since33(), since34()};
 
 constexpr Traits laterRelease = [] {

@@ -1,8 +1,8 @@
 #pragma once
 
-// The releases of Alertmanager that a node can answer as, and what differs between them. The parts of a node ask for a
-// behaviour by its name, and by a version only for what came with it: a key, a flag, a metric. Each behaviour up to
-// 0.33 was seen in the real programs. Later ones were read in the source.
+// The Alertmanager releases that a node can emulate, and the differences between them. Code tests for a behaviour by
+// its name. It tests the version only for the existence of a key, a flag or a metric. Behaviours up to 0.33 were
+// observed in the real programs; later ones were taken from the source code.
 
 #include <span>
 #include <string>
@@ -11,113 +11,132 @@
 
 namespace halab::alertmanager {
 
-/// The release numbers that Traits::knows() is asked about.
+/// Minor version numbers for Traits::isAtLeast().
 inline constexpr int v0_28 = 28, v0_29 = 29, v0_30 = 30, v0_31 = 31, v0_32 = 32, v0_33 = 33, v0_34 = 34;
 
-/// A release as its behaviours. The number behind a behaviour is the first version that has it.
+/// The behaviours of one Alertmanager release. Each flag's comment names the version in which the behaviour changed.
 struct Traits {
-    std::string_view name; ///< "0.33", of --like
-    std::string_view version; ///< "0.33.1", as the API says it
-    int minor; ///< of the version, for knows()
-    bool isCompared; ///< with the real program
-    /// It stands for all releases after the newest: it has the newest one's name and behaviours, and passes over keys
-    /// and features that it does not know (Config::unknownKeys).
+    std::string_view name; ///< The value of --like, such as "0.33".
+    std::string_view version; ///< The version that the API reports, such as "0.33.1".
+    int minor; ///< The minor version number, such as 33.
+    bool isCompared; ///< Whether the emulation was compared with the real program.
+    /// True for the entry that represents all releases after the newest known one. It has the newest one's name and
+    /// behaviours, and ignores unknown keys and features (Config::unknownKeys).
     bool isLater;
 
     // Matchers and routes
-    bool readsUtf8; ///< 0.27: matchers and names of labels may be any UTF-8, with the classic way where both disagree
-    bool emptyGroupByResets; ///< 0.31: `group_by: []` of a child route empties the list that it would inherit
-    bool hasRouteLabels; ///< 0.34: routes have labels, which are templates and go with each notification
+    /// Since 0.27: matchers and label names may be any UTF-8. The classic parser wins if the two parsers disagree.
+    bool readsUtf8;
+    bool emptyGroupByResets; ///< Since 0.31: `group_by: []` in a child route clears the inherited list.
+    bool hasRouteLabels; ///< Since 0.34: routes have labels, which are templates and are sent with each notification.
 
     // Groups and notifications
-    bool emptyGroupsEnd; ///< 0.32: a group ends when its last alert is told as resolved, not at a clean-up later
-    bool onlyFounderHurries; ///< 0.30: only the alert that founds a group can make its first flush come at once
-    bool repeatsByTick; ///< 0.32: repeat_interval is measured at the flush's tick, not after the wait for the peers
-    bool tellsReason; ///< 0.32: a message says why it is sent (notification_reason)
-    bool keepsLastAnswer; ///< 0.28: an attempt that the time limit ends does not replace the error of the one before
-    bool countsLastLook; ///< until 0.33: an error at the time limit names one attempt more than there were requests
-    bool inhibitsByOneSource; ///< 0.30: of several sources with equal labels, a rule remembers the one that ends last
+    /// Since 0.32: a group is deleted once its last alert is notified as resolved, not by a later cleanup.
+    bool emptyGroupsEnd;
+    bool onlyFounderHurries; ///< Since 0.30: only the alert that creates a group can trigger an immediate first flush.
+    bool repeatsByTick; ///< Since 0.32: repeat_interval is measured at the flush's timer tick, not after the peer wait.
+    bool tellsReason; ///< Since 0.32: a notification states why it is sent (notification_reason).
+    bool keepsLastAnswer; ///< Since 0.28: an attempt that times out does not replace the previous attempt's error.
+    bool countsLastLook; ///< Before 0.33: the timeout error reports one attempt more than there were requests.
+    /// Since 0.30: among source alerts with equal labels, an inhibit rule remembers only the one that ends last.
+    bool inhibitsByOneSource;
 
     // API
-    bool servesApiV1; ///< until 0.27, which answers 410
-    bool tellsMutedBy; ///< 0.28: an alert's status has mutedBy, and groups can be asked for without muted ones
-    bool saysInvalidSilence; ///< 0.28: "invalid silence: …", not "silence invalid: …"
-    bool hasMatcherSets; ///< 0.32: silences are written, and complained about, as sets of matchers
-    bool hasSilenceAnnotations; ///< 0.32: silences take and give annotations
-    bool hasReceiverLabels; ///< 0.33: receivers have labels, by which lists can be asked
-    bool missesSilencesWith404; ///< 0.26: the end of an unknown silence is answered with 404, not with 500
-    bool joinsErrorsByLine; ///< 0.32: several complaints stand in lines of their own, not behind semicolons
-    bool takesPreflightsLiterally; ///< 0.33: a browser's preflight is answered with 204, and read letter by letter
-    bool letsCacheMissing; ///< 0.33: what the page lacks has no headers against caches
-    bool takesDates; ///< 0.28: a time may be a date alone
-    bool readsJsonV2; ///< 0.33 in Debian: built with Go's second encoding/json, whose complaints say where
-    bool forbidsCaching; ///< 0.26: every answer of API v2 says Cache-Control: no-store
+    bool servesApiV1; ///< Before 0.27: API v1 is served. Later releases respond with 410.
+    bool tellsMutedBy; ///< Since 0.28: an alert's status has mutedBy, and a query for groups can exclude muted ones.
+    bool saysInvalidSilence; ///< Since 0.28: errors start with "invalid silence: …", not "silence invalid: …".
+    /// Since 0.32: silences are stored as sets of matchers, and error messages refer to those sets.
+    bool hasMatcherSets;
+    bool hasSilenceAnnotations; ///< Since 0.32: the API accepts and returns annotations on silences.
+    bool hasReceiverLabels; ///< Since 0.33: receivers have labels, by which API lists can be filtered.
+    bool missesSilencesWith404; ///< Since 0.26: expiring an unknown silence returns 404, not 500.
+    bool joinsErrorsByLine; ///< Since 0.32: multiple errors are separated by newlines, not by semicolons.
+    /// Since 0.33: a CORS preflight gets status 204, and its method and header names must match exactly, including
+    /// case.
+    bool takesPreflightsLiterally;
+    /// Since 0.33: the 404 response for a missing file of the web UI has no headers that forbid caching.
+    bool letsCacheMissing;
+    bool takesDates; ///< Since 0.28: a timestamp may be a date without a time.
+    bool readsJsonV2; ///< Since Debian's 0.33: built with Go's encoding/json v2, whose errors include the location.
+    bool forbidsCaching; ///< Since 0.26: every API v2 response has Cache-Control: no-store.
 
     // Configuration
-    bool readsLaterReceivers; ///< whole receivers of later versions are read and sent, too
-    bool listsHoldPointers; ///< until 0.28: a null in `receivers` or `inhibit_rules` ends the program
-    bool splitsPackages; ///< 0.32: messages name the packages of some types: webhook.plain, not config.plain
-    bool printsTlsNames; ///< 0.28: min_version is printed as TLS12, not as 771
-    bool printsNullSecrets; ///< 0.28: an empty secret is printed as null, not as ""
-    bool checksEqualInRule; ///< 0.28: a wrong name in `equal` is a complaint of the rule, not of the name
+    bool readsLaterReceivers; ///< Integration types that later versions introduced are also parsed and notified.
+    /// Before 0.28: `receivers` and `inhibit_rules` are lists of pointers, and a null entry crashes the real program.
+    bool listsHoldPointers;
+    /// Since 0.32: error messages name separate Go packages for some types: webhook.plain, not config.plain.
+    bool splitsPackages;
+    bool printsTlsNames; ///< Since 0.28: min_version is printed as TLS12, not as 771.
+    bool printsNullSecrets; ///< Since 0.28: an empty secret is printed as null, not as "".
+    /// Since 0.28: an invalid label name in `equal` is reported as an error of the inhibit rule, not of the name.
+    bool checksEqualInRule;
 
     // Receivers and templates
-    bool trustsRedirects; ///< until 0.33: passwords and tokens follow a redirect to any host
-    bool saysLaterTls; ///< 0.28: later libraries find other words for certificates and their files
-    bool redactsWebhooks; ///< 0.26: the failure of a webhook does not say where it was sent
-    bool readsSlackAnswers; ///< 0.26: Slack answers 200 also where it takes no message
-    bool trimsOpsgenieKeys; ///< 0.26: of a file, whose last line has an end
-    bool showsPairs; ///< 0.26: labels and annotations can be printed as a whole
-    bool cutsDiscordTexts; ///< 0.27: to what Discord takes
-    bool knowsWechatErrors; ///< 0.28: by the names that WeCom gives them
-    bool refusesBadTelegrams; ///< 0.28: a template that fails is an error, not an empty message
-    bool rendersWebexRoom; ///< 0.28: room_id is a template
-    bool usesAwsSdkV2; ///< 0.29: requests to SNS have further headers, and a template that fails is an error
-    bool rendersWebhookUrl; ///< 0.31: url is a template
-    bool sendsHalfSlackMessages; ///< 0.33: a template that fails leaves its text, and all further ones, empty
-    bool explainsLongTelegrams; ///< 0.32: instead of too long HTML, which cannot be cut, a sentence is sent
-    bool mailsNameHttps; ///< 0.28: the vocabulary of the default e-mail is named with https
+    bool trustsRedirects; ///< Before 0.33: passwords and tokens follow a redirect to any host.
+    bool saysLaterTls; ///< Since 0.28: newer libraries word the errors about certificates and their files differently.
+    bool redactsWebhooks; ///< Since 0.26: a webhook's error message omits the URL.
+    /// Since 0.26: Slack's response body is checked, because Slack can reject a message with status 200.
+    bool readsSlackAnswers;
+    bool trimsOpsgenieKeys; ///< Since 0.26: an Opsgenie key that is read from a file loses its trailing newline.
+    bool showsPairs; ///< Since 0.26: a template can print a complete set of labels or annotations as name/value pairs.
+    bool cutsDiscordTexts; ///< Since 0.27: texts are truncated to Discord's limits.
+    bool knowsWechatErrors; ///< Since 0.28: errors are read from the fields that WeCom really uses (errcode, not code).
+    bool refusesBadTelegrams; ///< Since 0.28: a failing Telegram template is an error, not an empty message.
+    bool rendersWebexRoom; ///< Since 0.28: Webex's room_id is a template.
+    bool usesAwsSdkV2; ///< Since 0.29: SNS requests have additional headers, and a failing template is an error.
+    bool rendersWebhookUrl; ///< Since 0.31: a webhook's url is a template.
+    /// Since 0.33: if a template fails, the message is still sent, with that text and all later ones empty.
+    bool sendsHalfSlackMessages;
+    /// Since 0.32: HTML that is too long for Telegram cannot be truncated, so an explanation is sent instead.
+    bool explainsLongTelegrams;
+    bool mailsNameHttps; ///< Since 0.28: the default e-mail template refers to schema.org with https.
 
     // Cluster and program
-    bool forgetsLeftMembers; ///< 0.28 in Debian: members that left are forgotten after 30 s
-    bool readsConfigFirst; ///< 0.33: with a bad configuration a node joins nobody and writes no files
-    bool warnsOfShortRepeats; ///< 0.26: a repeat_interval below group_interval is warned of when the file is read
-    bool countsReasons; ///< 0.28: /metrics has maintenance, muted alerts, and failures by reason
-    bool countsRequests; ///< 0.33: /metrics has API v2 by answers, limits, and alerts in groups, and no marked ones
-    bool countsLoggedAlerts; ///< 0.33: lines of a flush say how many alerts there are of each name, not which
-    bool namesRefusals; ///< 0.34: a failure by 401 or 403 has the reason authError, by 429 rateLimited
-    bool endsAsApp; ///< 0.34: other lines of a stop and of a failed start; it leaves the cluster last
-    bool logsAsSlog; ///< 0.28: time=… level=INFO source=… msg=…, not ts=… caller=… level=info
+    bool forgetsLeftMembers; ///< Since Debian's 0.28: members that left the cluster are forgotten after 30 s.
+    bool readsConfigFirst; ///< Since 0.33: with an invalid configuration, a node joins no cluster and writes no files.
+    /// Since 0.26: loading the configuration warns if repeat_interval is below group_interval.
+    bool warnsOfShortRepeats;
+    bool countsReasons; ///< Since 0.28: /metrics counts maintenance runs, muted alerts, and failures by reason.
+    /// Since 0.33: /metrics covers API v2 responses, limits and alerts in groups, and no longer marked alerts.
+    bool countsRequests;
+    bool countsLoggedAlerts; ///< Since 0.33: a flush logs the number of alerts per name instead of listing them.
+    /// Since 0.34: a failure with status 401 or 403 has the reason authError, and one with 429 rateLimited.
+    bool namesRefusals;
+    /// Since 0.34: shutdown and a failed start log different lines, and the node leaves the cluster last.
+    bool endsAsApp;
+    bool logsAsSlog; ///< Since 0.28: log lines read time=… level=INFO source=… msg=…, not ts=… caller=… level=info.
 
-    /// Whether a key or a flag that came with version 0.`since` is known.
+    /// Returns true if this is version 0.`minorVersion` or later, and so has the keys and flags introduced then.
     bool knows(int since) const { return since <= minor; }
 };
 
-/// Those that a node can answer as, from the oldest to the newest.
+/// Returns the releases that a node can emulate, oldest first.
 std::span<const Traits> releases();
 const Traits& newestRelease();
-/// Of who names none: `halab alertmanager` without --like, and nodes of labs without `like`. It is the oldest, since
-/// labs and programs were written against it before there was a choice.
+/// Returns the release for `halab alertmanager` without --like, and for lab nodes without `like`. It is the oldest one,
+/// because labs and programs that name no release rely on its behaviour.
 const Traits& usualRelease();
-/// Null for another word than "0.33" and its like.
+/// Returns the release with exactly this name, such as "0.33", or nullptr if there is none.
 const Traits* releaseNamed(std::string_view name);
-/// Of --like, also of a later release: the usual one where nothing is said, or nothing that is known.
+/// Returns the release selected by --like, which may name a newer release than we know. Falls back to the default if
+/// the value is empty or unknown.
 const Traits& releaseFor(std::string_view like);
 std::vector<std::string> releaseNames();
 
-/// The newest that was compared with the real program. The course and the workshop run it.
+/// Returns the newest release that was compared with the real program. The course and the workshop run it.
 const Traits& newestComparedRelease();
-/// Whether a release (a number as in base/release_flag.h) is newer than all that a node can answer as.
+/// Returns true if release `number` (see base/release_flag.h) is newer than all that a node can emulate.
 bool isLaterRelease(int number);
-/// Whether `like` names such a release: "0.35".
+/// Returns true if `like` names a release newer than all that a node can emulate, such as "0.35".
 bool namesLaterRelease(std::string_view like);
-/// As which a server of this release is read and run: the next one, which knows all of its keys. For a later release
-/// it is the newest one with `isLater` set, never an older one.
+/// Returns the release to emulate for a server of release `number`: the oldest one that is at least as new, and so
+/// knows all of its keys. If there is none, returns the newest one with `isFutureRelease` set.
 const Traits& closestRelease(int number);
-/// What --like has to say for that: the name of closestRelease(), or "0.35" for a later release.
+/// Returns the --like value for release `number`: the name of closestRelease(), or the version itself ("0.35") for a
+/// future release.
 std::string likeOf(int number);
 
-/// What is said about a key or a flag that came later: "it is known since 0.31, start with --like=0.33".
+/// Returns the hint for a key or flag of a later release: "it is known since 0.31, start with --like=0.33".
 std::string knownSinceText(int since);
 
 } // namespace halab::alertmanager

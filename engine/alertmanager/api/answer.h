@@ -1,7 +1,8 @@
 #pragma once
 
-// What answers a request: a response, or work that is done in turns, so that a large answer does not hold up the
-// node, which has other requests, its timers and its cluster to look after on the same thread.
+// The result of an API handler: either a ready response, or work that produces one over several iterations of the event
+// loop. This keeps a large response from blocking the node, whose other requests, timers and gossip share the same
+// thread.
 
 #include "host/http/message.h"
 
@@ -13,7 +14,7 @@ namespace halab::alertmanager::api {
 
 class Answer {
 public:
-    /// A turn's work; the response once there is no more to do. A turn takes a few milliseconds at most.
+    /// Does a few milliseconds of work at most. Returns the response when finished, otherwise std::nullopt.
     using Step = std::function<std::optional<http::Response>()>;
 
     Answer(http::Response response) // NOLINT(google-explicit-constructor): most answers are just that
@@ -24,20 +25,21 @@ public:
         : m_step(std::move(step))
     {
     }
-    /// First computes something that takes long beside the node's thread (see runAside).
+    /// Creates a response whose slow `backgroundWork` runs on a worker thread before the first step.
     Answer(std::function<void()> beside, Step step)
         : m_beside(std::move(beside))
         , m_step(std::move(step))
     {
     }
 
-    /// To be run before the first turn; empty where there is nothing, or no more.
+    /// Moves out the work that must run before the first step. The result is empty if there is none or it was already
+    /// taken.
     std::function<void()> takeBeside() { return std::exchange(m_beside, {}); }
 
-    /// Called until it gives the response.
+    /// Runs the next step. Call it repeatedly until it returns the response.
     std::optional<http::Response> proceed() { return m_step(); }
 
-    /// The same answer with a last change.
+    /// Returns a deferred response that applies `edit` to this one's result.
     Answer with(std::function<void(http::Response&)> change) &&
     {
         return {std::move(m_beside), [step = std::move(m_step), change = std::move(change)] {

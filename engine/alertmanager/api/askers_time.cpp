@@ -7,13 +7,14 @@ namespace halab::alertmanager::api {
 
 namespace {
 
-/// "Never" and "not given" are written as dates, too: the originals' zero time and 1970; "for ever" as the year 9999.
+/// Earlier timestamps are not shifted, because Go's zero time and 1970 mean "never" or "not set". The year 9999, which
+/// means "forever", is not shifted either.
 constexpr Time firstDate{std::chrono::hours{24 * 365}};
 
 bool isDateField(std::string_view name) { return name == "startsat" || name == "endsat" || name == "updatedat"; }
 bool isTextOfUsers(std::string_view name) { return name == "labels" || name == "annotations"; }
 
-/// With as many decimals as the interface that wrote it: three, or those that there are.
+/// Returns `date` shifted by `shift`. It has three decimals if the input had three, otherwise as many as needed.
 std::string movedDate(std::string_view date, Duration shift)
 {
     auto moved = parseApiDateTime(date);
@@ -26,7 +27,8 @@ std::string movedDate(std::string_view date, Duration shift)
     return hasThree ? formatRfc3339Milli(*moved) : formatRfc3339Nano(*moved);
 }
 
-/// Behind the closing quote of the string that begins at `from`.
+/// Returns the index after the closing quote of the string that starts at `from`, or the size of `json` if it is
+/// unterminated.
 std::size_t endOfString(std::string_view json, std::size_t from)
 {
     for (auto at = from + 1; at < json.size(); ++at) {
@@ -45,7 +47,7 @@ std::string moveDates(std::string_view json, Duration shift)
     std::string out;
     out.reserve(json.size());
     std::string field;
-    int depth = 0, textDepth = 0; // where labels or annotations begin; 0 = outside of them
+    int depth = 0, textDepth = 0; // The nesting depth of the enclosing labels or annotations is 0 outside them.
     for (std::size_t at = 0; at < json.size();) {
         const char c = json[at];
         if (c != '"') {

@@ -1,7 +1,8 @@
 #pragma once
 
-// The interface takes and gives dates. In a lab that was paused, slow or fast, "from now on" of a program outside is
-// another moment than the lab's: its dates are read by its own clock, and answers are given in it.
+// Converts API timestamps between an external client's clock and the lab's. The two differ after the lab was paused,
+// slowed down or sped up. Timestamps in a request are interpreted by the client's clock, and those in the response are
+// converted back.
 
 #include "base/time.h"
 #include "host/http/message.h"
@@ -12,11 +13,12 @@
 
 namespace halab::alertmanager::api {
 
-/// The request with its dates in our time; the answer will be in the time of who asks, whose clock is `ahead` of ours.
+/// Returns `request` with its timestamps in lab time, and makes `responder` convert those of the response back. The
+/// client's clock is `ahead` of the lab's by this duration.
 http::Request inOurTime(http::Request request, Duration ahead, const http::Responder& responder);
 
-/// JSON with startsAt, endsAt and updatedAt of alerts and silences moved by `shift`. Labels and annotations are text
-/// and stay, as does everything that is no date.
+/// Returns `json` with the startsAt, endsAt and updatedAt of alerts and silences shifted by `shift`. Labels,
+/// annotations and values that are not timestamps stay unchanged.
 std::string moveDates(std::string_view json, Duration shift);
 
 } // namespace halab::alertmanager::api

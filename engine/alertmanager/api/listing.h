@@ -1,6 +1,6 @@
 #pragma once
 
-// Long JSON arrays, written in turns (see Answer).
+// Writes long JSON arrays in batches, one for each step of a DeferredResponse.
 
 #include "alertmanager/api/answer.h"
 #include "alertmanager/provider/alerts.h"
@@ -15,18 +15,19 @@ class ApiV2;
 
 namespace api {
 
-/// Alerts or silences that a turn writes: a few milliseconds of work.
+/// Number of alerts or silences written in one step, which takes a few milliseconds.
 inline constexpr std::size_t itemsPerTurn = 500;
 
-/// Writes a turn's items; false when there are no more.
+/// Writes the next batch of items. Returns false if there are no more.
 using WriteItems = std::function<bool(json::Writer&)>;
+/// Builds the HTTP response from the completed JSON array.
 using Finish = std::function<http::Response(std::string json)>;
 
-/// The array that `begin` starts to write, and starts again where another configuration comes meanwhile: no answer is
-/// half of one and half of the other.
+/// Returns a response with the array that the writer from `makeWriter` produces. It starts over if the configuration is
+/// reloaded meanwhile, so that no response mixes two configurations.
 Answer listInTurns(const ApiV2& api, std::function<WriteItems()> begin, Finish finish);
 
-/// The same for what `write` makes of each alert of the store, by fingerprint, resolved ones included.
+/// Lists all stored alerts with listInBatches(), including resolved ones. Calls `write` for each, in fingerprint order.
 Answer listAlerts(
     const ApiV2& api, const AlertStore& alerts, std::function<void(json::Writer&, const Alert&)> write, Finish finish);
 

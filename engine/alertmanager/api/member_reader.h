@@ -1,6 +1,6 @@
 #pragma once
 
-// What clients post to API v2, as Go's encoding/json reads it into the types of the original's generated code.
+// Decodes API v2 request bodies the way Go's encoding/json fills upstream Alertmanager's generated types.
 
 #include "alertmanager/api/answers.h"
 #include "alertmanager/api/datetime.h"
@@ -15,17 +15,17 @@
 
 namespace halab::alertmanager::api {
 
-/// Go's reading of an object, member after member; remembers the first complaint.
+/// Decodes the members of a JSON object one at a time, as Go does, and remembers the first error.
 class MemberReader {
 public:
-    /// `owner` as the complaints call the object: "Alert", "Silence" …
+    /// `structName` is the object's name in error messages, such as "Alert" or "Silence".
     MemberReader(const Traits& traits, std::string owner)
         : m_traits(traits)
         , m_owner(std::move(owner))
     {
     }
 
-    /// Whether a member is this field. What is read next is then complained about by its name.
+    /// Returns true if the JSON key `member` matches `field`. If so, errors of the following read() name this field.
     bool isAt(std::string_view member, const char* field)
     {
         if (!isField(member, field))
@@ -34,7 +34,7 @@ public:
         return true;
     }
 
-    // Null changes nothing.
+    // These decode `value` into `out`, or record an error. A JSON null leaves `out` unchanged.
 
     template <class Text> void read(const JsonValue& value, Text& out)
     {
@@ -61,7 +61,7 @@ public:
             out = value.text();
     }
 
-    /// Null empties them; several are united.
+    /// Appends the labels in `value` to `out`, so that repeated members are merged. A JSON null clears `out`.
     void read(const JsonValue& value, std::vector<model::Labels::View>& out)
     {
         if (value.isNull())
@@ -75,6 +75,7 @@ public:
         });
     }
 
+    /// Stores `message`, unless an earlier error is already stored.
     void complain(std::string why)
     {
         if (m_complaint.empty())
@@ -83,14 +84,15 @@ public:
     const std::string& complaint() const { return m_complaint; }
 
 private:
-    /// Whether there is something to read.
+    /// Returns `isOfType`. Records a type error if it is false and `value` is not null.
     bool fits(const JsonValue& value, bool isOfType, const char* type)
     {
         if (!isOfType && !value.isNull())
             complain(mismatch(value, type));
         return isOfType;
     }
-    /// Times and addresses read themselves, and so the second decoder does not know what they are to it.
+    /// Checks that a timestamp or URI is a string. These Go types have their own unmarshaler, so the error of
+    /// encoding/json v2 does not name the field.
     bool fitsOwnType(const JsonValue& value)
     {
         if (m_traits.readsJsonV2 && !value.isNull() && !value.isString())
@@ -103,7 +105,7 @@ private:
         text += m_field;
         if (member && m_traits.readsJsonV2) {
             text += '.';
-            for (const char c : *member) // as in a JSON pointer
+            for (const char c : *member) // Escaped as in a JSON pointer.
                 text += c == '~' ? "~0" : c == '/' ? "~1" : std::string(1, c);
         }
         return text + " of type " + type;
@@ -115,7 +117,7 @@ private:
     std::string m_complaint;
 };
 
-/// Refuses a body where there is no value, or where it is no JSON.
+/// Returns an error response if `body` is empty or invalid JSON, otherwise std::nullopt.
 inline std::optional<http::Response> refusalOf(const JsonBody& body, const char* name)
 {
     if (!body.complaint().empty())
@@ -125,7 +127,7 @@ inline std::optional<http::Response> refusalOf(const JsonBody& body, const char*
     return std::nullopt;
 }
 
-/// What has to be given and is not.
+/// Returns the error response for a missing required field.
 inline tl::unexpected<http::Response> missing(const std::string& path)
 {
     return tl::unexpected(validationError(requiredMissing, path + " in body is required"));

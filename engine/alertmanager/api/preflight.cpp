@@ -18,7 +18,7 @@ std::string upperCase(std::string text)
     return text;
 }
 
-/// The names of a list of header fields, each as Go spells it: Content-Type.
+/// Splits a comma-separated list of header names and returns each in Go's canonical form, such as Content-Type.
 std::vector<std::string> canonicalHeaders(std::string_view list)
 {
     std::vector<std::string> names;
@@ -37,7 +37,7 @@ std::vector<std::string> canonicalHeaders(std::string_view list)
     return names;
 }
 
-/// The answer until the library read the standard more closely.
+/// Builds the preflight response of releases before 0.33, which accept methods and header names in any case.
 http::Response earlyAnswer(const http::Request& request)
 {
     http::Response response;
@@ -61,7 +61,8 @@ http::Response earlyAnswer(const http::Request& request)
     return response;
 }
 
-/// Of a list of header fields, as browsers write it: in lower case, sorted, each once.
+/// Returns true if `list` names only allowed headers, written as browsers do: in lower case, sorted and without
+/// duplicates.
 bool areAllowed(std::string_view list)
 {
     constexpr std::array<std::string_view, 3> allowed{"accept", "content-type", "x-requested-with"};
@@ -86,6 +87,7 @@ bool areAllowed(std::string_view list)
     return true;
 }
 
+/// Builds the preflight response of 0.33 and later, which match methods and header names exactly.
 http::Response literalAnswer(const http::Request& request)
 {
     http::Response response{.status = 204,

@@ -1,6 +1,6 @@
 #pragma once
 
-// What a browser asks before it lets a page of another site ask: whether that may be (CORS).
+// Responds to CORS preflight requests, with which a browser asks whether a page from another origin may call the API.
 
 #include "alertmanager/traits.h"
 #include "host/http/message.h"
@@ -9,7 +9,7 @@
 
 namespace halab::alertmanager::api {
 
-/// Methods that pages of other sites may use, as the standard spells them.
+/// Returns true for the methods that cross-origin pages may use: GET, POST and HEAD, in upper case.
 bool isSimpleMethod(std::string_view method);
 
 bool isPreflight(const http::Request& request);

@@ -1,5 +1,7 @@
 #pragma once
 
+// Metrics about Alertmanager's HTTP requests.
+
 #include "alertmanager/traits.h"
 #include "exposition/registry.h"
 
@@ -7,7 +9,8 @@
 
 namespace halab::alertmanager::api {
 
-/// The series of alertmanager_http_request_duration_seconds for a request, as the release has it.
+/// Returns the series of alertmanager_http_request_duration_seconds for a request, with the labels that the release
+/// uses.
 exposition::Histogram& requestDuration(
     exposition::Registry& metrics, const Traits& traits, const std::string& handler, std::string method, int status);
 

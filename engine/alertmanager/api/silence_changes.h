@@ -1,6 +1,6 @@
 #pragma once
 
-// Changes of silences that clients of either API version ask for.
+// Applies the changes to silences that clients request through either API version.
 
 #include "alertmanager/api/answer.h"
 #include "alertmanager/silence/silences.h"
@@ -13,11 +13,13 @@
 
 namespace halab::alertmanager::api {
 
-/// What comes within one turn of the event loop is stored with one write, before it is answered: a write that the disk
-/// confirms takes milliseconds, however little it holds.
+/// Batches the changes that arrive in one event loop iteration, and stores them with a single write before responding.
+/// A synced write takes milliseconds, however small it is.
 class SilenceChanges {
 public:
+    /// Applies one change and returns its response.
     using Change = std::function<http::Response()>;
+    /// Builds the response for a change that could not be stored.
     using Refuse = std::function<http::Response(const Error&)>;
 
     SilenceChanges(Host& host, Silences& silences)
@@ -26,7 +28,8 @@ public:
     {
     }
 
-    /// The answer is what `change` returns, or `refuse` where it could not be stored and was taken back.
+    /// Queues `change`. The response is its result, or that of `onStoreError` if the change could not be stored and was
+    /// rolled back.
     Answer make(Change change, Refuse refuse);
 
 private:

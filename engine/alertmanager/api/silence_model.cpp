@@ -1,4 +1,4 @@
-// The body of POST /silences.
+// Parses and validates the body of POST /silences.
 
 #include "alertmanager/api/member_reader.h"
 #include "alertmanager/api/models.h"
@@ -10,7 +10,8 @@ namespace halab::alertmanager::api {
 
 namespace {
 
-/// A matcher of a silence, and what has to be given and is not: the first in alphabetical order.
+/// Parses the matcher at `index` of a silence. Sets `error` and `missingField` unless they are already set. Among
+/// several missing fields, the first in alphabetical order is reported.
 pb::Matcher readMatcher(
     const JsonValue& value, const Traits& traits, std::size_t index, std::string& complaint, std::string& missing)
 {
@@ -49,7 +50,7 @@ pb::Matcher readMatcher(
     return matcher;
 }
 
-/// A silence as it is read, and what has to be given.
+/// Parses a posted silence, and records the first error and which fields are present.
 struct SilenceReading {
     explicit SilenceReading(const Traits& knownTraits)
         : traits(knownTraits)
@@ -62,7 +63,7 @@ struct SilenceReading {
     const Traits& traits;
     pb::Silence silence;
     std::string complaint, missingOfMatcher;
-    std::map<std::string_view, bool> given; ///< by field
+    std::map<std::string_view, bool> given; ///< For each field name, whether it has a non-null value.
     std::size_t matchers = 0;
 };
 

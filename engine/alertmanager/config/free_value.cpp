@@ -17,17 +17,17 @@ json::Value scalarOf(const yaml::Node& node)
     const auto tag = yaml::tagOf(node);
     if (tag == "!!bool")
         return json::Value(yaml::toBool(node, unused).value_or(false));
-    constexpr double exactMax = 9'007'199'254'740'992; // the digits of larger whole numbers would change
+    constexpr double exactMax = 9'007'199'254'740'992; // Larger integers would lose digits in a double.
     if (tag == "!!int" && std::fabs(yaml::toNumber(node, unused).value_or(0)) >= exactMax)
         return json::Value(node.scalar);
     if (tag == "!!int" || tag == "!!float")
         return json::Value(yaml::toNumber(node, unused).value_or(0));
-    return tag == "!!null" ? json::Value() : json::Value(node.scalar); // times, too, stay texts
+    return tag == "!!null" ? json::Value() : json::Value(node.scalar); // Timestamps also remain strings.
 }
 
 std::string numberText(double number)
 {
-    constexpr double exactMax = 9'007'199'254'740'992; // whole numbers up to here are written out
+    constexpr double exactMax = 9'007'199'254'740'992; // Integers up to this are printed without an exponent.
     if (std::floor(number) == number && std::fabs(number) <= exactMax)
         return std::to_string(static_cast<long long>(number));
     return goFormatG(number);
@@ -70,7 +70,7 @@ json::Value freeValueOf(const yaml::Node& node)
     }
     if (node.kind != yaml::Node::Kind::Map)
         return free_value::scalarOf(node);
-    std::map<std::string, json::Value> sorted; // of a key that comes twice the last counts
+    std::map<std::string, json::Value> sorted; // The last of duplicate keys wins.
     for (const auto& [key, value] : node.members)
         sorted.insert_or_assign(std::string(key.text()), freeValueOf(value));
     return json::Value(json::Value::Object(sorted.begin(), sorted.end()));

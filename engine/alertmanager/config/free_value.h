@@ -1,6 +1,7 @@
 #pragma once
 
-// Settings that may have any shape: a webhook's payload, the details of PagerDuty, the fields of Jira.
+// Converts and prints free-form settings, which have no schema: a webhook's payload, PagerDuty's details and Jira's
+// fields.
 // Source: Go's yaml.v2, decoding into interface {}.
 
 #include "base/json.h"
@@ -10,13 +11,13 @@
 
 namespace halab::alertmanager {
 
-/// What stands there, with the types that the texts read as: `5` is a number, `yes` is true. Keys are texts.
+/// Converts `node` to JSON with YAML's implicit types: `5` is a number, `yes` is true. Keys are always strings.
 json::Value freeValueOf(const yaml::Node& node);
 
-/// As Go's encoding/json writes it.
+/// Writes `value` as Go's encoding/json does.
 void writeFreeValue(json::Writer& writer, const json::Value& value);
 
-/// Appends it after "key:", whose column is `indent`, with a line end.
+/// Appends `value` as YAML, with a final newline. `out` must end with a "key:" that starts in column `indent`.
 void printFreeValue(std::string& out, const json::Value& value, int indent);
 
 } // namespace halab::alertmanager

@@ -1,4 +1,4 @@
-// What a URL of the configuration has to be.
+// Validates URLs in the configuration.
 
 #include "alertmanager/config/schema.h"
 #include "base/gotext.h"

@@ -1,4 +1,4 @@
-// Tables of the HTTP clients that all integrations share, and of TLS.
+// Schemas of the http_config and tls_config blocks that all integrations share.
 // Source: prometheus/common config/http_config.go, 0.39 (Alertmanager 0.25) and 0.69 (0.33).
 
 #include "alertmanager/config/schema.h"
@@ -15,9 +15,10 @@ namespace halab::alertmanager {
 
 namespace http_schema {
 
+/// A validation error message, or std::nullopt if the settings are valid.
 using Complaint = std::optional<std::string>;
 
-/// Keys that exclude each other: at most one of them may be set.
+/// Returns true if more than one of the mutually exclusive `keys` is set.
 bool areSeveralSet(const Settings& settings, std::initializer_list<const char*> keys)
 {
     return std::ranges::count_if(keys, [&](const char* key) { return settings.isSet(key); }) > 1;
@@ -105,7 +106,7 @@ Complaint checkAuthorization(Settings& http)
     return std::nullopt;
 }
 
-/// bearer_token is the old spelling of authorization.
+/// Replaces the legacy bearer_token and bearer_token_file with the equivalent authorization block.
 void moveBearerToken(Settings& http, const Traits& traits)
 {
     auto& token = http.find("bearer_token")->value;
@@ -130,7 +131,7 @@ Complaint checkBasicAuth(const Settings& basic)
     return {};
 }
 
-/// Who asks for a token shows a secret, or since 0.33 a signature.
+/// Validates the credentials for requesting a token: a client secret, or since 0.33 a key that signs a JWT.
 Complaint checkOauth2Secret(const Settings& oauth2)
 {
     static constexpr std::string_view signedGrant = "urn:ietf:params:oauth:grant-type:jwt-bearer";
@@ -167,7 +168,7 @@ Complaint checkOauth2(const Settings& oauth2)
     return {};
 }
 
-/// Headers that are the client's own business.
+/// Rejects http_headers that the HTTP client sets itself.
 Complaint checkHeaders(const Settings& http)
 {
     static constexpr std::array<std::string_view, 18> reserved{"Authorization", "Host", "Content-Encoding",
@@ -208,7 +209,7 @@ Complaint checkHttp(Settings& http, const Traits& traits)
     return complaint ? complaint : checkHeaders(http);
 }
 
-/// Since 0.28: texts and files exclude each other, and a certificate needs its key.
+/// Validates a tls_config. Since 0.28, inline values and files are mutually exclusive, and a certificate needs its key.
 Complaint checkTls(Settings& tls, const Traits&)
 {
     if (!tls.knows("ca"))

@@ -1,4 +1,4 @@
-// The table of pagerduty_configs.
+// The schema of pagerduty_configs.
 
 #include "alertmanager/config/schema_receivers.h"
 
@@ -21,7 +21,7 @@ const Schema& pagerdutyImage()
     return schema;
 }
 
-/// What is told beside the summary unless it is written otherwise: texts, since 0.30 the alerts themselves.
+/// Adds the default entries that `details` does not define. They list the alerts as text, or since 0.30 as JSON.
 void addDetails(SettingValue& details, const Traits& traits)
 {
     using Presets = std::map<std::string, std::string>;

@@ -1,4 +1,4 @@
-// The table of slack_configs.
+// The schema of slack_configs.
 
 #include "alertmanager/config/schema_receivers.h"
 
@@ -21,7 +21,7 @@ Complaint checkSlackAction(Settings& settings, const Traits&)
         return "missing type in Slack action configuration";
     if (!settings.isSet("text"))
         return "missing text in Slack action configuration";
-    if (settings.isSet("url")) { // a link; the keys of a message action have no meaning
+    if (settings.isSet("url")) { // A link button ignores the keys of a message action.
         for (const auto* key : {"name", "value", "confirm"})
             settings.find(key)->value = {};
         return {};
@@ -57,7 +57,7 @@ Complaint checkSlack(Settings& s, const Traits&)
     const bool hasUrl = s.isSet("api_url") || s.isSet("api_url_file");
     if (hasUrl && (s.isSet("app_token") || s.isSet("app_token_file")))
         return "at most one of api_url/api_url_file & app_token/app_token_file must be configured";
-    // 0.33 falls over it where there is no api_url.
+    // The real 0.33 crashes here if api_url is not set.
     if (s.boolean("update_message") && s.text("api_url") != "https://slack.com/api/chat.postMessage")
         return "update_message can only be used with bot tokens. api_url must be set to "
                "https://slack.com/api/chat.postMessage";

@@ -8,7 +8,7 @@ namespace halab::alertmanager::api {
 
 JsonBody::JsonBody(std::string_view body, const Traits& traits)
 {
-    constexpr std::size_t bytesOfValue = 16; // about, in an alert
+    constexpr std::size_t bytesOfValue = 16; // A rough average for alerts.
     m_values.reserve(body.size() / bytesOfValue + 1);
     if (const auto read = readJson(body, traits.readsJsonV2, *this); !read)
         m_complaint = read.error().message;

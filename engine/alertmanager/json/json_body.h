@@ -1,7 +1,7 @@
 #pragma once
 
-// A body as Go's decoder reads it: checked and taken apart in one pass. What it holds lies in one list, and most texts
-// stay where they came, so that 64 posted alerts cost a handful of allocations.
+// Validates and parses a JSON request body in one pass, as Go's decoder does. All values are stored in one flat vector,
+// and most strings point into the body, so 64 posted alerts cost only a few allocations.
 
 #include "alertmanager/traits.h"
 
@@ -13,7 +13,8 @@
 
 namespace halab::alertmanager::api {
 
-/// A value. What an array or an object holds stands right behind it in the list: of a member its name, then its value.
+/// A value in a JsonBody's flat vector. The children of an array or object directly follow it; a member is stored as
+/// its name, then its value.
 class JsonValue {
 public:
     enum class Kind : std::uint8_t { Null, Boolean, Number, String, Array, Object };
@@ -25,20 +26,21 @@ public:
     bool isString() const { return m_kind == Kind::String; }
     bool isArray() const { return m_kind == Kind::Array; }
     bool isObject() const { return m_kind == Kind::Object; }
-    /// Of a string what it means, "" for everything else.
+    /// Returns the decoded text of a string, or an empty string for other kinds.
     std::string_view text() const { return isString() ? m_text : std::string_view(); }
-    /// Of everything but a string as it was written.
+    /// Returns the JSON source text of a value that is not a string.
     std::string_view written() const { return m_text; }
     bool boolOr(bool otherwise) const { return isBoolean() ? m_text == "true" : otherwise; }
 
-    /// Calls `use` with each element of an array; none where this is something else.
+    /// Calls `visit` with each element of an array. Does nothing for other kinds.
     template <class Use> void eachItem(Use use) const
     {
         if (isArray())
             for (const auto* item = this + 1; item != this + m_size; item += item->m_size)
                 use(*item);
     }
-    /// Calls `use` with name and value of each member of an object, in their order, also where a name comes twice.
+    /// Calls `visit` with the name and value of each member of an object, in source order and including duplicate
+    /// names.
     template <class Use> void eachMember(Use use) const
     {
         if (isObject())
@@ -50,42 +52,43 @@ private:
     friend class JsonBody;
 
     Kind m_kind = Kind::Null;
-    std::uint32_t m_size = 1; ///< with all that it holds
+    std::uint32_t m_size = 1; ///< Number of vector entries that this value and its descendants occupy.
     std::string_view m_text;
 };
 
-/// The first value of a body; what follows it is not looked at. The body has to outlive this.
+/// Parses the first JSON value of a body and ignores anything after it. The body must outlive this object.
 class JsonBody {
 public:
     JsonBody(std::string_view body, const Traits& traits);
     JsonBody(const JsonBody&) = delete;
     JsonBody& operator=(const JsonBody&) = delete;
 
-    /// In the words of the release's decoder: `unexpected EOF`, `invalid character 'x' looking for beginning of value`.
-    /// Empty where nothing is wrong.
+    /// Returns the parse error as the release's decoder words it (`unexpected EOF`, `invalid character 'x' looking for
+    /// beginning of value`), or an empty string if there is none.
     const std::string& complaint() const { return m_complaint; }
-    /// Whether there is nothing but blanks.
+    /// Returns true if the body contains only whitespace.
     bool isEmpty() const { return m_values.empty(); }
     const JsonValue& value() const { return m_values.front(); }
 
-    // For who reads the text, in its order.
+    // The parser calls these in source order.
 
-    /// Where a value begins that `end` will complete.
+    /// Starts a value and returns its index, which must be passed to endValue().
     std::size_t begin();
     void end(std::size_t value, JsonValue::Kind kind, std::string_view written);
-    /// A string, as it was written without its quotes.
+    /// Adds a string. `rawText` is its source text without the quotes; `isPlain` means that it needs no decoding.
     void add(std::string_view written, bool isPlain);
 
 private:
     std::vector<JsonValue> m_values;
-    std::deque<std::string> m_texts; ///< those that are not what was written
+    std::deque<std::string> m_texts; ///< Storage for the strings that differ from their source text.
     std::string m_complaint;
 };
 
-/// Go's decoder takes a member for a field whatever the case of its letters; U+017F is an s and U+212A a k.
+/// Returns true if the JSON key `member` matches `field`, ignoring case as Go's decoder does: U+017F counts as s, and
+/// U+212A as k.
 bool isField(std::string_view member, std::string_view field);
 
-/// What Go's complaints call a value: "string", "number", "bool", "array", "object".
+/// Returns the name that Go's errors use for the kind of `value`: "string", "number", "bool", "array" or "object".
 std::string goKind(const JsonValue& value);
 
 } // namespace halab::alertmanager::api

@@ -11,6 +11,7 @@ namespace halab::alertmanager {
 
 namespace http_settings {
 
+/// Returns the setting `key` together with its alternative, `key`_file.
 outbound::Text text(const Settings& settings, const std::string& key)
 {
     return {settings.text(key), settings.text(key + "_file")};
@@ -72,6 +73,7 @@ constexpr std::string_view signedGrantType = "urn:ietf:params:oauth:grant-type:j
 
 bool isSigned(const Settings& oauth2) { return oauth2.text("grant_type") == signedGrantType; }
 
+/// Returns the error about the missing secret manager if `block` sets `key`, otherwise an empty string.
 std::string cannotUse(const Settings* block, const char* key, const char* what)
 {
     return block && block->isSet(key) ? std::string("unable to use ") + what + ": cannot use secret ref without manager"

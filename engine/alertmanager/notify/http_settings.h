@@ -1,6 +1,6 @@
 #pragma once
 
-// The blocks http_config and tls_config as the values that requests are sent with.
+// Converts http_config and tls_config blocks into the configuration of the outbound HTTP client.
 
 #include "alertmanager/config/settings.h"
 #include "host/outbound/client_config.h"
@@ -11,19 +11,21 @@
 
 namespace halab::alertmanager {
 
-/// `settings`: an http_config; nullptr = nothing special.
+/// Converts an http_config block. Returns the defaults if `settings` is nullptr.
 outbound::ClientConfig clientConfig(const Settings* settings);
 
-/// Where its oauth2 wants a signed statement instead of a secret.
+/// Returns the JWT bearer grant of an http_config's oauth2 block, or std::nullopt if it does not use that grant type.
 std::optional<outbound::SignedGrant> signedGrant(const Settings* settings);
 
-/// Secrets that only a keeper of secrets knows (`password_ref`): Alertmanager has none, and says so when the receiver
-/// is made: `unable to use password: cannot use secret ref without manager`. Empty where nothing is wrong.
+/// Returns the error for an http_config that refers to a secret manager (`password_ref`), or an empty string.
+/// Alertmanager has no secret manager, and reports this when it creates the receiver: `unable to use password: cannot
+/// use secret ref without manager`.
 std::string referenceComplaint(const Settings& settings);
-/// The same for the way to a token, which is noticed when a message is to be sent.
+/// Returns the same error as secretRefError() for the tls_config of the oauth2 block. That one is only detected when a
+/// notification is sent.
 std::string tokenReferenceComplaint(const Settings* settings);
 
-/// `settings`: a tls_config.
+/// Converts a tls_config block.
 outbound::TlsConfig tlsConfig(const Settings& settings);
 
 } // namespace halab::alertmanager

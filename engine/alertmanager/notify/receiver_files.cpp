@@ -11,12 +11,12 @@ namespace halab::alertmanager {
 
 namespace receiver_files {
 
-/// Tokens that are read once, when the receiver is made.
+/// A token whose file is read once, when the receiver is created.
 struct EarlyToken {
     std::string_view integration;
     const char* key;
     const char* fileKey;
-    bool namesFile; ///< the complaint does: `could not read F: …`
+    bool namesFile; ///< Whether the error message includes the path: `could not read F: …`.
 };
 constexpr std::array<EarlyToken, 3> earlyTokens{{
     {"incidentio", "alert_source_token", "alert_source_token_file", false},
@@ -24,7 +24,7 @@ constexpr std::array<EarlyToken, 3> earlyTokens{{
     {"rocketchat", "token_id", "token_id_file", true},
 }};
 
-/// The first complaint about an integration; "" where there is none.
+/// Returns the first error in an integration's files and secret references, or an empty string.
 std::string complaintAbout(const Disk& disk, const IntegrationConfig& integration, const Traits& traits)
 {
     const auto& settings = integration.settings;

@@ -9,7 +9,7 @@ namespace halab::alertmanager {
 Annotations renderRouteLabels(
     const Templates& templates, const MessageContext& context, const Alerts& alerts, Time now, Tracer* log)
 {
-    constexpr int referenceDepthMax = 20; // labels that ask for each other in a row
+    constexpr int referenceDepthMax = 20; // Longest chain of labels that refer to each other.
     const auto data = templateData(context, alerts, now, templates.traits());
     std::map<std::string, Result<std::string>> known;
     int depth = 0;
@@ -21,7 +21,7 @@ Annotations renderRouteLabels(
         if (depth == referenceDepthMax)
             return fail(ErrorKind::Limit,
                 "route labels refer to each other more than " + std::to_string(referenceDepthMax) + " deep");
-        // Whoever asks for it while it is being rendered gets this.
+        // A label that refers back to this one while it is being rendered gets this error.
         const auto [entry, isNew] = known.try_emplace(
             name, fail(ErrorKind::InvalidInput, "route label " + goQuote(name) + " refers to itself"));
         if (isNew) {

@@ -8,7 +8,7 @@
 
 namespace halab::alertmanager {
 
-/// Renders context.routeLabels, which hold the templates. One that fails is left out, and `log` hears of it.
+/// Renders the templates in context.routeLabels. A label that fails is omitted, and logged unless `log` is nullptr.
 Annotations renderRouteLabels(
     const Templates& templates, const MessageContext& context, const Alerts& alerts, Time now, Tracer* log);
 

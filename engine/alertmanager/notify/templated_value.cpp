@@ -11,9 +11,9 @@ namespace halab::alertmanager {
 
 namespace templated_value {
 
-/// A text may give a list of templates that give lists. The original goes on for ever.
+/// Recursion limit: a template can expand to a list of templates that expand to lists. Upstream has no limit.
 constexpr int depthMax = 100;
-/// Templates of one value. What an alert says may be a template, and hold itself twice.
+/// Maximum number of templates rendered for one value. An alert's text can be a template that contains itself twice.
 constexpr int templatesMax = 500;
 
 json::Value rendered(const json::Value& value, Rendering& rendering, int depth, int& left);

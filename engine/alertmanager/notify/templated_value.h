@@ -1,6 +1,6 @@
 #pragma once
 
-// Settings of any shape whose texts are templates: a webhook's payload, the details of PagerDuty, the fields of Jira.
+// Renders free-form settings whose strings are templates: a webhook's payload, PagerDuty's details and Jira's fields.
 // Source: Alertmanager 0.33 template/template.go (DeepCopyWithTemplate).
 
 #include "alertmanager/notify/rendering.h"
@@ -8,8 +8,9 @@
 
 namespace halab::alertmanager {
 
-/// Every text is rendered, names of members, too. What a rendered text reads as in YAML it becomes: a number, a list, a
-/// map, whose texts are templates again; an empty one becomes null. Errors are the rendering's.
+/// Renders every string in `value`, including member names. A rendered value is parsed as YAML, so it can become a
+/// number, or a list or map whose strings are rendered in turn. An empty one becomes null. Errors are recorded in
+/// `rendering`.
 json::Value renderValue(const json::Value& value, Rendering& rendering);
 
 } // namespace halab::alertmanager

@@ -7,7 +7,7 @@ namespace halab::alertmanager {
 
 namespace tls_words {
 
-/// `unable to VERB specified client cert (CERT) & key (KEY): REASON`
+/// The parts of the error `unable to VERB specified client cert (CERT) & key (KEY): REASON`.
 struct PairComplaint {
     std::string_view verb, cert, key, reason;
 };

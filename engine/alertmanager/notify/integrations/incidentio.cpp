@@ -1,4 +1,5 @@
-// The webhook's body for incident.io, with its token. Source: Alertmanager 0.33 notify/incidentio.
+// The incident.io integration: sends the webhook payload with a bearer token. Source: Alertmanager 0.33
+// notify/incidentio.
 
 #include "alertmanager/notify/http_notifier.h"
 #include "alertmanager/notify/integrations/integrations.h"
@@ -31,7 +32,7 @@ private:
         return std::nullopt;
     }
 
-    /// What is larger than the service takes shrinks to its first alert.
+    /// Builds the request body. If it exceeds the service's size limit, only the first alert is included.
     std::string bodyOf(const Attempt& attempt) const
     {
         constexpr std::size_t bodyMax = 512 * 1024;
@@ -59,7 +60,7 @@ private:
         return check(response.status, details(response.body), {429});
     }
 
-    /// `MESSAGE: ERROR: FIRST, SECOND`, of what the answer has.
+    /// Formats an error response as `MESSAGE: ERROR: FIRST, SECOND`, omitting the parts that it lacks.
     static std::string details(const std::string& body)
     {
         const auto json = json::parse(body);

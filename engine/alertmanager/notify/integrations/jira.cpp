@@ -1,5 +1,5 @@
-// An issue of Jira for each group: looked for by a label, then created or changed, and moved on when its state is to
-// follow the alerts. Source: Alertmanager 0.33 notify/jira.
+// The Jira integration keeps one issue per alert group. It searches for the issue by label, creates or updates it, and
+// transitions it when the alerts fire or resolve. Source: Alertmanager 0.33 notify/jira.
 
 #include "alertmanager/config/free_value.h"
 #include "alertmanager/notify/http_notifier.h"
@@ -23,13 +23,14 @@ public:
     using HttpNotifier::HttpNotifier;
 
 private:
-    /// What is awaited; each step follows from the answer to the one before.
+    /// The request whose response is awaited. Each response determines the next request.
     enum class Step { Search, Write, ListTransitions, Move };
+    /// The state of one notification attempt across its requests.
     struct Progress {
         Step step = Step::Search;
-        std::string issue = {}; ///< the key of the one that was found
-        std::optional<bool> isDone = {}; ///< its state, where it has one
-        std::string transition = {}; ///< where it goes
+        std::string issue = {}; ///< Key of the issue that the search found; empty if it found none.
+        std::optional<bool> isDone = {}; ///< Whether that issue's status is done; std::nullopt if it has no status.
+        std::string transition = {}; ///< Name of the transition to apply to the issue.
     };
     using Members = std::map<std::string, json::Value>;
 
@@ -62,13 +63,14 @@ private:
 
     static std::string labelOf(const Attempt& attempt) { return "ALERT{" + sha256Hex(attempt.context.groupKey) + "}"; }
 
-    /// What fires may take up an issue that was done not long ago.
+    /// Builds the JQL query for the group's issue. A firing group can also match a recently resolved issue, to reopen
+    /// it.
     std::string query(const Attempt& attempt, const std::string& project) const
     {
         std::string text;
         if (settings().isSet("wont_fix_resolution")) {
             const auto others = "resolution != " + goQuote(settings().text("wont_fix_resolution"));
-            // Jira finds no open issue so: each message makes another one.
+            // The query of 0.28 matches no open issue, so each notification creates a new one.
             text = isFirst() ? others + " and " : "(resolution is EMPTY or " + others + ") and ";
         }
         const auto minutes = std::chrono::duration_cast<std::chrono::minutes>(settings().duration("reopen_duration"));
@@ -80,7 +82,8 @@ private:
             " order by status ASC,resolutiondate DESC";
     }
 
-    /// As 0.28, which brought the integration. 0.25 has none, and sends as the newest.
+    /// Returns true when emulating 0.28, which introduced the integration. 0.25 lacks it, and behaves like the newest
+    /// release here.
     bool isFirst() const { return traits().knows(v0_28) && !traits().knows(v0_33); }
 
     std::string urlOf(const std::string& path) const
@@ -89,7 +92,7 @@ private:
         return urlWith(base, (base.ends_with('/') ? "" : "/") + path);
     }
 
-    /// Jira's cloud has a search of its own.
+    /// Returns the URL of the search endpoint, which is different in Jira Cloud.
     std::string searchUrl() const
     {
         const auto type = settings().text("api_type");
@@ -132,7 +135,7 @@ private:
         return {};
     }
 
-    /// Unlike the other integrations this one does not try again.
+    /// Handles a request that got no response. Unlike the other integrations, Jira does not retry.
     Answer judgeSilence(const Attempt& attempt, const Error& error) const override
     {
         return refuse(told(attempt, error.message));
@@ -177,7 +180,7 @@ private:
         return {};
     }
 
-    /// A template's text, with the original's name for it in errors.
+    /// Renders the template `source`. Errors start with `name`, which is upstream's name for the field.
     static Result<std::string> part(Rendering& rendering, const std::string& source, const std::string& name)
     {
         auto text = rendering.text(source);
@@ -186,14 +189,14 @@ private:
         return text;
     }
 
-    /// `summary` and `description` are texts, or since 0.30 blocks.
+    /// Returns the template of `summary` or `description`. These settings are strings, or since 0.30 blocks.
     std::string sourceOf(const char* key) const
     {
         const auto* block = settings().block(key);
         return block ? block->text("template") : settings().text(key);
     }
 
-    /// Whether an issue that exists gets it anew.
+    /// Returns true if the issue already exists and the field `key` has `enable_update: false`.
     bool isKept(Attempt& attempt, const char* key) const
     {
         const auto* block = settings().block(key);
@@ -246,7 +249,7 @@ private:
         return std::move(shorter.text);
     }
 
-    /// The third version of the API takes a document in JSON, the others take a text.
+    /// Adds the description to `fields`: a JSON document for API v3, plain text for the other versions.
     Status addDescription(Attempt& attempt, Members& fields) const
     {
         const auto rendered = part(attempt.rendering, sourceOf("description"), "description");
@@ -285,7 +288,7 @@ private:
         return {};
     }
 
-    /// The issue is there; its state may have to follow the alerts.
+    /// Called when the issue has been created or updated. Requests its transitions if it must be reopened or resolved.
     Answer written(Attempt& attempt)
     {
         auto& issue = progress(attempt);

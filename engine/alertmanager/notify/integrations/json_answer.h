@@ -1,6 +1,6 @@
 #pragma once
 
-// What a service answers, read as Go's json.Unmarshal reads it.
+// Parses a service's response body as Go's json.Unmarshal does.
 
 #include "alertmanager/json/json_syntax.h"
 #include "alertmanager/notify/setting_values.h"
@@ -10,7 +10,8 @@
 
 namespace halab::alertmanager {
 
-/// Errors in Go's words: `unexpected end of JSON input`, `invalid character 'x' looking for beginning of value`.
+/// Parses `body`. Errors have Go's wording: `unexpected end of JSON input`, `invalid character 'x' looking for
+/// beginning of value`.
 inline Result<json::Value> jsonAnswer(const std::string& body)
 {
     if (trimSpace(body).empty())

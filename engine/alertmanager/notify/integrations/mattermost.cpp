@@ -1,4 +1,4 @@
-// A message for a webhook of Mattermost. Source: Alertmanager 0.33 notify/mattermost.
+// The Mattermost integration: posts a message to an incoming webhook. Source: Alertmanager 0.33 notify/mattermost.
 
 #include "alertmanager/notify/http_notifier.h"
 #include "alertmanager/notify/integrations/integrations.h"
@@ -38,7 +38,7 @@ private:
         json.key("attachments").beginArray();
         for (const auto& attachment : attachments)
             writeAttachment(rendering, json, attachment);
-        if (attachments.empty()) // its keys stand beside the others
+        if (attachments.empty()) // The attachment's keys are then at the top level.
             writeAttachment(rendering, json, settings());
         json.endArray();
         fieldUnlessEmpty(json, "type", text("type"));
@@ -89,7 +89,7 @@ private:
         json.endObject();
     }
 
-    /// What the service would refuse is taken back to what it takes.
+    /// Writes the priority block. Values that Mattermost would reject are replaced by valid ones, with a warning.
     void writePriority(Attempt& attempt, json::Writer& json) const
     {
         const auto* block = settings().block("priority");

@@ -1,4 +1,5 @@
-// A message into a channel of Rocket.Chat, by its API. Source: Alertmanager 0.33 notify/rocketchat.
+// The Rocket.Chat integration: posts a message to a channel through the API. Source: Alertmanager 0.33
+// notify/rocketchat.
 
 #include "alertmanager/notify/http_notifier.h"
 #include "alertmanager/notify/integrations/integrations.h"
@@ -43,7 +44,8 @@ private:
         return std::nullopt;
     }
 
-    /// What stands in a file has a line end.
+    /// Returns the secret `text`, trimmed if it came from a file rather than from `key`, because files end with a
+    /// newline.
     std::string keyText(const std::string& text, const char* key) const
     {
         return settings().isSet(key) ? text : trimSpace(text);
@@ -90,7 +92,7 @@ private:
         json.endArray();
     }
 
-    /// Buttons: the service has no other kind.
+    /// Writes the actions as buttons, the only kind that Rocket.Chat has.
     void writeActions(Rendering& rendering, json::Writer& json)
     {
         const auto& actions = blockList(settings(), "actions");

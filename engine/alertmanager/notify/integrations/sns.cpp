@@ -1,6 +1,6 @@
-// Amazon's Simple Notification Service: a form, signed with the receiver's keys. Where the original would look for keys
-// elsewhere (its environment, a profile, a role), nothing is sent, and the decision says so. What Amazon's library
-// repeats by itself within an attempt is repeated by the next attempt here.
+// The Amazon SNS integration: posts a form that is signed with the receiver's keys. If upstream would look for keys
+// elsewhere (the environment, a profile, a role), nothing is sent and the decision says why. Retries that the AWS SDK
+// makes within one attempt are left to the next attempt here.
 
 #include "alertmanager/notify/http_notifier.h"
 #include "alertmanager/notify/integrations/integrations.h"
@@ -16,11 +16,12 @@ namespace halab::alertmanager {
 namespace {
 
 constexpr std::size_t snsBytesMax = 256 * 1024;
-constexpr std::size_t snsShortBytesMax = 1600; ///< to a phone
+constexpr std::size_t snsShortBytesMax = 1600; ///< Limit for messages to a phone number.
 
 constexpr char unreadableMessage[] = "failed to unmarshal error message";
 
-/// What stands between <Message> and its end. Of another answer Amazon's library says no more than this.
+/// Returns the content of the <Message> element. Like the AWS SDK, returns unmarshalErrorText for XML without one, and
+/// an empty string if `xml` has no tags.
 std::string messageIn(const std::string& xml)
 {
     constexpr std::string_view opening = "<Message>";
@@ -57,7 +58,7 @@ private:
         const auto url = addressOf(render(attempt, "api_url"));
         if (!url)
             return refuse(url.error().message, true);
-        // A stand-in in a lab asks for no keys.
+        // A lab's stand-in needs no keys.
         if (keys.access.empty() && !speaksPlainly(host().network(), {url->host, url->portOrDefault()}))
             return refuse("sns needs sigv4.access_key and sigv4.secret_key here: keys of the environment, of a profile "
                           "or a role are not looked for");
@@ -79,7 +80,7 @@ private:
         const auto message = messageIn(response.body);
         if (!traits().usesAwsSdkV2 || response.status / 100 == 2)
             return check(response.status, message);
-        if (message == unreadableMessage) // for version 2 of Amazon's library that is no answer
+        if (message == unreadableMessage) // AWS SDK v2 treats this as a failure to get a response.
             return refuse(
                 "operation error SNS: Publish, https response error StatusCode: " + std::to_string(response.status) +
                     ", RequestID: , error while deserializing xml error response: XML syntax error",
@@ -87,7 +88,8 @@ private:
         return check(response.status, message.empty() ? "UnknownError" : message);
     }
 
-    /// Later releases name the setting whose template fails; the older ones send what is left.
+    /// Renders the setting `key`. If its template fails, newer releases report the setting's name, and older ones send
+    /// the rest.
     std::string render(Attempt& attempt, const std::string& key)
     {
         auto text = attempt.rendering.text(settings().text(key));
@@ -134,6 +136,7 @@ private:
         return body;
     }
 
+    /// Returns the request URL for the `configured` api_url, or for the region's endpoint if it is empty.
     Result<Url> addressOf(const std::string& configured) const
     {
         const auto place = snsPlace(settings());
@@ -166,8 +169,9 @@ private:
         return message;
     }
 
-    bool m_isRoleTold = false; ///< that a role or a profile is not used
-    std::optional<std::string> m_failed; ///< the first template that did, of the attempt that is being built
+    /// Set by the first attempt, so that the warning about an ignored role or profile is logged only once.
+    bool m_isRoleTold = false;
+    std::optional<std::string> m_failed; ///< The first template error of the attempt that is being built.
 };
 
 } // namespace

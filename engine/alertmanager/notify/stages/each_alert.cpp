@@ -48,7 +48,7 @@ void EachAlert::goOnLater()
     m_turn = m_host.clock().after({}, [this] {
         if (visitSome())
             return goOnLater();
-        const auto next = std::move(m_next); // it may destroy this
+        const auto next = std::move(m_next); // The callback may destroy this object.
         next(m_finish(m_alerts));
     });
 }

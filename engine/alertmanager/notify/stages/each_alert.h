@@ -8,21 +8,23 @@
 
 namespace halab::alertmanager {
 
-/// What a stage does with each alert of a flush. A large group is gone through in turns, between which the node has
-/// time for everything else; a small one at once.
+/// Runs a pipeline stage's work on each alert of a flush. A small group is processed at once. A large one is processed
+/// in batches, so that the event loop can run in between.
 class EachAlert : public StageRun {
 public:
     using Visit = std::function<void(const AlertPtr&)>;
+    /// Computes the stage's outcome after all alerts have been visited.
     using Finish = std::function<StageOutcome(const Alerts&)>;
 
-    /// As Stage::start() returns it.
+    /// Starts visiting `alerts`. Like Stage::start(), returns the pending run, or nullptr if `next` has already been
+    /// called.
     static std::unique_ptr<StageRun> start(Host& host, Alerts alerts, Visit visit, Finish finish, Stage::Next next);
 
     StageOutcome interrupt(Interruption why) override;
 
 private:
     EachAlert(Host& host, Alerts alerts, Visit visit, Finish finish, Stage::Next next);
-    /// False when all alerts have been visited.
+    /// Visits the next batch. Returns true if alerts remain.
     bool visitSome();
     void goOnLater();
 

@@ -5,8 +5,8 @@
 
 namespace halab::alertmanager {
 
-/// Goes on with copies in which the alerts that fire when the flush begins have no end, so that none of them turns
-/// resolved on the way (Alertmanager 0.25, aggrGroup.flush).
+/// Passes on copies of the alerts, with the end time cleared for those that are firing when the flush begins. This
+/// keeps them from resolving later in the pipeline (Alertmanager 0.25, aggrGroup.flush).
 class FreezeStage : public Stage {
 public:
     explicit FreezeStage(Host& host)
