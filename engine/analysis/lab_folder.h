@@ -7,11 +7,12 @@
 
 namespace halab::deploy {
 
-/// `folder` holds lab.yaml. Errors are the loader's, with file, line and column.
+/// Reads the lab in `folder`, which contains lab.yaml. Errors come from the lab loader and include file, line and
+/// column.
 Result<Deployment> readLabFolder(const Disk& disk, const std::string& folder);
 
-/// Whether its intervals are those of a class: an exercise's, or the workshop's. Those of a cluster from somebody's own
-/// files are what somebody wanted.
+/// Returns true if the intervals were chosen for teaching, as in an exercise or the workshop. Returns false for a
+/// cluster made from a user's own files, whose intervals are the user's choice.
 bool hasLabTimings(const lab::Exercise& exercise);
 
 } // namespace halab::deploy

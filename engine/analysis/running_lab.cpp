@@ -21,9 +21,10 @@ using yaml::Node;
 
 /// A value that a timing has changed.
 struct Change {
-    std::string path; ///< "route.group_wait", as timings name it
+    std::string path; ///< The path as timings write it, such as "route.group_wait".
+    /// The value that the timing set.
     std::string timed;
-    std::string written; ///< empty = the author's file has no such key
+    std::string written; ///< The author's value; empty if the author's file has no such key.
 };
 
 void compare(const Node& timed, const Node* written, const std::string& path, std::vector<Change>& out)
@@ -40,7 +41,7 @@ void compare(const Node& timed, const Node* written, const std::string& path, st
             compare(member.value, written->find(member.key.scalar), below(member.key.scalar), out);
 }
 
-/// What stands at a path, and its key, if it has one.
+/// Returns the value at the dotted `path` and the last map key on that path. Either can be nullptr.
 std::pair<const Node*, const Node*> find(const Node& root, std::string_view path)
 {
     const Node* value = &root;
@@ -60,7 +61,8 @@ std::pair<const Node*, const Node*> find(const Node& root, std::string_view path
     return {value, key};
 }
 
-/// A timing puts a key that is missing in front of all others of its map, into a line of its own.
+/// Removes the line `member` that starts at `key`. A timing inserts a missing key on its own line, before the other
+/// keys of its map. Returns `text` unchanged if it does not have that form.
 std::string withoutLine(const std::string& text, const Node& key, const std::string& member)
 {
     std::size_t begin = 0;
@@ -72,7 +74,8 @@ std::string withoutLine(const std::string& text, const Node& key, const std::str
     return isIt ? text.substr(0, at) + text.substr(at + member.size() + 1 + indent.size()) : text;
 }
 
-/// The node of that name, or one that has joined since like one of its kind.
+/// Returns the entry of `nodes` with the name of `node`. For a node that was added later, returns the first one of the
+/// same kind, or nullptr.
 const NodeSpec* originOf(const std::vector<NodeSpec>& nodes, const NodeSpec& node)
 {
     const auto named = std::ranges::find(nodes, node.name, &NodeSpec::name);
@@ -82,6 +85,7 @@ const NodeSpec* originOf(const std::vector<NodeSpec>& nodes, const NodeSpec& nod
 
 std::string nameOf(const std::string& argument) { return argument.substr(0, argument.find('=')); }
 
+/// Removes from `arguments` the flags that the timing set, and restores those that it replaced.
 void takeBackFlags(std::vector<std::string>& now, const NodeSpec& written, const NodeSpec& timed)
 {
     const auto has = [](const std::vector<std::string>& all, const std::string& one) {
@@ -96,6 +100,7 @@ void takeBackFlags(std::vector<std::string>& now, const NodeSpec& written, const
     }
 }
 
+/// Loads the nodes of the lab folder that consists of `files`, and sets `site` to the lab's site.
 Result<std::vector<NodeSpec>> nodesIn(const std::map<std::string, std::string>& files, lab::Site& site)
 {
     const std::string folder = "/lab";

@@ -1,7 +1,7 @@
 #pragma once
 
-// A lab that runs, as the deployment that it is now: with the files and flags that were changed meanwhile, and without
-// what its timing has made of them.
+// Reads the current state of a running lab as a deployment. Changes to files and flags since the start are included;
+// the values that the lab's timing substituted are reverted.
 
 #include "deploy/deployment.h"
 #include "exercise/lab_command.h"
@@ -13,12 +13,13 @@
 
 namespace halab::deploy {
 
-/// `files` are those of a lab folder (Session::asLabFiles); `folder` is the one that it was opened from, with `timing`.
-/// `written` is what somebody has written for its nodes, and they do not have yet.
+/// Builds the deployment from `files`, the lab's current state as a lab folder (Session::asLabFiles). `folder` and
+/// `timing` are what the lab was opened with. `pendingEdits` are edits that the nodes have not received yet.
 Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, const std::string& timing,
     const std::map<std::string, std::string>& files, const std::vector<lab::LabCommand>& written = {});
 
-/// A file of a lab that runs: where a value is the timing's still, it becomes its author's again.
+/// Returns the file text `current` with each value that still comes from the timing reverted. `original` is the
+/// author's file, and `timed` is that file with the timing applied.
 std::string withoutTiming(std::string now, const std::string& written, const std::string& timed);
 
 } // namespace halab::deploy

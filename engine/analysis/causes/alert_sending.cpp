@@ -1,4 +1,4 @@
-// The Alertmanagers have the alert: why did they notify never, late, or again?
+// Root cause detectors for an alert that reached the Alertmanagers but was notified never, late or twice.
 
 #include "alertmanager/defaults.h"
 #include "analysis/causes/cause_detectors.h"
@@ -150,7 +150,7 @@ std::optional<Cause> sentLate(const FindingContext& context)
     return std::nullopt;
 }
 
-/// The cause of a duplicate is the one that *Why?* gives. The drill adds the user's lines and a repair if it has them.
+/// Uses the same diagnosis of a duplicate as *Why?*, and adds the user's lines and a repair if they are known.
 std::optional<Cause> sentAgain(const FindingContext& context)
 {
     const auto& diagnosis = context.trace.duplicateCause();
@@ -187,7 +187,6 @@ std::optional<Cause> sentAgain(const FindingContext& context)
     return out;
 }
 
-/// The request has arrived, and the Alertmanager gives up before the answer does.
 std::optional<Cause> receiverTimesOut(const FindingContext& context)
 {
     const auto isSlow = [](const lab::drill::Failure& one) {
@@ -217,7 +216,6 @@ std::optional<Cause> receiverTimesOut(const FindingContext& context)
     return std::nullopt;
 }
 
-/// Two Prometheus servers send the one alert with different labels.
 std::optional<Cause> labelsDiffer(const FindingContext& context)
 {
     const auto received = context.testAlert() == nullptr ? SeenEvents() : context.trace.all(kind::alertReceived);
@@ -248,7 +246,6 @@ std::optional<Cause> labelsDiffer(const FindingContext& context)
     return out;
 }
 
-/// It has not heard by gossip of the silence.
 std::optional<Cause> notShared(const FindingContext& context, const std::string& node)
 {
     const Event* position = context.trace.last(node, {kind::clusterPosition}, context.finding.harmAt);
@@ -284,7 +281,6 @@ Cause gossipCause(const FindingContext& context, const std::string& node, bool i
     return out;
 }
 
-/// One of this kind came back without its data, before the harm.
 std::optional<Cause> dataLost(const FindingContext& context, Kind kind)
 {
     NodeNames lost = context.nodes(kind);

@@ -1,4 +1,4 @@
-// From the condition of an alert to the Alertmanagers: where did it stop?
+// Root cause detectors that find where an alert stopped between its condition and the Alertmanagers.
 
 #include "analysis/causes/cause_detectors.h"
 #include "analysis/causes/repairs.h"
@@ -34,7 +34,7 @@ std::optional<Cause> onTheWay(const FindingContext& context)
         [&](const Event* one) { return containsValue(managers, one->node) && one->fieldText("status") == "firing"; });
     if (!isReceived)
         return firing.empty() ? notFiring(context) : notHandedOver(context, firing, managers);
-    if (promise == Truthful) { // it has come again since
+    if (promise == Truthful) { // The alert has arrived again since it was wrongly resolved.
         const auto twice = labelsDiffer(context);
         return twice ? twice : notFiring(context);
     }
@@ -47,7 +47,7 @@ std::optional<Cause> onTheWay(const FindingContext& context)
     if (context.nodes(Kind::Alertmanager).size() == 1 && start != nullptr &&
         Witness::timeOf(*start) >= context.finding.run.at)
         return noneLeft(context, Kind::Alertmanager);
-    NodeNames unfed = managers; // they could have sent it in time
+    NodeNames unfed = managers; // These could have notified in time, had they received the alert.
     for (const Event* one : context.trace.all(kind::alertReceived, context.from, context.finding.harmAt))
         std::erase(unfed, one->node);
     return unfed.empty() || firing.empty() ? std::nullopt : notHandedOver(context, firing, unfed);
@@ -75,7 +75,6 @@ std::optional<Cause> noneLeft(const FindingContext& context, Kind kind)
     return out;
 }
 
-/// No Prometheus that is left fires the alert.
 std::optional<Cause> notFiring(const FindingContext& context)
 {
     const auto* alert = context.testAlert();
@@ -88,7 +87,6 @@ std::optional<Cause> notFiring(const FindingContext& context)
     return restarted ? restarted : firesLater(context);
 }
 
-/// Each Prometheus that can fire the alert is away, or has started again before the harm.
 std::optional<Cause> startsAgain(const FindingContext& context)
 {
     const auto* alert = context.testAlert();
@@ -118,7 +116,6 @@ std::optional<Cause> startsAgain(const FindingContext& context)
     return out;
 }
 
-/// It never fires the alert, and others do.
 std::optional<Cause> lacks(const FindingContext& context, const std::string& node, const lab::drill::TestAlert& alert)
 {
     const Server& its = context.server(node);
@@ -146,7 +143,6 @@ std::optional<Cause> lacks(const FindingContext& context, const std::string& nod
     return out;
 }
 
-/// Later than the intervals of another Prometheus allow.
 std::optional<Cause> firesLater(const FindingContext& context)
 {
     const auto* alert = context.testAlert();
@@ -191,10 +187,9 @@ std::optional<Cause> firesLater(const FindingContext& context)
     return std::nullopt;
 }
 
-/// A request to one Alertmanager stays without an answer, and none goes to the others meanwhile.
 std::optional<Cause> sendingWaits(const FindingContext& context)
 {
-    constexpr Duration waitMin = std::chrono::seconds{20}; // twice the usual timeout
+    constexpr Duration waitMin = std::chrono::seconds{20}; // Twice the default timeout.
     const auto posts = context.trace.all(kind::alertPost, context.finding.run.at, context.to);
     std::map<EventId, Duration> answered;
     for (const char* end : {kind::alertPostOk, kind::alertPostFailed})
@@ -224,7 +219,6 @@ std::optional<Cause> sendingWaits(const FindingContext& context)
     return std::nullopt;
 }
 
-/// These fire the alert, and none of those receives it.
 std::optional<Cause> notHandedOver(const FindingContext& context, const NodeNames& firing, const NodeNames& managers)
 {
     const auto first = [&](std::string_view kind, const NodeNames& to) -> const Event* {
@@ -274,7 +268,6 @@ std::optional<Cause> notHandedOver(const FindingContext& context, const NodeName
     return out;
 }
 
-/// It fires the alert and does not send it, as a rule of its relabelling says.
 std::optional<Cause> dropped(const FindingContext& context, const std::string& node)
 {
     const Server& its = context.server(node);

@@ -1,6 +1,7 @@
 #pragma once
 
-// Why a finding of a drill happened, and what helps. Plain values; texts are in the reader's language.
+// The root cause of a drill finding and the suggested repair. These are plain values, with texts in the user's
+// language.
 
 #include "check/finding.h"
 
@@ -11,26 +12,32 @@
 
 namespace halab::deploy {
 
-/// An edit of the user's texts that was tried.
+/// A suggested edit of the user's files, and the result of repeating the drill with it.
 struct Repair {
     std::vector<edit::TextEdit> edits;
-    std::vector<edit::ChangedLines> lines; ///< the same, to be shown
-    bool works = false; ///< the failures of its findings break their promises no more
-    std::string tried = {}; ///< "Tried with this change (prometheus-1 is killed): the promise is kept."
+    std::vector<edit::ChangedLines> lines; ///< The same edits as changed lines, for display.
+    bool works = false; ///< With the edits, the failures of the findings no longer break their promises.
+    std::string tried = {}; ///< For example: "Tried with this change (prometheus-1 is killed): this no longer happens."
 };
 
+/// A location in the user's files, with the text of its line.
 struct ShownPlace {
     Place place;
-    std::string line; ///< as edit::ChangedLines has them; empty where the place is a file as a whole, or an address
+    /// In the form that edit::ChangedLines uses. Empty if the location is a whole file or an address.
+    std::string line;
 };
 
+/// Explains one or more findings of a drill.
 struct Cause {
-    std::string keyword; ///< "rule-on-one-server"; "unknown" where the trace shows none, and `why` says what it shows
+    /// An identifier such as "rule-on-one-server". It is "unknown" if the trace shows no known cause; `explanation`
+    /// then describes what the trace does show.
+    std::string keyword;
     std::string why;
-    std::string helps = {}; ///< empty = not known
-    std::vector<ShownPlace> places = {}; ///< the one to change first
+    std::string helps = {}; ///< How to fix it; empty if not known.
+    std::vector<ShownPlace> places = {}; ///< The responsible lines. The one to change comes first.
     std::optional<Repair> repair = {};
-    std::vector<std::size_t> findings = {}; ///< in Report::findings; the texts are about the first
+    /// Indices into DrillReport::findingIndices. The texts describe the first one.
+    std::vector<std::size_t> findings = {};
 };
 
 } // namespace halab::deploy

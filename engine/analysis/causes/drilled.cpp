@@ -21,13 +21,16 @@ namespace drill = lab::drill;
 
 constexpr std::size_t inquiriesMax = 60, repairsMax = 10;
 
-/// A rule that was not read, a chart's own among them, may be the one that tells of a failure.
+/// Returns true if all alerting rules were read. An unread one, such as a chart's default rule, may be the one that
+/// reports a failure.
 bool areRulesRead(const Deployment& deployment)
 {
     return std::ranges::none_of(gapsOf(deployment),
         [](const ListedGap& one) { return one.gap.aspect == Aspect::Rules || one.gap.key == "defaultRules"; });
 }
 
+/// Returns the options for the drill's runs: four fifths of the budget, and by default no Noticed promise if some rules
+/// were not read.
 drill::Options ofRuns(drill::Options options, const Deployment& deployment)
 {
     options.budget -= options.budget / 5;
@@ -36,7 +39,8 @@ drill::Options ofRuns(drill::Options options, const Deployment& deployment)
     return options;
 }
 
-/// The same thing at the same place, or the same repair.
+/// Returns true if both have the same keyword, advice and first location. Without locations, the explanations are
+/// compared.
 bool isSame(const Cause& one, const Cause& other)
 {
     if (one.keyword != other.keyword || one.helps != other.helps)
@@ -90,13 +94,14 @@ public:
     {
     }
 
-    /// One inquiry, or a step of a repair's trial, which `run` takes. True at the end.
+    /// Analyzes one finding, or advances the test of a repair through `runDrill`. Returns true when there is no work
+    /// left.
     bool explain(const std::function<bool(lab::drill::Drill&)>& run);
     Drilled result() const;
 
     Subject subject;
     lab::drill::Drill drill;
-    std::optional<lab::drill::Report> report; ///< when the runs are over
+    std::optional<lab::drill::Report> report; ///< Set when the runs are finished.
     bool isOver = false;
 
 private:
@@ -110,7 +115,8 @@ private:
     redact::SecretSet m_secrets = findSecrets(subject.reading.deployment);
     std::vector<lint::Finding> m_linted;
     std::vector<Cause> m_causes;
-    std::size_t m_inquired = 0, m_tried = 0; ///< findings, causes
+    /// The number of findings analyzed, and of causes whose repair has been tested.
+    std::size_t m_inquired = 0, m_tried = 0;
     std::optional<lab::drill::Drill> m_trial;
     lab::drill::Options m_trialOptions;
 };
@@ -130,7 +136,8 @@ void DeploymentDrill::State::inquire(std::size_t finding)
     known->findings.push_back(finding);
 }
 
-/// With the failures of the first finding of each promise, at all their moments.
+/// Starts a drill of the repaired deployment. It repeats the failures of each promise's first finding, at all of their
+/// times.
 void DeploymentDrill::State::beginRepair(Cause& cause)
 {
     auto changed = repaired(subject, cause.repair->edits);
@@ -203,7 +210,7 @@ Drilled DeploymentDrill::State::result() const
 {
     Drilled out{.report = report ? *report : drill.report(), .causes = m_causes};
     for (std::size_t i = m_tried; i < out.causes.size(); ++i)
-        out.causes[i].repair.reset(); // none is offered before it was tried
+        out.causes[i].repair.reset(); // An untested repair is not offered.
     auto& notTried = out.report.notTried;
     if (m_options.promises.empty() && !drilled_detail::areRulesRead(subject.reading.deployment))
         notTried.push_back(Words::tr("Whether somebody learns of a failure, because not all rules were read."));

@@ -1,11 +1,11 @@
 #pragma once
 
-// The drill of a deployment or a lab: drill finds what breaks, and then the run of each finding is repeated to see
-// why. Repairs are tried last. The members are those of lab::drill::Drill.
+// Drills a deployment or a lab. The drill first finds what breaks, then repeats the run of each finding to find its
+// root cause, and finally tests the repairs. The interface mirrors lab::drill::Drill.
 //
-//     DeploymentDrill drill(*subjectOf(reading), {});
+//     DeploymentDrill drill(*makeDrillInput(input), {});
 //     drill.finish();                        // or: while (!drill.advance()) { … }
-//     const Drilled drilled = drill.result();
+//     const DeploymentDrillResult result = drill.result();
 
 #include "analysis/causes/cause.h"
 #include "analysis/causes/subject.h"
@@ -20,28 +20,30 @@ namespace halab::deploy {
 
 struct Drilled {
     lab::drill::Report report;
-    /// Of the avoidable findings, in their order; several may have one. They come when all runs are done.
+    /// Causes of the avoidable findings, in their order. Several findings can share one. Empty until all runs are done.
     std::vector<Cause> causes;
 
-    /// Null for an unavoidable one, and where nobody has looked yet.
+    /// Returns the cause of a finding, or nullptr if it is unavoidable or has not been analyzed yet.
     const Cause* causeOf(std::size_t finding) const;
 };
 
 class DeploymentDrill {
 public:
-    /// Of a budget, a fifth is kept for the causes.
+    /// Prepares the drill. If `options` has a time budget, a fifth of it is reserved for finding the causes.
     DeploymentDrill(Subject subject, lab::drill::Options options);
     ~DeploymentDrill();
     DeploymentDrill(const DeploymentDrill&) = delete;
     DeploymentDrill& operator=(const DeploymentDrill&) = delete;
 
-    /// A step that looks for a cause takes as long as a whole run.
+    /// Does one step, and returns true when everything is done. A step that analyzes a finding takes as long as a
+    /// complete run.
     bool advance();
+    /// Runs all remaining steps. Calls `progress` between them, and stops early if `isCancelled` returns true.
     void finish(const std::function<void()>& progress = {}, const std::function<bool()>& isCalledOff = {});
 
     std::size_t runs() const;
     std::size_t runsDone() const;
-    bool isExplaining() const; ///< the runs are over, and the causes are being looked for
+    bool isExplaining() const; ///< Returns true if the runs are finished and the causes are being analyzed.
     Drilled result() const;
     std::shared_ptr<const lab::drill::Scenario> scenario() const;
     const Subject& subject() const;

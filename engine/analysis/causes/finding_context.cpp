@@ -66,7 +66,7 @@ FindingContext::FindingContext(const Subject& drilled, const std::vector<lint::F
     if (finding.promise != lab::drill::Promise::Truthful)
         return;
     to = std::max(from, finding.isAfterwards ? finding.harmAt : std::min(to, finding.harmAt));
-    from += (to - from) / 2; // what still came at first has run out
+    from += (to - from) / 2; // By then the alerts that were sent early on have expired.
 }
 
 NodeNames FindingContext::nodes(Kind kind) const
@@ -112,7 +112,7 @@ const AlertRule* FindingContext::rule(const std::string& node, const std::string
     const auto& setup = server(node).prometheus;
     const auto* test = testAlert();
     const AlertRule* out = nullptr;
-    for (std::size_t i = 0; setup && i < setup->alerts.size(); ++i) { // several may have the name
+    for (std::size_t i = 0; setup && i < setup->alerts.size(); ++i) { // Several rules can have the same name.
         const AlertRule& one = setup->alerts[i];
         const auto fits = [&](const auto& label) { return test->labels.get(label.first) == label.second; };
         if (one.name.value == name && (out == nullptr || (test != nullptr && std::ranges::all_of(one.labels, fits))))
@@ -121,7 +121,7 @@ const AlertRule* FindingContext::rule(const std::string& node, const std::string
     return out;
 }
 
-/// An event calls it "webhook[1]".
+/// Events name an integration by type and index, such as "webhook[1]".
 const Integration* FindingContext::integration(const Event& event) const
 {
     const auto& setup = server(event.node).alertmanager;

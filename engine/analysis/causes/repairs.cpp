@@ -14,6 +14,7 @@ namespace halab::deploy {
 
 namespace {
 
+/// Returns the location of the first rule in alert_relabel_configs, or an empty location.
 Place firstRelabelling(const Server& server)
 {
     const File* file = mainFile(server);
@@ -22,7 +23,8 @@ Place firstRelabelling(const Server& server)
     return rules.empty() ? Place{} : placeOf(rules.front(), file->document.place.file);
 }
 
-/// Of a port that compose publishes for TCP; nothing for other items.
+/// Given the lines of a Compose `ports` item for TCP, returns the same item for UDP. Returns an empty list for other
+/// items.
 std::vector<std::string> forUdp(const std::vector<std::string>& lines)
 {
     static const Regex port = *Regex::compile(R"(^(\S*\d:\d+)(?:/tcp)?(["']?)$)");
@@ -53,7 +55,7 @@ void addLocation(const FindingContext& context, Cause& cause, const Place& place
     cause.places.push_back({.place = place, .line = line.size() > lineBytesMax ? "" : std::string(line)});
 }
 
-/// Where it is written as a flag, or as a key of lab.yaml.
+/// Handles both a command-line flag and a key of lab.yaml.
 void setFlag(const FindingContext& context, Cause& cause, Kind kind, std::string_view flag, const std::string& value)
 {
     for (const std::string& node : context.nodes(kind))
@@ -102,7 +104,8 @@ void addPeers(const FindingContext& context, Cause& cause)
         const auto& flags = context.server(node).flags;
         const Flag& last = *std::ranges::max_element(flags, {}, [&](const Flag& one) {
             return std::pair(
-                one.value.place.line >= context.server(node).place.line, -one.value.place.line); // no timing's
+                // Prefer the node's own flags to those of a timing.
+                one.value.place.line >= context.server(node).place.line, -one.value.place.line);
         });
         if (context.subject.lab)
             addEdit(cause,
@@ -147,7 +150,7 @@ void raiseReceiverTimeout(const FindingContext& context, Cause& cause, const Eve
 
 void dropAlertLabels(const FindingContext& context, Cause& cause, const std::set<std::string>& names)
 {
-    cause.repair.reset(); // that of `check` is for one server
+    cause.repair.reset(); // The repair from `halab check` covers only one server.
     for (const std::string& one : context.nodes(Kind::Prometheus))
         for (const std::string& name : names)
             if (const auto& setup = context.server(one).prometheus; setup && setup->externalLabels.contains(name)) {

@@ -1,7 +1,7 @@
 #pragma once
 
-// Adds to a diagnosed Cause the user's lines that are responsible for it, and the edits that should repair it.
-// If a file does not have the expected form, a function adds only the location.
+// Adds to a diagnosed RootCause the user's lines that are responsible for it, and the edits that should repair it. If a
+// file does not have the expected form, a function adds only the location.
 
 #include "analysis/causes/cause.h"
 #include "analysis/causes/finding_context.h"
@@ -22,6 +22,7 @@ void setFlag(const FindingContext& context, Cause& cause, Kind kind, std::string
 /// Changes the duration under `key` in the mapping that begins at `map`.
 void setDuration(const FindingContext& context, Cause& cause, const std::string& node, const Place& map,
     std::string_view key, Duration duration);
+/// Removes the list item that begins at `item`.
 void removeListItem(const FindingContext& context, Cause& cause, const Place& item);
 /// If no Alertmanager has --cluster.peer, lists all of them on each one, under the names that Prometheus uses.
 void addPeers(const FindingContext& context, Cause& cause);

@@ -10,7 +10,7 @@ namespace halab::deploy {
 
 namespace {
 
-/// The last step of the alert's way that the trace has.
+/// Builds the fallback cause, which reports how far the alert got according to the trace.
 Cause unknownCause(const FindingContext& context)
 {
     const auto decisions = context.forReceiver(kind::decision);

@@ -18,9 +18,10 @@ namespace halab::deploy {
 
 namespace subject_detail {
 
-/// Where names that are relative lie in memory: deep enough for "../../labs/x/../../conf".
+/// The base of relative paths on the in-memory disk. It is deep enough for "../../labs/x/../../conf".
 constexpr std::string_view memoryFolder = "/a/a/a/a/a/a/a/a/a/a/a/a/a/a/a/a";
 
+/// Fails unless there are both a Prometheus and an Alertmanager, and all their configurations were read.
 Status checkRead(const Deployment& deployment)
 {
     for (const Kind kind : {Kind::Prometheus, Kind::Alertmanager}) {
@@ -46,7 +47,7 @@ const yaml::Node* keyIn(const yaml::Node* map, std::string_view name)
     return nullptr;
 }
 
-/// The lines of lab.yaml that say a node, its flags and its volume.
+/// Points the locations of the server, its flags and its volume at the lines of lab.yaml that define them.
 void placeInLab(Server& server, const yaml::Node& root, const std::string& file, const std::string& timing)
 {
     const auto* topology = memberOf(&root, "topology");
@@ -69,7 +70,7 @@ void placeInLab(Server& server, const yaml::Node& root, const std::string& file,
             flag.name);
 }
 
-/// `folder` is what the user calls the one that it was loaded from.
+/// Builds the drill input from a loaded exercise. `folder` is the lab's path as the user gave it.
 Result<Subject> ofExercise(Result<lab::Exercise> exercise, const std::string& folder)
 {
     HALAB_TRY(exercise);
@@ -118,7 +119,7 @@ Result<Subject> subjectOf(Deployment deployment, ClusterNodes cluster)
             unread.insert(asLine(listed));
     Subject out;
     for (const std::string& note : cluster.notes)
-        if (said.insert(note).second) // several nodes may have the same to say
+        if (said.insert(note).second) // Several nodes can produce the same note.
             (unread.contains(note) ? out.notRead : out.cluster.notes).push_back(note);
     out.cluster.nodes = std::move(cluster.nodes);
     out.cluster.site = std::move(cluster.site);
@@ -131,7 +132,7 @@ Result<Subject> subjectOf(const Reading& reading)
 {
     auto deployment = oneDeploymentOf(reading);
     HALAB_TRY(deployment);
-    std::set<std::string> carried; // no restart loses their data
+    std::set<std::string> carried; // Servers whose data survives every restart.
     for (Server& server : deployment->servers)
         if (server.kind != Kind::Other && server.data.isCarriedOver) {
             server.data.outlivesServer = Answer::Yes;

@@ -1,6 +1,6 @@
 #pragma once
 
-// What is drilled: a cluster, and the deployment and the texts that it stands for.
+// The input of a drill: a cluster to simulate, and the deployment and source files that it was made from.
 
 #include "analysis/cluster/cluster_nodes.h"
 #include "check/finding.h"
@@ -19,25 +19,31 @@ struct Subject {
         std::string folder, timing;
     };
 
-    Reading reading; ///< `files` are the user's texts, by the names that places have; running servers have none
+    /// Its `files` are the user's files, keyed by the names that source locations use. Running servers have no files.
+    Reading reading;
     lab::drill::Cluster cluster;
-    std::map<std::string, std::string> servers; ///< of the deployment, by the names of their nodes
-    std::vector<std::string> notRead = {}; ///< sentences for Report::notTried
+    std::map<std::string, std::string> servers; ///< Maps each node's name to the name of its server in the deployment.
+    /// Sentences about what was not read or simulated, for the report's list of untested cases.
+    std::vector<std::string> notRead = {};
+    /// Set if the input is a lab folder.
     std::optional<Lab> lab = {};
 };
 
-/// Of somebody's files. Errors are those of clusterOf(). It also fails where the cluster would need a configuration
-/// that was not read: findings about that would not be about these files.
+/// Builds the drill input from a user's files. Returns the errors of makeClusterFiles(). Also fails if a server's
+/// configuration was not read, because the findings would then not be about these files.
 Result<Subject> subjectOf(const Reading& reading);
-/// Of a deployment without files, whose nodes are made already. The same errors.
+/// Builds the drill input from a deployment without files and its existing nodes. Fails if a server's configuration was
+/// not read.
 Result<Subject> subjectOf(Deployment deployment, ClusterNodes cluster);
 
-/// `folder` holds lab.yaml; `timing` empty = its first. Errors are the loader's.
+/// Loads the lab in `folder`, which contains lab.yaml. An empty `timing` selects the first one. Returns the lab
+/// loader's errors.
 Result<Subject> subjectOfLab(const Disk& disk, const std::string& folder, const std::string& timing = {});
-/// The same of a lab folder in memory (ClusterFiles::files). `reading.files` then are those that it uses.
+/// Loads an in-memory lab folder (ClusterFiles::files). The result's `source.files` holds only the files that the lab
+/// uses.
 Result<Subject> subjectOfLab(const std::map<std::string, std::string>& files, const std::string& timing = {});
 
-/// With the edits of a repair done to its texts, and read again. No file is written.
+/// Applies a repair's `edits` to a copy of the input's files and reads them again. Nothing is written to disk.
 Result<Subject> repaired(const Subject& subject, const std::vector<edit::TextEdit>& edits);
 
 } // namespace halab::deploy

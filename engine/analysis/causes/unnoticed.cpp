@@ -1,4 +1,4 @@
-// A failure makes no alert fire: why not?
+// Root cause detectors for a failure that makes no alert fire in time.
 
 #include "analysis/causes/cause_detectors.h"
 #include "analysis/causes/repairs.h"
@@ -40,7 +40,7 @@ std::optional<Cause> nothingFires(const FindingContext& context)
     }
     if (auto out = firesTooLate(context))
         return out;
-    std::set<std::string> named; // by the failure, or lost with it
+    std::set<std::string> named; // Everything that the failure names or takes down.
     for (const lab::drill::Failure& failure : context.finding.run.failures)
         named.insert(failure.names.begin(), failure.names.end());
     NodeNames lost;
@@ -63,7 +63,6 @@ std::optional<Cause> nothingFires(const FindingContext& context)
     return out;
 }
 
-/// An alert waits for so long that its notification cannot come in time.
 std::optional<Cause> firesTooLate(const FindingContext& context)
 {
     constexpr Duration notifyingTakes = std::chrono::minutes{2};
@@ -85,7 +84,6 @@ std::optional<Cause> firesTooLate(const FindingContext& context)
     return std::nullopt;
 }
 
-/// A server sees the failure, and no rule asks.
 Cause noRule(const FindingContext& context, const Event& sign)
 {
     const std::string to = sign.fieldText("to");

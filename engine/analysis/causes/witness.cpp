@@ -16,8 +16,9 @@ namespace witness_detail {
 
 namespace drill = lab::drill;
 
-constexpr std::size_t eventsMax = 100'000; ///< later ones are not kept
+constexpr std::size_t eventsMax = 100'000; ///< Later events are dropped.
 
+/// What an event is about, which decides how it is filtered.
 enum class About { Node, Alert, Group };
 
 const std::map<std::string_view, About>& kinds()
@@ -50,6 +51,7 @@ bool isOfFinding(const drill::Scenario& scenario, const drill::Finding& finding,
         (number.empty() ? !has(drill::numberLabel) : has(std::string(drill::numberLabel) + "=\"" + number + "\""));
 }
 
+/// Returns true if an alert with the labels `alert` belongs to the group with the labels `group`.
 bool holds(const model::Labels& group, const model::Labels& alert)
 {
     return group.has(drill::numberLabel) == alert.has(drill::numberLabel) &&
@@ -70,7 +72,7 @@ Result<Witness> Witness::of(const lab::drill::Scenario& scenario, const lab::dri
     const auto isKept = [&](const Event& event, About about) {
         if (event.kind == kind::notificationFailed && finding.promise == drill::Promise::Noticed &&
             finding.alerts.empty())
-            return true; // a sign that a rule could see
+            return true; // A symptom that a rule could alert on.
         if (about != About::Group)
             return about == About::Node || isOfFinding(scenario, finding, event);
         return isGroupOfFinding(event.fieldText("group"));

@@ -1,6 +1,6 @@
 #pragma once
 
-// What the trace of a finding's run says about its alert, and about the nodes on the alert's way.
+// Queries the trace of a drill finding's run for events about its alert and the nodes on the alert's path.
 
 #include "base/result.h"
 #include "drill/report.h"
@@ -20,21 +20,26 @@ using SeenEvents = std::vector<const Event*>;
 
 class Witness {
 public:
-    /// Repeats the run. Of alerts and their groups it keeps the finding's: its test alert, all test alerts where it
-    /// names none, and for `noticed` those that the failure made fire or wait.
+    /// Repeats the finding's run and records its trace. Alert and group events are retained only for the finding's test
+    /// alert, or for all test alerts if it names none. For the promise `noticed`, they are retained for the alerts that
+    /// the failure made fire or pend.
     static Result<Witness> of(const lab::drill::Scenario& scenario, const lab::drill::Finding& finding);
 
-    /// In the order of time, which counts from the start of the cluster.
+    /// Returns the events of this kind from `from` to `to` inclusive, oldest first. Times count from the start of the
+    /// cluster.
     SeenEvents all(std::string_view kind, Duration from = {}, Duration to = Duration::max()) const;
-    /// The last one of these kinds at a node until then; null for none.
+    /// Returns the last event of one of these kinds on `node` up to `to`, or nullptr.
     const Event* last(const std::string& node, std::initializer_list<std::string_view> kinds, Duration to) const;
-    bool isAway(const std::string& node, Duration at) const; ///< stopped, killed or paused
-    Duration lastHeartbeat() const { return m_lastHeartbeat; } ///< that a receiver took; 0 = none
+    /// Returns true if `node` is stopped, killed or paused at that time.
+    bool isAway(const std::string& node, Duration at) const;
+    /// Returns when a receiver last accepted a heartbeat, or zero if none did.
+    Duration lastHeartbeat() const { return m_lastHeartbeat; }
     /// For a finding about a duplicate, returns the cause that *Why?* gives for it.
     const std::optional<explain::NotificationCause>& duplicateCause() const { return m_duplicateCause; }
 
+    /// Returns the event's time since the start of the cluster.
     static Duration timeOf(const Event& event);
-    /// Of an event's field `labels`, or of a group's key.
+    /// Parses the labels in an event's `labels` field or in a group key.
     static model::Labels labelsIn(std::string_view text);
 
 private:

@@ -1,4 +1,4 @@
-// A cluster from numbers.
+// Builds the lab folder of a cluster from node counts.
 
 #include "analysis/cluster/cluster.h"
 #include "cluster/design/design.h"
@@ -16,7 +16,7 @@ namespace build_detail {
 
 using lab::NodeKind, lab::NodeSpec;
 
-/// One after the other, so that each is told to those that are there.
+/// Adds `count` nodes one at a time, so that the existing nodes are configured to know each new one.
 void add(std::vector<NodeSpec>& nodes, NodeKind kind, int count)
 {
     for (int i = 0; i < std::clamp(count, 1, clusterCountMax); ++i)
@@ -24,10 +24,10 @@ void add(std::vector<NodeSpec>& nodes, NodeKind kind, int count)
             nodes = std::move(*more);
 }
 
-/// In lab.yaml, as the chapter's labs have them.
+/// The order of nodes in lab.yaml, as in the labs of the workshop's chapter.
 constexpr std::array order{NodeKind::Alertmanager, NodeKind::Prometheus, NodeKind::Receiver, NodeKind::Target};
 
-/// The same list for all, itself included, as people write it.
+/// Gives every Alertmanager the same peer list, including itself, as is common practice.
 void nameAllPeers(std::vector<NodeSpec>& nodes)
 {
     std::vector<std::string> peers;
@@ -39,7 +39,7 @@ void nameAllPeers(std::vector<NodeSpec>& nodes)
             node.arguments = lab::withFlags(node.arguments, {{"cluster.peer", peers}});
 }
 
-/// Replicas stand as far from each other as the machines and zones let them.
+/// Creates the machines and zones, and places replicas as far apart as they allow.
 lab::Site spread(std::vector<NodeSpec>& nodes, const ClusterCounts& counts)
 {
     lab::Site site;
@@ -54,7 +54,8 @@ lab::Site spread(std::vector<NodeSpec>& nodes, const ClusterCounts& counts)
             if (node.kind == kind)
                 chosen.push_back(node.machine = lab::safestMachine(site, nodes, kind));
         std::ranges::sort(
-            chosen, {}, [&](const std::string& name) { return site.machine(name); }); // the first on the first
+            // The first node goes on the first machine.
+            chosen, {}, [&](const std::string& name) { return site.machine(name); });
         auto next = chosen.begin();
         for (NodeSpec& node : nodes)
             if (node.kind == kind)
@@ -63,7 +64,8 @@ lab::Site spread(std::vector<NodeSpec>& nodes, const ClusterCounts& counts)
     return site;
 }
 
-/// The workshop's, and shorter ones for a lesson. An interval has to be longer than the turn of the last member.
+/// Returns the `formatTimingsYaml` section of lab.yaml: the workshop's timing, and a faster one for the classroom.
+/// group_interval must be longer than the last member's peer wait.
 std::string timings(int members)
 {
     const int turns = std::clamp(members, 1, clusterCountMax) - 1;

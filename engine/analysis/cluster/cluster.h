@@ -1,7 +1,7 @@
 #pragma once
 
-// Clusters of one's own, as lab folders: built from numbers, or from what a source was read into. Either is a lab.yaml
-// without steps, with the configurations beside it.
+// Generates lab folders for the user's own clusters, either from node counts or from a deployment that was read. The
+// result is a lab.yaml without steps, plus the configuration files.
 
 #include "base/result.h"
 #include "base/time.h"
@@ -14,41 +14,43 @@
 
 namespace halab::deploy {
 
-/// How many of each a cluster that is built here has.
+/// The size of a cluster for buildCluster().
 struct ClusterCounts {
     int prometheus = 2, alertmanagers = 2, targets = 1;
-    int machines = 0; ///< over which the servers are spread; 0 = the cluster has none
-    int zones = 1; ///< over which the machines are spread; 1 = it has none
+    int machines = 0; ///< Machines to spread the servers over; 0 for a cluster without machines.
+    int zones = 1; ///< Zones to spread the machines over; 1 for a cluster without zones.
 };
 
 /// The files of a lab folder, by their path in it: "lab.yaml", "conf/alertmanager.yml".
 struct ClusterFiles {
     std::map<std::string, std::string> files;
-    std::vector<std::string> notes; ///< the faults that it keeps, and how it differs from the original, in sentences
+    /// Sentences that describe the faults that the lab reproduces, and how it differs from the real deployment.
+    std::vector<std::string> notes;
 };
 
-inline constexpr int clusterCountMax = 9; ///< of a kind
-inline constexpr int clusterMachinesMax = 2 * clusterCountMax; ///< one for each server
+inline constexpr int clusterCountMax = 9; ///< Maximum number of nodes of each kind.
+inline constexpr int clusterMachinesMax = 2 * clusterCountMax; ///< Enough for one machine per server.
 
-/// With the configuration of the workshop's chapter. Numbers beyond 1 to clusterCountMax become the next that is
-/// within.
+/// Builds a cluster with the configuration of the workshop's chapter. Node counts are clamped to the range 1 to
+/// clusterCountMax.
 ClusterFiles buildCluster(const ClusterCounts& counts);
 
-/// One group of alerts, its receiver, and members that take turns: to see why a message came twice, or once.
+/// Settings of a small cluster that replays the notification of one alert group, to show why it was sent twice, or
+/// once.
 struct PlayedMessage {
     std::size_t members = 2;
-    Duration turn{}, answer{}; ///< --cluster.peer-timeout; what the receiver takes
-    std::string receiver; ///< "team"
-    std::vector<std::string> groupedBy; ///< names of labels
+    Duration turn{}, answer{}; ///< The value of --cluster.peer-timeout, and how long the receiver takes to respond.
+    std::string receiver; ///< The receiver's name, such as "team".
+    std::vector<std::string> groupedBy; ///< The label names for group_by.
 };
 ClusterFiles playedCluster(const PlayedMessage& message);
 
-/// Of what a source was read into: its servers run with their files as they are, and what these name is found in the
-/// lab. What cannot be reached there cannot be reached here. Receivers and targets are played by stand-ins. Errors are
-/// those of our programs, with the user's file and line.
+/// Converts a deployment into a lab folder. Its servers run with their own files, and the addresses in these resolve to
+/// lab nodes. What is unreachable in the deployment is unreachable in the lab. Stand-ins replace receivers and targets.
+/// Errors come from our Prometheus and Alertmanager, with the user's file and line.
 Result<ClusterFiles> clusterOf(const Deployment& deployment, const std::string& title);
 
-/// Writes all of them below the folder, which is made if it is missing. Other files in it stay.
+/// Writes `files` below `folder`, creating it if necessary. Other files in it are left alone.
 Status writeCluster(Disk& disk, const std::string& folder, const ClusterFiles& files);
 
 } // namespace halab::deploy

@@ -1,6 +1,6 @@
 #pragma once
 
-// A deployment as the nodes of a lab, before they are written down: for who adds to them, or runs them.
+// A deployment converted to lab nodes, for callers that extend or run them before they are written to a lab folder.
 
 #include "analysis/cluster/cluster.h"
 #include "exercise/exercise.h"
@@ -14,13 +14,13 @@
 
 namespace halab::deploy {
 
-/// Nobody answers at a name that ends so.
+/// Host names with this suffix are unreachable.
 inline constexpr std::string_view unreachableEnding = ".unreachable.invalid";
 
-/// That a cluster begins with.
+/// A silence that is created when the cluster starts.
 struct ClusterSilence {
-    std::string at; ///< a node
-    std::string matchers; ///< {alertname="Down"}
+    std::string at; ///< The Alertmanager on which it is created.
+    std::string matchers; ///< For example {alertname="Down"}.
     Duration lasts{};
     std::string comment;
 };
@@ -28,23 +28,26 @@ struct ClusterSilence {
 struct ClusterNodes {
     std::vector<lab::NodeSpec> nodes;
     lab::Site site;
-    std::map<std::string, std::string> nodeNames; ///< by the names of the deployment's servers
-    std::map<std::string, std::string> serverNames; ///< by the names of nodes; several may stand for one server
-    std::set<std::string> closedTargets; ///< that are scraped in the deployment, where nobody answers
-    Duration settling{}; ///< by then all targets were scraped, and the rules have seen it
+    /// Maps the name of a server in the deployment to that of its first node.
+    std::map<std::string, std::string> nodeNames;
+    /// Maps a node's name to its server's. Several nodes can represent one server.
+    std::map<std::string, std::string> serverNames;
+    std::set<std::string> closedTargets; ///< Addresses that the deployment scrapes but cannot reach.
+    Duration settling{}; ///< Time after which all targets have been scraped and the rules evaluated on the result.
     std::vector<ClusterSilence> silences;
-    std::vector<std::string> notes; ///< see ClusterFiles
+    std::vector<std::string> notes; ///< See ClusterFiles::notes.
 
-    /// Of a server; null if it has none.
+    /// Returns the node that represents `server`, or nullptr.
     lab::NodeSpec* nodeFor(const std::string& server);
 };
 
-/// Errors are those of clusterOf().
+/// Converts `deployment` to lab nodes. Returns the same errors as makeClusterFiles().
 Result<ClusterNodes> nodesOf(const Deployment& deployment);
 
-/// Runs the cluster in the simulated world until it has settled. Alerts that fire there, and only for want of the real
-/// targets, get a silence and a note.
+/// Returns true if an alert fires only because the lab lacks the real targets.
 using IsInvented = std::function<bool(const std::string& alert, const std::string& labels)>;
+/// Runs the cluster in the simulated world until it has settled. Adds a silence and a note for the active alerts that
+/// `isSpurious` selects.
 void silenceInvented(ClusterNodes& cluster, const IsInvented& isInvented);
 
 ClusterFiles labFolderOf(const ClusterNodes& cluster, const std::string& title);

@@ -17,14 +17,14 @@ namespace halab::deploy {
 
 namespace invented_detail {
 
-constexpr std::size_t seriesMax = 200; ///< of a stand-in
-constexpr std::size_t silencesOfAlertMax = 5; ///< with more series, one silence takes the whole alert
+constexpr std::size_t seriesMax = 200; ///< Maximum number of series added to a stand-in.
+constexpr std::size_t silencesOfAlertMax = 5; ///< An alert with more spurious series gets a single silence on its name.
 constexpr Duration silenceSpan = std::chrono::hours{24 * 30};
 
-/// Calls `use` with each alert, and each selector whose series it misses.
+/// Calls `visit` with each alerting rule and each of its selectors whose absence can make it fire.
 template <class Use> void eachMissed(const Deployment& deployment, const Use& use)
 {
-    std::set<std::string> seen; // replicas have the same rules
+    std::set<std::string> seen; // Replicas have the same rules.
     for (const Server& server : deployment.servers) {
         if (!server.prometheus)
             continue;
@@ -41,7 +41,8 @@ template <class Use> void eachMissed(const Deployment& deployment, const Use& us
     }
 }
 
-/// Not what Prometheus writes itself, what a rule records, or what the two servers have.
+/// Returns true if a target could expose `metric`. Excludes series that Prometheus generates, recorded series, and the
+/// servers' own metrics.
 bool isOfTarget(const std::string& metric)
 {
     constexpr auto own =
@@ -53,7 +54,7 @@ bool isOfTarget(const std::string& metric)
         std::ranges::none_of(own, [&](std::string_view begin) { return metric.starts_with(begin); });
 }
 
-/// With the labels that it asks for; a target gets its job and instance from Prometheus.
+/// Formats a series with the labels that `selector` requires. Omits job and instance, which Prometheus adds.
 std::string seriesFor(const promql::VectorSelector& selector)
 {
     std::map<std::string, std::string> labels;
@@ -65,18 +66,20 @@ std::string seriesFor(const promql::VectorSelector& selector)
     return selector.name + (text.empty() ? "" : "{" + text + "}");
 }
 
-using Series = std::map<std::string, std::set<std::string>>; ///< their labels, by the name of the alert
+/// The formatted label sets of alerts, keyed by alert name.
+using Series = std::map<std::string, std::set<std::string>>;
 
+/// The alerts that became active during dryRunCluster().
 struct Fired {
-    Series lasting; ///< they are pending or firing at the end
-    Series passing; ///< they fired before the first scrape, and no longer do
+    Series lasting; ///< Pending or firing at the end.
+    Series passing; ///< Fired before the first scrape, and then resolved.
 };
 
 Fired rehearse(const ClusterNodes& cluster)
 {
     Fired out;
     lab::Stage stage(cluster.nodes);
-    std::map<std::string, Series> active; // by node
+    std::map<std::string, Series> active; // Keyed by node name.
     const auto of = [&](const Event& event) -> auto& { return active[event.node][event.fieldText("alertname")]; };
     for (const char* begins : {kind::alertPending, kind::alertFiring})
         stage.listen(begins, [&](const Event& event) { of(event).insert(event.fieldText("labels")); });
@@ -85,7 +88,7 @@ Fired rehearse(const ClusterNodes& cluster)
         of(event).erase(event.fieldText("labels"));
         out.passing[event.fieldText("alertname")].insert(event.fieldText("labels"));
     });
-    if (stage.start()) // else the cluster says so when it is opened
+    if (stage.start()) // A failure to start is reported when the cluster is opened.
         stage.pass(cluster.settling);
     for (const auto& [node, alerts] : active)
         for (const auto& [name, series] : alerts)
@@ -94,7 +97,8 @@ Fired rehearse(const ClusterNodes& cluster)
     return out;
 }
 
-/// On each Alertmanager, since they may not hear each other. Returns the names of the alerts.
+/// Adds silences for the spurious alerts in `fired`, on every Alertmanager because gossip may be broken. Returns the
+/// names of the silenced alerts.
 std::set<std::string> addSilences(
     ClusterNodes& cluster, const Series& fired, const IsInvented& isInvented, Duration span)
 {

@@ -1,6 +1,7 @@
 #pragma once
 
-// Rules that notice missing series would fire in a lab, whose stand-ins have only a few series of their own.
+// Prevents spurious alerts in a lab. Rules that detect missing series would fire there, because stand-ins expose only a
+// few series.
 
 #include "deploy/deployment.h"
 #include "exercise/exercise.h"
@@ -11,10 +12,10 @@
 
 namespace halab::deploy {
 
-/// The names of the alerts that fire when a series is missing.
+/// Returns the names of the alerts that can fire when a series is missing.
 std::set<std::string> alertsOfAbsence(const Deployment& deployment);
 
-/// The stand-ins for targets get the series that these alerts ask for.
+/// Makes the stand-ins for targets expose the series whose absence an alert reports, and adds a note about it.
 void addMissedSeries(const Deployment& deployment, std::vector<lab::NodeSpec>& nodes, std::vector<std::string>& notes);
 
 } // namespace halab::deploy

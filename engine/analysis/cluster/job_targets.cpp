@@ -14,7 +14,7 @@ namespace halab::deploy {
 
 namespace job_targets_detail {
 
-/// In the configuration, or in a file that it names.
+/// Returns the scrape config of `job` from the main configuration or a file that it refers to, or nullptr.
 const yaml::Node* nodeOf(const Server& server, const File& main, const std::string& job)
 {
     std::vector<const File*> files{&main};
@@ -27,7 +27,8 @@ const yaml::Node* nodeOf(const Server& server, const File& main, const std::stri
     return nullptr;
 }
 
-/// A job may ask somebody else about its targets: the exporter that it is led to by its relabelling.
+/// Returns the fixed address that the job's relabelling writes to __address__, or std::nullopt. Such a job queries an
+/// exporter about its targets.
 std::optional<std::string> askedInstead(const yaml::Node* job)
 {
     for (const yaml::Node& rule : itemsOf(memberOf(job, "relabel_configs"))) {

@@ -1,7 +1,6 @@
 #pragma once
 
-// Whom a job of somebody's Prometheus asks: the targets that stand in its configuration, and in the files that it
-// names.
+// Finds the targets of a user's scrape job, in the Prometheus configuration and in the files that it refers to.
 
 #include "deploy/deployment.h"
 
@@ -10,16 +9,17 @@
 
 namespace halab::deploy {
 
-/// So many targets of a job get a stand-in, where they stand in files.
+/// Targets from files are added, and get a stand-in, only until a job has this many.
 inline constexpr std::size_t listedTargetsMax = 200;
 
-/// A file of targets, as `file_sd_configs` names them.
+/// Returns true if `file` is a list of targets in the format of `file_sd_configs`.
 bool isTargetFile(const File& file);
 
-/// Addresses as they are written. Where the relabelling leads all of a job to one exporter, that one.
+/// Returns the job's target addresses as written. If relabelling redirects the job to one exporter, returns only that
+/// address.
 std::vector<Text> targetsOfJob(const Server& server, const ScrapeJob& job);
 
-/// Hosts that its remote_write sends samples to.
+/// Returns the hosts to which the server sends samples with remote_write.
 std::vector<std::string> storesOf(const Server& server);
 
 } // namespace halab::deploy

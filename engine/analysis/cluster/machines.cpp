@@ -13,7 +13,8 @@ namespace machines_detail {
 
 using By = Placement::By;
 
-/// Two containers of one machine may stand on networks of their own, which are sites of their own.
+/// Returns the key that identifies the server's machine. It includes the site only if necessary, because two containers
+/// of one machine can be on separate networks, which are separate sites.
 std::string keyOf(const Server& server)
 {
     const std::string& machine = server.placement.machine;
@@ -21,7 +22,8 @@ std::string keyOf(const Server& server)
     return isNamedEverywhere ? machine : server.site + "|" + machine;
 }
 
-/// "mon1" for "Docker of compose project hosts/mon1". The folder of the only one says nothing: it is "machine".
+/// Returns a short name, such as "mon1" for "Docker of compose project hosts/mon1". The only machine is called
+/// "machine", because its folder name carries no information.
 std::string shortName(const Placement& placement, bool isOnlyOne)
 {
     std::string name = placement.machine.substr(0, placement.machine.find('|'));
@@ -38,7 +40,7 @@ std::string shortName(const Placement& placement, bool isOnlyOne)
 
 bool hasOwnLocalhost(const Server& server) { return lint::isContainer(server) && !lint::isOnHostNetwork(server); }
 
-/// What others may call it or its machine.
+/// Returns the names and addresses by which others may refer to the server or its machine.
 std::set<std::string> addressesOf(const Server& server)
 {
     std::set<std::string> out(server.names.begin(), server.names.end());
@@ -53,6 +55,7 @@ std::set<std::string> addressesOf(const Server& server)
     return out;
 }
 
+/// Appends `sentence` to `notes` with `names` in place of %1, unless `names` is empty.
 void tellOf(const std::set<std::string>& names, const std::string& sentence, std::vector<std::string>& notes)
 {
     if (!names.empty())
@@ -90,7 +93,8 @@ Machines::Machines(const Deployment& deployment, std::set<std::string>& taken)
         own = zone = zone.empty() ? nameFor(placement.zone) : zone;
     }
     for (const Server& server : deployment.servers) {
-        const std::string machine = machineOf(server); // a program on another one runs on none here
+        // Empty for another program whose machine is not part of the lab.
+        const std::string machine = machineOf(server);
         for (const std::string& address : detail::addressesOf(server))
             m_addresses[address].insert(machine);
     }
@@ -115,10 +119,10 @@ void Machines::place(const Server& server, lab::NodeSpec& node) const
 
 std::string Machines::at(const Server& from, const std::string& host) const
 {
-    if (lint::isLoopback(host)) // of servers that run, it is not known whether they have their machine's
+    if (lint::isLoopback(host)) // It is unknown whether running servers share their machine's localhost.
         return machines_detail::hasOwnLocalhost(from) || m_deployment.isRunning ? std::string() : machineOf(from);
     auto found = m_addresses.find(host);
-    if (found == m_addresses.end() && !lint::isAddress(host)) { // "mon1.example.org" for the machine "mon1"
+    if (found == m_addresses.end() && !lint::isAddress(host)) { // Match "mon1.example.org" to the machine "mon1".
         const std::string first = host.substr(0, host.find('.'));
         found = m_site.machine(first) != nullptr ? m_addresses.find(first) : found;
     }
@@ -150,7 +154,8 @@ void Machines::tell(const std::vector<lab::NodeSpec>& nodes, std::vector<std::st
         if (server.placement.isZoneAssumed && !machine->zone.empty())
             zones.insert(machine->zone);
         (server.placement.by == By::Scheduler ? chosen : written).insert(machine->name);
-        // One set of files tells its machines apart. Of two sets, or two addresses, nobody has said it.
+        // Machines from one set of files are known to be distinct. Those from two sets, or two addresses, may be the
+        // same.
         const std::string key = machines_detail::keyOf(server);
         if (server.placement.by != By::Scheduler)
             sources.insert(key.substr(0, key.find('|')));

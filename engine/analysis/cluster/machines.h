@@ -1,6 +1,7 @@
 #pragma once
 
-// The machines and zones of a deployment as a lab has them: with short names of their own, and what is assumed.
+// Maps the machines and zones of a deployment to those of a lab. Gives them short names, and reports what had to be
+// assumed.
 
 #include "deploy/deployment.h"
 #include "exercise/exercise.h"
@@ -14,24 +15,27 @@ namespace halab::deploy {
 
 class Machines {
 public:
-    /// The deployment outlives this. The names that are given go into `taken`; no server's name is among them.
+    /// Names the machines and zones, avoiding all server names, and adds these names to `takenNames`. `deployment` must
+    /// outlive this object.
     Machines(const Deployment& deployment, std::set<std::string>& taken);
 
-    /// Gives a server's node its machine, its marks and its volume.
+    /// Sets the node's machine, placement flags and volume from `server`.
     void place(const Server& server, lab::NodeSpec& node) const;
-    /// The machine that a server means by a name or an address; empty where that is none, or not certain.
+    /// Returns the machine that `from` reaches under the name or address `host`, or an empty string if it is unknown or
+    /// ambiguous.
     std::string at(const Server& from, const std::string& host) const;
-    /// With the machines on which one of these nodes runs.
+    /// Returns the site with only the machines on which one of `nodes` runs.
     lab::Site siteOf(const std::vector<lab::NodeSpec>& nodes) const;
-    /// What is not known about these nodes, and what is made of that here.
+    /// Appends notes on what is unknown about the nodes' placement and storage, and what the lab assumes.
     void tell(const std::vector<lab::NodeSpec>& nodes, std::vector<std::string>& notes) const;
 
 private:
     std::string machineOf(const Server& server) const;
 
     const Deployment& m_deployment;
-    std::map<std::string, std::string> m_names; ///< of machines, by site and name in the deployment
-    std::map<std::string, std::set<std::string>> m_addresses; ///< the machines that have each name or address
+    /// The lab's machine names, keyed by site and machine name in the deployment.
+    std::map<std::string, std::string> m_names;
+    std::map<std::string, std::set<std::string>> m_addresses; ///< The machines that have each host name or address.
     lab::Site m_site;
 };
 

@@ -1,5 +1,5 @@
-// A cluster from what a source was read into: its servers run with their own files, whom these name is found, and who
-// is missing is played.
+// Converts a deployment into a lab cluster. Its servers run with their own files, the addresses in these resolve to lab
+// nodes, and stand-ins replace what is missing.
 
 #include "analysis/cluster/invented.h"
 #include "analysis/cluster/operated_nodes.h"
@@ -23,7 +23,7 @@ namespace translation {
 
 namespace {
 
-/// Two scrapes and two evaluations, where these are not too rare to wait for.
+/// Returns the time needed for startup, two scrapes and two evaluations. Intervals count as two minutes at most.
 Duration settlingOf(const Deployment& deployment)
 {
     constexpr Duration start = std::chrono::seconds{15}, intervalMax = std::chrono::minutes{2};
@@ -38,7 +38,7 @@ Duration settlingOf(const Deployment& deployment)
     return start + 2 * std::min(longest, intervalMax);
 }
 
-/// One note for each rule, with all its places.
+/// Adds notes about the findings that the lab does not reproduce: one per rule, with all its locations.
 void addHealed(const std::vector<lint::Finding>& findings, std::vector<std::string>& notes)
 {
     std::map<std::string, std::pair<std::set<std::string>, std::string>> byRule;
@@ -50,7 +50,7 @@ void addHealed(const std::vector<lint::Finding>& findings, std::vector<std::stri
         notes.push_back(filled(Words::tr("%1: The lab does not show this fault: %2"), {someOf(one.first), one.second}));
 }
 
-/// What nobody has read, as far as it matters to a lab.
+/// Adds notes about the unread parts of the deployment that matter to a lab.
 void addGaps(Deployment deployment, std::vector<std::string>& notes)
 {
     for (Server& server : deployment.servers)
@@ -134,7 +134,7 @@ Result<ClusterNodes> nodesOf(const Deployment& deployment)
 ClusterFiles labFolderOf(const ClusterNodes& cluster, const std::string& title)
 {
     std::vector<std::string> notes;
-    std::set<std::string> said; // several nodes may have the same to say
+    std::set<std::string> said; // Several nodes can produce the same note.
     for (const std::string& note : cluster.notes)
         if (said.insert(note).second)
             notes.push_back(visibleLine(note));

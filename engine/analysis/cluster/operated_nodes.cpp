@@ -69,7 +69,8 @@ std::string guessedTargets(const AlertmanagerTargets& entry, const std::vector<s
               {placeText(entry.place), joined(targets)});
 }
 
-/// No platform answers in a lab. A Prometheus that only asks one for its Alertmanagers gets those of its site.
+/// Gives a Prometheus that finds its Alertmanagers only through a platform's service discovery a static list of those
+/// in its site. A lab has no platform to query.
 void listAlertmanagers(const Deployment& deployment, Server& server, std::vector<std::string>& notes)
 {
     const auto& entries = server.prometheus->alertmanagers;
@@ -92,7 +93,7 @@ void listAlertmanagers(const Deployment& deployment, Server& server, std::vector
         return;
     const YamlPath path{"alerting", "alertmanagers", "0"};
     yaml::Node entry = *file->at(path);
-    std::erase_if(entry.members, [](const yaml::Member& one) { // the others say whom to ask, and how to log in
+    std::erase_if(entry.members, [](const yaml::Member& one) { // The other keys configure discovery and authentication.
         return one.key.text() != "path_prefix" && one.key.text() != "timeout" &&
             one.key.text() != "alert_relabel_configs";
     });
@@ -130,13 +131,14 @@ std::string alertingPart(const Deployment& deployment, const Server& server, std
         (items.empty() ? "" : "  alertmanagers:\n" + items);
 }
 
-/// The monitor of kube-prometheus-stack for its own servers has the name of their resource. It scrapes two ports of
-/// each pod, under one job.
+/// Returns the scrape configs for a monitor with which kube-prometheus-stack scrapes its own servers, or an empty
+/// string for another job. Such a monitor is named after the servers' resource, and scrapes two ports of each pod under
+/// one job.
 std::string chartsJobs(const Deployment& deployment, const ScrapeJob& job)
 {
     std::string servers, reloaders, path;
     for (const Server& one : deployment.servers) {
-        // With cleanPrometheusOperatorObjectNames only the monitor's name ends in that of the program.
+        // With cleanPrometheusOperatorObjectNames, only the monitor's name ends with the program's name.
         const bool isIts = one.resource.ends_with("/" + job.name.value) ||
             (one.resource + "-" + one.resource.substr(0, one.resource.find('/'))).ends_with("/" + job.name.value);
         if (!one.isOperated || !isIts || !job.targets.fixed.empty())
@@ -175,7 +177,7 @@ std::string jobsPart(const Deployment& deployment, const Server& server, std::ve
     for (const yaml::Node& job : itemsOf(memberOf(root, "scrape_configs"))) {
         const std::string name = textOf(memberOf(&job, "job_name"), {}).value;
         lost.erase(name);
-        if (out.empty() || name != "monitoring") // which has the servers, too
+        if (out.empty() || name != "monitoring") // That job would scrape the servers a second time.
             jobs.items.push_back(job);
     }
     if (!lost.empty())
@@ -188,7 +190,8 @@ std::string jobsPart(const Deployment& deployment, const Server& server, std::ve
     return out.empty() ? "scrape_configs: []\n" : "scrape_configs:\n" + out;
 }
 
-/// Those that no file has: a chart's own, or all where the file is refused.
+/// Returns a rule file with the alerts of `setup` that `loaded` lacks: a chart's own, or those of a rejected file.
+/// Returns an empty string if there are none.
 std::string furtherRules(const PrometheusSetup& setup, const PrometheusSetup& written)
 {
     std::string rules;
@@ -207,13 +210,15 @@ std::string furtherRules(const PrometheusSetup& setup, const PrometheusSetup& wr
     return rules.empty() ? rules : "groups:\n- name: alerts\n  rules:\n" + rules;
 }
 
+/// Generates prometheus.yml and the rule files for a Prometheus without a configuration file, and points --config.file
+/// at it.
 void giveFiles(const Deployment& deployment, Server& server, std::vector<std::string>& notes)
 {
     const auto add = [&](const std::string& name, const std::string& text) {
         server.files.push_back(
             {.path = folder + name, .document = makeDocument(text, {.file = name, .line = 1}), .mount = server.place});
     };
-    Server asNode = server; // which has only the features that it is given, and one release
+    Server asNode = server; // A lab node has a specific release, and only the features that are explicitly enabled.
     asNode.isOperated = false;
     asNode.image.clear();
     asNode.version = server.version.value_or(Version{.major = 3, .minor = prometheus::newestRelease().number % 100});

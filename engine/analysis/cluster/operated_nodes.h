@@ -1,6 +1,7 @@
 #pragma once
 
-// Resources of prometheus-operator are no files that our programs read.
+// Generates configuration files from prometheus-operator resources, which our Prometheus and Alertmanager cannot read
+// directly.
 
 #include "deploy/deployment.h"
 
@@ -9,7 +10,8 @@
 
 namespace halab::deploy {
 
-/// Its servers have the files that the operator would write, with the targets that it would find among them.
+/// Returns `deployment` with the files that the operator would generate, and the targets that it would discover among
+/// the servers. Appends the differences to `notes`.
 Deployment withOperatorsFiles(const Deployment& deployment, std::vector<std::string>& notes);
 
 } // namespace halab::deploy

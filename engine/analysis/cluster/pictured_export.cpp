@@ -20,7 +20,8 @@ Result<std::string> pictureOf(const Export& what)
         texts[file.path] = textOf(file.lines);
     auto cluster = nodesOf(readDeployment(std::move(texts)).deployment);
     HALAB_TRY(cluster);
-    std::erase_if(cluster->nodes, [&](const lab::NodeSpec& node) { // that a lab adds, so that something happens
+    // Remove the nodes that a lab only adds to have some activity.
+    std::erase_if(cluster->nodes, [&](const lab::NodeSpec& node) {
         return node.plays.empty() &&
             std::ranges::none_of(cluster->nodeNames, [&](const auto& one) { return one.second == node.name; });
     });

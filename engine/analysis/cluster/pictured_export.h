@@ -1,6 +1,6 @@
 #pragma once
 
-// An export whose README shows what it deploys: the picture of its own files, read back.
+// Adds a topology diagram to an export's README. The diagram is drawn by reading the exported files back.
 
 #include "export/target.h"
 
@@ -8,7 +8,8 @@ namespace halab::deploy {
 
 inline constexpr char exportPicture[] = "cluster.svg";
 
-/// exportDeployment(), with the picture beside README.md. Where its files give none, the README says why.
+/// Calls exportDeployment() and adds the diagram next to README.md. If none can be drawn from the files, the README
+/// says why.
 Result<Export> picturedExport(const Deployment& deployment, const Target& target, const Answers& answers);
 
 } // namespace halab::deploy

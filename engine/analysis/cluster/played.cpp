@@ -1,4 +1,4 @@
-// A cluster that is told of one group of alerts, as logs have told it.
+// Builds a cluster that replays the notification of one alert group, with settings taken from logs.
 
 #include "analysis/cluster/cluster.h"
 #include "analysis/cluster/server_node.h"

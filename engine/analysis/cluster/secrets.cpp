@@ -1,4 +1,4 @@
-// Secrets of a configuration that stand in files of their own.
+// Creates harmless stand-ins for the secret files that a configuration refers to.
 
 #include "analysis/cluster/server_node.h"
 #include "base/url.h"
@@ -13,11 +13,12 @@ namespace halab::deploy {
 
 namespace cluster_secrets_detail {
 
+/// The URL that replaces the content of a *url_file within one section of the configuration.
 struct Usual {
     std::string_view section, integration, url;
 };
 
-/// Of receivers whose address may stand in a file.
+/// One entry for each kind of receiver whose URL can be read from a file.
 constexpr std::array<Usual, 8> usual{{
     {"slack_configs", "slack", "https://hooks.slack.com/services/stand-in"},
     {"discord_configs", "discord", "https://discord.com/api/webhooks/stand-in"},
@@ -29,6 +30,7 @@ constexpr std::array<Usual, 8> usual{{
     {"global", "slack", "https://hooks.slack.com/services/stand-in"},
 }};
 
+/// Walks a configuration and gives the node a stand-in for each secret file that it names.
 class Walk {
 public:
     Walk(lab::NodeSpec& node, std::string folder)
@@ -53,6 +55,7 @@ public:
         }
     }
 
+    /// The services that the stand-in URLs and the token_url settings point to.
     std::vector<lab::ServicePlace> places;
 
 private:

@@ -34,7 +34,8 @@ using lab::NodeKind, lab::NodeSpec;
 
 NodeKind kindFor(Kind kind) { return kind == Kind::Prometheus ? NodeKind::Prometheus : NodeKind::Alertmanager; }
 
-/// The user's key or item that stands in a line of the text that a program has read; null for none.
+/// Returns the key or item of `original` that corresponds to `line` of `reparsed`, or nullptr. Both trees hold the same
+/// document, but only `original` has the line numbers of the user's file.
 const yaml::Node* usersNodeAt(const yaml::Node& read, const yaml::Node& users, int line)
 {
     if (read.items.size() != users.items.size() || read.members.size() != users.members.size())
@@ -48,7 +49,8 @@ const yaml::Node* usersNodeAt(const yaml::Node& read, const yaml::Node& users, i
     return out == nullptr && read.line == line ? &users : out;
 }
 
-/// Of a line of a document's text, which may stand within a file or be made of a chart's values. 0 = none.
+/// Maps a line of the document's text to a line of the user's file, or returns 0. The document may be embedded in that
+/// file or generated from a chart's values.
 int lineInFile(const Document& document, int line)
 {
     if (line <= 0 || document.place.line <= 0)
@@ -58,7 +60,7 @@ int lineInFile(const Document& document, int line)
     return node != nullptr ? node->line : line + document.place.line - 1;
 }
 
-/// An error of a program, at its place in the user's file.
+/// Returns `error` with its location mapped from the document's text to the user's file.
 Error atPlace(Error error, const Document& document)
 {
     static const Regex ownLines = *Regex::compile(R"(line \d+: |\b\d+:\d+: )");
@@ -70,7 +72,8 @@ Error atPlace(Error error, const Document& document)
     return error;
 }
 
-/// "rules/node.yml" for "/etc/prometheus/rules/node.yml" beside "/etc/prometheus/prometheus.yml".
+/// Returns a file's path in the lab folder: "conf/rules/node.yml" for "/etc/prometheus/rules/node.yml" if `main` is
+/// "/etc/prometheus/prometheus.yml".
 std::string pathInLab(const File& main, const std::string& path)
 {
     const auto beside = below(folderOf(main.path), path);
@@ -87,7 +90,8 @@ bool isRules(const File& file) { return file.document.root && file.document.root
 
 bool isJobs(const File& file) { return file.document.root && file.document.root->find("scrape_configs"); }
 
-/// `key`: "FILE:3: name", with a line of the document's text.
+/// Adds a note that a configuration key is ignored. `key` has the form "FILE:3: name", with a line of the document's
+/// text.
 void tellPassedOver(std::string_view key, const Document& document, std::vector<std::string>& notes)
 {
     Place place{.file = document.place.file};
@@ -144,8 +148,8 @@ std::string releaseName(const NodeSpec& node)
                                                          : lab::alertmanagerReleaseOf(node).name);
 }
 
-/// Values of --like: the closest to the server's release, and then those that are tried where it refuses the files.
-/// Only files of no known release may run as an older one.
+/// Returns the --like values to try: the closest to the server's release, then fallbacks in case it rejects the files.
+/// An older release is a fallback only for a Prometheus 2 or one of unknown release.
 std::vector<std::string> likesFor(const Server& server)
 {
     const bool isPrometheus = server.kind == Kind::Prometheus;
@@ -160,12 +164,13 @@ std::vector<std::string> likesFor(const Server& server)
         return {alertmanager::likeOf(number), newest};
     if (server.version->major >= 3)
         return {prometheus::likeOf(number), newest};
-    // 2.42 would pass over what the lab can do.
+    // Try 2.42 last, because it would ignore settings that the lab supports.
     return {prometheus::likeOf(std::max(number, prometheus::usualRelease().number + 1)), newest,
         std::string(prometheus::usualRelease().name)};
 }
 
-/// The node gets the first release that takes its files and flags. The error is that of the closest one.
+/// Sets the node's --like to the first candidate release that accepts its files and flags. If none does, returns the
+/// error of the closest one.
 Status chooseRelease(
     const Server& server, const File& main, const std::string& text, NodeSpec& node, std::vector<std::string>& notes)
 {
@@ -206,11 +211,11 @@ void tellRelease(const Server& server, const NodeSpec& node, std::vector<std::st
             Words::tr("The image %1 does not run here. The lab's own %2 takes its place."), {server.image, program}));
 }
 
-/// Without a file of its own.
+/// Gives the workshop's configuration to a node whose server has no configuration file.
 void configure(const Server& server, NodeSpec& node, std::vector<std::string>& notes)
 {
     auto usual = lab::workshopNode(node.kind, {});
-    for (auto& file : usual.files) // it scrapes itself: a name that nobody has would make an alert fire
+    for (auto& file : usual.files) // It scrapes itself, and a host name that does not resolve would make an alert fire.
         replaceAll(file.second, usual.name + ":9090", "localhost:9090");
     node.files = node.originalFiles = usual.files;
     node.sources = usual.sources;
@@ -219,7 +224,8 @@ void configure(const Server& server, NodeSpec& node, std::vector<std::string>& n
         filled(Words::tr("The configuration of %1 was not read, so it runs with the workshop's."), {server.name}));
 }
 
-/// Flags whose values are not known are gaps of the deployment.
+/// Copies the server's flags that the node accepts. Flags with unknown values are skipped; they are reported as gaps of
+/// the deployment.
 void takeFlags(const Server& server, NodeSpec& node, std::vector<std::string>& notes)
 {
     const auto& kind = lab::kindOf(node.kind);
@@ -228,7 +234,8 @@ void takeFlags(const Server& server, NodeSpec& node, std::vector<std::string>& n
     for (const Flag& flag : server.flags) {
         if (flag.name == "web.config.file" && flag.value.place != server.place)
             notes.push_back(Words::tr("The nodes use no TLS and no passwords, so --web.config.file has no effect."));
-        if (flag.name.size() < 2 || isFlagOfLab(flag.name) || !flag.value.known) // one letter is a shell's
+        // A single-character flag belongs to a shell.
+        if (flag.name.size() < 2 || isFlagOfLab(flag.name) || !flag.value.known)
             continue;
         const bool isSwitch = flag.value.value.empty() && kind.check({like, "--" + flag.name});
         const std::string value = isSwitch ? "true" : flag.value.value;
@@ -244,7 +251,7 @@ void takeFlags(const Server& server, NodeSpec& node, std::vector<std::string>& n
     node.arguments.insert(node.arguments.begin(), like);
 }
 
-/// Only what external labels ask for: the rest may be secret.
+/// Copies only the environment variables that external labels use. The others may be secret.
 void takeEnvironment(const Server& server, NodeSpec& node)
 {
     for (const auto& [name, label] :
@@ -255,8 +262,8 @@ void takeEnvironment(const Server& server, NodeSpec& node)
                 node.environment[variable] = found->second.value;
 }
 
-/// "api_url: ${SLACK_HOOK}" is filled in before an Alertmanager reads it. Here it gets its default, as in
-/// "${HOOK:=https://…}", or the name of a stand-in.
+/// Replaces variables in receiver URLs such as "api_url: ${SLACK_HOOK}", which a deployment expands before Alertmanager
+/// reads the file. Each gets its default, as in "${HOOK:=https://…}", or else the name of a stand-in.
 std::string withFilledAddresses(std::string text, std::vector<std::string>& notes)
 {
     constexpr std::string_view key = "url:";
@@ -288,7 +295,7 @@ std::string withFilledAddresses(std::string text, std::vector<std::string>& note
         notes.push_back(
             filled(Words::tr("The variable %1 in the address of a receiver has no value here. It leads to a stand-in."),
                 {name}));
-        --at; // the address may have another one
+        --at; // The URL may contain another variable.
     }
     return text;
 }
@@ -297,13 +304,13 @@ std::string withFilledAddresses(std::string text, std::vector<std::string>& note
 
 std::string nodeName(std::string_view wanted, std::set<std::string>& taken)
 {
-    static constexpr std::size_t lengthMax = 50; // a number may follow
+    static constexpr std::size_t lengthMax = 50; // Leaves space for a numeric suffix.
     const auto isPlain = [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '_' ||
             c == '.';
     };
     std::string stem;
-    static constexpr std::size_t endKept = 20; // pods differ in their last letters
+    static constexpr std::size_t endKept = 20; // Pod names differ in their last characters.
     std::string shorter(wanted);
     if (shorter.size() > lengthMax)
         shorter.replace(lengthMax - endKept - 1, shorter.size() - lengthMax + 1, " ");

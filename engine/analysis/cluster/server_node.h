@@ -1,6 +1,6 @@
 #pragma once
 
-// A server of somebody's deployment as a node of a lab: with its own files and those flags that mean something here.
+// Converts a server of a user's deployment into a lab node, with its own files and the flags that apply in a lab.
 
 #include "cluster/nodes/services.h"
 #include "deploy/deployment.h"
@@ -12,26 +12,27 @@
 
 namespace halab::deploy {
 
-/// A name that a node can have, and nobody has yet: "monitoring/prometheus:0" becomes "monitoring-prometheus-0".
+/// Returns a valid, unused node name derived from `preferred`, and adds it to `taken`. "monitoring/prometheus:0"
+/// becomes "monitoring-prometheus-0".
 std::string nodeName(std::string_view wanted, std::set<std::string>& taken);
 
-/// Whether the lab sets this flag itself: where a node listens, and with which certificate.
+/// Returns true if the lab controls this flag itself: the configuration path, the addresses and TLS.
 bool isFlagOfLab(std::string_view name);
 
-/// The server's node. Its names and peers are its caller's business. Errors are those of our own programs, with the
-/// place in the user's file; `notes` says what was left out.
+/// Builds the node for `server`. The caller sets its aliases and peers. Errors come from our Prometheus and
+/// Alertmanager, with the location in the user's file. Appends what was left out to `notes`.
 Result<lab::NodeSpec> nodeOf(const Server& server, std::set<std::string>& taken, std::vector<std::string>& notes);
 
-/// Files of an Alertmanager's secrets (password_file, ca_file …) are needed by name only: each gets a text that does no
-/// harm. Returns where those lead that hold an address, and who is asked for tokens.
+/// Gives the node a harmless stand-in for each secret file that its configuration names (password_file, ca_file …).
+/// Returns the services that the stand-in URLs and the OAuth token URLs point to.
 std::vector<lab::ServicePlace> addSecrets(lab::NodeSpec& node);
 
-/// For notes: "a, b and 12 more".
+/// Joins up to 20 names for a note, and counts the rest: "a, b and 12 more".
 std::string someOf(const std::set<std::string>& names);
-/// For notes: "compose.yaml:12".
+/// Formats a location for a note: "compose.yaml:12".
 std::string placeText(const Place& place);
 
-/// Flags of a node by their name.
+/// Replaces all values of the node's flag `name`.
 void setFlag(lab::NodeSpec& node, const std::string& name, std::vector<std::string> values);
 std::vector<std::string> flagValues(const lab::NodeSpec& node, std::string_view name);
 

@@ -26,7 +26,8 @@ NodeSpec make(NodeKind kind, std::string_view name, std::set<std::string>& taken
     return node;
 }
 
-/// "webhook" for "webhook", and for "localhost" and "10.0.0.3" the other word.
+/// Returns `host` if it is a simple name such as "webhook". Returns `fallback` for "localhost", addresses and dotted
+/// names.
 std::string wordFor(const std::string& host, const std::string& otherwise)
 {
     const bool isWord =
@@ -36,7 +37,7 @@ std::string wordFor(const std::string& host, const std::string& otherwise)
 
 bool isMail(const lab::ServicePlace& service) { return service.integration == "email"; }
 
-/// Each once, in their order.
+/// Returns the distinct hosts of `services`, in order of first appearance.
 std::vector<std::string> hostsOf(const std::vector<lab::ServicePlace>& services)
 {
     std::vector<std::string> hosts;
@@ -73,7 +74,8 @@ std::vector<lab::NodeSpec> receiversFor(
 {
     using namespace stand_ins_detail;
     const auto hosts = hostsOf(services);
-    const std::size_t own = hosts.size() > receiversMax ? receiversMax - 1 : hosts.size(); // the others share one node
+    // The remaining hosts share one node.
+    const std::size_t own = hosts.size() > receiversMax ? receiversMax - 1 : hosts.size();
     std::vector<NodeSpec> out;
     bool speakPlainly = false;
     for (const lab::ServicePlace& service : services) {

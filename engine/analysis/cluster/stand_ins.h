@@ -1,6 +1,6 @@
 #pragma once
 
-// Nodes that take the place of what cannot run in a lab: services that take messages, and programs that are scraped.
+// Creates the nodes that stand in for what cannot run in a lab: notification services and scrape targets.
 
 #include "cluster/nodes/services.h"
 #include "exercise/exercise.h"
@@ -12,15 +12,17 @@
 
 namespace halab::deploy {
 
-/// A name as `names` of a node has it: "192.0.2.11:9095:9093", as short as it can be.
+/// Formats the shortest entry of NodeSpec::names that routes `endpoint` to the node's `nodePort`, such as
+/// "192.0.2.11:9095:9093".
 std::string nameWithPort(const lab::NodeSpec& node, const Endpoint& place, std::uint16_t inside);
+/// Adds `name` to NodeSpec::names unless it is already there.
 void addName(lab::NodeSpec& node, const std::string& name);
 
-/// One node for each host that takes messages; of many hosts one for the rest.
+/// Creates a receiver node for each host in `services`. If there are too many hosts, the remaining ones share one node.
 std::vector<lab::NodeSpec> receiversFor(
     const std::vector<lab::ServicePlace>& services, std::set<std::string>& taken, std::vector<std::string>& notes);
 
-/// A node for each job; of many jobs one for the rest.
+/// Creates a target node for each job. If there are too many jobs, the remaining ones share one node.
 std::vector<lab::NodeSpec> targetsFor(const std::map<std::string, std::vector<Endpoint>>& jobs,
     std::set<std::string>& taken, std::vector<std::string>& notes);
 

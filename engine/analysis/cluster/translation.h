@@ -1,7 +1,8 @@
 #pragma once
 
-// Makes the nodes of a lab of what a source was read into. Its steps stand in translation_servers.cpp (who was read),
-// translation_addresses.cpp (whom they name) and translation_missing.cpp (who is played); of_deployment.cpp runs them.
+// Translates a deployment into lab nodes. The steps are in translation_servers.cpp (the servers that were read),
+// translation_addresses.cpp (the addresses that they use) and translation_missing.cpp (stand-ins). from_deployment.cpp
+// runs them.
 
 #include "analysis/cluster/cluster_nodes.h"
 #include "analysis/cluster/machines.h"
@@ -27,14 +28,14 @@ inline Endpoint endpointOf(const std::string& address)
     return {.host = parts.host, .port = parts.port};
 }
 
-/// What a server wants at an address.
+/// What a server uses an address for.
 enum class Errand { Gossip, Alerts, Scrape };
 
-/// The worst first.
+/// The result of resolving an address within the deployment, ordered from worst to best.
 enum class Met {
-    Closed, ///< a server has the name, and not the port
-    Nobody, ///< has the name
-    Unknown, ///< it may be somebody who was not read
+    Closed, ///< A server has the host name but does not listen on the port.
+    Nobody, ///< No server has the host name.
+    Unknown, ///< The address may belong to a server that was not read.
     Found,
 };
 
@@ -45,6 +46,7 @@ inline Reading readingOf(Deployment deployment)
     return out;
 }
 
+/// Holds the state of one translation from a deployment to ClusterNodes.
 class Translation {
 public:
     Translation(Deployment deployment, std::vector<lint::Finding> findings)
@@ -54,11 +56,12 @@ public:
     {
     }
 
-    /// Its notes are the faults, then `known`, then its own differences.
+    /// Runs all steps. The result's notes list the faults first, then `earlierNotes`, then the differences that the
+    /// translation introduced.
     Result<ClusterNodes> run(const std::vector<std::string>& known);
 
 private:
-    /// An address of a Prometheus at which nobody answers.
+    /// An address that a Prometheus uses but at which nothing listens.
     struct Closed {
         const Server* from;
         Text address;
@@ -66,26 +69,44 @@ private:
     };
 
     Status addServers();
+    /// Returns the addresses by which the Prometheus configurations refer to a server that is known only by its
+    /// configuration file.
     std::vector<std::string> addressesOf(const Server& plain) const;
+    /// Adds a copy of `node` for each instance that `server` represents.
     void addInstances(const Server& server, const NodeSpec& node);
     void connectAlerts(const Server& server);
     void connectScrapes(const Server& server);
     void connectAlertmanager(const Server& server);
+    /// Makes all members of the server's group peers of `node`, if its real peers are unknown.
     void assumePeers(const Server& server, NodeSpec& node);
+    /// Blocks the gossip traffic to `server` that is also blocked in the deployment.
     void blockGossip(const Server& server);
+    /// Adds a load balancer node if `address` is a single address in front of several Alertmanagers. Returns true if it
+    /// added one.
     bool addBalancer(const Server& from, const Text& address);
+    /// Returns the servers of kind `serverKind` that an address refers to, or may refer to.
     std::vector<const Server*> serversAt(const lint::Reach& reach, const std::string& host, Kind wanted) const;
+    /// Resolves an address that `from` uses. If a server of the deployment listens there, its nodes get the address as
+    /// an alias.
     Met meet(const Server& from, const Text& address, Kind wanted, Errand errand);
+    /// Makes `endpoint`, as seen by `from`, lead to `nodePort` of `node`.
     void name(NodeSpec& node, const Server& from, const Endpoint& place, std::uint16_t inside);
+    /// Records the notification services of `from` that need a stand-in.
     void addServices(const Server& from, std::vector<lab::ServicePlace> services);
     void addStandIns();
+    /// Gives a Prometheus the workshop's configuration, adapted to the existing nodes.
     void giveWorkshopFiles(NodeSpec& prometheus) const;
+    /// Adds nodes for everything that is referenced but was not read, and those needed to make an alert fire.
     void addMissing();
+    /// Publishes each server's web UI on its default port, or on the next free one.
     void addPublished();
+    /// Replaces aliases that only repeat a node's own ports by the bare host name, and drops invalid ones.
     void tidyNames();
+    /// Keeps an unreachable address unreachable in the lab if possible, and notes the fault.
     void keepClosed(const Closed& closed);
 
-    /// Where one server stands for several nodes, its localhost is that of each.
+    /// Returns the machine that `host` means for `from`, or an empty string. If `from` has several nodes, localhost is
+    /// a different machine for each.
     std::string machineAt(const Server& from, const std::string& host)
     {
         const bool isOfSeveral = lint::isLoopback(host) && nodesOf(from).size() > 1;
@@ -104,18 +125,21 @@ private:
     lint::View m_view;
     std::vector<lint::Finding> m_findings;
     std::vector<NodeSpec> m_nodes;
-    std::map<const Server*, std::vector<std::size_t>> m_indexes; ///< several for one that nobody has counted
-    std::set<std::string> m_taken, m_answered; ///< names of nodes; addresses of plain configurations
+    /// Indices into m_nodes. A server whose replica count is unknown can have several.
+    std::map<const Server*, std::vector<std::size_t>> m_indexes;
+    /// The node names in use, and the addresses that already lead to a configuration-only server or a load balancer.
+    std::set<std::string> m_taken, m_answered;
     Machines m_machines{m_reading.deployment, m_taken};
-    /// What nobody has on one machine.
+    /// The services and targets on one machine that need a stand-in.
     struct Missing {
         std::vector<lab::ServicePlace> services;
-        std::map<std::string, std::vector<Endpoint>> targets; ///< by their jobs
+        std::map<std::string, std::vector<Endpoint>> targets; ///< Keyed by job name.
     };
-    std::map<std::string, Missing> m_missing; ///< by machine; empty = none that is known
-    std::vector<std::string> m_managers; ///< Alertmanagers that nobody has
+    std::map<std::string, Missing> m_missing; ///< Keyed by machine name, which is empty if the machine is unknown.
+    std::vector<std::string> m_managers; ///< Addresses of Alertmanagers that are referenced but were not read.
     std::vector<Closed> m_closed;
-    std::set<std::pair<const Server*, std::string>> m_told; ///< a Prometheus, and a node that its alerts reach
+    std::set<std::pair<const Server*, std::string>> m_told; ///< Pairs of a Prometheus and a node that its alerts reach.
+    /// Notes on the deployment's faults, and on how the lab differs from it.
     std::vector<std::string> m_faults, m_notes;
 };
 

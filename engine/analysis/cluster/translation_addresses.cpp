@@ -1,4 +1,5 @@
-// Where the addresses in the files lead. One that leads nowhere there leads nowhere here.
+// Resolves the addresses in the configurations to lab nodes. An address that is unreachable in the deployment stays
+// unreachable in the lab.
 
 #include "analysis/cluster/job_targets.h"
 #include "analysis/cluster/server_node.h"
@@ -17,7 +18,8 @@ namespace halab::deploy::translation {
 
 namespace {
 
-/// The service of a compose file that runs on several machines: its name means the container beside the asker.
+/// Returns true if `host` is a Compose service that runs on several machines, so that the name means the container on
+/// the caller's machine.
 bool isNameOnEachMachine(
     const Deployment& deployment, const Server& from, const std::vector<const Server*>& meant, const std::string& host)
 {
@@ -34,7 +36,7 @@ bool isNameOnEachMachine(
 
 namespace {
 
-/// Whether a server's own flags or ports have that name or address, or its machine is called so.
+/// Returns true if `host` is the name of the server or its machine, or appears in its own flags or published ports.
 bool speaksOf(const Server& server, const std::string& host)
 {
     const bool isMachine =
@@ -46,7 +48,7 @@ bool speaksOf(const Server& server, const std::string& host)
         std::ranges::find(server.published, host, &Published::address) != server.published.end();
 }
 
-/// Nobody in a lab answers these.
+/// Returns the service discovery mechanisms of `targets` that find nothing in a lab.
 std::set<std::string> discoveriesOf(const Targets& targets)
 {
     std::set<std::string> out;
@@ -73,12 +75,12 @@ void Translation::name(NodeSpec& node, const Server& from, const Endpoint& place
             one->hasOwnLocalhost = false;
         const auto isAway = [&](const NodeSpec* one) { return one->machine != node.machine; };
         if (m_reading.deployment.isRunning && std::ranges::any_of(asking, isAway))
-            node.machine.clear(); // it does answer there, so its address said nothing
+            // It is reachable on localhost, so the machine inferred from its address is unreliable.
+            node.machine.clear();
     }
     addName(node, nameWithPort(node, place, inside));
 }
 
-/// Those that are meant, or may be.
 std::vector<const Server*> Translation::serversAt(const lint::Reach& reach, const std::string& host, Kind wanted) const
 {
     auto servers = reach.servers;
@@ -93,7 +95,6 @@ std::vector<const Server*> Translation::serversAt(const lint::Reach& reach, cons
     return servers;
 }
 
-/// Where somebody of the deployment answers at that address, the node does.
 Met Translation::meet(const Server& from, const Text& address, Kind wanted, Errand errand)
 {
     if (m_answered.contains(address.value))
@@ -102,7 +103,7 @@ Met Translation::meet(const Server& from, const Text& address, Kind wanted, Erra
     const auto reach = m_view.reach(from, address, wanted);
     const auto servers = serversAt(reach, place.host, wanted);
     if (!reach.isKnown && errand == Errand::Gossip && servers == std::vector{&from} && !speaksOf(from, place.host))
-        return Met::Unknown; // a peer at another site
+        return Met::Unknown; // A peer at another site.
     if (servers.empty())
         return reach.isNobody() && !m_reading.deployment.isRunning ? Met::Nobody : Met::Unknown;
     Met out = Met::Closed;
@@ -116,7 +117,7 @@ Met Translation::meet(const Server& from, const Text& address, Kind wanted, Erra
             out = std::max(out, Met::Unknown);
             continue;
         }
-        if (port == Port::Other) { // a proxy may pass on alerts, and no gossip
+        if (port == Port::Other) { // A proxy may forward alerts, but not gossip.
             port = errand == Errand::Alerts ? Port::Web : one->areFlagsKnown ? Port::Closed : Port::Gossip;
             isGuess = port != Port::Closed;
         }
@@ -135,7 +136,7 @@ Met Translation::meet(const Server& from, const Text& address, Kind wanted, Erra
     return out;
 }
 
-/// A name with one address for several Alertmanagers, which is looked up: the lab would tell the address of each.
+/// Without a balancer node, the lab's DNS would return the address of every Alertmanager.
 bool Translation::addBalancer(const Server& from, const Text& address)
 {
     const auto reach = m_view.reach(from, address, Kind::Alertmanager);
@@ -195,7 +196,8 @@ void Translation::connectScrapes(const Server& server)
                 continue;
             const Met first = meet(server, address, Kind::Alertmanager, Errand::Scrape);
             const Met second = first == Met::Found ? first : meet(server, address, Kind::Prometheus, Errand::Scrape);
-            // A name that nobody has may be that of a program in other files. Nobody else lives in a container.
+            // An unknown host may be a program defined in other files, but nothing else listens on a container's
+            // localhost.
             const bool isClosed = first == Met::Closed || second == Met::Closed ||
                 (std::max(first, second) == Met::Nobody && lint::isLoopback(place.host));
             auto& others = m_missing[machineAt(server, place.host)].targets[job.name.value];
@@ -215,7 +217,6 @@ void Translation::connectScrapes(const Server& server)
                 filled(Words::tr("%1 stores no samples here, so they wait in the queue of Prometheus."), {store}));
 }
 
-/// Nobody has read that it has no peers.
 void Translation::assumePeers(const Server& server, NodeSpec& node)
 {
     const auto given = server.flagsNamed("cluster.peer");
@@ -234,7 +235,7 @@ void Translation::assumePeers(const Server& server, NodeSpec& node)
 
 void Translation::connectAlertmanager(const Server& server)
 {
-    // Then its peers are names of nodes already.
+    // In these cases the peers are already node names.
     const bool isArranged = m_reading.deployment.isRunning || nodesOf(server).size() > 1;
     for (NodeSpec* node : nodesOf(server)) {
         std::vector<std::string> peers;
@@ -261,7 +262,6 @@ void Translation::connectAlertmanager(const Server& server)
     blockGossip(server);
 }
 
-/// What the others cannot send to it.
 void Translation::blockGossip(const Server& server)
 {
     for (const Server* other : m_reading.deployment.ofKind(Kind::Alertmanager)) {
@@ -279,7 +279,7 @@ void Translation::blockGossip(const Server& server)
     }
 }
 
-/// A node may have a name that its server has not.
+/// The address could become reachable because a node can have a name that its server does not have.
 void Translation::keepClosed(const Closed& closed)
 {
     const lab::NodeNames names(m_nodes);
@@ -300,7 +300,7 @@ void Translation::keepClosed(const Closed& closed)
         {placeText(closed.address.place), closed.address.value}));
 }
 
-/// "alertmanager-1.alertmanager" for the same name with each of the node's own ports.
+/// For example, "alertmanager-1.alertmanager" replaces the same name with each of the node's own ports.
 void Translation::tidyNames()
 {
     std::map<std::string, std::set<std::string>> owners;
@@ -308,7 +308,7 @@ void Translation::tidyNames()
     for (const NodeSpec& node : m_nodes)
         for (const std::string& name : node.names)
             owners[hostOf(name)].insert(node.name);
-    for (const Closed& closed : m_closed) // the short name would have all ports
+    for (const Closed& closed : m_closed) // The bare host name would open all ports.
         owners[hostOf(closed.address.value)].emplace();
     for (NodeSpec& node : m_nodes) {
         const std::string web = ":" + std::to_string(node.webPort), gossip = ":" + std::to_string(gossipPort);

@@ -1,4 +1,4 @@
-// Who is named and was not read is played by a stand-in.
+// Adds stand-ins for what the configurations refer to but was not read.
 
 #include "analysis/cluster/server_node.h"
 #include "analysis/cluster/stand_ins.h"
@@ -13,13 +13,13 @@
 
 namespace halab::deploy::translation {
 
-/// They name the nodes that are there.
 void Translation::giveWorkshopFiles(NodeSpec& prometheus) const
 {
     auto nodes = m_nodes;
     const auto first = std::ranges::find(nodes, NodeKind::Prometheus, &NodeSpec::kind);
     const std::string usual(lab::kindOf(NodeKind::Prometheus).firstName), own = first->name;
-    if (std::ranges::find(nodes, usual, &NodeSpec::name) == nodes.end()) // else the workshop adds one of that name
+    // Otherwise the workshop's configuration would add a server of that name.
+    if (std::ranges::find(nodes, usual, &NodeSpec::name) == nodes.end())
         first->name = usual;
     prometheus.files = lab::workshopNode(NodeKind::Prometheus, nodes).files;
     for (auto& [path, text] : prometheus.files)
@@ -27,7 +27,7 @@ void Translation::giveWorkshopFiles(NodeSpec& prometheus) const
     prometheus.originalFiles = prometheus.files;
 }
 
-/// Those at the address of a machine fail with it.
+/// A stand-in at a machine's address is placed on that machine, so that it fails with it.
 void Translation::addStandIns()
 {
     for (auto& [machine, missing] : m_missing) {
@@ -41,7 +41,6 @@ void Translation::addStandIns()
     }
 }
 
-/// Who is named and not among the files, and what is needed for something to happen.
 void Translation::addMissing()
 {
     addStandIns();

@@ -1,4 +1,4 @@
-// The servers that were read become nodes. One configuration may stand for several.
+// Converts the servers that were read into nodes. One configuration can represent several instances.
 
 #include "analysis/cluster/server_node.h"
 #include "analysis/cluster/stand_ins.h"
@@ -13,14 +13,13 @@ namespace halab::deploy::translation {
 
 namespace {
 
-constexpr std::size_t instancesMax = 9; ///< of one configuration
+constexpr std::size_t instancesMax = 9; ///< Maximum number of nodes created from one configuration.
 
-/// Nobody wrote down how it is started, or how others call it.
+/// Returns true if only the server's configuration is known, and neither its flags nor its host names.
 bool isPlain(const Server& server) { return !server.areNamesKnown && !server.areFlagsKnown; }
 
 } // namespace
 
-/// By which the configurations at hand call a server of which there is only a configuration.
 std::vector<std::string> Translation::addressesOf(const Server& plain) const
 {
     const auto alike = std::ranges::count_if(
@@ -65,7 +64,7 @@ void Translation::addInstances(const Server& server, const NodeSpec& node)
     for (std::size_t i = 0; i < count; ++i) {
         NodeSpec one = node;
         m_machines.place(server, one);
-        if (count > 1) // the files show one of them
+        if (count > 1) // The files describe the machine of only one instance.
             one.machine.clear();
         one.hasOwnLocalhost = one.hasOwnLocalhost && count == 1;
         const auto place = i < addresses.size() ? endpointOf(addresses[i]) : Endpoint{};
@@ -121,7 +120,6 @@ void Translation::addServices(const Server& from, std::vector<lab::ServicePlace>
     }
 }
 
-/// So that the pages of the programs are where they usually are.
 void Translation::addPublished()
 {
     std::set<std::uint16_t> taken;

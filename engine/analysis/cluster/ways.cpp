@@ -10,7 +10,7 @@ namespace halab::deploy {
 
 namespace ways_detail {
 
-/// The address that it tells its peers is of no use to them.
+/// Returns true if peers cannot use the address that the server advertises.
 bool advertisesInVain(const std::vector<lint::Finding>& findings, const Server& server)
 {
     const Text* told = server.flag("cluster.advertise-address");
@@ -32,7 +32,7 @@ Port portAt(const lint::View& view, const Server& server, const lint::Reach& rea
         return Port::Gossip;
     if (!reach.isKnown || reach.port == 0)
         return Port::Web;
-    const bool isRunning = view.deployment().isRunning; // then the servers have said what works
+    const bool isRunning = view.deployment().isRunning; // Running servers have already reported what works.
     if (reach.port == lint::webPortOf(server))
         return !isRunning && reach.front == nullptr && view.isClosed(server, host, reach.port) ? Port::Closed
                                                                                                : Port::Web;
@@ -56,7 +56,7 @@ std::optional<lab::Blocked> blockedGossip(
         to.gossipWays.empty() && outside == lint::FromOutside::Published ? lint::publishedGossip(to) : to.gossipWays;
     if (ways.empty())
         return std::nullopt;
-    if (std::ranges::none_of(ways, &Published::tcp)) // nobody can join
+    if (std::ranges::none_of(ways, &Published::tcp)) // Joining needs TCP.
         return lab::Blocked::All;
     const bool needsUdp = to.flag("cluster.tls-config") == nullptr;
     return needsUdp && std::ranges::none_of(ways, &Published::udp) ? std::optional(lab::Blocked::Udp) : std::nullopt;

@@ -1,6 +1,6 @@
 #pragma once
 
-// Where the ways between the servers of a deployment are closed, so that they are closed in its lab, too.
+// Determines which connections between a deployment's servers are blocked, so that its lab can block them too.
 
 #include "check/view.h"
 #include "exercise/exercise.h"
@@ -11,21 +11,24 @@
 
 namespace halab::deploy {
 
+/// What listens on a port of a server.
 enum class Port {
     Web,
     Gossip,
-    Closed, ///< nobody listens there
-    Other, ///< another program of its machine or pod may listen there
+    Closed, ///< Nothing listens there.
+    Other, ///< Another program on the same machine or pod may listen there.
 };
 
-/// What answers where an address with this host leads to a server.
+/// Returns what listens on the port of `reach`, for an address with this `host` that leads to `server`.
 Port portAt(const lint::View& view, const Server& server, const lint::Reach& reach, const std::string& host);
 
-/// What one Alertmanager cannot send to the gossip port of another one. `findings` are those of the deployment.
+/// Returns which traffic `from` cannot send to the gossip port of `to`, or std::nullopt if none is blocked. `findings`
+/// are those of the deployment.
 std::optional<lab::Blocked> blockedGossip(
     const lint::View& view, const std::vector<lint::Finding>& findings, const Server& from, const Server& to);
 
-/// Whether a finding is about something that a lab replaces by its own: machines, disks, a start that fails.
+/// Returns true if a lab does not reproduce the finding, because it replaces what causes it: machines, disks or a
+/// failing start.
 bool isHealedInLab(const lint::Finding& finding);
 
 } // namespace halab::deploy

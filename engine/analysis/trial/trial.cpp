@@ -27,9 +27,9 @@ using std::chrono::minutes;
 using std::chrono::seconds;
 using Verdict = Outcome::Verdict;
 
-constexpr Duration step = seconds{5}; ///< waiting times are multiples of it
+constexpr Duration step = seconds{5}; ///< Reported waiting times are multiples of this.
 constexpr Duration clusterMax = minutes{3};
-constexpr Duration stopLasts = minutes{4}; ///< at least: the last test alert begins after three
+constexpr Duration stopLasts = minutes{4}; ///< The last test alert begins after three minutes.
 constexpr Duration resolvingMax = minutes{40};
 constexpr char testAlert[] = "TryIt";
 
@@ -42,7 +42,8 @@ bool tells(const drill::Notification& one, const std::string& alert)
     return !one.node.empty() && std::ranges::find(one.names, alert) != one.names.end();
 }
 
-/// Its test alerts are those of the README's command, and no copies of the user's rules, which stay as they are.
+/// Builds the trial's scenario. Its test alerts match the README's command instead of being copies of the user's rules,
+/// which run unchanged.
 Result<drill::Scenario> scenarioFor(drill::Cluster cluster, const TrialPlan& plan)
 {
     const std::string rule = "groups:\n- name: trial\n  interval: 5s\n  rules:\n  - {alert: " + std::string(testAlert) +
@@ -65,9 +66,11 @@ Result<drill::Scenario> scenarioFor(drill::Cluster cluster, const TrialPlan& pla
     return out;
 }
 
+/// Tests the promises of a TrialPlan one at a time, in the simulated world.
 class Trial {
 public:
     Trial(const Deployment& deployment, ClusterNodes cluster, TrialPlan plan, TrialProgress progress);
+    /// Tests the next promise and returns std::nullopt. Returns all outcomes once no promise is left.
     std::optional<std::vector<Outcome>> tryNext();
 
 private:
@@ -80,35 +83,40 @@ private:
     Outcome stopAlertmanager();
     Outcome beat();
 
-    /// Begins a run, and plays it for as long as its failure lasts.
+    /// Starts a run and simulates it for as long as its failure lasts.
     void play(drill::Run run);
-    /// Of the newest run, by the drill's judges.
+    /// Evaluates `promises` on the latest run. Returns the first violation, or else testAlertDelivery().
     Outcome judged(std::initializer_list<drill::Promise> promises);
+    /// Returns the outcome for `finding`, with its root cause if that can be found.
     Outcome explained(const drill::Finding& finding) const;
+    /// Returns a successful outcome with the delay and the receivers of the last test alert in the latest run.
     Outcome arrival();
+    /// Calls the progress callback. Returns false if the trial has been cancelled.
     bool goesOn();
 
     TrialPlan m_plan;
     TrialProgress m_progress;
     ClusterNodes m_cluster;
     Subject m_subject;
-    std::vector<std::string> m_prometheus, m_alertmanagers; ///< the nodes of the servers
+    std::vector<std::string> m_prometheus, m_alertmanagers; ///< The names of the servers' nodes.
     Promise m_now = Promise::Start;
     std::vector<Outcome> m_outcomes;
     Status m_started;
     bool m_isEnded = false;
 
-    std::optional<Outcome> m_undisturbed; ///< once that run is played
+    std::optional<Outcome> m_undisturbed; ///< Outcome of the run without a failure, once it has been simulated.
     std::optional<drill::Scenario> m_scenario;
     std::optional<drill::Judges> m_judges;
-    std::optional<drill::Player> m_player; ///< of the newest run
+    std::optional<drill::Player> m_player; ///< Simulates the latest run.
     drill::Run m_run;
-    std::vector<drill::Seen> m_earlier; ///< runs
+    std::vector<drill::Seen> m_earlier;
+    /// The first notification about the stopped Prometheus.
     std::optional<drill::Notification> m_stopTold;
 
-    std::map<std::pair<std::string, std::string>, bool> m_isUp; ///< by node and target, as the first Prometheus sees it
-    Time m_scraped{}; ///< when a server last came up for it
-    lab::Stage m_stage; ///< on which the start is looked at; after all that its listeners write to
+    /// Target health as the first Prometheus sees it, keyed by node and instance.
+    std::map<std::pair<std::string, std::string>, bool> m_isUp;
+    Time m_scraped{}; ///< When the first Prometheus last saw a target go up or down.
+    lab::Stage m_stage; ///< Runs the startup checks. Declared after the members that its listeners write to.
     Time m_begin;
 };
 
@@ -198,7 +206,7 @@ Outcome Trial::explained(const drill::Finding& finding) const
     if (!seen)
         return failed(finding.headline);
     const Cause cause = findRootCause({m_subject, lint::check(m_subject.reading), *m_scenario, finding, *seen});
-    if (cause.keyword == "receiver-not-reached") // a stand-in cannot play every service
+    if (cause.keyword == "receiver-not-reached") // A stand-in cannot emulate every service.
         return notTried(cause.why);
     return failed(finding.headline + " " + cause.why + (cause.helps.empty() ? "" : " " + cause.helps));
 }
@@ -215,7 +223,6 @@ Outcome Trial::judged(std::initializer_list<drill::Promise> promises)
     return arrival();
 }
 
-/// Of the last test alert in the newest run.
 Outcome Trial::arrival()
 {
     const auto& alerts = m_scenario->alerts;
@@ -233,7 +240,7 @@ Outcome Trial::arrival()
     return out;
 }
 
-/// The run without a failure, with which the others are compared.
+/// Simulates the run without a failure, which is the baseline for the others. The outcome is cached.
 Outcome Trial::notify()
 {
     if (m_undisturbed)
@@ -242,14 +249,14 @@ Outcome Trial::notify()
     if (!scenario)
         return *(m_undisturbed = notTried(scenario.error().message));
     const Duration at = m_scenario.emplace(std::move(*scenario)).failuresAt;
-    const Duration end = 2 * at + minutes{2}; // no test alert takes longer than the failures were waited for
+    const Duration end = 2 * at + minutes{2}; // No test alert takes longer than the wait before the failures.
     play({.failures = {}, .at = at, .until = end, .end = end});
     m_judges.emplace(*m_scenario, m_player->seen(), drill::patience);
     m_undisturbed =
         m_judges->due().empty() ? explained(drill::nobodyNotified(*m_scenario, m_run)) : judged({drill::Promise::Once});
     if (m_undisturbed->verdict == Verdict::Held && m_alertmanagers.size() > 1)
         if (const Outcome cluster = formCluster(); cluster.verdict != Verdict::Held)
-            m_undisturbed = notTried(cluster.detail); // only one of them has got the alert
+            m_undisturbed = notTried(cluster.detail); // Only one Alertmanager received the alert.
     return *m_undisturbed;
 }
 
@@ -277,7 +284,7 @@ Outcome Trial::stopPrometheus()
         .detail = filled(Words::tr("%1 goes to the receiver %2."), {m_plan.stopAlert, m_stopTold->receiver})};
 }
 
-/// The same run goes on.
+/// Continues the run of testPrometheusStop() until the alert is notified as resolved.
 Outcome Trial::startPrometheus()
 {
     if (!m_stopTold)
@@ -295,7 +302,7 @@ Outcome Trial::startPrometheus()
                           {m_plan.stopAlert, formatHumanDuration(resolvingMax)}) +
             " " + filled(Words::tr("Look at send_resolved of the receiver %1."), {m_stopTold->receiver}));
     const Duration waited = end->at - m_run.until;
-    m_player->advance(m_run, {}); // the peers have had their turn then
+    m_player->advance(m_run, {}); // Let the peer wait of the other Alertmanagers pass.
     Outcome out = judged({drill::Promise::Once, drill::Promise::Truthful});
     if (out.verdict == Verdict::Held)
         out = {.verdict = Verdict::Held,
@@ -304,7 +311,7 @@ Outcome Trial::startPrometheus()
     return out;
 }
 
-/// The one that is first in line.
+/// Stops the Alertmanager that notifies first.
 Outcome Trial::stopAlertmanager()
 {
     const Duration at = m_scenario->failuresAt + step, end = m_judges->usual().end;
@@ -315,7 +322,7 @@ Outcome Trial::stopAlertmanager()
     return judged({drill::Promise::Notified, drill::Promise::Once});
 }
 
-/// It has been on its way in all runs, through all the stops.
+/// Evaluates the heartbeat notifications of all runs, including those with a stopped server.
 Outcome Trial::beat()
 {
     m_earlier.push_back(m_player->seen());
@@ -348,8 +355,9 @@ Outcome Trial::beat()
 
 Outcome Trial::tryOne(Promise promise)
 {
+    /// The test of one promise. The table is indexed by the promise.
     struct Row {
-        std::size_t prometheus, alertmanagers; ///< that it needs
+        std::size_t prometheus, alertmanagers; ///< The minimum numbers of servers that the test needs.
         Outcome (Trial::*run)();
     };
     static constexpr auto rows = std::to_array<Row>({{0, 0, nullptr}, {0, 1, &Trial::formCluster},
@@ -381,7 +389,8 @@ std::optional<std::vector<Outcome>> Trial::tryNext()
     outcome.promise = m_now;
     outcome.waited = rounded(outcome.waited);
     m_outcomes.push_back(std::move(outcome));
-    if (m_progress && m_outcomes.size() < m_plan.promises.size()) // before the pause between two steps
+    // Report the next promise before the pause between two steps.
+    if (m_progress && m_outcomes.size() < m_plan.promises.size())
         m_isEnded = m_isEnded || !m_progress(next(), m_outcomes.size(), m_plan.promises.size());
     return std::nullopt;
 }

@@ -1,7 +1,7 @@
 #pragma once
 
-// Three runs of a drill, played and judged by drill: without a failure, with a stopped Prometheus, and with a
-// stopped Alertmanager. It says which promises of an export hold. The same deployment gives the same outcomes.
+// Tests which promises of an export hold, using three drill runs: without a failure, with a stopped Prometheus, and
+// with a stopped Alertmanager. The outcomes are deterministic.
 
 #include "deploy/deployment.h"
 #include "export/promise.h"
@@ -14,15 +14,16 @@
 
 namespace halab::deploy {
 
-/// Hears again and again what is being tried, and how many promises are done. False ends the trial.
+/// Progress callback, called repeatedly with the promise being tested and the number completed. Return false to cancel
+/// the trial.
 using TrialProgress = std::function<bool(Promise now, std::size_t done, std::size_t all)>;
 
-/// Each call tries one promise, which may compute for a second, on any thread. The last one gives the outcomes, in the
-/// order of the plan.
+/// Runs a trial step by step, on any thread. Each call tests one promise, which can take a second, and returns
+/// std::nullopt. The final call returns the outcomes in the order of the plan.
 using TrialSteps = std::function<std::optional<std::vector<Outcome>>()>;
 TrialSteps beginTrial(const Deployment& deployment, const TrialPlan& plan, const TrialProgress& progress);
 
-/// The outcomes of a trial that cannot begin.
+/// Returns the outcomes of a trial that cannot start. The first one carries `reason`.
 std::vector<Outcome> notTriedAtAll(const TrialPlan& plan, const std::string& why);
 
 } // namespace halab::deploy

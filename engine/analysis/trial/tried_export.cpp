@@ -20,7 +20,7 @@ TrialSteps readBack(const Export& what, const TrialProgress& progress)
     std::size_t count = 0;
     for (Server& server : deployment.servers) {
         count += server.prometheus || server.alertmanager ? 1 : 0;
-        if (!server.version && server.image.empty()) // the packages of Debian 13
+        if (!server.version && server.image.empty()) // Assume the packages of Debian 13.
             server.version = server.kind == Kind::Prometheus ? Version{.major = 2, .minor = 53} : Version{.minor = 28};
     }
     if (count == what.serverCount)

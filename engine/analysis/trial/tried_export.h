@@ -1,15 +1,16 @@
 #pragma once
 
-// An export is tried before it is written: its files are read back as anybody's, and run.
+// Tests an export before it is written: its files are read back like any user's, and run in a trial.
 
 #include "analysis/trial/trial.h"
 #include "export/target.h"
 
 namespace halab::deploy {
 
-/// The export with its outcomes, which its README and its proofs then tell.
+/// Runs the trial and returns the export with the outcomes added to its README and proofs.
 Export tried(Export what, const TrialProgress& progress = {});
-/// The same in steps, for who has to draw between them. The last call gives it.
+/// Returns a function that does runExportTrial() step by step, for callers that must repaint in between. Its last call
+/// returns the export.
 std::function<std::optional<Export>()> triedInSteps(Export what, TrialProgress progress);
 
 } // namespace halab::deploy
