@@ -26,7 +26,7 @@ Result<Duration> parseDurationNamingUnits(std::string_view text)
         const auto* known = std::ranges::find(units, unit);
         if (!unit.empty() && known == units.end())
             return fail(ErrorKind::InvalidInput, "unknown unit " + goQuote(unit) + " in duration " + goQuote(text));
-        if (unit.empty() || known < lastUnit) // the other complaint comes first
+        if (unit.empty() || known < lastUnit) // The generic error takes precedence.
             break;
         lastUnit = known + 1;
     }

@@ -1,12 +1,13 @@
 #pragma once
 
-// Spans as later releases of the originals read them.
+// Parses durations with the error messages of newer Prometheus and Alertmanager releases.
 
 #include "base/durations.h"
 
 namespace halab {
 
-/// parseDuration() with the complaint of prometheus/common since 2024: `unknown unit "x" in duration "5x"`.
+/// Parses like parseDuration(), but reports an unknown unit as prometheus/common does since 2024: `unknown unit "x" in
+/// duration "5x"`.
 Result<Duration> parseDurationNamingUnits(std::string_view text);
 
 } // namespace halab

@@ -1,16 +1,16 @@
 #pragma once
 
-// Paths as the originals keep them after reading a configuration.
+// Normalizes paths the way Prometheus and Alertmanager do when they load a configuration.
 
 #include <string>
 #include <string_view>
 
 namespace halab {
 
-/// Go's filepath.Clean.
+/// Returns the shortest equivalent path, like Go's filepath.Clean.
 std::string cleanFilePath(std::string_view path);
 
-/// `path` seen from `folder`, as Go's filepath.Join; an empty path stays, and so does one from the root.
+/// Resolves `path` against `folder`, like Go's filepath.Join. An empty or absolute `path` is returned unchanged.
 std::string joinPath(const std::string& folder, const std::string& path);
 
 } // namespace halab

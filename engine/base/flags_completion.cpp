@@ -1,4 +1,4 @@
-// What a shell offers while a command line is being typed.
+// Shell completion for Flags.
 
 #include "base/flags.h"
 
@@ -15,8 +15,8 @@ void Flags::complete(std::vector<std::string> typed)
 {
     if (typed.empty())
         typed.emplace_back();
-    // The words before the last count already: the timings to offer are those of the lab that was named. What is wrong
-    // with them is said when the line is run.
+    // Parse the words before the last one, because they affect the candidates: the timings depend on the lab that was
+    // named. Errors in them are reported when the command is run.
     (void)parse({typed.begin(), typed.end() - 1});
     m_help = true;
     m_page = Page::Completions;
@@ -42,7 +42,7 @@ std::string Flags::completions() const
     };
 
     std::vector<Offer> all;
-    std::string before; // --flag= where the value is part of the same word
+    std::string before; // "--flag=" if the value is part of the same word.
     const auto equals = last.find('=');
     if (const auto flag = flagWithValue(std::string_view(last).substr(0, equals));
         equals != std::string::npos && flag != m_flags.end()) {

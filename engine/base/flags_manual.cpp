@@ -1,4 +1,5 @@
-// A program's flags as a manual page. The build adds what a table of flags does not know: examples, files, exit codes.
+// Renders a program's flags as a manual page. The build adds what the flags do not describe: examples, files and exit
+// codes.
 
 #include "base/ascii.h"
 #include "base/flags.h"
@@ -9,7 +10,7 @@ namespace halab {
 
 namespace {
 
-/// `text` so that roff prints it as it stands: it takes these signs for commands, or prints nicer ones.
+/// Escapes the characters that roff would interpret as commands or replace with typographic ones.
 std::string roff(std::string_view text)
 {
     std::string out;

@@ -9,13 +9,13 @@ namespace halab {
 
 namespace gzip_stream_detail {
 
-constexpr int windowBits = 15 + 16; // zlib's way to say: the gzip format
+constexpr int windowBits = 15 + 16; // Adding 16 selects the gzip format in zlib.
 constexpr int level = 6;
 constexpr std::size_t chunkBytes = 64 * 1024;
 
 Bytef* inputOf(std::string_view bytes) { return reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data())); }
 
-/// Compresses what the stream has been given, and appends what comes out.
+/// Compresses the stream's pending input and appends the output to `out`.
 void pump(z_stream& stream, int flush, std::string& out)
 {
     std::array<char, chunkBytes> room{};
@@ -27,6 +27,7 @@ void pump(z_stream& stream, int flush, std::string& out)
     } while (stream.avail_out == 0);
 }
 
+/// Owns a zlib stream for gzip decompression.
 class Inflater {
 public:
     Inflater() { m_isReady = inflateInit2(&m_stream, windowBits) == Z_OK; }
@@ -42,7 +43,7 @@ private:
     bool m_isReady = false;
 };
 
-/// Cuts a text that comes in pieces into its lines.
+/// Splits a text that arrives in chunks into lines, and enforces the size limits.
 class Lines {
 public:
     Lines(const LineBounds& bounds, const std::function<Status(std::string_view)>& take)
@@ -138,7 +139,8 @@ Status eachPieceOf(std::string_view packed, const std::function<Status(std::stri
         stream.next_out = reinterpret_cast<Bytef*>(room.data());
         stream.avail_out = static_cast<uInt>(room.size());
         state = inflate(&stream, Z_NO_FLUSH);
-        HALAB_TRY(take(std::string_view(room.data(), room.size() - stream.avail_out))); // also what stood before damage
+        // Also deliver the data that precedes any damage.
+        HALAB_TRY(take(std::string_view(room.data(), room.size() - stream.avail_out)));
         if (state != Z_OK && state != Z_STREAM_END)
             return fail(ErrorKind::InvalidInput,
                 state == Z_BUF_ERROR ? "it ends too early" : "its bytes are not what was written");

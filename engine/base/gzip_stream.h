@@ -1,6 +1,7 @@
 #pragma once
 
-// gzip for texts that grow for long, and back again a line at a time: neither needs the whole text in memory.
+// Streaming gzip: compresses a growing text, and decompresses one line by line. Neither holds the complete text in
+// memory.
 
 #include "base/result.h"
 
@@ -20,9 +21,10 @@ public:
     GzipWriter& operator=(const GzipWriter&) = delete;
 
     void append(std::string_view text);
-    /// What has been compressed so far; the newest part is not among it yet.
+    /// Returns the size of the output so far, excluding the most recent input that zlib still buffers.
     std::size_t bytes() const { return m_packed.size(); }
-    /// Everything appended so far with `tail` behind it, as a file. The writer goes on as if nobody had asked.
+    /// Returns a complete gzip file of everything appended so far, followed by `tail`. The writer is unaffected and can
+    /// continue.
     std::string whole(std::string_view tail) const;
 
 private:
@@ -32,16 +34,17 @@ private:
     std::string m_packed;
 };
 
-/// Gives `take` the text in `packed` piece by piece, until it complains. Errors as below; each begins with "it".
+/// Decompresses `compressed` and passes it to `consume` in chunks, stopping at the first error. Returns InvalidInput
+/// for damaged data; that message starts with "it".
 Status eachPieceOf(std::string_view packed, const std::function<Status(std::string_view piece)>& take);
 
 struct LineBounds {
-    std::size_t textBytesMax = 0; ///< of all lines
+    std::size_t textBytesMax = 0; ///< Limit for the entire decompressed text.
     std::size_t lineBytesMax = 0;
 };
 
-/// Gives `take` each line of the text in `packed`, without its end, until it complains. Errors: InvalidInput where
-/// these bytes are no gzip or damaged, Limit where they hold more than the bounds allow, and those of `take`.
+/// Decompresses `compressed` and passes each line, without its newline, to `consume`. Stops at the first error:
+/// InvalidInput for data that is damaged or not gzip, Limit if `limits` are exceeded, or the error from `consume`.
 Status eachLineOf(
     std::string_view packed, const LineBounds& bounds, const std::function<Status(std::string_view line)>& take);
 

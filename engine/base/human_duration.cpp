@@ -8,12 +8,14 @@ namespace halab {
 
 namespace {
 
+/// Formats `value` with one decimal, or with none if that would be 0.
 std::string formatTenths(double value)
 {
     const auto tenths = std::llround(value * 10);
     return Words::number(static_cast<double>(tenths) / 10, tenths % 10 == 0 ? 0 : 1);
 }
 
+/// Formats `count` small units, 60 of which make a large unit: "1 min 15 s".
 std::string formatSixtieths(long long count, const std::string& largeUnit, const std::string& smallUnit)
 {
     return std::to_string(count / 60) + largeUnit +

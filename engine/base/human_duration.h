@@ -1,5 +1,7 @@
 #pragma once
 
+// Formats durations for display.
+
 #include "base/time.h"
 
 #include <string>

@@ -1,6 +1,7 @@
 #pragma once
 
-// The plain part of a JSON text, found sixteen bytes at once: most of what the servers read and write is such text.
+// Finds the part of a JSON string that needs no escaping, 16 bytes at a time. Most of what the servers read and write
+// is such text.
 
 #include <array>
 #include <bit>
@@ -10,7 +11,8 @@
 
 namespace halab::json {
 
-/// How many bytes at the front are ASCII and neither a quote, a backslash, a control character nor one of `others`.
+/// Returns the number of leading bytes that are ASCII and not a quote, a backslash, a control character or one of
+/// `others`.
 template <char... others> std::size_t plainLength(std::string_view text)
 {
     using Bytes [[gnu::vector_size(16)]] = unsigned char;
@@ -20,7 +22,7 @@ template <char... others> std::size_t plainLength(std::string_view text)
             Bytes bytes;
             std::memcpy(&bytes, text.data() + at, sizeof bytes);
             const auto equals = [&](char c) { return bytes == static_cast<unsigned char>(c); };
-            // What is less than a blank wraps around, and is then beyond ASCII, too.
+            // Bytes below the space wrap around, so one comparison finds both them and non-ASCII bytes.
             const auto isNoText = (bytes - ' ') >= static_cast<unsigned char>(0x80 - ' ');
             const auto special = ((isNoText | equals('"') | equals('\\')) | ... | equals(others));
             const auto halves = std::bit_cast<std::array<std::uint64_t, 2>>(special);

@@ -1,7 +1,7 @@
 #pragma once
 
-// Which releases of a server have a flag. Each server has one table of the flags that not all of its releases have
-// (prometheus/flags/release_flags.cpp, alertmanager/options.cpp): its nodes, the linter and the exports read it.
+// Describes which releases of a server have a flag. Each server has one table of its release-dependent flags
+// (prometheus/flags/release_flags.cpp, alertmanager/options.cpp), which its nodes, the linter and the exports use.
 
 #include <charconv>
 #include <string>
@@ -9,30 +9,32 @@
 
 namespace halab {
 
-/// A flag, or a name of --enable-feature. Releases are numbers: 305 is Prometheus 3.5, 33 is Alertmanager 0.33.
+/// A flag or --enable-feature name, and the releases that have it. Releases are numbers: 305 is Prometheus 3.5, 33 is
+/// Alertmanager 0.33.
 struct ReleaseFlag {
     enum class Note {
         None,
-        About, ///< it came with this release or a little earlier: too vague to tell people that theirs refuses it
-        Debian, ///< only Debian's packages have it
-        Taken, ///< our nodes take it with every --like
+        /// Introduced in `since` or slightly earlier, which is too vague to tell users that their release rejects it.
+        About,
+        Debian, ///< Only Debian's packages have it.
+        Taken, ///< Our nodes accept it with every --like.
     };
-    static constexpr int never = 99'999; ///< later than "latest"
+    static constexpr int never = 99'999; ///< A release number greater than any other, including "latest".
 
-    std::string_view name; ///< without dashes
-    int since = 0, until = never; ///< the release that brought it, and the first one without it
-    std::string_view instead = {}; ///< the flag that took its place
+    std::string_view name; ///< Without the leading dashes.
+    int since = 0, until = never; ///< The release that introduced it, and the first release without it.
+    std::string_view instead = {}; ///< The flag that replaced it, if any.
     Note note = Note::None;
 
     constexpr bool isOf(int release) const { return since <= release && release < until; }
-    /// Only our nodes have it.
+    /// Returns true if only HA Lab's nodes have this flag.
     constexpr bool isOurs() const { return since == never; }
 };
 
-/// "3.5" of 305.
+/// Formats a release number: 305 becomes "3.5".
 inline std::string releaseText(int number) { return std::to_string(number / 100) + "." + std::to_string(number % 100); }
 
-/// 305 of "3.5"; 0 of a text that releaseText() does not give.
+/// Parses a release: "3.5" becomes 305. Returns 0 for any text that releaseText() would not produce.
 inline int releaseNumber(std::string_view text)
 {
     unsigned char first = 0, second = 0;

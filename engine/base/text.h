@@ -10,23 +10,23 @@
 
 namespace halab {
 
-/// What Go's strings.TrimSpace takes for blanks, within ASCII.
+/// The ASCII characters that Go's strings.TrimSpace treats as whitespace.
 constexpr std::string_view asciiSpace = " \t\n\v\f\r";
-/// Around the words of a line, which may have Windows' end.
+/// Whitespace around the content of a line, including the CR of a Windows line ending.
 constexpr std::string_view lineSpace = " \t\r";
 
-/// Without the blanks at both ends.
+/// Returns `text` without leading and trailing characters from `whitespace`.
 std::string_view trimmed(std::string_view text, std::string_view blanks = " \t");
 
-/// trimmed() with every blank of ASCII, for a text that is kept.
+/// Returns a copy of `text` without leading and trailing ASCII whitespace.
 std::string trimSpace(std::string_view text);
 
-/// The pieces between separators: one more than there are separators.
+/// Splits `text` at each `separator`. Empty parts are included, so there is one more part than separators.
 std::vector<std::string> splitAt(std::string_view text, char separator);
 
 void replaceAll(std::string& text, std::string_view what, std::string_view with);
 
-/// "a, b, c". `toText` makes a text of an item, or names the member that has it.
+/// Joins `items` into a text such as "a, b, c". `toText` is a function or member pointer that gives an item's text.
 template <class Items, class ToText = std::identity>
 std::string joined(const Items& items, std::string_view between = ", ", const ToText& toText = {})
 {
@@ -39,10 +39,10 @@ std::string joined(const Items& items, std::string_view between = ", ", const To
     return out;
 }
 
-/// "lab" for "lab/compose.yaml", "/" for "/compose.yaml", "" for "compose.yaml".
+/// Returns the folder of `path`: "lab" for "lab/compose.yaml", "/" for "/compose.yaml", "" for "compose.yaml".
 std::string folderOf(std::string_view path);
 
-/// "compose.yaml" for "lab/compose.yaml".
+/// Returns the last component of `path`: "compose.yaml" for "lab/compose.yaml".
 std::string_view fileNameOf(std::string_view path);
 
 } // namespace halab

@@ -20,13 +20,13 @@ constexpr std::string_view localMark = "PK\3\4", centralMark = "PK\1\2", endMark
 constexpr std::size_t localBytes = 30, centralBytes = 46, endBytes = 22;
 constexpr std::uint32_t stored = 0, deflate = 8, inZip64 = 0xffffffff;
 
-/// Of the central directory.
+/// A file in the central directory, with the fixed-size part of its header.
 struct Entry {
     std::string path;
     std::string_view header;
 };
 
-/// Least significant byte first. The caller knows that it is there.
+/// Reads a little-endian number of `length` bytes. The caller must have checked the bounds.
 std::uint32_t numberAt(std::string_view bytes, std::size_t at, std::size_t length)
 {
     std::uint32_t value = 0;
@@ -35,7 +35,7 @@ std::uint32_t numberAt(std::string_view bytes, std::size_t at, std::size_t lengt
     return value;
 }
 
-/// Empty where the archive ends before.
+/// Returns the bytes from offset `at` on, or an empty view if it is past the end.
 std::string_view from(std::string_view bytes, std::uint64_t at)
 {
     return at > bytes.size() ? std::string_view() : bytes.substr(static_cast<std::size_t>(at));
@@ -46,6 +46,7 @@ tl::unexpected<Error> damaged()
     return fail(ErrorKind::InvalidInput, Words::tr("This is no zip, or it is damaged or incomplete."));
 }
 
+/// Returns an error with `reason` and the advice to extract the archive manually.
 tl::unexpected<Error> leaveToOthers(ErrorKind kind, const std::string& why)
 {
     return fail(kind, why + ' ' + Words::tr("Unpack it yourself, and open the folder."));
@@ -56,7 +57,8 @@ tl::unexpected<Error> zip64()
     return leaveToOthers(ErrorKind::Unsupported, Words::tr("This zip has the format zip64, or several parts."));
 }
 
-/// Empty for the archive's root. Some programs of Windows write backslashes.
+/// Normalizes and validates an entry's name. Returns an empty path for the archive's root. Accepts the backslashes that
+/// some Windows programs write.
 Result<std::string> pathOf(std::string name)
 {
     std::ranges::replace(name, '\\', '/');
@@ -75,7 +77,7 @@ Result<std::string> pathOf(std::string name)
     return path;
 }
 
-/// Without folders.
+/// Returns the entries of the central directory, excluding folders and macOS metadata.
 Result<std::vector<Entry>> entriesOf(std::string_view archive)
 {
     const auto endAt =
@@ -105,7 +107,7 @@ Result<std::vector<Entry>> entriesOf(std::string_view archive)
     return entries;
 }
 
-/// Before anything is unpacked.
+/// Rejects encrypted, unsupported and oversized archives before anything is extracted.
 Status checkAll(const std::vector<Entry>& entries, std::size_t archiveBytes)
 {
     std::uint64_t bytes = 0;
@@ -117,7 +119,8 @@ Status checkAll(const std::vector<Entry>& entries, std::size_t archiveBytes)
             return zip64();
         if (const auto method = numberAt(header, 10, 2); method != stored && method != deflate)
             return leaveToOthers(ErrorKind::Unsupported, Words::tr("This zip is not compressed with deflate."));
-        bytes += std::max(numberAt(header, 20, 4), numberAt(header, 24, 4)); // entries may share their packed bytes
+        // Entries can share their compressed bytes.
+        bytes += std::max(numberAt(header, 20, 4), numberAt(header, 24, 4));
     }
     const auto allowed = std::clamp<std::uint64_t>(
         std::uint64_t{archiveBytes} * Unzipped::ratioMax, Unzipped::smallBytes, Unzipped::bytesMax);
@@ -135,7 +138,8 @@ Result<std::string> contentOf(std::string_view archive, std::string_view header)
     std::string bytes(
         from(local, localBytes + numberAt(local, 26, 2) + numberAt(local, 28, 2)).substr(0, numberAt(header, 20, 4)));
     const auto size = numberAt(header, 24, 4);
-    if (numberAt(header, 10, 2) == deflate) { // gzip has the same between a header, and a checksum with the size
+    // gzip is the same deflate stream between a header and a trailer with checksum and size.
+    if (numberAt(header, 10, 2) == deflate) {
         const std::string gzipHeader{'\x1f', '\x8b', 8, 0, 0, 0, 0, 0, 0, 0};
         auto plain = gunzip(gzipHeader + bytes.append(header.substr(16, 4)).append(header.substr(24, 4)), size);
         if (!plain)
@@ -149,7 +153,8 @@ Result<std::string> contentOf(std::string_view archive, std::string_view header)
 
 bool isLink(const Entry& entry)
 {
-    constexpr std::uint32_t kindOfFile = 0170000, link = 0120000; // Unix keeps the mode in the upper half
+    // Unix stores the mode in the upper half of the external attributes.
+    constexpr std::uint32_t kindOfFile = 0170000, link = 0120000;
     return (numberAt(entry.header, 40, 2) & kindOfFile) == link;
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-// Zip archives from outside, as the folder that was packed. Nothing here touches a disk.
+// Extracts untrusted zip archives into memory. Nothing is written to disk.
 
 #include "base/result.h"
 
@@ -12,23 +12,26 @@
 
 namespace halab {
 
-/// No path is empty, begins with a slash, or has a part "." or "..". What macOS adds (__MACOSX) is left out.
+/// The contents of an archive. No path is empty, starts with a slash, or has a "." or ".." component. macOS metadata
+/// (__MACOSX) is omitted.
 struct Unzipped {
     static constexpr std::size_t entriesMax = 10'000, depthMax = 32, pathBytesMax = 1024;
-    static constexpr std::size_t bytesMax = 128UL * 1024 * 1024; ///< of all files together
-    /// How many times as large as the archive they may be, once they are larger than `smallBytes`.
+    static constexpr std::size_t bytesMax = 128UL * 1024 * 1024; ///< Limit for the total size of the extracted files.
+    /// Maximum ratio of extracted size to archive size. It applies only above `ratioExemptBytes`.
     static constexpr std::size_t ratioMax = 200, smallBytes = 4UL * 1024 * 1024;
 
-    std::string top; ///< the one folder that holds all else, and is no part of the paths; empty if there is none
+    /// The single folder that contains everything, which is stripped from the paths. Empty if there is none.
+    std::string top;
+    /// File contents by path.
     std::map<std::string, std::string> files;
-    std::set<std::string> links; ///< they are not followed
+    std::set<std::string> links; ///< Paths of symbolic links, which are not followed.
 };
 
-/// Errors are sentences without the archive's name: Limit, Unsupported for what another program could unpack, and
-/// InvalidInput.
+/// Extracts `archive`. Fails with Limit, with InvalidInput, or with Unsupported if another program could extract it.
+/// The messages are complete sentences without the archive's name.
 Result<Unzipped> unzip(std::string_view archive);
 
-/// "Cluster.ZIP"
+/// Returns true if `path` ends with ".zip", ignoring case.
 bool isNamedLikeAZip(std::string_view path);
 
 } // namespace halab

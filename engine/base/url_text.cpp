@@ -11,7 +11,7 @@ namespace halab {
 
 namespace {
 
-/// Whether Go keeps the part of a URL as it was written.
+/// Returns true if Go accepts `c` in an already encoded path or fragment.
 bool isKeptInUrl(char c)
 {
     static constexpr std::string_view kept = "!$&'()*+,;=:@[]%-_.~/";
@@ -33,7 +33,7 @@ std::string escaped(std::string_view text, std::string_view plain)
     return out;
 }
 
-/// Path or fragment as Go's URL.String spells it: escaped anew where it holds what cannot stand there.
+/// Formats a path or fragment like Go's URL.String: it is re-encoded only if it contains an invalid character.
 std::string spellUrlPart(std::string_view part)
 {
     if (std::ranges::all_of(part, isKeptInUrl))
@@ -48,13 +48,13 @@ std::string canonicalUrl(std::string_view text)
     const auto url = parseUrl(text);
     if (!url)
         return std::string(text);
-    // What stands between scheme and path stays as it is.
+    // The authority is copied unchanged.
     const auto schemeEnd = url->scheme.empty() ? 0 : url->scheme.size() + 1;
     auto rest = text.substr(schemeEnd);
     std::string out = url->scheme.empty() ? std::string{} : url->scheme + ":";
     if (rest.starts_with("//")) {
         const auto authority = rest.substr(0, std::min(rest.find_first_of("/?#", 2), rest.size()));
-        if (authority != "//" || rest.size() > 2) // nothing at all is not written
+        if (authority != "//" || rest.size() > 2) // A "//" with nothing after it is omitted.
             out += authority;
         rest.remove_prefix(authority.size());
     }

@@ -1,22 +1,23 @@
 #pragma once
 
-// URLs as Go's package spells them.
+// Formats URLs the way Go's net/url does.
 
 #include <string>
 #include <string_view>
 
 namespace halab {
 
-/// As Go prints a URL that it has read: the scheme in lower case, blanks of the path escaped …
+/// Returns `text` as Go prints it after parsing, for example with a lower-case scheme and escaped spaces in the path.
+/// An invalid URL is returned unchanged.
 std::string canonicalUrl(std::string_view text);
 
-/// What Go's URL.String makes of a host and port that nobody has checked: "${HOST}:80" → "$%7BHOST%7D:80".
+/// Escapes an unvalidated host and port like Go's URL.String: "${HOST}:80" → "$%7BHOST%7D:80".
 std::string escapeHost(std::string_view hostAndPort);
 
-/// A host's name as name servers know it: "m%C3%BCnchen" and "münchen" → "xn--mnchen-3ya".
+/// Converts a host name to the ASCII form used in DNS: "m%C3%BCnchen" and "münchen" → "xn--mnchen-3ya".
 std::string asciiHost(const std::string& host);
 
-/// Go's URL.Redacted: the password is xxxxx.
+/// Replaces the password in `url` with xxxxx, like Go's URL.Redacted.
 std::string withoutPassword(const std::string& url);
 
 } // namespace halab

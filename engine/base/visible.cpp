@@ -13,20 +13,20 @@ struct Range {
     char32_t first, last;
 };
 
-/// What steers a display or is not seen on one.
+/// Code points that control a display or are invisible.
 constexpr std::array<Range, 13> hidden{{
     {0x00, 0x1f}, // control characters
-    {0x7f, 0x9f}, // and more of them, among them escape sequences of one character
+    {0x7f, 0x9f}, // DEL and C1 controls, including one-character escapes
     {0xad, 0xad}, // soft hyphen
     {0x61c, 0x61c}, // Arabic letter mark
     {0x180e, 0x180e}, // Mongolian vowel separator
     {0x200b, 0x200b}, // zero width space
-    {0x200e, 0x200f}, // marks of direction
-    {0x2028, 0x202e}, // separators of lines and paragraphs; embeddings and overrides of direction
-    {0x2060, 0x206f}, // word joiner, invisible operators, isolates of direction
+    {0x200e, 0x200f}, // direction marks
+    {0x2028, 0x202e}, // line and paragraph separators, bidi embeddings and overrides
+    {0x2060, 0x206f}, // word joiner, invisible operators, bidi isolates
     {0xfeff, 0xfeff}, // byte order mark
-    {0xfff9, 0xfffb}, // annotations between the lines
-    {0xfffe, 0xffff}, // no characters at all
+    {0xfff9, 0xfffb}, // interlinear annotations
+    {0xfffe, 0xffff}, // noncharacters
     {0xe0000, 0xe007f}, // tags
 }};
 
@@ -36,7 +36,8 @@ bool isHidden(char32_t rune)
         hidden.begin(), hidden.end(), [&](const Range& range) { return rune >= range.first && rune <= range.last; });
 }
 
-/// Persian, the scripts of India and pictures of people need them; between ASCII letters they only hide.
+/// Returns true for the zero-width joiner and non-joiner. Persian, Indic scripts and emoji need them, but after an
+/// ASCII character they are merely invisible.
 bool isJoiner(char32_t rune) { return rune == 0x200c || rune == 0x200d; }
 
 void spellHex(std::string& out, std::string_view head, char32_t value, int digits)
@@ -52,7 +53,7 @@ void spell(std::string& out, char32_t rune)
         return spellHex(out, "\\x", rune, 2);
     if (rune < 0x10000)
         return spellHex(out, "\\u", rune, 4);
-    spellHex(out, "\\u", 0xd7c0 + (rune >> 10), 4); // two halves, as in JSON
+    spellHex(out, "\\u", 0xd7c0 + (rune >> 10), 4); // A surrogate pair, as in JSON.
     spellHex(out, "\\u", 0xdc00 + (rune & 0x3ff), 4);
 }
 
@@ -66,7 +67,7 @@ std::string shown(std::string_view text, bool keepsLines)
         const auto bytes = text.substr(i, rune.size);
         i += rune.size;
         if (keepsLines && rune.value == '\r' && text.substr(i).starts_with('\n'))
-            continue; // a new line as Windows writes it
+            continue; // Drop the CR of a Windows line ending.
         if (!rune.valid)
             spellHex(out, "\\x", static_cast<unsigned char>(bytes.front()), 2);
         else if (rune.value == '\n' || rune.value == '\t')

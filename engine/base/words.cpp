@@ -21,7 +21,7 @@ Speaker& speaker()
     return one;
 }
 
-/// Of "one|several" the half that counts here.
+/// Returns the half of "singular|plural" that fits `count`. Returns all of `text` if `count` is negative.
 std::string_view formFor(std::string_view text, int number)
 {
     const auto bar = number < 0 ? std::string_view::npos : text.find('|');

@@ -1,10 +1,10 @@
 #pragma once
 
-// The language in which the program speaks to its reader, and the way of the engine's own sentences into it.
+// Holds the user interface language and translates the engine's own messages into it.
 //
-// The English text is the key. Qt's `lupdate` finds the calls of Words::tr by themselves, in the context "Words"; the
-// window brings the translations (app/common/language.h). Where nobody has, as on the command line, texts stay as
-// they are written.
+// The English text is the key. Qt's `lupdate` finds the calls of I18n::tr automatically, with the class as their
+// context. The GUI installs the translations (app/common/language.h). Without them, as on the command line, texts stay
+// in English.
 
 #include <initializer_list>
 #include <string>
@@ -14,29 +14,30 @@ namespace halab {
 
 class Words {
 public:
-    /// A text in the reader's language; empty where there is none. Asked from any thread.
+    /// Returns the translation of `text`, or an empty string if there is none. May be called from any thread.
     using Translator = std::string (*)(const char* text, const char* note, int number);
 
-    /// Once, at the program's start: "de", who translates into it, and how it writes 1.5.
+    /// Sets the language code (such as "de"), its translator and its decimal separator. Call it once, at startup.
     static void speak(std::string language, Translator translator, char decimalPoint = '.');
-    /// "en" unless somebody has asked for another one.
+    /// Returns the language code, which is "en" by default.
     static const std::string& language();
 
-    /// `note` tells translators what a short text is about. `number` stands where the text has %n and chooses between
-    /// what is said of one and of several: "%n alert|%n alerts". Translators have a line for each.
+    /// Translates `text`. `note` explains a short text to translators. `count` replaces %n and selects the singular or
+    /// plural form of "%n alert|%n alerts"; each form is translated separately.
     static std::string tr(const char* text, const char* note = nullptr, int number = -1);
-    /// Marks a text of a table for translators; tr() gets it when it is said, with the same note.
+    /// Marks a text in a table for translation and returns it unchanged. Pass it to tr() with the same note when it is
+    /// displayed.
     static constexpr const char* marked(const char* text, const char* /*note*/ = nullptr, int /*number*/ = -1)
     {
         return text;
     }
-    /// "2.5", or "2,5".
+    /// Formats `value` with `digits` decimals and the language's decimal separator: "2.5" or "2,5".
     static std::string number(double value, int digits);
-    /// A number that was written with a point, as the reader's language writes it.
+    /// Replaces the decimal point in `formatted` with the language's decimal separator.
     static std::string number(std::string written);
 };
 
-/// Puts values where a sentence has %1, %2 …, in whatever order its language wants them.
+/// Replaces %1, %2 … in `pattern` with `values`. A translation can use the placeholders in any order.
 std::string filled(std::string_view sentence, std::initializer_list<std::string_view> values);
 
 } // namespace halab

@@ -12,7 +12,7 @@ namespace halab {
 
 namespace workbook_detail {
 
-// The places of the formats in xl/styles.xml.
+// Indices of the cell formats in xl/styles.xml.
 constexpr int plainStyle = 0, titleStyle = 1, dayStyle = 2, textStyle = 3;
 
 constexpr std::string_view head = "<?xml version='1.0' encoding='UTF-8' standalone='yes'?>\n";
@@ -45,10 +45,11 @@ std::string firstLetters(std::string_view text, std::size_t count)
     return std::string(text.substr(0, end));
 }
 
-/// Excel reads _x0041_ as the letter A, so that such a text needs its first sign spelled out.
+/// Truncates and escapes a cell's text. Excel reads _x0041_ as the letter A, so the first underscore of such a sequence
+/// is escaped too.
 std::string textOf(std::string_view text)
 {
-    constexpr std::size_t lettersMax = 32'767; // of a cell
+    constexpr std::size_t lettersMax = 32'767; // Excel's limit for one cell.
     constexpr std::string_view escaped = "_x005F";
     std::string out = escapeXml(firstLetters(text, lettersMax));
     for (auto at = out.find("_x"); at != std::string::npos; at = out.find("_x", at + 1)) {
@@ -57,13 +58,13 @@ std::string textOf(std::string_view text)
             digits.find_first_not_of("0123456789abcdefABCDEF") == std::string_view::npos;
         if (isCode) {
             out.insert(at, escaped);
-            at += escaped.size(); // what stood there is done with
+            at += escaped.size(); // Skip the sequence that was just escaped.
         }
     }
     return out;
 }
 
-/// "AB12"
+/// Returns a reference such as "AB12" for a 0-based column and row.
 std::string placeOf(std::size_t column, std::size_t row)
 {
     constexpr std::size_t letters = 26;
@@ -90,7 +91,7 @@ std::string numberCell(const std::string& place, double number, int style)
 
 std::string cellOf(const std::string& place, const SheetCell& cell)
 {
-    constexpr int epoch = 25'569; // 1970-01-01, counted from the last day of 1899
+    constexpr int epoch = 25'569; // Excel's serial day number of 1970-01-01.
     if (const auto* text = std::get_if<std::string>(&cell))
         return textCell(place, *text, textStyle);
     if (const auto* number = std::get_if<double>(&cell))
@@ -108,7 +109,8 @@ std::size_t lettersOf(const SheetCell& cell)
     return std::holds_alternative<std::chrono::sys_days>(cell) ? day : number;
 }
 
-/// As wide as their longest text, within reason; a title has the arrow of its filter beside it.
+/// Returns the <col> elements. Each column fits its longest text, within limits, and leaves space for the filter arrow
+/// beside its title.
 std::string widthsOf(const Sheet& sheet)
 {
     constexpr std::size_t narrowest = 8, widest = 60, arrow = 4;
@@ -148,7 +150,7 @@ std::string sheetOf(const Sheet& sheet, bool isFirst)
         "</cols><sheetData>", rowOf(0, titles), rows, "</sheetData><autoFilter ref='A1:", last, "'/></worksheet>"});
 }
 
-/// Each name once, and without what Excel refuses.
+/// Returns unique sheet names without the characters that Excel rejects.
 std::vector<std::string> namesOf(const std::vector<Sheet>& sheets)
 {
     constexpr std::size_t lettersMax = 28;
@@ -165,7 +167,8 @@ std::vector<std::string> namesOf(const std::vector<Sheet>& sheets)
     return names;
 }
 
-/// The third format is Excel's own for a day, in the reader's way; the last one keeps a text a text when it is edited.
+/// The content of xl/styles.xml. The third cell format is Excel's locale-dependent date. The last one keeps a text from
+/// being reinterpreted when it is edited.
 constexpr std::string_view formats =
     "<fonts count='2'><font><sz val='11'/><name val='Calibri'/></font><font><b/><sz val='11'/><name "
     "val='Calibri'/></font>"
@@ -194,7 +197,7 @@ std::string relationsOf(std::string_view inside)
     return joined({head, "<Relationships xmlns='", packageRelations, "'>", inside, "</Relationships>"});
 }
 
-/// What holds the sheets together.
+/// Returns all files of the package except the worksheets.
 std::vector<ZipEntry> frameOf(const std::vector<Sheet>& sheets)
 {
     const auto names = namesOf(sheets);

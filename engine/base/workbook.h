@@ -1,7 +1,7 @@
 #pragma once
 
-// A workbook that Excel, LibreOffice and others open without a question (Office Open XML, .xlsx): no separators, no
-// character sets, and a text stays a text, whatever it begins with.
+// Writes .xlsx workbooks (Office Open XML). Excel, LibreOffice and others open them without asking about separators or
+// character sets, and never interpret a text as a formula.
 
 #include "base/time.h"
 
@@ -12,15 +12,16 @@
 
 namespace halab {
 
-/// Nothing, a text, a number, or a day, which the reader's program writes as usual in its country.
+/// An empty cell, a text, a number, or a date, which the spreadsheet program formats for the user's locale.
 using SheetCell = std::variant<std::monostate, std::string, double, std::chrono::sys_days>;
 
 struct Sheet {
-    std::string name; ///< on its tab; what no tab can hold is replaced
-    std::vector<std::string> columns; ///< their titles, which stay in sight
+    std::string name; ///< The tab's label. Characters that are not allowed there are replaced.
+    std::vector<std::string> columns; ///< Shown in a frozen header row.
     std::vector<std::vector<SheetCell>> rows;
 };
 
+/// Returns the bytes of an .xlsx file with these sheets.
 std::string workbookOf(const std::vector<Sheet>& sheets, Time writtenAt = zeroTime);
 
 } // namespace halab

@@ -1,5 +1,5 @@
-// The only file that names yaml-cpp, which reads what is ours: labs. The two servers' files go through libyaml
-// (yaml_syntax.cpp), because they have to be read, and refused, as the originals do. yaml-cpp's exceptions end here.
+// Parses lab files with yaml-cpp. No other file uses that library, and its exceptions are caught here. The two servers'
+// files are parsed with libyaml (yaml_syntax.cpp), because they must be accepted and rejected exactly as upstream does.
 
 #include "base/gotext.h"
 #include "base/letters.h"
@@ -19,7 +19,7 @@ namespace halab::yaml {
 
 namespace {
 
-/// Carries an error of ours through yaml-cpp.
+/// The exception that carries one of our errors out of a yaml-cpp callback.
 struct Refused {
     Error error;
 };
@@ -29,7 +29,8 @@ struct Refused {
     throw Refused{failAt(mark.line + 1, mark.column + 1, "yaml: " + why, kind).value()};
 }
 
-/// yaml-cpp finds some faults only behind the end of the text; the last line is where to look then.
+/// Returns the 1-based line of `mark`, limited to the last line, because yaml-cpp reports some errors past the end of
+/// the text.
 int lineOf(const YAML::Mark& mark, std::string_view text)
 {
     const auto end = text.find_last_not_of('\n');
@@ -39,7 +40,7 @@ int lineOf(const YAML::Mark& mark, std::string_view text)
     return std::min(mark.line + 1, static_cast<int>(lines));
 }
 
-/// Writes yaml-cpp's events down as a tree.
+/// Builds a SyntaxTree from yaml-cpp's events.
 class TreeWriter final : public YAML::EventHandler {
 public:
     explicit TreeWriter(std::string_view text)
@@ -87,6 +88,7 @@ public:
     void OnMapEnd() override { m_open.pop_back(); }
 
 private:
+    /// A map or sequence whose end has not been reached yet.
     struct Open {
         std::size_t node = 0;
         bool isFlow = false;
@@ -113,7 +115,7 @@ private:
         m_nodes.push_back(std::move(node));
     }
 
-    /// yaml-cpp takes a lonely text among keys for a key; its null then stands where the key does.
+    /// Rejects a key without a colon. yaml-cpp accepts it, and reports a null value at the key's own position.
     void requireColon(const YAML::Mark& mark) const
     {
         if (m_open.empty() || m_open.back().isFlow)
@@ -126,7 +128,7 @@ private:
             refuse(mark, "could not find expected ':'");
     }
 
-    /// yaml-cpp takes the end of the text for the end of a quoted scalar.
+    /// Rejects an unterminated quoted scalar, which yaml-cpp would end at the end of the text.
     void requireClosingQuote(const YAML::Mark& mark) const
     {
         const auto start = static_cast<std::size_t>(std::max(mark.pos, 0));
@@ -154,7 +156,7 @@ private:
 
 Result<SyntaxTree> parseLabSyntax(std::string_view text)
 {
-    const auto read = toUtf8(text) + "\n"; // without an end of its line a last key has no value
+    const auto read = toUtf8(text) + "\n"; // Without a final newline, the last key would have no value.
     if (!isValidUtf8(read))
         return fail(ErrorKind::InvalidInput, "yaml: this is not text in UTF-8");
     try {

@@ -1,5 +1,5 @@
-// The only file that names libyaml. Go's YAML packages are translations of it, so what it reads, where it stops and in
-// which words is theirs, but for the differences that are named here.
+// Parses YAML with libyaml, which no other file uses. Go's YAML packages are ports of it, so it accepts the same input
+// and reports the same errors, except for the differences handled here.
 
 #include "base/yaml_syntax.h"
 
@@ -22,7 +22,7 @@ std::string textOf(const yaml_char_t* text)
     return text == nullptr ? std::string() : reinterpret_cast<const char*>(text);
 }
 
-/// The place in bytes of a character.
+/// Converts a character index in the UTF-8 `text` to a byte offset.
 std::size_t byteOf(std::string_view text, std::size_t character)
 {
     std::size_t at = 0;
@@ -51,7 +51,7 @@ public:
     SyntaxParser(const SyntaxParser&) = delete;
     SyntaxParser& operator=(const SyntaxParser&) = delete;
 
-    /// The first document; the originals do not look at others.
+    /// Parses the first document. Upstream ignores any others.
     Result<SyntaxTree> document()
     {
         if (!m_isReady)
@@ -62,7 +62,7 @@ public:
                 return syntaxError();
             HALAB_TRY(take());
         } while (m_event.type != YAML_DOCUMENT_END_EVENT && m_event.type != YAML_STREAM_END_EVENT);
-        // For libyaml a directive ends a document, and what follows would be lost without a word.
+        // In libyaml a directive ends the document, and the rest would be dropped silently.
         const bool isCut = m_event.type == YAML_DOCUMENT_END_EVENT && m_event.data.document_end.implicit != 0 &&
             m_text.substr(byteOf(m_text, m_event.start_mark.index)).starts_with('%');
         if (m_dialect == Dialect::GoV3 && isCut)
@@ -72,7 +72,8 @@ public:
         return std::move(m_nodes);
     }
 
-    /// Where a plain scalar begins, and where the colon stands for which libyaml refused it; in characters.
+    /// If libyaml rejected a colon in a plain scalar, returns the character offsets of the scalar's start and of the
+    /// colon.
     std::optional<std::pair<std::size_t, std::size_t>> refusedColon() const
     {
         if (m_parser.error != YAML_SCANNER_ERROR || m_parser.problem != std::string_view("found unexpected ':'"))
@@ -81,6 +82,7 @@ public:
     }
 
 private:
+    /// A map or sequence whose end has not been reached yet.
     struct Open {
         std::size_t node = 0;
         bool isFlow = false;
@@ -89,7 +91,8 @@ private:
     int line() const { return static_cast<int>(m_event.start_mark.line) + 1; }
     int column() const { return static_cast<int>(m_event.start_mark.column) + 1; }
 
-    /// Version 3 has the next tokens read before it ends a document, and so finds faults in them.
+    /// Scans the next tokens and returns false on an error. Go's yaml.v3 reads them before it ends a document, and so
+    /// reports errors in them.
     bool readsAhead()
     {
         const int tokens = m_event.data.document_end.implicit != 0 ? 3 : 2;
@@ -149,7 +152,7 @@ private:
         const auto& event = m_event.data.scalar;
         std::string text(reinterpret_cast<const char*>(event.value), event.length);
         const bool isPlain = event.style == YAML_PLAIN_SCALAR_STYLE;
-        // In a flow collection the translations still take a question mark for the start of a key.
+        // In a flow collection, the Go ports still treat a question mark as the start of a key.
         if (isPlain && !m_open.empty() && m_open.back().isFlow && text.find('?', 1) != std::string::npos) {
             const bool isMap = m_nodes[m_open.back().node].kind == SyntaxNode::Kind::Map;
             return failAt(line(), column(),
@@ -174,7 +177,7 @@ private:
         return {};
     }
 
-    /// The next node is the anchor's.
+    /// Binds `anchor`, unless it is nullptr, to the next node that is added.
     void remember(const yaml_char_t* anchor)
     {
         if (anchor != nullptr)
@@ -193,7 +196,7 @@ private:
         return {};
     }
 
-    /// "yaml: line N: problem", without the line where that is 0.
+    /// Formats "yaml: line N: problem". Omits the line if it is 0.
     static std::string goMessage(int line, std::string_view problem)
     {
         return "yaml: " + (line != 0 ? "line " + std::to_string(line) + ": " : std::string()) + std::string(problem);
@@ -208,7 +211,8 @@ private:
             return failAt(
                 1 + static_cast<int>(std::count(before.begin(), before.end(), '\n')), 0, goMessage(0, problem));
         }
-        // The translations count from 0, but for what the scanner finds; each looks at another place first.
+        // The Go ports count lines from 0, except in scanner errors. yaml.v3 prefers the context mark, yaml.v2 the
+        // problem mark.
         const auto& mark = m_parser.problem_mark;
         const auto& context = m_parser.context_mark;
         const bool isContext = m_dialect == Dialect::GoV3 ? context.line != 0 : mark.line == 0;
@@ -249,8 +253,8 @@ tl::unexpected<Error> failAt(int line, int column, std::string message, ErrorKin
 
 Result<SyntaxTree> parseSyntax(std::string_view text, Dialect dialect)
 {
-    // In {regex: (.*):, a: b} the colon belongs to the text for the translations; libyaml refuses it. With quotes
-    // around the text both read the same.
+    // In {regex: (.*):, a: b}, the Go ports treat the colon as part of the scalar, but libyaml rejects it. Quoting the
+    // scalar makes libyaml read it the same way.
     constexpr int quotedMax = 100;
     std::string quoted;
     for (int i = 0;; ++i) {

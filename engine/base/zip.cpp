@@ -12,7 +12,7 @@ namespace halab {
 
 namespace zip_detail {
 
-// The names of PKWARE's APPNOTE.TXT, chapter 4.
+// Names follow PKWARE's APPNOTE.TXT, chapter 4.
 constexpr std::uint32_t localSignature = 0x04034b50, centralSignature = 0x02014b50, endSignature = 0x06054b50;
 constexpr std::uint16_t version = 20, madeOnUnix = 3U << 8U, utf8Names = 1U << 11U, storedMethod = 0,
                         deflatedMethod = 8;
@@ -27,7 +27,7 @@ void put(std::string& out, std::uint32_t value, std::size_t bytes)
 void put16(std::string& out, std::size_t value) { put(out, static_cast<std::uint32_t>(value), 2); }
 void put32(std::string& out, std::size_t value) { put(out, static_cast<std::uint32_t>(value), 4); }
 
-/// Date and time of DOS, in steps of two seconds; its first day is 1980-01-01.
+/// Encodes `at` as a DOS date and time, which has a resolution of two seconds and starts on 1980-01-01.
 std::uint32_t dosTime(Time at)
 {
     constexpr int firstYear = 1980;
@@ -43,7 +43,7 @@ std::uint32_t dosTime(Time at)
         static_cast<std::uint32_t>(time.seconds().count() / 2);
 }
 
-/// zlib's format without what stands around the compressed bytes.
+/// Compresses `bytes` to a raw deflate stream, by stripping zlib's header and checksum.
 std::string deflated(std::string_view bytes)
 {
     constexpr std::size_t before = 2, after = 4;
@@ -51,7 +51,7 @@ std::string deflated(std::string_view bytes)
     return whole.size() <= before + after ? std::string() : whole.substr(before, whole.size() - before - after);
 }
 
-/// What both headers of an entry have in common.
+/// Returns the fields that an entry's local and central headers share.
 std::string headOf(const ZipEntry& entry, const std::string& packed, bool isPacked, Time at)
 {
     std::string head;
@@ -63,7 +63,7 @@ std::string headOf(const ZipEntry& entry, const std::string& packed, bool isPack
     put32(head, packed.size());
     put32(head, entry.bytes.size());
     put16(head, entry.name.size());
-    put16(head, 0); // nothing extra
+    put16(head, 0); // extra field length
     return head;
 }
 
@@ -82,9 +82,9 @@ std::string zipOf(const std::vector<ZipEntry>& entries, Time writtenAt)
         put32(central, centralSignature);
         put16(central, madeOnUnix | version);
         central += head;
-        put16(central, 0); // no comment
-        put16(central, 0); // the first disk
-        put16(central, 0); // of no special kind
+        put16(central, 0); // comment length
+        put16(central, 0); // disk number
+        put16(central, 0); // internal attributes
         put32(central, (entry.isProgram ? programMode : fileMode) << 16U);
         put32(central, out.size());
         central += entry.name;
@@ -94,12 +94,12 @@ std::string zipOf(const std::vector<ZipEntry>& entries, Time writtenAt)
     const auto centralAt = out.size();
     out += central;
     put32(out, endSignature);
-    put32(out, 0); // one disk
+    put32(out, 0); // disk numbers
     put16(out, entries.size());
     put16(out, entries.size());
     put32(out, central.size());
     put32(out, centralAt);
-    put16(out, 0); // no comment
+    put16(out, 0); // comment length
     return out;
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-// Zip archives: what a browser downloads as one file, and what spreadsheets are made of.
+// Creates zip archives, for single-file downloads in a browser and for .xlsx workbooks.
 
 #include "base/time.h"
 
@@ -10,13 +10,13 @@
 namespace halab {
 
 struct ZipEntry {
-    std::string name; ///< "folder/file.txt": UTF-8, from the archive's root
+    std::string name; ///< UTF-8 path from the archive's root, such as "folder/file.txt".
     std::string bytes;
-    bool isProgram = false; ///< may be executed once it is unpacked
+    bool isProgram = false; ///< Gets the executable permission when it is extracted.
 };
 
-/// An archive that holds the entries in their order, each compressed where that makes it smaller. Without `writtenAt`
-/// the same entries give the same bytes. For entries and archives below 4 GiB.
+/// Returns an archive of `entries` in the given order, each compressed if that makes it smaller. Without `writtenAt`,
+/// the output is reproducible. Entries and the archive must be smaller than 4 GiB.
 std::string zipOf(const std::vector<ZipEntry>& entries, Time writtenAt = zeroTime);
 
 } // namespace halab

@@ -11,7 +11,7 @@ namespace halab::zones {
 
 namespace {
 
-/// Loading a zone reads files; each thread keeps those it met.
+/// Returns the zone `name` from a per-thread cache, because loading it reads files.
 const QTimeZone& load(std::string_view name)
 {
     thread_local std::map<std::string, QTimeZone, std::less<>> zones;
@@ -20,7 +20,7 @@ const QTimeZone& load(std::string_view name)
     constexpr std::size_t zonesMax = 1000;
     if (zones.size() >= zonesMax)
         zones.clear();
-    // Qt also takes rules ("UTC+01:00", "CET-1"): only what the database has is a name.
+    // Qt also accepts rules ("UTC+01:00", "CET-1"), but only the names in the database are valid here.
     const QString file =
         QStringLiteral("/usr/share/zoneinfo/") + QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size()));
     const auto zone = name == "Local" ? QTimeZone::systemTimeZone()

@@ -1,7 +1,7 @@
 #pragma once
 
-// The database of time zones behind base/timezone.h: Qt's on a computer, the files that come with the page in a browser
-// (host/browser/zones.cpp).
+// The time zone database behind base/timezone.h. Native builds use Qt's; the browser build uses files shipped with the
+// page (host/browser/zones.cpp).
 
 #include <cstdint>
 #include <string>
@@ -9,13 +9,13 @@
 
 namespace halab::zones {
 
-/// An IANA name or "Local".
+/// Returns true if `zone` is a known IANA name or "Local".
 bool isKnown(std::string_view zone);
 
-/// What clocks add to UTC there, in seconds, at `moment` (seconds since 1970). 0 for an unknown zone.
+/// Returns the zone's offset from UTC in seconds at `unixSeconds`, or 0 for an unknown zone.
 int offset(std::string_view zone, std::int64_t moment);
 
-/// How that is called there: "CET". Empty for an unknown zone.
+/// Returns the zone's abbreviation at `unixSeconds`, such as "CET", or an empty string for an unknown zone.
 std::string abbreviation(std::string_view zone, std::int64_t moment);
 
 } // namespace halab::zones

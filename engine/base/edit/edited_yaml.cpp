@@ -101,13 +101,15 @@ void EditedYaml::learnStyle(const yaml::Node& node)
 
 std::vector<std::string> EditedYaml::inUsersStyle(std::string_view block, std::size_t indent) const
 {
+    /// One nesting level, with its indentation in `block` and in the output.
     struct Level {
         std::size_t written = 0, wanted = 0;
         bool isMap = false;
     };
     std::vector<Level> levels{{.written = 0, .wanted = indent}};
     std::vector<std::string> out;
-    std::size_t done = 0; // before it all have their indent; comments wait for the line that they are about
+    // Lines before this index are indented. Comments wait for the indentation of the line that they describe.
+    std::size_t done = 0;
     for (const std::string& line : splitLines(block)) {
         const auto written = indentOf(line);
         const auto text = line.substr(written);
@@ -166,7 +168,8 @@ Status EditedYaml::addInBraces(const yaml::Node& node, std::string_view block, c
         text += isEmpty ? "" : ", ";
     } else {
         spot = closingOf(open);
-        while (spot.line > open.line && spot.byte <= indentOf(m_lines[spot.line].text)) { // the brace begins its line
+        // The closing bracket is first on its line.
+        while (spot.line > open.line && spot.byte <= indentOf(m_lines[spot.line].text)) {
             --spot.line;
             spot.byte = m_lines[spot.line].text.size();
         }
@@ -193,14 +196,15 @@ Status EditedYaml::addMembers(const YamlPath& map, std::string_view block, const
     const Found found = find(map);
     if (found.value == nullptr) {
         const YamlPath parent(map.begin(), map.end() - 1);
-        std::string wrapped = (parent.empty() && !m_lines.empty() ? "\n" : "") + map.back() + ":\n"; // a section
+        // A new top-level section gets a blank line before it.
+        std::string wrapped = (parent.empty() && !m_lines.empty() ? "\n" : "") + map.back() + ":\n";
         for (const std::string& line : splitLines(block))
             wrapped.append(line.empty() ? "" : "  ").append(line).append("\n");
         return addMembers(parent, wrapped, reason);
     }
     const yaml::Node& value = *found.value;
     if (value.isNull()) {
-        if (found.key == nullptr) { // an empty file
+        if (found.key == nullptr) { // The file is empty.
             insert(m_lines.size(), inUsersStyle(block, 0), reason);
             return read();
         }
@@ -208,7 +212,7 @@ Status EditedYaml::addMembers(const YamlPath& map, std::string_view block, const
         const std::string& line = m_lines[key.line].text;
         const auto colon = line.find(':', key.byte + found.key->scalar.size());
         const auto word = std::min(line.find_first_not_of(' ', colon + 1), line.size());
-        if (word < line.size() && line[word] != '#') // null, ~
+        if (word < line.size() && line[word] != '#') // Remove an explicit `null` or `~`.
             put({.line = key.line, .byte = colon + 1},
                 {.line = key.line, .byte = std::min(line.find(' ', word), line.size())}, "", reason);
         insert(key.line + 1, inUsersStyle(block, key.byte + m_step), reason);
@@ -263,13 +267,13 @@ Status EditedYaml::removeItem(const YamlPath& item, const Reason& reason)
             end.byte = std::min(line.find_first_not_of(' ', comma + 1), line.size());
         if (const Spot before = isLast && items.size() > 1 ? endOfScalar({.value = found.value - 1}, true) : begin;
             before.line == begin.line)
-            begin = before; // with the comma between them
+            begin = before; // Also remove the preceding comma.
         put(begin, end, "", reason);
         return read();
     }
     std::size_t first = lineOf(found), end = isLast ? endOf(*list.value) : lineOf({.value = found.value + 1});
     while (!isLast && end > first + 1 && isComment(m_lines[end - 1].text))
-        --end; // it is about the next one
+        --end; // This comment belongs to the next item.
     while (first > 0 && items.size() > 1 && isComment(m_lines[first - 1].text))
         --first;
     if (items.size() == 1 && list.key != nullptr) {
@@ -408,7 +412,7 @@ void EditedYaml::comment(const YamlPath& path, std::string_view text, const Reas
     if (stands)
         return;
     insert(line, comments, reason);
-    (void)read(); // a comment breaks nothing
+    (void)read(); // A comment cannot make the document invalid.
 }
 
 void EditedYaml::removeCommentAfter(const YamlPath& scalar, const Reason& reason)
@@ -440,7 +444,7 @@ void EditedYaml::head(std::string_view text, const Reason& reason)
     if (!m_lines.empty() && m_lines.front().text == comments.front())
         return;
     if (!m_lines.empty() && isComment(m_lines.front().text))
-        comments.emplace_back(); // the user's own comment goes on by itself
+        comments.emplace_back(); // A blank line separates it from the user's own comment.
     insert(0, comments, reason);
     (void)read();
 }
@@ -449,7 +453,7 @@ namespace whole_values_detail {
 
 using Kind = yaml::Node::Kind;
 
-/// What YAML makes of a text behind a key; nothing where that is no value.
+/// Parses `text` as the value of a map member. Returns std::nullopt if it is not exactly one valid value.
 std::optional<yaml::Node> readBehindKey(const std::string& text, bool isInBraces)
 {
     const auto root =
@@ -458,7 +462,8 @@ std::optional<yaml::Node> readBehindKey(const std::string& text, bool isInBraces
     return isOne ? std::optional(root->members.front().value) : std::nullopt;
 }
 
-/// "[a, b]" and "{a: b}". YAML also takes PromQL such as {job="app"} for a map, of keys without values.
+/// Returns true for texts such as "[a, b]" and "{a: b}". Excludes PromQL such as {job="app"}, which YAML parses as a
+/// map of keys without values.
 bool isWrittenOut(const std::string& text, const yaml::Node& node)
 {
     const auto isEmpty = [](const yaml::Member& member) { return member.value.isNull(); };
@@ -466,7 +471,7 @@ bool isWrittenOut(const std::string& text, const yaml::Node& node)
         (text.starts_with('{') && node.kind == Kind::Map && std::ranges::none_of(node.members, isEmpty));
 }
 
-/// As it is given where YAML reads the same from it, else in quotes.
+/// Returns `value` unchanged if it is a valid plain scalar or flow collection, otherwise in quotes.
 std::string written(std::string_view value, bool isInBraces)
 {
     std::string text(value);
@@ -501,7 +506,7 @@ Status EditedYaml::set(const YamlPath& path, std::string_view value, const Reaso
     } else if (!node.isNull() && isInBraces(node)) {
         const Spot last = closingOf(valueOf(node));
         put(begin, {.line = last.line, .byte = last.byte + 1}, text, reason);
-    } else if (found.key == nullptr) { // an item that is a block, or nothing
+    } else if (found.key == nullptr) { // A list item that is a block or null.
         const std::size_t end = node.isNull() ? begin.line + 1 : endOf(node);
         put(begin, {.line = end - 1, .byte = m_lines[end - 1].text.size()}, text, reason);
     } else {
@@ -510,7 +515,6 @@ Status EditedYaml::set(const YamlPath& path, std::string_view value, const Reaso
     return read();
 }
 
-/// Behind its key, in whose line a comment stays.
 void EditedYaml::replaceBlock(const Found& found, const std::string& text, const Reason& reason)
 {
     const Spot key = spotOf(*found.key);
@@ -522,7 +526,7 @@ void EditedYaml::replaceBlock(const Found& found, const std::string& text, const
     }
     const std::string& line = m_lines[key.line].text;
     const auto isBrace = [](char c) { return c == ',' || c == '}'; };
-    std::size_t end = behindKey(); // of what says null, or names the block
+    std::size_t end = behindKey(); // Find the end of an explicit null or of the block's anchor.
     while (end < line.size() && line.compare(end, 2, " #") != 0 && !isBrace(line[end]))
         ++end;
     put({.line = key.line, .byte = behindKey()}, {.line = key.line, .byte = end}, " " + text, reason);

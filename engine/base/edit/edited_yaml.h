@@ -1,7 +1,7 @@
 #pragma once
 
-// A YAML file of a user to which something is added. All else stays as it is: comments, order, quotes, blank lines;
-// what is new is indented as the user does it. Each line remembers what was done to it, and why.
+// Edits a user's YAML file while preserving everything else: comments, order, quotes and blank lines. New content
+// follows the user's indentation. Each line records how it was changed, and why.
 
 #include "base/edit/line.h"
 #include "base/result.h"
@@ -14,7 +14,7 @@
 
 namespace halab::edit {
 
-/// Keys, and positions in lists: {"receivers", "0", "name"}.
+/// A path of map keys and list indices, such as {"receivers", "0", "name"}.
 using YamlPath = std::vector<std::string>;
 
 inline YamlPath operator/(YamlPath path, std::string_view name)
@@ -33,28 +33,30 @@ class EditedYaml {
 public:
     enum class Where { First, Last };
 
-    /// Takes UTF-16 and other line ends, and drops blanks at the end of lines where they mean nothing.
+    /// Parses `text`. Accepts UTF-16 and any line endings, and strips insignificant trailing whitespace.
     static Result<EditedYaml> open(std::string_view text, std::string file);
     /// Like open(), but keeps line endings and trailing whitespace.
     static Result<EditedYaml> openVerbatim(std::string_view text, std::string file);
 
     const yaml::Node& root() const { return m_root; }
-    /// Null where it is missing or says nothing.
+    /// Returns the node at `path`, or nullptr if it is missing or null.
     const yaml::Node* at(const YamlPath& path) const;
-    /// Whether it is there, if only as a key that says nothing.
+    /// Returns true if `path` exists, even with a null value.
     bool has(const YamlPath& path) const { return find(path).value != nullptr; }
     /// Returns whether a node of root() defines an anchor.
     bool hasAnchor(const yaml::Node& node) const;
     const Lines& lines() const { return m_lines; }
 
-    // Blocks are written with steps of two blanks and lists that are not indented. Comments in them stand above the
-    // line that they are about; beside a map or list in braces they go above its line. An empty first line stays one.
+    // A `block` argument is YAML with two-space indentation and unindented lists. Its comments precede the line that
+    // they describe; when adding to a flow collection, they go above the collection's line. An empty first line is
+    // preserved.
 
-    /// "key: value", one or several, into a map; a missing map, or one that is null, is made.
+    /// Adds one or more "key: value" members to a map. Creates the map if it is missing or null.
     Status addMembers(const YamlPath& map, std::string_view block, const Reason& reason, Where where = Where::Last);
-    /// "- item" into a list that is there.
+    /// Adds a "- item" block to an existing list.
     Status addItem(const YamlPath& list, std::string_view block, const Reason& reason, Where where = Where::Last);
-    /// Takes an item out of a list, in braces only a scalar. Comments above it go, too; a list without any is [].
+    /// Removes a list item and the comments above it. In a flow list, the item must be a scalar. An emptied list
+    /// becomes [].
     Status removeItem(const YamlPath& item, const Reason& reason);
     /// Removes a member of a block mapping, if it exists. Its key must be the first thing on its line.
     Status removeMember(const YamlPath& member);
@@ -64,51 +66,58 @@ public:
     /// Replaces a scalar with the YAML text `source`, which is neither quoted nor reformatted. A missing last key
     /// becomes the first member of its mapping. The path may lead through merge keys.
     Status substitute(const YamlPath& scalar, std::string_view source);
-    /// Another value for a scalar, in the quotes that it had. Nothing happens if it has the value already.
+    /// Replaces a scalar's value and preserves its quoting style. Does nothing if it already has that value.
     Status replace(const YamlPath& scalar, std::string_view value, const Reason& reason);
-    /// Another key for it, too: password becomes password_file.
+    /// Replaces both the key and the scalar value of a member, for example password with password_file.
     Status replaceMember(const YamlPath& scalar, std::string_view key, std::string_view value, const Reason& reason);
-    /// Whatever stands there, a word, a list or a whole block, becomes this: as it is given where YAML reads it so
-    /// ("[a, b]" is a list), else in quotes. Nothing happens if the file says the same already.
+    /// Replaces any node, including a list or a block, with `value`. It is inserted verbatim if YAML can parse it that
+    /// way ("[a, b]" is a list), otherwise in quotes. Does nothing if the file already has that value.
     Status set(const YamlPath& path, std::string_view value, const Reason& reason);
-    /// Above the line in which an item or a member begins, unless it stands there already. "# " is put before each
-    /// line.
+    /// Inserts `text` as a comment above the first line of an item or member, unless it is already there. Each line is
+    /// prefixed with "# ".
     void comment(const YamlPath& path, std::string_view text, const Reason& reason);
     /// Removes the comment at the end of the line on which a scalar ends.
     void removeCommentAfter(const YamlPath& scalar, const Reason& reason);
-    /// Above all.
+    /// Inserts `text` as a comment at the top of the file.
     void head(std::string_view text, const Reason& reason);
 
 private:
+    /// The node at a path. `value` is nullptr if the path does not exist.
     struct Found {
-        const yaml::Node* key = nullptr; ///< of a member
+        const yaml::Node* key = nullptr; ///< nullptr unless the node is a member of a map.
         const yaml::Node* value = nullptr;
     };
-    /// Both from 0; a byte may be the one behind the line's last.
+    /// A position in m_lines. Both numbers are 0-based, and `byte` can be one past the end of the line.
     struct Spot {
         std::size_t line = 0, byte = 0;
     };
 
     EditedYaml() = default;
 
+    /// Parses m_lines into m_root.
     Status read();
     Found find(const YamlPath& path) const;
     static Found findChild(const yaml::Node& parent, const std::string& name);
     Spot spotOf(const yaml::Node& node) const;
     char at(Spot spot) const;
-    /// Behind anchors and tags, where the value itself begins.
+    /// Returns where the node's value begins, after any anchor and tag.
     Spot valueOf(const yaml::Node& node) const;
     bool isInBraces(const yaml::Node& node) const;
-    std::size_t lineOf(const Found& found) const; ///< of its key or dash
-    std::size_t endOf(const yaml::Node& node) const; ///< of a map or list: behind its last line
+    std::size_t lineOf(const Found& found) const; ///< Returns the line of the node's key or list dash.
+    /// Returns the index of the line after the last line of a map or list.
+    std::size_t endOf(const yaml::Node& node) const;
+    /// Returns the position after the closing quote of the scalar that starts at `open`.
     Spot endOfQuoted(Spot open) const;
     Spot endOfScalar(const Found& found, bool isInBraces) const;
     Spot closingOf(Spot open) const;
+    /// Returns true if an ancestor of the node at `path` is a flow collection.
     bool isPathInBraces(const YamlPath& path) const;
 
+    /// Returns the lines of `block`, converted to the user's indentation style and indented by `indent`.
     std::vector<std::string> inUsersStyle(std::string_view block, std::size_t indent) const;
     void insert(std::size_t line, const std::vector<std::string>& texts, const Reason& reason);
     void put(Spot from, Spot to, std::string_view text, const Reason& reason);
+    /// Replaces a member's block or null value with `text` on the key's line. A comment on that line is preserved.
     void replaceBlock(const Found& found, const std::string& text, const Reason& reason);
     Status addInBraces(const yaml::Node& node, std::string_view block, const Reason& reason, Where where);
     void learnStyle(const yaml::Node& node);
@@ -116,7 +125,7 @@ private:
     std::string m_file;
     Lines m_lines;
     yaml::Node m_root;
-    std::size_t m_step = 0, m_dash = 0; ///< how the user indents maps in maps, and lists in maps
+    std::size_t m_step = 0, m_dash = 0; ///< The user's indentation of maps within maps, and of lists within maps.
     bool m_isDashKnown = false;
 };
 

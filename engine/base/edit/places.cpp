@@ -1,4 +1,4 @@
-// Where things stand in the lines of an EditedYaml.
+// The parts of YamlEditor that map nodes to positions in its lines.
 
 #include "base/edit/edited_yaml.h"
 
@@ -9,6 +9,7 @@ namespace halab::edit {
 
 namespace yaml_places_detail {
 
+/// Returns the item of the sequence `node` whose index is written in `name`, or nullptr.
 const yaml::Node* child(const yaml::Node& node, std::string_view name)
 {
     std::size_t index = 0;
@@ -22,7 +23,7 @@ bool endsDocument(std::string_view line)
     return line == "---" || line == "..." || line.starts_with("--- ") || line.starts_with("... ");
 }
 
-/// The last line, from 1, in which something of the node begins.
+/// Returns the last line (1-based) on which the node or one of its descendants begins.
 int lastBeginning(const yaml::Node& node)
 {
     int last = node.line;
@@ -187,7 +188,7 @@ EditedYaml::Spot EditedYaml::endOfQuoted(Spot open) const
                 return {.line = spot.line, .byte = spot.byte + 1};
         }
     }
-    return open; // not in a text that was read
+    return open; // Unreachable for a text that parsed successfully.
 }
 
 EditedYaml::Spot EditedYaml::endOfScalar(const Found& found, bool isInBraces) const
@@ -203,7 +204,7 @@ EditedYaml::Spot EditedYaml::endOfScalar(const Found& found, bool isInBraces) co
     end = std::max(line.find_last_not_of(' ', end == 0 ? 0 : end - 1) + 1, spot.byte);
     if (isInBraces)
         return {.line = spot.line, .byte = end};
-    // What goes on in further lines stands deeper than its key.
+    // Continuation lines are indented deeper than the key.
     const auto indent = found.key != nullptr ? spotOf(*found.key).byte : indentOf(m_lines[lineOf(found)].text);
     Spot last{.line = spot.line, .byte = end};
     const bool isBlock = first == '|' || first == '>';

@@ -12,7 +12,7 @@ namespace halab::edit {
 
 namespace {
 
-/// The last first, so that none moves another.
+/// Sorts the edits from last to first, so that applying one does not move the others, and removes duplicates.
 void sortLastFirst(std::vector<TextEdit>& edits)
 {
     const auto key = [](const TextEdit& one) { return std::tie(one.place, one.before, one.after); };
@@ -30,10 +30,10 @@ std::size_t offsetOf(const std::string& text, const SourceLocation& place)
     return at + byteOffsetOfColumn(std::string_view(text).substr(at), place.column);
 }
 
-/// Only blanks, and the dashes of lists.
+/// Returns true if `text` consists only of spaces and list dashes.
 bool isBlockStart(std::string_view text) { return text.find_first_not_of(" -") == std::string_view::npos; }
 
-/// A scalar as it is written, with its quotes.
+/// Returns the scalar at the start of `text` as written, including its quotes.
 std::string_view scalarToken(std::string_view text)
 {
     if (text.starts_with('"') || text.starts_with('\''))

@@ -1,6 +1,6 @@
 #pragma once
 
-// The repairs that `halab check` and the drill propose. Unlike the edits of EditedYaml, they address text by line and
+// The repairs that `halab check` and the drill propose. Unlike the edits of YamlEditor, they address text by line and
 // column, so they also work in YAML that is embedded in a ConfigMap, and in scripts and systemd units.
 
 #include "base/result.h"
@@ -20,7 +20,7 @@ namespace halab::edit {
 
 using FileTexts = std::map<std::string, std::string>; ///< File contents by path.
 
-/// Replaces the text `before` at `place` with `after`. If `before` is empty, the edit is an insertion.
+/// Replaces the text `before` at `location` with `after`. If `before` is empty, the edit is an insertion.
 struct TextEdit {
     SourceLocation place;
     std::string before, after;
@@ -50,17 +50,17 @@ public:
     {
     }
 
-    /// Returns the line of `place`, or an empty string if it does not exist.
+    /// Returns the line of `location`, or an empty string if it does not exist.
     std::string_view lineAt(const SourceLocation& place) const;
     /// Returns the unindented lines of the block list item whose content begins at `item`.
     std::vector<std::string> linesOfItem(const SourceLocation& item) const;
 
-    /// Adds `element` to a list, after the scalar at `place`, which must begin with `last`.
+    /// Adds `element` to a list, after the scalar at `location`, which must begin with `last`.
     std::optional<TextEdit> addElement(
         const SourceLocation& place, const std::string& last, const std::string& element) const;
     /// Adds `member` at the start of the mapping that begins at `map`.
     std::optional<TextEdit> addMember(const SourceLocation& map, const std::string& member) const;
-    /// Replaces `before`, which must occur exactly once between `place` and the end of its line.
+    /// Replaces `before`, which must occur exactly once between `location` and the end of its line.
     std::optional<TextEdit> replace(
         const SourceLocation& place, const std::string& before, const std::string& after) const;
     /// Inserts a new block list item before the one whose content begins at `item`.
