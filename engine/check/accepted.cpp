@@ -14,7 +14,7 @@ namespace halab::deploy::lint {
 
 namespace accepted {
 
-/// "*" stands for any text. A folder means all that is in it.
+/// Matches `path` against `pattern`, in which "*" matches any text. A folder matches everything in it.
 bool matches(std::string_view pattern, std::string_view path)
 {
     while (!pattern.empty() && pattern.front() != '*') {
@@ -31,7 +31,7 @@ bool matches(std::string_view pattern, std::string_view path)
     return false;
 }
 
-/// Whether a sentence names a server: "alertmanager-1" is no part of "alertmanager-10".
+/// Returns true if `sentence` contains the complete name `node`: "alertmanager-1" does not match "alertmanager-10".
 bool names(std::string_view sentence, std::string_view node)
 {
     const auto isPart = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_'; };
@@ -59,18 +59,18 @@ Error errorAt(const Place& place, std::string message)
         .column = place.column};
 }
 
-/// "single for alertmanager-2 in clusters/test"
+/// Formats an entry as "single for alertmanager-2 in clusters/test".
 std::string textOf(const Accepted& one)
 {
     return one.rule + (one.node.empty() ? "" : " for " + one.node) + (one.path.empty() ? "" : " in " + one.path);
 }
 
-/// Whether the finding would have been seen if it were still there.
+/// Returns true if this check would have reported the entry's finding, if it still occurred.
 bool wasLookedFor(const Accepted& one, const Scope& scope)
 {
     const Rule* rule = findRule(one.rule);
     if (rule == nullptr || rule->look == nullptr)
-        return false; // files do not show it
+        return false; // The rule cannot be evaluated on files.
     return scope.isWhole || (!one.path.empty() && std::ranges::any_of(scope.reading.files, [&](const auto& file) {
         return matches(one.path, scope.pathOf(file.first));
     }));

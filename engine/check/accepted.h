@@ -1,6 +1,7 @@
 #pragma once
 
-// Findings that a team has accepted, in a file of their own: manifests that are generated keep no comments.
+// Reads and applies the list of findings that a team has accepted. It is a separate file, because generated manifests
+// lose their comments.
 //
 //     accept:
 //     - rule: single
@@ -22,35 +23,37 @@ namespace halab::deploy::lint {
 
 inline constexpr char acceptedFile[] = ".halab.yaml";
 
+/// One entry of the `accept` list.
 struct Accepted {
-    std::string rule; ///< of `halab check`; empty in an entry of the drill
-    std::string path; ///< a file or a folder, "*" stands for any text; empty = everywhere
-    std::string node; ///< the name of a server; empty = all
+    std::string rule; ///< The ID of a `halab check` rule; empty in a drill entry.
+    std::string path; ///< A file or folder, in which "*" matches any text. Empty matches all files.
+    std::string node; ///< The name of a server. Empty matches all servers.
     std::string reason;
     Place place;
-    std::string drill = {}; ///< the name of a drill's finding, "*" stands for any text; empty in an entry of `check`
+    std::string drill = {}; ///< The name of a drill finding, in which "*" matches any text; empty in a `check` entry.
 };
 
-/// Errors have the line: a key that is unknown, a rule or a reason that is missing.
+/// Parses the `accept` list. Returns an error with the line for an unknown key, or a missing rule or reason.
 Result<std::vector<Accepted>> readAccepted(std::string_view text, const std::string& file);
 
 struct Judged {
-    std::vector<Finding> findings; ///< that are left
+    std::vector<Finding> findings; ///< The findings that no entry accepts.
     std::vector<Finding> accepted;
-    std::vector<Error> complaints; ///< about rules that do not exist, and findings that no longer occur
+    std::vector<Error> complaints; ///< Entries whose rule does not exist, or whose finding no longer occurs.
 };
 
-/// What was checked, as the entries see it.
+/// What was checked, relative to the folder that contains the accept file.
 struct Scope {
     const Reading& reading;
-    std::function<std::string(const std::string& file)> pathOf; ///< from the folder of the entries
-    bool isWhole = true; ///< false: only a part of that folder was checked, and a finding may occur elsewhere
+    std::function<std::string(const std::string& file)> pathOf; ///< Returns a file's path relative to that folder.
+    bool isWhole = true; ///< False if only part of that folder was checked, so that a finding may occur elsewhere.
 };
 
-/// Whether an entry's `path` or `drill` means this one. "*" stands for any text, and a folder for all that is in it.
+/// Returns true if an entry's `path` or `drill` pattern matches `path`. "*" matches any text, and a folder matches
+/// everything in it.
 bool isMeantBy(std::string_view pattern, std::string_view path);
 
-/// Passes over the entries of the drill.
+/// Splits `findings` into accepted and remaining ones, and reports stale entries. Drill entries are ignored.
 Judged judge(const std::vector<Accepted>& all, std::vector<Finding> findings, const Scope& scope);
 
 } // namespace halab::deploy::lint

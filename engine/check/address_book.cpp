@@ -12,15 +12,17 @@ namespace halab::deploy::lint {
 
 namespace address_book {
 
+/// Returns true if other machines can reach the server only through its published ports.
 bool isBehindItsPorts(const Server& server) { return isContainer(server) && !isOnHostNetwork(server); }
 
-/// Two containers of one machine may stand on networks of their own, which are sites of their own.
+/// Returns a key that identifies the server's machine. It includes the site only if necessary, because two containers
+/// of one machine can be on separate networks, which are separate sites.
 std::string machineKey(const Server& server)
 {
     return server.site.starts_with(server.machine) ? server.machine : server.site + "|" + server.machine;
 }
 
-/// What others may call the machine of a server.
+/// Returns the addresses and names by which others may refer to the server's machine.
 std::set<std::string> addressesOf(const Server& server)
 {
     std::set<std::string> out;
@@ -49,7 +51,7 @@ std::set<std::string> addressesOf(const Server& server)
     return out;
 }
 
-/// The server's own port behind one at which others ask; 0 = it does not answer there.
+/// Returns the server's own port that `host`:`port` leads to, or 0 if the server is not reachable there.
 std::uint16_t portBehind(const Server& server, std::string_view host, std::uint16_t port)
 {
     if (!isBehindItsPorts(server)) {
@@ -68,12 +70,12 @@ std::uint16_t portBehind(const Server& server, std::string_view host, std::uint1
 AddressBook::AddressBook(const Deployment& deployment)
 {
     const auto isListed = [](const Server& one) { return one.kind != Kind::Other && !one.machine.empty(); };
-    std::map<std::string, std::set<std::string>> addresses; // by machine
+    std::map<std::string, std::set<std::string>> addresses; // Keyed by machine.
     for (const Server& server : deployment.servers)
         if (isListed(server))
             addresses[address_book::machineKey(server)].merge(address_book::addressesOf(server));
     if (addresses.size() < 2)
-        return; // there is nobody to be found elsewhere
+        return; // There is no other machine to resolve.
     for (const Server& server : deployment.servers)
         if (isListed(server)) {
             const std::string machine = address_book::machineKey(server);
@@ -86,7 +88,7 @@ AddressBook::AddressBook(const Deployment& deployment)
 std::vector<AddressBook::Entry> AddressBook::at(std::string_view host, std::uint16_t port) const
 {
     auto [first, last] = m_servers.equal_range(host);
-    if (first == last && !isAddress(host)) // "mon1.example.org" for "mon1"
+    if (first == last && !isAddress(host)) // Match "mon1.example.org" to "mon1".
         std::tie(first, last) = m_servers.equal_range(host.substr(0, host.find('.')));
     std::vector<Entry> out;
     const std::string* machine = nullptr;

@@ -1,7 +1,7 @@
 #pragma once
 
-// Machines that are written down apart from each other, each in files of its own, find the others by their addresses:
-// those at which a machine publishes ports, that its servers listen at or tell others, and the name of its folder.
+// Resolves addresses between machines that are each described in their own files. A machine is known by the addresses
+// at which it publishes ports, those that its servers listen on or advertise, and the name of its folder.
 
 #include "deploy/deployment.h"
 
@@ -19,24 +19,27 @@ public:
 
     struct Entry {
         const Server* server;
-        std::uint16_t port; ///< its own, behind the one that was asked for
+        std::uint16_t port; ///< The server's own port, to which the requested port is forwarded.
     };
-    /// Who answers there. Nobody where several machines may be meant.
+    /// Returns the servers that listen at this address. The result is empty if the address could mean several machines.
     std::vector<Entry> at(std::string_view host, std::uint16_t port) const;
 
-    /// Equal for sites of which one speaks of the other's machines.
+    /// Returns an identifier shared by all connected sites. Two sites are connected if one refers to a machine of the
+    /// other.
     std::string_view realmOf(const Server& server) const;
 
 private:
     struct Listed {
         const Server* server;
-        std::string machine; ///< of all that are written down
+        std::string machine; ///< Identifies the machine across all sites.
     };
 
+    /// Fills m_siteGroups from the peer, Alertmanager and target addresses that lead to other sites.
     void joinSites(const Deployment& deployment);
 
-    std::multimap<std::string, Listed, std::less<>> m_servers; ///< by address or name
-    std::map<std::string_view, std::string_view> m_realms; ///< by site; a site that is not there is its own
+    std::multimap<std::string, Listed, std::less<>> m_servers; ///< Keyed by the address or name of their machine.
+    /// The group of each site. A site without an entry is a group of its own.
+    std::map<std::string_view, std::string_view> m_realms;
 };
 
 } // namespace halab::deploy::lint

@@ -1,4 +1,4 @@
-// Alerts that stay quiet when they should not, and alerts that cry for nothing.
+// Check rules for alerts that fail to fire, and for alerts that fire needlessly.
 
 #include "base/ascii.h"
 #include "base/durations.h"
@@ -15,7 +15,8 @@ namespace halab::deploy::lint {
 
 namespace alerts {
 
-/// Lists in files, and those of a web service, are written by somebody; the others name what is there right now.
+/// Returns true if the job's service discovery drops targets that no longer exist. File and HTTP discovery do not,
+/// because somebody maintains their lists.
 bool doTargetsVanish(const ScrapeJob& job)
 {
     return std::ranges::any_of(job.targets.discovered, [](const Text& one) {
@@ -32,14 +33,14 @@ bool isNoticed(const View& view, const PrometheusSetup& setup, const ScrapeJob& 
     });
 }
 
-/// The selector of an alert that asks who is down; null for all others.
+/// Returns the `up` selector of an alert that tests for down targets, or nullptr for any other alert.
 const promql::VectorSelector* downSelector(const View& view, const AlertRule& alert)
 {
     const auto* expression = view.expressionOf(alert);
     return expression != nullptr ? asksWhoIsDown(*expression) : nullptr;
 }
 
-/// The Prometheus servers that differ in what they do: of the pods of a resource the first.
+/// Returns the Prometheus servers, with only the first pod of each resource, because its pods behave alike.
 std::vector<const Server*> differentServers(const View& view)
 {
     std::vector<const Server*> out;
@@ -75,7 +76,7 @@ Duration intervalOf(const PrometheusSetup& setup, const ScrapeJob& job)
     return job.interval.value_or(setup.scrapeInterval);
 }
 
-/// The shortest interval at which a selector may get samples; 0 = not known.
+/// Returns the shortest scrape interval of the jobs that `selector` may match, or zero if it is unknown.
 Duration intervalOf(const PrometheusSetup& setup, const promql::VectorSelector& selector)
 {
     std::optional<Duration> out;
@@ -85,6 +86,7 @@ Duration intervalOf(const PrometheusSetup& setup, const promql::VectorSelector& 
     return out.value_or(setup.jobs.empty() && setup.areJobsKnown ? setup.scrapeInterval : Duration{});
 }
 
+/// Reports `alert` if its `for` is so short that a single scrape can make it fire.
 void checkAlert(const View& view, const PrometheusSetup& setup, const AlertRule& alert, Report& report)
 {
     const auto* expression = view.expressionOf(alert);
@@ -112,7 +114,8 @@ void checkAlert(const View& view, const PrometheusSetup& setup, const AlertRule&
         finding.repair = view.files().replace(alert.holdsPlace, formatDuration(holds), formatDuration(2 * interval));
 }
 
-/// Series end when nothing new came for the lookback; a long interval leaves no room for one failure.
+/// Reports jobs whose interval is too long to tolerate one failed scrape. A series ends when it has no sample within
+/// the lookback period.
 void checkIntervals(const View& view, const Server& server, Report& report)
 {
     const auto lookback = spanOfFlag(server, "query.lookback-delta", std::chrono::minutes{5});
@@ -161,7 +164,7 @@ void lookForMissingFiles(const View& view, Report& report)
     }
 }
 
-/// Whether a template writes the value out. One that only compares it has few results.
+/// Returns true if the template `text` prints the alert's value. One that only compares it has few distinct results.
 bool writesValue(std::string_view text)
 {
     static const Regex value = *Regex::compile(R"((\$value|\.Value)\b)");

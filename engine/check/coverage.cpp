@@ -14,7 +14,8 @@ namespace halab::deploy::lint {
 
 namespace coverage {
 
-/// The questions of rules about one server to which the model has no answer. The rules keep quiet there.
+/// Collects the gaps of one server: facts that rules need but that the deployment model lacks. The rules report nothing
+/// in those cases.
 class OpenQuestions {
 public:
     OpenQuestions(const View& view, const Server& server)
@@ -39,7 +40,7 @@ public:
     }
 
 private:
-    /// Of each key the first, and none where a reader has named the place or the whole aspect.
+    /// Adds a gap, unless its aspect already has one with this key, or one without a key at this location.
     void add(Aspect aspect, const std::string& key, const Place& place, std::string text)
     {
         const bool isSaid = std::ranges::any_of(m_gaps, [&](const Gap& gap) {
@@ -75,7 +76,8 @@ private:
 
     void askSurroundings()
     {
-        if (m_server.data.outlivesServer == Answer::Unknown && !m_view.deployment().isRunning) // which says so once
+        // A running deployment reports this once for all servers.
+        if (m_server.data.outlivesServer == Answer::Unknown && !m_view.deployment().isRunning)
             add(Aspect::Storage, {}, m_server.place, Words::tr("It is not known where the data is kept."));
         const Text* web = m_server.flag("web.config.file");
         if (web != nullptr && web->from == Origin::Read && !web->value.empty() && !m_view.deployment().isRunning)
@@ -152,6 +154,7 @@ private:
     std::vector<Gap> m_gaps;
 };
 
+/// The servers that have a gap, and their kinds.
 struct Having {
     std::vector<std::string> servers;
     std::set<Kind> kinds;
@@ -183,7 +186,7 @@ Coverage coverageOf(const Reading& reading)
             if ((rule.look != nullptr || reading.deployment.isRunning) &&
                 std::ranges::any_of(entry.second.kinds, [&](Kind kind) { return isHindered(rule, kind, gap); }))
                 one.rules.emplace_back(rule.id);
-        // The value of a flag that no rule asks for changes no verdict.
+        // The value of a flag that no rule uses cannot change the result.
         if (gap.key.empty() || !one.rules.empty())
             out.gaps.push_back(std::move(one));
     }

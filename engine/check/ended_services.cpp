@@ -1,4 +1,4 @@
-// Services that are switched off, and what comes instead.
+// Check rules for notification services that are discontinued, with advice on their replacements.
 
 #include "base/url.h"
 #include "base/words.h"
@@ -11,7 +11,7 @@ namespace halab::deploy::lint {
 
 namespace ended_services {
 
-/// Calls `use` with each integration of a type, and the name of its receiver.
+/// Calls `visit` with the receiver's name and the integration, for each integration of this type.
 template <class Use> void each(const View& view, std::string_view type, const Use& use)
 {
     for (const Server& server : view.deployment().servers) {
@@ -24,7 +24,7 @@ template <class Use> void each(const View& view, std::string_view type, const Us
     }
 }
 
-/// Of the address that an integration names; empty where it names none.
+/// Returns the host of the integration's URL, or an empty string if it has none.
 std::string hostOf(const Integration& integration)
 {
     const auto url = parseUrl(integration.url.value);
@@ -39,7 +39,7 @@ bool isBelow(const std::string& host, std::string_view domain)
 void lookForOpsgenie(const View& view, Report& report)
 {
     each(view, "opsgenie", [&report](const std::string& receiver, const Integration& one) {
-        // Jira Service Management takes the same requests at another address.
+        // Jira Service Management accepts the same requests at a different address.
         const bool isOpsgenie = one.url.known && (one.url.value.empty() || isBelow(hostOf(one), "opsgenie.com"));
         if (isOpsgenie)
             report.add(one.place,
@@ -55,13 +55,13 @@ void lookForTeamsWebhook(const View& view, Report& report)
     each(view, "msteams", [&report](const std::string& receiver, const Integration& one) {
         const std::string host = hostOf(one);
         const bool isOld = isBelow(host, "office.com");
-        // Another host may be a program that translates.
+        // Any other host may be a proxy that converts the messages.
         if (!isOld && !host.empty())
             return;
         const std::string text = Words::tr("Microsoft has switched off the webhooks that msteams_configs uses. "
                                            "Notifications of the receiver %1 fail.");
         Finding& finding = report.add(one.place, filled(text, {receiver}));
-        if (!isOld) // it is in a file, or in a variable
+        if (!isOld) // The URL is in a file or a variable.
             finding.severity = Severity::Warning;
     });
 }

@@ -13,12 +13,15 @@ using promql::Expr;
 using promql::Token;
 using promql::VectorSelector;
 
+/// Returns true if `expr` calls a function whose name starts with `namePrefix`.
 bool isCallOf(const Expr& expr, std::string_view start)
 {
     const auto* call = expr.as<promql::Call>();
     return call != nullptr && call->function->name.starts_with(start);
 }
 
+/// Appends the selectors that read only the newest sample. Skips ranges, subqueries, the arguments of absent() and
+/// recording rules (names with a colon).
 void collect(const Expr& expr, std::vector<const VectorSelector*>& out)
 {
     if (const auto* selector = expr.as<VectorSelector>()) {
@@ -46,6 +49,7 @@ void collectAll(const Expr& expr, std::vector<const VectorSelector*>& out)
             collectAll(**child, out);
 }
 
+/// Appends the selectors whose missing series `expr` detects, with absent() or a comparison such as count(…) < 2.
 void collectMissed(const Expr& expr, std::vector<const VectorSelector*>& out)
 {
     const auto* binary = expr.as<promql::Binary>();
@@ -60,7 +64,7 @@ void collectMissed(const Expr& expr, std::vector<const VectorSelector*>& out)
         collectMissed(**child, out);
 }
 
-/// Whether a selector below asks for the job, or for any.
+/// Returns true if a selector in `expr` matches the job or has no job matcher.
 bool isAbout(const Expr& expr, const ScrapeJob& job)
 {
     if (const auto* selector = expr.as<VectorSelector>())
@@ -69,7 +73,7 @@ bool isAbout(const Expr& expr, const ScrapeJob& job)
         promql::childrenOf(expr), [&](const promql::ExprPtr* child) { return isAbout(**child, job); });
 }
 
-/// Whether the newest `up` of the job is asked for.
+/// Returns true if `expr` reads the newest `up` sample of the job, without an offset.
 bool asksForUp(const Expr& expr, const ScrapeJob& job)
 {
     const auto selectors = newestSamples(expr);
@@ -77,12 +81,13 @@ bool asksForUp(const Expr& expr, const ScrapeJob& job)
         [&](const VectorSelector* one) { return one->name == "up" && one->time.offset == 0 && mayMean(*one, job); });
 }
 
-/// What a value does when targets of the job disappear.
+/// The directions in which the value of an expression may move when targets of a job disappear.
 struct Change {
     bool falls = false, rises = false;
 };
 
-/// count(up …) and sum(up …) fall, what they are taken from or what is divided by them rises.
+/// Returns how `expr` reacts when targets of the job disappear. count(up …) and sum(up …) fall. An expression that
+/// subtracts them or divides by them rises.
 Change changeOf(const Expr& expr, const ScrapeJob& job)
 {
     const auto* aggregate = expr.as<promql::Aggregate>();
@@ -90,7 +95,7 @@ Change changeOf(const Expr& expr, const ScrapeJob& job)
         return {.falls = asksForUp(*aggregate->expr, job)};
     if (const auto* binary = expr.as<promql::Binary>()) {
         const Change left = changeOf(*binary->left, job), right = changeOf(*binary->right, job);
-        // Of count(up == 0) / count(up) both fall.
+        // In count(up == 0) / count(up), both operands fall, so the quotient does not count as rising.
         const bool isTurned = binary->op == Token::Sub || binary->op == Token::Div;
         return {.falls = left.falls || (isTurned ? right.rises : right.falls),
             .rises = left.rises || (isTurned ? right.falls && !left.falls : right.rises)};
@@ -103,13 +108,15 @@ Change changeOf(const Expr& expr, const ScrapeJob& job)
     return out;
 }
 
-/// "… unless up": what is known from elsewhere, or was there before, and has no target any more.
+/// Returns true for "X unless up", which finds instances that another metric or an earlier sample knows but that are no
+/// longer targets.
 bool leavesOutTargets(const promql::Binary& binary, const ScrapeJob& job)
 {
     return binary.op == Token::Unless && asksForUp(*binary.right, job) && !asksForUp(*binary.left, job);
 }
 
-/// count(up) < 2, 2 > count(up), count(nodes) - count(up) > 0
+/// Returns true if the comparison can start to match when targets disappear, for example count(up) < 2, 2 > count(up)
+/// or count(nodes) - count(up) > 0.
 bool asksForFewer(const promql::Binary& binary, const ScrapeJob& job)
 {
     if (!promql::isComparison(binary.op))

@@ -1,6 +1,6 @@
 #pragma once
 
-// What rules ask about the expression of an alert.
+// Analyzes the PromQL expressions of alerts for the check rules.
 
 #include "deploy/prometheus_setup.h"
 #include "promql/ast.h"
@@ -9,22 +9,23 @@
 
 namespace halab::deploy::lint {
 
-/// The selector in `up == 0`, `up != 1` or `up < 1`, where that is what the alert asks; null otherwise.
+/// Returns the selector if `expr` tests for `up == 0`, `up != 1` or `up < 1`, otherwise nullptr.
 const promql::VectorSelector* asksWhoIsDown(const promql::Expr& expr);
 
-/// Selectors whose newest samples count. Not those of a range, of a recording rule, or within absent().
+/// Returns the selectors whose latest scraped sample decides the result. Excludes range selectors, recorded series, and
+/// selectors within absent().
 std::vector<const promql::VectorSelector*> newestSamples(const promql::Expr& expr);
 
-/// Every selector, also those of ranges and within absent().
+/// Returns all selectors, including range selectors and those within absent().
 std::vector<const promql::VectorSelector*> allSelectors(const promql::Expr& expr);
 
-/// Selectors whose series may be missing for the alert to fire: absent(x), count(x) < 2.
+/// Returns the selectors whose missing series can make the alert fire, as in absent(x) or count(x) < 2.
 std::vector<const promql::VectorSelector*> missedSeries(const promql::Expr& expr);
 
-/// Whether it would notice that all of a job is gone: it counts, or asks for what is absent.
+/// Returns true if `expr` would detect that the job's targets are gone, by counting them or testing for their absence.
 bool noticesAbsence(const promql::Expr& expr, const ScrapeJob& job);
 
-/// Whether a selector may mean the series of a job.
+/// Returns true if `selector` may match series of `job`.
 bool mayMean(const promql::VectorSelector& selector, const ScrapeJob& job);
 
 } // namespace halab::deploy::lint

@@ -1,6 +1,6 @@
 #pragma once
 
-// What the linter says about a deployment.
+// Defines a finding: one problem that the linter reports about a deployment.
 
 #include "base/edit/text_edit.h"
 #include "deploy/gaps.h"
@@ -15,22 +15,24 @@ namespace halab::deploy::lint {
 
 enum class Severity {
     Error, ///< the deployment is not highly available, or notifies wrongly
-    Warning, ///< it will not be on a bad day
-    Hint, ///< worth knowing
+    Warning, ///< the deployment works now, but can lose high availability during a failure
+    Hint, ///< informational
 };
 
-/// "error", "warning", "hint"
+/// Returns "error", "warning" or "hint".
 std::string_view severityName(Severity severity);
 
 struct Finding {
-    std::string rule; ///< "replica-label-in-alerts"
+    std::string rule; ///< rule ID, such as "replica-label-in-alerts"
     Severity severity = Severity::Warning;
     Place place;
     std::string message;
+    /// Advice for the user on how to fix the problem.
     std::string fix;
-    std::optional<edit::TextEdit> repair; ///< where it is certain; `before` was seen at its place
-    std::vector<std::string> servers = {}; ///< whose facts it rests on; empty = those of all
-    std::optional<Aspect> aspect = {}; ///< that it is about, where its rule compares several
+    /// An automatic fix, if one is certain to be right. Its `before` text was verified against the file.
+    std::optional<edit::TextEdit> repair;
+    std::vector<std::string> servers = {}; ///< servers that the finding is based on; empty means all
+    std::optional<Aspect> aspect = {}; ///< the affected aspect, if the rule compares several
 };
 
 } // namespace halab::deploy::lint

@@ -26,7 +26,7 @@ void writeLocation(json::Writer& out, const Place& place)
     out.key("artifactLocation").beginObject().field("uri", escapePath(place.file)).endObject();
 }
 
-/// One that an editor can apply by itself.
+/// Writes the finding's repair as a SARIF fix that an editor can apply automatically.
 void writeFix(json::Writer& out, const Finding& finding)
 {
     out.key("fixes").beginArray().beginObject();
@@ -61,7 +61,7 @@ void writeRules(json::Writer& out, const std::vector<const Rule*>& used)
     out.endArray();
 }
 
-/// Data of a command ends at a line feed, a property at a colon or a comma.
+/// Escapes text for a workflow command. A line feed would end its data, and a colon or comma would end a property.
 std::string escapeCommand(std::string_view text, bool isProperty)
 {
     const std::map<char, std::string_view> escapes{{'%', "%25"}, {'\r', "%0D"}, {'\n', "%0A"}};
@@ -78,7 +78,8 @@ std::string escapeCommand(std::string_view text, bool isProperty)
     return out;
 }
 
-/// Each sentence once, at its first place, with all servers that it is true of.
+/// Returns the gaps, with unknown-value gaps of the same text merged into one that lists all their servers and rules. A
+/// merged gap keeps its first location, or has none if it spans several files.
 std::vector<Coverage::Unchecked> merged(const Coverage& coverage)
 {
     const auto addNew = [](std::vector<std::string>& all, const std::vector<std::string>& more) {
@@ -155,7 +156,7 @@ void writeCoverage(json::Writer& out, const Coverage& coverage)
     out.endArray();
 }
 
-/// What the tool says of its own run, which opens no alert in code scanning.
+/// Writes the notes and skipped items as tool notifications, which do not open alerts in code scanning.
 void writeInvocation(json::Writer& out, const Listing& listing)
 {
     out.key("invocations").beginArray().beginObject().field("executionSuccessful", listing.isJudged);
@@ -310,7 +311,7 @@ std::string githubOf(const Listing& listing)
         out += ",title=" + escapeCommand(one.rule, true) + "::" + escapeCommand(one.message + "\n" + one.fix, false) +
             "\n";
     }
-    // GitHub shows ten notices of a step, so all of this is one.
+    // GitHub shows only ten notices per step, so the whole summary goes into one.
     if (!listing.summary.empty())
         out += std::string(listing.isJudged ? "::notice" : "::error") + " title=What " + listing.tool +
             " looked at::" + escapeCommand(listing.summary, false) + "\n";

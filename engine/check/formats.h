@@ -1,7 +1,7 @@
 #pragma once
 
-// Findings, and what was and was not checked, as people and other programs read them. Texts of users stay texts in
-// each: no escape sequence, no command, no element of somebody else.
+// Formats findings and coverage as text, JSON, SARIF, GitHub commands or JUnit XML. Every format escapes user-provided
+// text, so that it cannot inject terminal escape sequences, workflow commands or XML elements.
 
 #include "check/coverage.h"
 #include "check/finding.h"
@@ -14,51 +14,55 @@
 
 namespace halab::deploy::lint {
 
+/// An output format that `halab check --format` can select.
 struct Format {
     std::string_view name, about;
     std::string (*print)(const std::vector<Finding>& findings, const Coverage& coverage);
 };
 
-/// As a compiler: "file:line:column: error: … [rule]", and the fix below. The coverage follows the findings.
+/// Formats each finding like a compiler diagnostic, "file:line:column: error: … [rule]", with the fix on the next line.
+/// The coverage follows the findings.
 std::string asText(const std::vector<Finding>& findings, const Coverage& coverage);
 std::string asJson(const std::vector<Finding>& findings, const Coverage& coverage);
-/// SARIF 2.1.0, for code scanning.
+/// Formats the findings as SARIF 2.1.0, for code scanning.
 std::string asSarif(const std::vector<Finding>& findings, const Coverage& coverage);
-/// Commands of GitHub's runners, which show findings beside the changed lines.
+/// Formats the findings as GitHub Actions workflow commands, which annotate the changed lines.
 std::string asGithub(const std::vector<Finding>& findings, const Coverage& coverage);
-/// Errors fail, warnings, hints and gaps are skipped tests with a reason.
+/// Formats the findings as JUnit XML. Errors become failed tests. Warnings, hints and gaps become skipped tests with a
+/// reason.
 std::string asJunit(const std::vector<Finding>& findings, const Coverage& coverage);
 
 inline constexpr std::array<Format, 5> formats{{{"text", "as a compiler", asText}, {"json", "for scripts", asJson},
     {"sarif", "for code scanning", asSarif}, {"github", "beside the lines of a change on GitHub", asGithub},
     {"junit", "a test report, as GitLab shows it", asJunit}}};
 
-/// What the three formats of pipelines need of a report, whichever command has made it.
+/// The input of the SARIF, GitHub and JUnit renderers, independent of the command that produced the results.
 struct Listing {
-    /// Something that was not looked at.
+    /// Something that the command could not examine.
     struct Limit {
         Place place;
         std::string name, text;
     };
 
-    std::string tool; ///< "halab check"
+    std::string tool; ///< command name, such as "halab check"
     std::vector<Finding> findings;
-    const Rule* (*ruleOf)(std::string_view id) = findRule; ///< knows that of each finding
-    std::string done; ///< what the limits were not: "checked", "tried"
+    const Rule* (*ruleOf)(std::string_view id) = findRule; ///< must return a rule for the rule ID of every finding
+    std::string done; ///< completes the label "Not …" of skipped items: "checked" or "tried"
     std::vector<Limit> limits = {};
-    std::vector<std::string> notes = {}; ///< on what was looked at
-    std::string summary = {}; ///< notes and limits as lines for people
-    std::string passed = {}; ///< the name of the test that passes where nothing was found
-    bool isJudged = true; ///< false: the command could judge nothing, and `passed` says why
+    std::vector<std::string> notes = {}; ///< sentences that describe what was examined
+    std::string summary = {}; ///< the notes and skipped items as human-readable lines
+    std::string passed = {}; ///< name of the JUnit test case that is emitted if there are no findings
+    /// False if the command could not evaluate anything. `placeholderTestName` then gives the reason.
+    bool isJudged = true;
 };
 std::string sarifOf(const Listing& listing);
 std::string githubOf(const Listing& listing);
 std::string junitOf(const Listing& listing);
 
-/// "conf/rules.yml:9:3"
+/// Formats a location as "conf/rules.yml:9:3".
 std::string compilerPlace(const Place& place);
-/// Lines of at most 100 columns, unless a word is longer. The first one begins with `head`, the others with as many
-/// blanks.
+/// Wraps `text` into lines of at most 100 columns, unless a word is longer. The first line starts with `prefix`, and
+/// the others are indented by its length.
 std::string wrappedLines(const std::string& head, std::string_view text);
 
 } // namespace halab::deploy::lint

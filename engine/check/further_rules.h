@@ -1,7 +1,7 @@
 #pragma once
 
-// Rules that files cannot break: modules above know how to look for them. Here they have their place in the list, so
-// that they are explained, accepted and printed as all others.
+// Lets higher-level modules register rules that cannot be checked from files. Those modules detect the violations.
+// Registering the rules lets them be explained, accepted and printed like all others.
 
 #include "check/rule.h"
 
@@ -9,7 +9,8 @@
 
 namespace halab::deploy::lint {
 
-/// Once, before somebody asks for rules(). They have no `look`. One that is there already is not added again.
+/// Registers additional rules, skipping any that are already registered. Call it before the first call to rules(). The
+/// rules have no `check` function.
 void addRules(std::span<const Rule> more);
 
 } // namespace halab::deploy::lint

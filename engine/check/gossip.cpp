@@ -1,4 +1,4 @@
-// Alertmanagers that do not hear each other notify as if each were alone.
+// Lint rules for gossip connectivity. Alertmanagers that cannot reach each other each send every notification.
 
 #include "base/words.h"
 #include "check/families.h"
@@ -12,18 +12,20 @@ namespace halab::deploy::lint {
 
 namespace gossip {
 
-/// A peer that a member names and cannot reach.
+/// A --cluster.peer address that a cluster member cannot reach.
 struct Lost {
     const Server* member;
     const Text* peer;
+    /// What the peer address resolves to.
     Reach reach;
 };
 
-/// Who finds whom by --cluster.peer.
+/// Which members of a group can connect to each other through --cluster.peer.
 struct Ways {
-    std::vector<std::set<const Server*>> parts; ///< one = all of them are connected
+    /// sets of connected members; a single set means that all are connected
+    std::vector<std::set<const Server*>> parts;
     std::vector<Lost> lost;
-    bool isKnown = true; ///< false: there may be more ways
+    bool isKnown = true; ///< false if there may be connections that the files do not show
 };
 
 bool isOpen(const Server& from, const Server& to)
@@ -33,6 +35,7 @@ bool isOpen(const Server& from, const Server& to)
         std::ranges::any_of(to.gossipWays, [](const Published& way) { return way.tcp || way.udp; });
 }
 
+/// Merges the partitions that contain `a` and `b`.
 void join(std::vector<std::set<const Server*>>& parts, const Server* a, const Server* b)
 {
     const auto partOf = [&](const Server* server) {
@@ -46,7 +49,7 @@ void join(std::vector<std::set<const Server*>>& parts, const Server* a, const Se
     parts.erase(others);
 }
 
-/// `areAllOpen`: as it would be without closed ports.
+/// Follows the --cluster.peer flags of the group's members. With `assumePortsOpen`, closed ports count as open.
 Ways waysIn(const View& view, const Group& group, bool areAllOpen = false)
 {
     Ways out;
@@ -75,7 +78,7 @@ Ways waysIn(const View& view, const Group& group, bool areAllOpen = false)
 
 bool isClusterOf(const Group& group) { return group.kind == Kind::Alertmanager && group.servers.size() > 1; }
 
-/// "9094", or "PORT" where members gossip at different ones.
+/// Returns the group's gossip port, such as "9094", or the placeholder "PORT" if members use different ports.
 std::string portInWords(const Group& group)
 {
     const auto port = gossipPortOf(*group.servers.front());
@@ -100,7 +103,7 @@ void lookForClosed(const View& view, Report& report)
     }
 }
 
-/// A pod of the group whose gossip port lets no peer in; null if there is none.
+/// Returns a pod of the group whose gossip port is closed to a peer by a NetworkPolicy, or nullptr.
 const Server* closedByPolicy(const View& view, const Group& group)
 {
     const auto found = std::ranges::find_if(group.servers, [&](const Server* one) {
@@ -140,7 +143,7 @@ void lookForParts(const View& view, Report& report)
                 .fix = filled(
                 Words::tr("In the policy, allow port %1 for TCP and UDP between the Alertmanager pods."), {port});
             if (waysIn(view, group, true).parts.size() < 2)
-                continue; // their peers are right
+                continue; // the peer flags are correct; only the policy is wrong
         }
         if (ways.lost.empty()) {
             report
@@ -168,7 +171,7 @@ void lookForNobody(const View& view, Report& report)
             continue;
         const Ways ways = waysIn(view, group);
         if (ways.parts.size() > 1)
-            continue; // worse than a name too many
+            continue; // a split cluster is worse, and cluster-not-connected reports it
         for (const Lost& lost : ways.lost)
             if (lost.reach.isNobody())
                 report.add(lost.peer->place,
@@ -177,12 +180,12 @@ void lookForNobody(const View& view, Report& report)
     }
 }
 
-/// The ways by which peers of other machines come in.
+/// Returns the ports through which peers on other machines reach the server's gossip listener.
 std::vector<Published> waysTo(const View& view, const Server& server)
 {
     if (!server.gossipWays.empty())
         return server.gossipWays;
-    // Peers go straight to a pod's own address, whatever its Service lets in.
+    // Peers connect directly to the pod's address, so the ports of its Service do not matter.
     if (const auto* resource = view.resourceOf(server);
         resource != nullptr && resource->isKubernetes && server.flag("cluster.advertise-address") == nullptr)
         return {};

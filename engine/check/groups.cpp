@@ -1,4 +1,4 @@
-// Which servers stand in for each other.
+// Infers which servers are replicas of each other, for DeploymentView.
 
 #include "base/ascii.h"
 #include "check/server_facts.h"
@@ -16,7 +16,7 @@ namespace halab::deploy::lint {
 
 namespace groups {
 
-/// Sets that are joined step by step.
+/// A union-find structure over the indices 0 to count - 1.
 class Joined {
 public:
     explicit Joined(std::size_t count)
@@ -42,7 +42,8 @@ private:
     std::vector<std::size_t> m_parents;
 };
 
-/// "prometheus-" for "prometheus-1", "am_" for "am_b"; empty where nothing counts.
+/// Returns the name without its replica suffix: "prometheus-" for "prometheus-1", "am_" for "am_b". Returns an empty
+/// string if there is no such suffix.
 std::string_view stemOf(std::string_view name)
 {
     const auto end = name.find_last_not_of("0123456789");
@@ -52,6 +53,7 @@ std::string_view stemOf(std::string_view name)
     return hasLetter ? name.substr(0, name.size() - 1) : std::string_view{};
 }
 
+/// Returns the contents of the server's --config.file, or nullptr if the file is missing or empty.
 const std::string* configurationOf(const Server& server)
 {
     const Text* path = server.flag("config.file");
@@ -59,11 +61,11 @@ const std::string* configurationOf(const Server& server)
     return file == nullptr || file->document.text.empty() ? nullptr : &file->document.text;
 }
 
-/// What a Prometheus scrapes, without the servers of its own kind, which often scrape each other.
+/// The targets of a Prometheus, excluding loopback addresses and Prometheus servers, which often scrape each other.
 struct Scraped {
-    std::set<std::string> all; ///< with a line for each job whose targets somebody else names
-    std::set<std::string> named; ///< that are written down, without Alertmanagers, which several places may share
-    bool isKnown = true; ///< false: somebody else names some of them
+    std::set<std::string> all; ///< also has a placeholder for each job that uses service discovery
+    std::set<std::string> named; ///< targets listed in the files, except Alertmanagers, which several sites may share
+    bool isKnown = true; ///< false if service discovery supplies some targets
 };
 
 Scraped scrapedBy(const View& view, const Server& server)
@@ -99,7 +101,7 @@ bool isShare(const Server& server)
     return server.prometheus && std::ranges::any_of(server.prometheus->jobs, &ScrapeJob::isShare);
 }
 
-/// More than half; one half is enough where they are a pair by what they say.
+/// Returns true if the sets share more than half of the larger one. Exactly half is enough if `areReplicas` is true.
 bool scrapeMostlyTheSame(const std::set<std::string>& a, const std::set<std::string>& b, bool areReplicas)
 {
     std::vector<std::string> both;
@@ -107,7 +109,7 @@ bool scrapeMostlyTheSame(const std::set<std::string>& a, const std::set<std::str
     return !both.empty() && 2 * both.size() + (areReplicas ? 1 : 0) > std::max(a.size(), b.size());
 }
 
-/// Both say so: their external labels are the same but for one that tells replicas apart.
+/// Returns true if the external labels of the two servers differ in, and only in, a label with "replica" in its name.
 bool areReplicas(const Server& a, const Server& b)
 {
     if (!a.prometheus || !b.prometheus)
@@ -123,7 +125,8 @@ bool areReplicas(const Server& a, const Server& b)
     return areAlike && haveReplica;
 }
 
-/// Labels that tell the servers of a pair apart. Others ("site", "region") say where an alert comes from.
+/// Returns true if the name suggests a label that distinguishes replicas. Other labels ("site", "region") identify
+/// where an alert comes from.
 bool namesReplica(std::string_view label)
 {
     constexpr std::array<std::string_view, 10> words{
@@ -132,7 +135,8 @@ bool namesReplica(std::string_view label)
     return std::ranges::any_of(words, [&](std::string_view word) { return name.find(word) != std::string::npos; });
 }
 
-/// The external labels that say where a server is, with the variables that are known.
+/// Returns the external labels that identify the server's site. The values of known environment variables are appended
+/// to the labels that use them.
 std::map<std::string, std::string> placeLabelsOf(const Server& server)
 {
     std::map<std::string, std::string> out;
@@ -149,8 +153,9 @@ std::map<std::string, std::string> placeLabelsOf(const Server& server)
     return out;
 }
 
-/// What has to be compared of each two servers, worked out once.
+/// The properties of a server that the pairwise replica comparison needs, computed once.
 struct Candidate {
+    /// Index into Deployment::servers.
     std::size_t index;
     const Server* server;
     std::string_view stem;
@@ -160,7 +165,7 @@ struct Candidate {
     std::map<std::string, std::string> placeLabels;
 };
 
-/// "prometheus0_west" and "prometheus1_west".
+/// Returns true for names such as "prometheus0_west" and "prometheus1_west".
 bool differInNumbers(std::string a, std::string b)
 {
     std::erase_if(a, [](char c) { return c >= '0' && c <= '9'; });
@@ -168,7 +173,8 @@ bool differInNumbers(std::string a, std::string b)
     return a == b;
 }
 
-/// A label tells them apart, and they scrape the same machines: "app:80" is another one in each network.
+/// Returns true if the servers scrape the same hosts and differ in a replica label. All targets must have qualified
+/// names, because "app:80" is a different host in each network.
 bool watchTheSameMachines(const Candidate& a, const Candidate& b)
 {
     const auto hasWholeName = [](const std::string& target) { return target.find('.') != std::string::npos; };
@@ -182,8 +188,8 @@ bool watchTheSameMachines(const Candidate& a, const Candidate& b)
         std::ranges::all_of(a.scraped.named, hasWholeName) && valuesOf(*a.server) != valuesOf(*b.server);
 }
 
-/// Configurations without servers may be those of one pair, or variants that never run together. Their names or their
-/// labels have to say which.
+/// Returns true if the two servers may run together as replicas. Configuration files without a deployment may also be
+/// variants that never run together, so their names or labels must indicate a pair.
 bool mayBePair(const Candidate& a, const Candidate& b)
 {
     if ((a.server->areNamesKnown && b.server->areNamesKnown) || !a.server->machine.empty())
@@ -193,18 +199,19 @@ bool mayBePair(const Candidate& a, const Candidate& b)
             watchTheSameMachines(a, b));
 }
 
-/// `areNamedTogether`: running servers that the user has named in one check.
+/// Decides whether two servers belong to the same replica group. `areNamedTogether` is true for running servers that
+/// the user passed to one check.
 bool standInForEachOther(const Candidate& a, const Candidate& b, bool areNamedTogether)
 {
     if (!a.server->resource.empty() && a.server->resource == b.server->resource)
         return true;
     if (areNamedTogether && areReplicas(*a.server, *b.server))
-        return true; // their labels say so, whatever each of them has found
+        return true; // the labels decide, whatever targets each has discovered
     const bool areNumbered = areNamedTogether || (!a.stem.empty() && a.stem == b.stem);
     if (!areNumbered && !mayBePair(a, b))
         return false;
     const std::set<std::string>&its = a.scraped.all, &others = b.scraped.all;
-    // Two places may have the same configuration, and even ask the same service for their targets.
+    // Two sites may have the same configuration, and even use the same discovery service.
     if (a.server->kind == Kind::Prometheus && a.placeLabels != b.placeLabels)
         return scrapeMostlyTheSame(a.scraped.named, b.scraped.named, false);
     const bool isSameText = a.configuration != nullptr && b.configuration != nullptr && a.textHash == b.textHash &&
@@ -213,7 +220,7 @@ bool standInForEachOther(const Candidate& a, const Candidate& b, bool areNamedTo
     if (isSameText && (!areKnown || its == others || scrapeMostlyTheSame(its, others, true)))
         return true;
     if (areNumbered && areKnown && scrapeMostlyTheSame(a.scraped.named, b.scraped.named, false))
-        return true; // one of them may not know the Alertmanagers yet
+        return true; // one of them may not scrape the Alertmanagers yet
     return scrapeMostlyTheSame(its, others, areNumbered && areReplicas(*a.server, *b.server)) ||
         (areNumbered && its.empty() && others.empty());
 }
@@ -230,7 +237,7 @@ void View::findGroups()
         if (servers[i].kind != Kind::Other)
             ours.push_back(i);
 
-    // Only servers of one kind, realm and share stand in for each other.
+    // Only servers of the same kind, realm and shard can be replicas.
     std::map<std::tuple<Kind, std::string_view, std::string_view>, std::vector<groups::Candidate>> candidates;
     for (const auto i : ours) {
         const Server& server = servers[i];

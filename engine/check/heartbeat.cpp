@@ -1,4 +1,5 @@
-// The dead man's switch: an alert that always fires, so that its silence means something.
+// Lint rules for the heartbeat (dead man's switch): an alert that always fires, so that its absence reveals a
+// monitoring failure.
 
 #include "prometheus/rules/heartbeat.h"
 
@@ -36,7 +37,8 @@ void lookForNone(const View& view, Report& report)
             Words::tr("There is no heartbeat alert. If the whole monitoring fails, nobody is notified."));
 }
 
-/// As Alertmanager gets it; nothing where a label depends on the moment.
+/// Returns the alert's labels after external labels and relabelling are applied. Returns std::nullopt if a label is
+/// templated or unknown, or if relabelling drops the alert.
 std::optional<std::map<std::string, std::string>> labelsOf(const Server& server, const AlertRule& alert)
 {
     auto out = externalLabelsOf(server);
@@ -57,6 +59,7 @@ std::optional<std::map<std::string, std::string>> labelsOf(const Server& server,
     return out;
 }
 
+/// Returns why the route is unsuitable for a heartbeat, or an empty string if no problem is known.
 std::string complaintAbout(const AlertRule& alert, const AlertmanagerSetup& setup, const Route& route)
 {
     constexpr Duration rare = std::chrono::hours{1};
@@ -73,7 +76,7 @@ std::string complaintAbout(const AlertRule& alert, const AlertmanagerSetup& setu
     return {};
 }
 
-/// The heartbeat of one Prometheus at one Alertmanager.
+/// Reports a finding if the Alertmanager `to` has no suitable route for the heartbeat alert of the Prometheus `from`.
 void follow(const Server& from, const AlertRule& alert, const Server& to, Report& report)
 {
     const auto labels = labelsOf(from, alert);
@@ -84,7 +87,7 @@ void follow(const Server& from, const AlertRule& alert, const Server& to, Report
     for (const Route* route : routes) {
         complaint = complaintAbout(alert, *to.alertmanager, *route);
         if (complaint.empty())
-            return; // one good way is enough
+            return; // one working route is enough
     }
     if (!complaint.empty())
         report.add(routes.front()->place, complaint);

@@ -13,9 +13,10 @@ namespace halab::deploy {
 
 namespace lab_linter_detail {
 
-constexpr char flagsOfNode[] = "lab.yaml"; ///< where a lab says them
+constexpr char flagsOfNode[] = "lab.yaml"; ///< the file in which a lab defines the flags of its nodes
 
-/// Each node has a folder of its own name, since nodes that share a file may have different texts in it by now.
+/// Converts lab nodes to linter input. Each node gets a directory of its own name, because nodes that started with the
+/// same file may have been edited separately.
 Reading readNodes(const std::vector<lab::NodeSpec>& nodes)
 {
     Reading reading;
@@ -27,7 +28,7 @@ Reading readNodes(const std::vector<lab::NodeSpec>& nodes)
             reading.files[pathFrom(node.name, node.sources[path])] = text;
         }
         auto one = deploymentOf({node}, node.name).servers.front();
-        one.site.clear(); // they know each other
+        one.site.clear(); // all nodes share one network
         reading.deployment.servers.push_back(std::move(one));
     }
     return reading;

@@ -17,9 +17,11 @@ struct NodeSpec;
 std::vector<LintFinding> lintNodes(const std::vector<NodeSpec>& nodes);
 bool isLintRule(std::string_view name);
 
-/// Asks again where a file or a flag has changed.
+/// Caches the result of lintNodes() until a file or a flag changes.
 class LintedNodes {
 public:
+    /// Returns the findings, linting again if the nodes have changed. The cache owns the result, which is never
+    /// nullptr.
     const std::vector<LintFinding>* look(const std::vector<NodeSpec>& nodes);
 
 private:
@@ -29,7 +31,7 @@ private:
         bool operator==(const Written&) const = default;
     };
 
-    std::map<std::string, Written> m_asked; ///< by node
+    std::map<std::string, Written> m_asked; ///< the inputs that produced m_findings, by node name
     std::vector<LintFinding> m_findings;
 };
 

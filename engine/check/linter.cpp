@@ -61,7 +61,7 @@ std::vector<Finding> check(const Reading& reading)
     std::vector<Finding> findings;
     for (const Rule& rule : rules()) {
         Report report(rule, findings);
-        if (rule.look != nullptr) // others look for it elsewhere
+        if (rule.look != nullptr) // otherwise another module checks this rule
             rule.look(view, report);
     }
     std::erase_if(findings, [&](const Finding& finding) { return linter::isAllowed(view, finding); });

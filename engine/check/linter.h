@@ -1,6 +1,6 @@
 #pragma once
 
-// All rules at once.
+// The entry point of the linter: applies all rules to a deployment.
 
 #include "check/finding.h"
 #include "deploy/sources/source.h"
@@ -10,14 +10,15 @@
 
 namespace halab::deploy::lint {
 
-/// What the rules say about a deployment, what cannot start first, then by files and lines. A comment "halab: allow
-/// RULE" on the line of a finding or on the one above keeps it quiet, in every kind of file.
+/// Returns the findings of all rules. Errors that prevent a server from starting come first, then the rest by file and
+/// line. In any kind of file, a comment "halab: allow RULE" on a finding's line or the line above suppresses it.
 std::vector<Finding> check(const Reading& reading);
 
-/// Whether a finding is what a loader says about a file. An editor that asks the loaders itself leaves these out.
+/// Returns true if the finding is an error from a configuration loader. An editor that runs the loaders itself omits
+/// these.
 bool isOfLoader(const Finding& finding);
 
-/// Whether a line allows a rule: "# halab: allow same-node, single".
+/// Returns true if `line` has a comment that suppresses `rule`, such as "# halab: allow same-node, single".
 bool allows(std::string_view line, std::string_view rule);
 
 } // namespace halab::deploy::lint

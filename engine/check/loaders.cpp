@@ -18,7 +18,7 @@ namespace halab::deploy::lint {
 
 namespace loaders {
 
-constexpr char fileName[] = "FILE"; ///< findings have places of their own
+constexpr char fileName[] = "FILE"; ///< stripped from messages, because findings carry their own location
 
 int numberAt(std::string_view text)
 {
@@ -27,7 +27,8 @@ int numberAt(std::string_view text)
     return number;
 }
 
-/// "  line 3: field x not found in type config.plain", "FILE: 4:11: group "a", rule 1, …"
+/// Parses one line of a loader's message, such as "  line 3: field x not found in type config.plain" or "4:11: group
+/// "a", rule 1, …". The first line falls back to the position in `error`.
 Complaint complaintOf(std::string_view line, const Error& error, bool isFirst)
 {
     static const Regex inList = *Regex::compile(R"(^\s*(yaml: )?line (\d+): )");
@@ -75,7 +76,7 @@ template <class T> Status statusOf(const Result<T>& result)
     return result ? Status() : Status(tl::unexpected(result.error()));
 }
 
-/// From the oldest to the newest.
+/// Returns the numbers of the emulated releases of this server kind, oldest first.
 std::vector<int> numbersOf(Kind kind)
 {
     std::vector<int> out;
@@ -144,7 +145,7 @@ Status Loader::load(const std::string& text, Loads loads, int release) const
     if (loads == Loads::Configuration) {
         const auto config = passesOver ? prometheus::readConfigPassingOver(text, fileName, passedOver, traits)
                                        : prometheus::readConfig(text, fileName, traits);
-        // Prometheus 3 only warns of the feature.
+        // Prometheus 3 needs --agent, and only warns about --enable-feature=agent.
         const bool runsAsAgent = traits.knows(prometheus::v3_0) ? m_server.flag("agent") != nullptr : isAgent(m_server);
         return config && runsAsAgent ? prometheus::checkAgentConfig(*config) : statusOf(config);
     }
@@ -153,12 +154,12 @@ Status Loader::load(const std::string& text, Loads loads, int release) const
         return main ? statusOf(prometheus::readScrapeConfigs(text, fileName, main->global, traits, nullptr, passesOver))
                     : Status();
     }
-    // What an unknown flag may switch on is taken to be on.
+    // If the flags are not fully known, assume that optional features are enabled.
     const bool mayHaveAny = !m_server.areFlagsKnown || m_server.isOperated ||
         !std::ranges::all_of(m_server.flagsNamed("enable-feature"), &Text::known);
     auto semantics =
         hasFeature("promql-3") && !traits.knows(prometheus::v3_0) ? promql::Semantics::v3 : *traits.semantics;
-    if (m_mayBeNewer && release == m_releases.front()) // what was announced needs no flag there
+    if (m_mayBeNewer && release == m_releases.front()) // announced features need no flag in a newer release
         semantics = *prometheus::closestRelease(release + 1).semantics;
     semantics.hasExperimentalFunctions = mayHaveAny || hasFeature("promql-experimental-functions");
     semantics.calculatesDurations = semantics.calculatesDurations || mayHaveAny || hasFeature("promql-duration-expr");
@@ -169,7 +170,7 @@ std::vector<Complaint> Loader::complaintsAbout(const std::string& text, Loads lo
 {
     auto out = loaders::complaintsOf(load(text, loads, m_releases.front()));
     for (std::size_t i = 1; i < m_releases.size() && !out.empty(); ++i) {
-        // An older release may stop at a key that it does not know yet, before it comes to the same fault.
+        // An older release may stop at a key that it does not know yet, before it reaches the same error.
         const auto others = loaders::complaintsOf(load(text, loads, m_releases[i]));
         std::erase_if(out, [&](const Complaint& one) {
             return one.unknownKey.empty()

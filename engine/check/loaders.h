@@ -1,7 +1,8 @@
 #pragma once
 
-// The nodes' own loaders, asked about a text as the release that a server runs. Where that is none of ours, the ones
-// before and after it are asked, or all of them, and only what they agree on counts.
+// Validates files with our Prometheus and Alertmanager loaders, emulating the release that a server runs. If we do not
+// emulate that release, its neighbours are used, and if it is unknown, all releases are. Only errors that they agree on
+// are reported.
 
 #include "deploy/deployment.h"
 
@@ -11,27 +12,31 @@
 
 namespace halab::deploy::lint {
 
+/// Selects the loader for a text. RuleResource is the spec of a PrometheusRule resource.
 enum class Loads { Configuration, Jobs, Rules, RuleResource, Template };
 
-/// One thing that a loader refuses.
+/// One error that a loader reports for a file.
 struct Complaint {
-    int line = 0, column = 0; ///< in the text; 0 = not told
-    std::string words; ///< the original's, without file and line
+    int line = 0, column = 0; ///< position in the validated text; 0 if unknown
+    std::string words; ///< the upstream error message, without file and line
+    /// The key of a "field … not found" error. Empty for other errors.
     std::string unknownKey = {};
 };
 
+/// Validates the files of one server as its release and feature flags would.
 class Loader {
 public:
-    /// `configuration`: the text of the server's main file, from which its other files inherit.
+    /// `mainConfigText` is the server's main configuration, from which its other files inherit. Both arguments must
+    /// outlive this object.
     Loader(const Server& server, const std::string& configuration);
 
     std::vector<Complaint> complaintsAbout(const std::string& text, Loads loads) const;
 
-    /// The server may run a release that knows more than all of ours.
+    /// Returns true if the server may run a newer release than any that we emulate.
     bool mayBeNewer() const { return m_mayBeNewer; }
-    /// The release whose words the complaints have: "3.5".
+    /// Returns the release whose error messages validate() uses, such as "3.5".
     std::string speaker() const;
-    /// Equal for two loaders that say the same.
+    /// Returns a key that is equal for validators with the same releases, features and mode.
     std::string identity() const;
 
 private:
@@ -40,7 +45,8 @@ private:
 
     const Server& m_server;
     const std::string& m_configuration;
-    std::vector<int> m_releases; ///< as in base/release_flag.h; the first one speaks
+    /// The releases to validate with, numbered as in base/release_flag.h. The first one supplies the error messages.
+    std::vector<int> m_releases;
     bool m_mayBeNewer = false;
 };
 

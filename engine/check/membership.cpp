@@ -1,4 +1,4 @@
-// What the members of a cluster call themselves.
+// Lint rules for how Alertmanager cluster members identify themselves: advertised address, cluster label and peer name.
 
 #include "base/words.h"
 #include "check/families.h"
@@ -17,7 +17,7 @@ constexpr Version namesSince{.major = 0, .minor = 30};
 
 bool isOlder(const Server& server, const Version& version) { return server.version && *server.version < version; }
 
-/// "[::]:9094" and ":9094" hold no address.
+/// Returns true if the flag value has a specific host, or is unknown. "[::]:9094" and ":9094" have none.
 bool hasAddress(const Text* value)
 {
     if (value == nullptr)
@@ -35,7 +35,7 @@ void lookForMissingAddress(const View& view, Report& report)
                 continue;
             const FromOutside ways = fromOutside(view, *member);
             const bool knowsIt = member->knowsItsAddress != Answer::No && ways != FromOutside::Published;
-            const bool isClosed = ways == FromOutside::Closed; // which is worse
+            const bool isClosed = ways == FromOutside::Closed; // worse, and reported by cluster-not-connected
             if (knowsIt || isClosed || !member->areFlagsKnown || isGossipOff(*member) ||
                 hasAddress(member->flag("cluster.advertise-address")) ||
                 hasAddress(member->flag("cluster.listen-address")))
@@ -78,10 +78,10 @@ void lookForNames(const View& view, Report& report)
     }
 }
 
-/// What is wrong with the address that a member tells its peers.
+/// Why peers cannot reach a member at its --cluster.advertise-address.
 enum class Unreachable { No, EveryAddress, Loopback, WebPort, OtherPort };
 
-/// Whether somebody who does not share the member's loopback interface belongs to its cluster.
+/// Returns true if the cluster has a peer that does not share the member's loopback interface.
 bool hasPeerElsewhere(const View& view, const Group& group, const Server& member)
 {
     const auto sharesLoopback = [&](const Server* other) {
@@ -90,7 +90,7 @@ bool hasPeerElsewhere(const View& view, const Group& group, const Server& member
             (!isContainer(*other) || isOnHostNetwork(*other));
     };
     if (view.deployment().isLab)
-        return false; // each node has an address of its own there, and none of them is another machine
+        return false; // each lab node has its own address, and all run on one machine
     const auto peers = member.flagsNamed("cluster.peer");
     return !std::ranges::all_of(group.servers, sharesLoopback) || std::ranges::any_of(peers, [&](const Text* peer) {
         const auto host = hostAndPort(peer->value).host;
@@ -99,7 +99,7 @@ bool hasPeerElsewhere(const View& view, const Group& group, const Server& member
     });
 }
 
-/// Whether the port is forwarded to the one for gossip, or may be.
+/// Returns true if the published `port` is, or may be, forwarded to the member's gossip port.
 bool isForwarded(const Server& member, std::uint16_t port)
 {
     return std::ranges::any_of(member.published, [&](const Published& one) {
@@ -107,7 +107,8 @@ bool isForwarded(const Server& member, std::uint16_t port)
     });
 }
 
-/// Whether a member is sought at this host and its port for gossip: then nothing forwards another one.
+/// Returns true if a --cluster.peer flag names `host` with the member's own gossip port, which implies that no port
+/// forwarding is in use.
 bool isSoughtAtGossipPort(const Group& group, const Server& member, const std::string& host)
 {
     return std::ranges::any_of(group.servers, [&](const Server* other) {
@@ -121,12 +122,12 @@ bool isSoughtAtGossipPort(const Group& group, const Server& member, const std::s
 
 Unreachable faultOf(const View& view, const Group& group, const Server& member, const Text& told)
 {
-    // "$(POD_IP):9093" has a port that is known.
+    // The port of "$(POD_IP):9093" is known even though the host is not.
     const auto colon = told.value.rfind(':');
     const auto [host, port] =
         hostAndPort(told.known ? told.value : "x" + told.value.substr(std::min(colon, told.value.size())));
     if (told.known && !isAddress(host))
-        return Unreachable::No; // the fault is another one
+        return Unreachable::No; // reported by advertise-address-is-a-name
     if (told.known && (host == "0.0.0.0" || host == "::" || isLoopback(host)) && hasPeerElsewhere(view, group, member))
         return isLoopback(host) ? Unreachable::Loopback : Unreachable::EveryAddress;
     if (port == 0 || port == gossipPortOf(member) || !member.areFlagsKnown || isForwarded(member, port))
@@ -200,7 +201,8 @@ void lookForStrangers(const View& view, Report& report)
         }
 }
 
-/// Calls `use` with members of a cluster, two at a time, until it finds something.
+/// Calls `checkPair` for the pairs of members whose flags are known. In each cluster, it stops once the callback
+/// returns true.
 void comparePairs(const View& view, const std::function<bool(const Server& a, const Server& b)>& use)
 {
     const auto findIn = [&](const std::vector<const Server*>& members) {

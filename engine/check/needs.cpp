@@ -9,16 +9,18 @@ namespace halab::deploy::lint {
 
 namespace needs {
 
+/// One aspect of a server that a rule must know in order to be applied.
 struct Need {
-    Kind kind; ///< Other: of both
+    Kind kind; ///< Other means both Prometheus and Alertmanager
     Aspect aspect;
-    std::string_view keys = {}; ///< of single things that it asks for, with blanks between them: see Gap::key
-    bool isWhole = false; ///< it concludes from what is not there
+    std::string_view keys = {}; ///< Space-separated names of the individual settings that the rule reads. See Gap::key.
+    bool isWhole = false; ///< the rule draws conclusions from what is absent
 };
 
 constexpr Need ofPrometheus(Aspect aspect, std::string_view keys = {}) { return {Kind::Prometheus, aspect, keys}; }
 constexpr Need ofAlertmanager(Aspect aspect, std::string_view keys = {}) { return {Kind::Alertmanager, aspect, keys}; }
 constexpr Need ofBoth(Aspect aspect, std::string_view keys = {}) { return {Kind::Other, aspect, keys}; }
+/// Returns the requirement with `mustBeComplete` set.
 constexpr Need whole(Need need) { return {need.kind, need.aspect, need.keys, true}; }
 
 const std::map<std::string_view, std::vector<Need>>& table()
@@ -105,7 +107,7 @@ const std::map<std::string_view, std::vector<Need>>& table()
         {"killed-while-replaying", {}},
         {"open-to-be-stopped", {ofPrometheus(Flags, "web.listen-address"), ofPrometheus(Network)}},
 
-        // Of running servers alone. The keys are those of running/gaps.cpp.
+        // Rules for running servers only. The running module creates the gaps with these keys.
         {"cannot-be-asked", {}},
         {"server-named-twice", {ofPrometheus(State, "start")}},
         {"alertmanager-not-reached", {ofPrometheus(State, "counters alertmanagers")}},
@@ -132,7 +134,7 @@ bool hasWord(std::string_view words, const std::string& word)
     return (" " + std::string(words) + " ").find(" " + word + " ") != std::string::npos;
 }
 
-/// Whether `test` holds for a need of the rule that the gap leaves open.
+/// Returns true if `test` holds for a requirement of the rule that `gap` leaves unmet.
 template <class Test> bool isAnyOpen(const Rule& rule, Kind kind, const Gap& gap, Test test)
 {
     const auto known = table().find(rule.id);
@@ -145,11 +147,12 @@ template <class Test> bool isAnyOpen(const Rule& rule, Kind kind, const Gap& gap
     });
 }
 
-/// `compared`: the one part that the finding is about, where its rule has several.
+/// Returns true if `gap` makes an error of this rule uncertain. If the rule compares several aspects, `findingAspect`
+/// is the one that the finding is about.
 bool makesUncertain(const Rule& rule, Kind kind, const Gap& gap, std::optional<Aspect> compared)
 {
     return isAnyOpen(rule, kind, gap, [&](const Need& need) {
-        if (need.keys == "loader") // which asks all releases that it may be
+        if (need.keys == "loader") // the validator already tries every possible release
             return false;
         return gap.why == Gap::Why::Assumed || gap.aspect == Aspect::All ||
             (need.isWhole && need.aspect == compared.value_or(need.aspect));

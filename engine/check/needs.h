@@ -1,7 +1,7 @@
 #pragma once
 
-// What each rule has to know. From this one table follow the rules that a gap keeps from being applied, and the errors
-// that it makes uncertain. No rule decides that by itself.
+// Records which facts each rule depends on. This one table determines which rules a gap blocks and which errors it
+// makes uncertain, so that individual rules do not have to.
 
 #include "check/finding.h"
 #include "check/rule.h"
@@ -11,14 +11,15 @@
 
 namespace halab::deploy::lint {
 
-/// Whether the table has the rule. One that it lacks is taken to need everything.
+/// Returns true if the table has an entry for the rule. A rule without one is assumed to depend on everything.
 bool hasNeeds(const Rule& rule);
 
-/// Whether a rule needs what a gap hides of a server of this kind. `Kind::Other`: of any server.
+/// Returns true if the rule depends on facts that `gap` hides for a server of this kind. ServerKind::Other means any
+/// server.
 bool isHindered(const Rule& rule, Kind kind, const Gap& gap);
 
-/// An error rests on read facts. One that rests on an assumption, or on the absence of something that may stand in what
-/// was not read, becomes a warning that names the gap.
+/// Turns errors that a gap makes uncertain into warnings that name the gap. An error is uncertain if it is based on an
+/// assumption, or on the absence of something that an unread input may contain.
 void weigh(const Deployment& deployment, std::vector<Finding>& findings);
 
 } // namespace halab::deploy::lint

@@ -1,5 +1,5 @@
-// Alertmanagers recognise what another one has sent by the names of routes and receivers, and wait for each other by
-// the clock.
+// Lint rules for notification deduplication. Alertmanagers recognize each other's notifications by route and receiver,
+// and wait for each other for a fixed peer timeout.
 
 #include "alertmanager/config/matcher_parser.h"
 #include "alertmanager/defaults.h"
@@ -30,7 +30,8 @@ std::vector<std::string> sorted(std::vector<std::string> texts)
     return texts;
 }
 
-/// The kinds of its integrations; their positions are part of what members tell each other.
+/// Returns the sorted integration types of the route's receiver. Their types and positions are part of the notification
+/// log keys that members exchange.
 std::vector<std::string> integrationsOf(const AlertmanagerSetup& setup, const Route& route)
 {
     std::vector<std::string> out;
@@ -40,7 +41,8 @@ std::vector<std::string> integrationsOf(const AlertmanagerSetup& setup, const Ro
     return sorted(std::move(out));
 }
 
-/// Where the second tree says something else; nothing if both make the same keys.
+/// Returns the location of the first route of `b` that differs from `a`, or nullptr if both trees produce the same
+/// notification log keys. Clears `isKnown` if a compared value is unknown.
 const Place* difference(
     const AlertmanagerSetup& a, const Route& its, const AlertmanagerSetup& b, const Route& others, bool& isKnown)
 {
@@ -56,11 +58,11 @@ const Place* difference(
     return nullptr;
 }
 
-/// A time that the same route has otherwise on another member.
+/// A timing setting, such as group_wait, that has different values in the same route of two members.
 struct OtherTime {
     std::string_view key;
     Duration its{}, others{};
-    Place place; ///< of the line that says so
+    Place place; ///< where one of the differing values is set
 };
 
 std::optional<OtherTime> timeDifference(const Route& its, const Route& others)
@@ -85,7 +87,8 @@ std::optional<OtherTime> timeDifference(const Route& its, const Route& others)
     return std::nullopt;
 }
 
-/// Both recognise what the other has sent, and one of them sends at another time.
+/// Reports a warning and returns true if the routes differ in a timing. Such members still deduplicate, but send at
+/// different times.
 bool tellOtherTime(const Server& first, const Server& other, Report& report)
 {
     const auto time = timeDifference(first.alertmanager->route, other.alertmanager->route);
@@ -125,7 +128,7 @@ void lookForDifferences(const View& view, Report& report)
     }
 }
 
-/// Calls `use` with each route that says something else than the one above it.
+/// Calls `visit` with every route of the tree and its parent, which is nullptr for the root.
 void eachRoute(const Route& route, const Route* above, const std::function<void(const Route&, const Route*)>& use)
 {
     use(route, above);
@@ -152,7 +155,7 @@ void lookForLongRepeats(const View& view, Report& report)
     }
 }
 
-/// The integration that may take longest to answer.
+/// Returns nullptr if no integration has a timeout.
 const Integration* slowest(const AlertmanagerSetup& setup)
 {
     const Integration* out = nullptr;

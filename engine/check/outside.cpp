@@ -8,7 +8,8 @@ namespace halab::deploy::lint {
 
 namespace outside {
 
-/// Whether the port is that of another container on the same machine, which may be meant by the machine's address.
+/// Returns true if another Alertmanager on the same machine publishes `port`. A peer address with that port may refer
+/// to it.
 bool isPublishedBeside(const View& view, const Server& server, std::uint16_t port)
 {
     return std::ranges::any_of(view.deployment().servers, [&](const Server& other) {
@@ -23,7 +24,7 @@ bool isElsewhere(const View& view, const Server& server, const Text& peer)
     const bool isWholeName = isAddress(host) || host.find('.') != std::string::npos;
     const Text* told = server.flag("cluster.advertise-address");
     const bool isItself = told != nullptr && told->value == peer.value;
-    // Docker's own networks begin with 172: it may be a container that is started elsewhere.
+    // Docker networks start with 172, so this may be a local container that other files start.
     const bool mayBeContainer = told == nullptr && host.starts_with("172.");
     if (!peer.known || !isWholeName || isItself || mayBeContainer || isLoopback(host))
         return false;

@@ -1,6 +1,6 @@
 #pragma once
 
-// Containers with peers on other machines, which only see the ports that are published.
+// Determines whether peers on other machines can reach an Alertmanager container. They see only its published ports.
 
 #include "check/view.h"
 
@@ -9,18 +9,19 @@
 namespace halab::deploy::lint {
 
 enum class FromOutside {
-    Nobody, ///< comes in by ports, as far as the files tell
-    Closed, ///< peers do, and the port for gossip is not published
+    Nobody, ///< as far as the files show, no peer needs a published port
+    Closed, ///< peers on other machines need the gossip port, but it is not published
+    /// Peers on other machines connect through a published gossip port.
     Published,
 };
 
-/// How the peers of an Alertmanager on other machines come in.
+/// Returns whether peers on other machines can reach the gossip port of this Alertmanager.
 FromOutside fromOutside(const View& view, const Server& server);
 
-/// The ports at which gossip is published beyond the machine.
+/// Returns the port mappings that expose the gossip port beyond the machine.
 std::vector<Published> publishedGossip(const Server& server);
 
-/// The port that peers on other machines use: of the address that it tells them, or its own.
+/// Returns the port of --cluster.advertise-address, or the gossip listen port if there is none.
 std::string gossipPortOutside(const Server& server);
 
 } // namespace halab::deploy::lint

@@ -1,4 +1,5 @@
-// A pair of Prometheus servers does the same, and each watches the other.
+// Lint rules for redundant servers: Prometheus replicas must have the same configuration, and every server must be
+// monitored by another one.
 
 #include "base/durations.h"
 #include "base/words.h"
@@ -18,16 +19,17 @@ namespace halab::deploy::lint {
 
 namespace pairs {
 
-/// What one server does.
+/// The rules and scrape jobs of one Prometheus, in a form that can be compared with those of its replicas.
 struct Work {
     const Server& server;
-    std::map<std::string, std::pair<std::string, Place>> alerts; ///< by name: all that they say
+    std::map<std::string, std::pair<std::string, Place>> alerts; ///< canonical definition and location, by alert name
     std::set<std::string> recordings;
     std::map<std::string, std::string> jobs;
-    std::map<std::string, std::set<std::string>> targets; ///< of jobs, without the servers of the pair
-    std::set<std::string> ownJobs; ///< that have no other targets: "prom-a" with localhost:9090
+    std::map<std::string, std::set<std::string>> targets; ///< excludes the replicas themselves
+    std::set<std::string> ownJobs; ///< jobs that scrape only the replicas, such as "prom-a" with localhost:9090
 };
 
+/// Replaces the names of both servers and their machines in `text` with "~".
 std::string withoutNames(std::string text, const Server& a, const Server& b)
 {
     auto names = a.names;
@@ -35,7 +37,7 @@ std::string withoutNames(std::string text, const Server& a, const Server& b)
     names.insert(names.end(), {a.name, a.machine, b.name, b.machine});
     std::ranges::sort(names, [](const std::string& a, const std::string& b) { return a.size() > b.size(); });
     for (const std::string& name : names) {
-        constexpr std::size_t shortest = 3; // of names that cannot be a part of something else
+        constexpr std::size_t shortest = 3; // a shorter name could be part of an unrelated word
         for (auto at = text.find(name); name.size() >= shortest && at != std::string::npos;
              at = text.find(name, at + 1))
             text.replace(at, name.size(), "~");
@@ -43,7 +45,7 @@ std::string withoutNames(std::string text, const Server& a, const Server& b)
     return text;
 }
 
-/// A text may name the server that says it, or the other one: its address, its sidecar, its label.
+/// Compares two texts, ignoring the names of both servers. These legitimately differ in addresses, sidecars and labels.
 bool areSame(const std::string& a, const Server& first, const std::string& b, const Server& other)
 {
     return a == b || withoutNames(a, first, other) == withoutNames(b, first, other);
@@ -126,14 +128,14 @@ std::optional<Difference> alertDifference(const Work& a, const Work& b)
     return std::nullopt;
 }
 
-/// The job in which they differ; null if there is none.
+/// Returns a scrape job in which the two servers differ, or nullptr.
 const ScrapeJob* differentJob(const Work& a, const Work& b)
 {
     const auto isTheSame = [&](const std::string& name) {
         const auto its = a.jobs.find(name);
         const auto others = b.jobs.find(name);
         if ((its == a.jobs.end() || a.ownJobs.contains(name)) && (others == b.jobs.end() || b.ownJobs.contains(name)))
-            return true; // who does not watch the other one is another matter
+            return true; // nobody-watches covers missing self-monitoring
         if (its == a.jobs.end() || others == b.jobs.end() || !areSame(its->second, a.server, others->second, b.server))
             return false;
         const auto targetsOf = [&](const Work& work) {
@@ -156,7 +158,7 @@ std::optional<Difference> otherDifference(const Work& a, const Work& b)
     const std::string both = filled(Words::tr("%1 and %2"), {a.server.name, b.server.name});
     const auto differ = [](Duration x, Duration y) {
         return x != y && x != Duration{} && y != Duration{};
-    }; // 0 = not known
+    }; // 0 means unknown
     if (differ(its.scrapeInterval, others.scrapeInterval) || differ(its.evaluationInterval, others.evaluationInterval))
         return Difference{.place = others.place,
             .message = filled(
@@ -177,7 +179,8 @@ std::optional<Difference> otherDifference(const Work& a, const Work& b)
         .aspect = Aspect::Jobs};
 }
 
-/// Whether relabelling keeps an alert from all Alertmanagers, as far as its rule tells its labels.
+/// Returns whether relabelling drops the alert for all Alertmanagers, judging by the labels of its rule and the
+/// external labels.
 Answer isDropped(const Server& server, const AlertRule& alert)
 {
     const PrometheusSetup& setup = *server.prometheus;
@@ -189,7 +192,7 @@ Answer isDropped(const Server& server, const AlertRule& alert)
         (*given)[label.first] = label.second;
     (*given)["alertname"] = alert.name.value;
     auto labels = model::Labels::from({given->begin(), given->end()});
-    // A label of the series is not known, and a rule that keeps alerts by it would seem to drop them.
+    // The labels of the series are unknown, so a `keep` rule that uses one would wrongly appear to drop the alert.
     const auto asksSeries = [&](const prometheus::RelabelConfig& rule) {
         return rule.action == prometheus::RelabelAction::Keep &&
             std::ranges::any_of(rule.sourceLabels, [&](const std::string& name) { return !given->contains(name); });
@@ -249,7 +252,7 @@ void lookForDifferences(const View& view, Report& report)
     }
 }
 
-/// Which servers are scraped by another one, as far as the files tell. Each target is looked up once.
+/// Records which servers are scraped by another server, as far as the files show. Resolves each target only once.
 class Watched {
 public:
     explicit Watched(const View& view)
@@ -282,7 +285,7 @@ public:
     }
 
 private:
-    /// Who watches itself is not watched by that.
+    /// A summary of a set of scrapers that is just enough to rule out a server scraping only itself.
     struct Watchers {
         const Server* first = nullptr;
         bool areMore = false;
@@ -305,8 +308,9 @@ private:
     }
 
     std::set<const Server*> m_servers;
-    Watchers m_anybody; ///< who may scrape everybody
-    std::map<std::pair<Kind, std::uint16_t>, Watchers> m_ports; ///< of addresses that may be anybody's
+    Watchers m_anybody; ///< these may scrape any server
+    /// Scrapers that have a target whose host cannot be resolved, by server kind and target port.
+    std::map<std::pair<Kind, std::uint16_t>, Watchers> m_ports;
 };
 
 void lookForUnwatched(const View& view, Report& report)
@@ -315,7 +319,7 @@ void lookForUnwatched(const View& view, Report& report)
         std::ranges::any_of(view.deployment().servers, [](const Server& one) { return one.prometheus.has_value(); });
     const Watched watched(view);
     for (const Group& group : view.groups()) {
-        // One Prometheus cannot tell of itself; that there is only one is another matter.
+        // A lone Prometheus cannot report its own failure. The rule "single" covers that case.
         if (!isAnybodyWatching || (group.kind == Kind::Prometheus && group.servers.size() < 2))
             continue;
         std::vector<const Server*> alone;
@@ -341,7 +345,8 @@ bool hasWord(std::string_view text, std::string_view word)
     return false;
 }
 
-/// Whether a series says who is down: `up`, or what a recording rule makes of it. One that nobody here records may.
+/// Returns true if the series is `up` or is recorded from it. An empty name and a recording rule that is not defined
+/// here also count.
 bool isAboutUp(const PrometheusSetup& setup, const std::string& series)
 {
     if (series.empty() || series == "up")
@@ -354,18 +359,18 @@ bool isAboutUp(const PrometheusSetup& setup, const std::string& series)
     return recorded == setup.recordings.end() || hasWord(*recorded, "up");
 }
 
-/// Metrics by which one server tells that another one has gone.
+/// Returns true if `series` is a metric through which other servers reveal the loss of an Alertmanager.
 bool tellsOfOthers(Kind kind, std::string_view series)
 {
     return kind == Kind::Alertmanager &&
         (series.starts_with("alertmanager_cluster_") || series.starts_with("prometheus_notifications_"));
 }
 
-/// A job that scrapes a server, and the address by which it does; null where somebody else names the targets.
+/// A job and target through which a Prometheus may scrape a given server. `target` is nullptr for service discovery.
 struct Watching {
     const ScrapeJob* job;
     const Text* target;
-    bool isSure; ///< false: it may be another server's address
+    bool isSure; ///< false if the address may belong to another server
 };
 
 std::vector<Watching> waysToWatch(const View& view, const Server& watcher, const Server& server)
@@ -382,17 +387,19 @@ std::vector<Watching> waysToWatch(const View& view, const Server& watcher, const
     return out;
 }
 
+/// Returns true if the selector's job and instance matchers may match the target of `path`.
 bool mayMean(const promql::VectorSelector& selector, const Watching& way)
 {
     const auto isSaid = [&](std::string_view label) { return way.job->settings.find(label) != std::string::npos; };
     if (way.job->path.empty() || isSaid("\"job\"") || isSaid("\"instance\""))
-        return true; // the labels of its targets are not what they are by themselves
+        return true; // the job may override the default job and instance labels
     return lint::mayMean(selector, *way.job) &&
         std::ranges::all_of(selector.matchers, [&](const model::Matcher& matcher) {
             return matcher.name() != "instance" || way.target == nullptr || matcher.matches(way.target->value);
         });
 }
 
+/// Returns true if the alert may fire when the server that is scraped through `paths` goes down.
 bool mayNotice(const View& view, const PrometheusSetup& setup, const AlertRule& alert, Kind kind,
     const std::vector<Watching>& ways)
 {
@@ -411,7 +418,8 @@ bool mayNotice(const View& view, const PrometheusSetup& setup, const AlertRule& 
         std::ranges::any_of(missed, [&](const auto* one) { return one->name.starts_with(own) && isMeant(one); });
 }
 
-/// Where an alert about a server would have to stand; null if there may be one, or nobody scrapes the server.
+/// Returns the setup of a Prometheus that scrapes the server but has no alert for its outage. Returns nullptr if such
+/// an alert may exist, or if nothing scrapes the server.
 const PrometheusSetup* lacksAlertAbout(const View& view, const Server& server)
 {
     const PrometheusSetup* out = nullptr;
@@ -430,7 +438,8 @@ const PrometheusSetup* lacksAlertAbout(const View& view, const Server& server)
     return out;
 }
 
-/// Alerts may be decided elsewhere: by a ruler that gets the samples, or by a Prometheus that is not here.
+/// Returns true if alerts may be evaluated by a ruler that receives the samples, or by a Prometheus whose configuration
+/// is unknown.
 bool mayBeAlertedElsewhere(const View& view)
 {
     return std::ranges::any_of(view.deployment().servers, [](const Server& one) {

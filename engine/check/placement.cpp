@@ -1,4 +1,4 @@
-// What fails together: one machine, one node, one server.
+// Lint rules for single points of failure: lone servers, shared machines, nodes and zones, and disruption budgets.
 
 #include "base/ascii.h"
 #include "base/words.h"
@@ -13,7 +13,6 @@ namespace halab::deploy::lint {
 
 namespace placement {
 
-/// The servers of a kind in one site.
 std::map<std::string, std::vector<const Server*>> sitesOf(const View& view, Kind kind)
 {
     std::map<std::string, std::vector<const Server*>> out;
@@ -22,7 +21,7 @@ std::map<std::string, std::vector<const Server*>> sitesOf(const View& view, Kind
     return out;
 }
 
-/// The machine or zone of a server; empty = none that a rule judges.
+/// Returns the machine or zone of a server, or an empty string if the rule does not apply to it.
 using Home = std::string (*)(const Server& server);
 
 std::string machineOfServer(const Server& server)
@@ -41,13 +40,16 @@ bool haveOneHome(const std::vector<const Server*>& servers, Home homeOf)
         std::ranges::all_of(servers, [&](const Server* one) { return homeOf(*one) == home; });
 }
 
-/// Servers that all have one home, with words for them.
+/// Servers that share one machine or zone.
 struct Together {
+    /// The server at which the finding is reported.
     const Server* first = nullptr;
+    /// One phrase per server kind, such as "both Alertmanagers".
     std::vector<std::string> kinds = {};
 };
 
-/// By home. `closer`: those that share this, too, are another rule's.
+/// Returns the colocated servers by machine or zone. Skips those that also share `narrowerDomainOf`, because another
+/// rule reports them.
 std::map<std::string, Together> togetherIn(const View& view, Home homeOf, Home closer = nullptr)
 {
     std::map<std::string, Together> out;
@@ -64,7 +66,8 @@ std::map<std::string, Together> togetherIn(const View& view, Home homeOf, Home c
 void tellTogether(Report& report, const std::string& sentence, const std::string& home, const Together& together)
 {
     std::string text = filled(sentence, {spokenList(together.kinds), home});
-    text.front() = upperAscii(text.substr(0, 1)).front(); // another language may begin with another letter
+    // capitalize last, because a translation may start with any word
+    text.front() = upperAscii(text.substr(0, 1)).front();
     report.add(together.first->place, text);
 }
 
@@ -87,7 +90,7 @@ void lookForOneZone(const View& view, Report& report)
 
 using Apart = Resource::Apart;
 
-/// Resources whose pods stand in for each other, by group.
+/// Returns the distinct Kubernetes resources of the group's pods. Returns an empty list if a server is not a pod.
 std::vector<const Resource*> podsOf(const View& view, const Group& group)
 {
     std::vector<const Resource*> out;
@@ -126,7 +129,7 @@ void lookForSameNode(const View& view, Report& report)
     }
 }
 
-/// Whether another one may run elsewhere: it has a name for itself, or peers that are not here.
+/// Returns true if the server has a replica label or other peers, which suggests a replica outside these files.
 bool hasOthersElsewhere(const View& view, const Server& server)
 {
     for (const Text* peer : server.flagsNamed("cluster.peer")) {
@@ -142,7 +145,8 @@ bool hasOthersElsewhere(const View& view, const Server& server)
     });
 }
 
-/// Whether a pod gossips with an Alertmanager that is not among the files. Its own name may be unknown there, too.
+/// Returns true if a pod gossips with an Alertmanager that the files do not define. Ignores the pod's own name, which
+/// may be unresolvable too.
 bool hasPeerElsewhere(const View& view, const Server& server)
 {
     return !isGossipOff(server) && std::ranges::any_of(server.flagsNamed("cluster.peer"), [&](const Text* peer) {
@@ -150,7 +154,8 @@ bool hasPeerElsewhere(const View& view, const Server& server)
     });
 }
 
-/// Machines that are written down one by one: the files of each show one server, and not what it does.
+/// Returns true for one of several Prometheus servers if its configuration is unknown. When each machine has its own
+/// files, replicas cannot be matched without it.
 bool mayBeOneOfSeveral(const View& view, const Server& server)
 {
     return server.kind == Kind::Prometheus && !server.prometheus && view.deployment().ofKind(server.kind).size() > 1;

@@ -1,4 +1,4 @@
-// Notifications that reach nobody.
+// Lint rules for notifications that reach nobody.
 
 #include "base/ascii.h"
 #include "base/url.h"
@@ -30,11 +30,12 @@ void lookForLabReceiver(const View& view, Report& report)
                     continue;
                 report.add({&server}, one.url.place,
                     Words::tr("Notifications still go to the lab's webhook, which does not exist here."));
-                return; // once it is known it is known
+                return; // one finding is enough
             }
     }
 }
 
+/// Returns true if a name such as "null" or "blackhole" shows that the receiver discards alerts on purpose.
 bool meansToDrop(std::string_view name)
 {
     constexpr std::array<std::string_view, 9> words{
@@ -49,7 +50,7 @@ bool isEmpty(const AlertmanagerSetup& setup, const Route& route)
     return route.receiver.known && receiver != nullptr && receiver->integrations.empty();
 }
 
-/// Whether anything is left for the root: a route without matchers takes all.
+/// Returns false if a child route without matchers takes all alerts.
 bool isRootReached(const Route& root)
 {
     return std::ranges::none_of(

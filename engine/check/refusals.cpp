@@ -1,4 +1,5 @@
-// Servers that do not start, and alerts that nobody takes, because a release does not know what is asked of it.
+// Lint rules for flags, files and API versions that the deployed release rejects, so that a server does not start or
+// alerts are lost.
 
 #include "base/words.h"
 #include "check/families.h"
@@ -82,7 +83,7 @@ void lookForFiles(const View& view, Report& report)
 
 constexpr Version v1Until{.major = 0, .minor = 27}, v2Since{.major = 0, .minor = 16};
 
-/// Whether an Alertmanager has no API of this version any more, or not yet.
+/// Returns true if the Alertmanager's release has removed this API version or does not have it yet.
 bool refusesApi(const Server& member, std::string_view version)
 {
     const auto release = releaseOf(member);

@@ -18,13 +18,13 @@ namespace refused_files {
 
 using Doubt = Refusal::Doubt;
 
-constexpr int readingsMax = 8; ///< of one file
-constexpr std::size_t refusalsMax = 10; ///< of one file
-constexpr int setAside = -1; ///< as `part` of a key
+constexpr int readingsMax = 8; ///< per file
+constexpr std::size_t refusalsMax = 10; ///< per file
+constexpr int setAside = -1; ///< stored in the `part` field of a key to mark it for removeMarkedKeys()
 
-/// A value of the user's, and where it stands in the text that the loader has read.
+/// A value of the user's YAML tree, with its position in the text that was passed to the loader.
 struct Spot {
-    yaml::Node* key; ///< null: an element of a list, or the root
+    yaml::Node* key; ///< nullptr for a list element or the root
     yaml::Node* value;
     int keyLine, line, column;
     bool isAtTop;
@@ -33,6 +33,8 @@ struct Spot {
     bool isScalar() const { return value->kind == yaml::Node::Kind::Scalar; }
 };
 
+/// Walks both trees in parallel, and appends each value of `source` with the position of its counterpart in
+/// `validated`.
 void addSpots(const yaml::Node& read, yaml::Node& users, bool isRoot, std::vector<Spot>& out)
 {
     if (read.items.size() != users.items.size() || read.members.size() != users.members.size())
@@ -50,10 +52,10 @@ void addSpots(const yaml::Node& read, yaml::Node& users, bool isRoot, std::vecto
     }
 }
 
-/// The value that is blamed; null if the complaint has no place.
+/// Returns the value that the error refers to, or nullptr if no value is at its position.
 const Spot* spotOf(const std::vector<Spot>& spots, const Complaint& complaint)
 {
-    constexpr std::size_t shown = 7; // letters of a value in "cannot unmarshal !!str `abcdefg...`"
+    constexpr std::size_t shown = 7; // characters of a value that appear in "cannot unmarshal !!str `abcdefg...`"
     const auto rankOf = [&](const Spot& spot) {
         if (spot.line != complaint.line && spot.keyLine != complaint.line)
             return 0;
@@ -80,7 +82,7 @@ bool blamesPlaceholder(const Complaint& complaint, const Spot* spot, const std::
         });
     if (!complaint.unknownKey.empty())
         return hasPlaceholder(complaint.unknownKey);
-    if (complaint.words.find(" already ") != std::string::npos) // a key that stands there twice
+    if (complaint.words.find(" already ") != std::string::npos) // a duplicate key
         return false;
     if (spot == nullptr)
         return hasPlaceholder(complaint.words);
@@ -99,7 +101,7 @@ bool blamesPlaceholder(const Complaint& complaint, const Spot* spot, const std::
         });
 }
 
-/// Something that will do where a placeholder stands; nothing if only its absence is harmless.
+/// Returns a valid value to substitute for a placeholder under this key, or std::nullopt if there is none.
 std::optional<std::string> standInFor(std::string_view key)
 {
     if (key.ends_with("url"))
@@ -111,7 +113,8 @@ std::optional<std::string> standInFor(std::string_view key)
     return key == "expr" ? std::optional<std::string>("vector(1)") : std::nullopt;
 }
 
-/// Fills in all that have a stand-in. False if the blamed one is left, and what follows it cannot be read.
+/// Replaces all placeholders that have a dummy value, and marks the offending key for removal if it has a default.
+/// Returns false if the offending placeholder remains, so that validation cannot continue past it.
 bool fillIn(const std::vector<Spot>& spots, const Spot* blamed, const Complaint& complaint)
 {
     static const Regex hasDefault = *Regex::compile("duration|into bool");
@@ -137,7 +140,7 @@ void removeSetAside(yaml::Node& node)
         removeSetAside(member.value);
 }
 
-/// Reads one file of one server.
+/// Validates one file of one server, and retries after each uncertain error to find the errors behind it.
 class Reader {
 public:
     Reader(const Server& server, const Loader& loader, const Document& document, Loads loads)
@@ -162,7 +165,7 @@ public:
 private:
     void add(Place place, std::string words, Doubt doubt, bool isAboutKeys = false)
     {
-        // One placeholder says it for all.
+        // Report only the first placeholder of a file.
         const bool isSaid = doubt == Doubt::Placeholder && std::ranges::count(m_refusals, doubt, &Refusal::doubt) > 0;
         if (isSaid || m_refusals.size() >= refusalsMax)
             return;
@@ -184,7 +187,7 @@ private:
 
     void readTemplate()
     {
-        // Double braces are its own; these are of Jinja, ERB and Helm.
+        // Double braces belong to the Alertmanager template itself. These patterns belong to Jinja, ERB and Helm.
         static const Regex foreign = *Regex::compile(R"(\{%|<%|[^\w)]\.(Values|Release)\.)");
         static const Regex place = *Regex::compile(R"(^template: FILE:(\d+):(?s:.*))");
         for (const Complaint& complaint : m_loader.complaintsAbout(m_document.text, m_loads)) {
@@ -223,7 +226,8 @@ private:
         }
     }
 
-    /// False if nothing more can be learned by reading again.
+    /// Records the errors, and edits the tree to get past the uncertain ones. Returns false if another pass would find
+    /// nothing new.
     bool take(const std::vector<Complaint>& complaints, const std::vector<Spot>& spots)
     {
         static const Regex aboutKeys = *Regex::compile("can only be used with|at most one of ");
@@ -238,7 +242,7 @@ private:
             if (!isBuiltIn)
                 add(node == nullptr ? m_document.place : placeOf(*node, m_document.place.file), complaint.words, doubt,
                     isKey || says(complaint, aboutKeys));
-            // Where nobody says which program reads it, such a file may be another program's.
+            // Without an image or version, an unknown top-level key suggests that the file is for another program.
             const bool mayBeOthers = spot != nullptr && spot->isAtTop && m_server.image.empty() && !m_server.version;
             if (doubt == Doubt::LaterRelease && isKey && mayBeOthers)
                 return false;
@@ -270,7 +274,7 @@ private:
             key.empty() ? says(complaint, unknown) : !isNeverKey(m_server.kind, key, spot != nullptr && spot->isAtTop);
         if ((m_loader.mayBeNewer() && isNew) || (m_hasLostKeys && says(complaint, missing)))
             return Doubt::LaterRelease;
-        // Secrets are often values of their own, which are given when the chart is installed.
+        // Secrets are often separate values that are passed when the chart is installed.
         const bool isOfChart = says(complaint, missing) &&
             (!m_document.source.empty() || m_document.text == writtenYaml(*m_document.root));
         return isOfChart ? Doubt::AddedLater : Doubt::None;
@@ -281,6 +285,7 @@ private:
     const Document& m_document;
     Loads m_loads;
     std::vector<Refusal> m_refusals;
+    /// Cached result: whether a templating tool processes the file before deployment.
     std::optional<bool> m_isTemplate;
     bool m_hasLostKeys = false;
 };
@@ -313,7 +318,7 @@ std::vector<Refusal> refusalsIn(const Deployment& deployment)
 {
     std::vector<Refusal> out;
     if (deployment.isRunning)
-        return out; // they have started, and show their files in other words
+        return out; // running servers have accepted their files, and serve them reformatted
     const std::string none;
     std::set<std::tuple<Place, std::size_t, std::string>> seen;
     for (const Server& server : deployment.servers) {

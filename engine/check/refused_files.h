@@ -1,7 +1,8 @@
 #pragma once
 
-// What a server refuses in its files, at the places of the user's. A placeholder, or a key that a later release may
-// know, is no certain refusal: it is set aside, and the rest of the file is read again.
+// Finds what each server would reject in its files, and maps the errors to locations in the user's sources. A
+// placeholder, or a key that a later release may know, is not a certain error: it is replaced or removed, and the file
+// is validated again.
 
 #include "deploy/deployment.h"
 
@@ -10,24 +11,26 @@
 
 namespace halab::deploy::lint {
 
+/// An error that a server would report when it loads one of its files.
 struct Refusal {
+    /// Why the error may not occur in the real deployment.
     enum class Doubt {
         None,
-        Placeholder, ///< somebody may fill it in
-        LaterRelease, ///< may know the key or the function
-        AddedLater, ///< a wrapper, or further values of a chart, may add what is missing
+        Placeholder, ///< the value may be substituted before deployment
+        LaterRelease, ///< a newer release may know the key or function
+        AddedLater, ///< a wrapper script or additional Helm values may add what is missing
     };
 
     const Server* server = nullptr;
     Place place;
-    std::string words; ///< the original's
-    std::string speaker; ///< the release that says them: "0.28"
-    bool isAboutKeys = false; ///< one is unknown, or two exclude each other
-    bool isOfResource = false; ///< an operator reads it, not the server
+    std::string words; ///< the upstream error message
+    std::string speaker; ///< the release that produces the message, such as "0.28"
+    bool isAboutKeys = false; ///< a key is unknown, or two keys are mutually exclusive
+    bool isOfResource = false; ///< the error is in a PrometheusRule, which the operator reads
     Doubt doubt = Doubt::None;
 };
 
-/// Of each file that the servers load; once where several of one release share it.
+/// Validates every file that the servers load. A file that servers of the same release share is reported once.
 std::vector<Refusal> refusalsIn(const Deployment& deployment);
 
 } // namespace halab::deploy::lint

@@ -18,13 +18,13 @@ namespace halab::deploy::lint {
 
 namespace releases {
 
-constexpr Version newest{.major = 999}; ///< "latest": newer than every release that is known
+constexpr Version newest{.major = 999}; ///< stands for the image tag "latest", which is newer than every known release
 
-/// Both programs have them.
+/// Flags that both Prometheus and Alertmanager have.
 constexpr std::array<std::string_view, 7> flagsForHelp{
     "completion-bash", "completion-script-bash", "completion-script-zsh", "help", "help-long", "help-man", "version"};
 
-/// Nothing for a flag that no release has, as it is built by its authors.
+/// Returns the flag, or std::nullopt if no upstream build of any release has it.
 std::optional<ReleaseFlag> findFlag(Kind kind, std::string_view name)
 {
     if (std::ranges::find(flagsForHelp, name) != flagsForHelp.end())
@@ -33,7 +33,7 @@ std::optional<ReleaseFlag> findFlag(Kind kind, std::string_view name)
     return flag && !flag->isOurs() && flag->note != ReleaseFlag::Note::Debian ? flag : std::nullopt;
 }
 
-/// 305 is 3.5, as in ReleaseFlag.
+/// Converts a release number as used in ReleaseFlag: 305 is 3.5.
 constexpr Version versionOf(int number) { return {.major = number / 100, .minor = number % 100}; }
 
 std::string textOf(const Version& version)
@@ -41,7 +41,7 @@ std::string textOf(const Version& version)
     return std::to_string(version.major) + "." + std::to_string(version.minor);
 }
 
-/// The newest whose flags and keys are all known here.
+/// Returns the newest release whose flags and keys we know completely.
 Version lastKnown(Kind kind)
 {
     auto out =
@@ -50,7 +50,8 @@ Version lastKnown(Kind kind)
     return out;
 }
 
-/// What the program's own flags say against a duration. Other values may be right in the original and not here.
+/// Returns our flag parser's error for an invalid duration, or an empty string. Other errors are ignored, because
+/// upstream may accept values that we do not.
 std::string wrongDuration(const Server& server, const Version& version, const Flag& flag)
 {
     if (!flag.value.known || flag.value.value.empty())
@@ -74,7 +75,7 @@ std::string wrongDuration(const Server& server, const Version& version, const Fl
     return !status && (says(" duration ") || says("must be positive")) ? status.error().message + "." : std::string();
 }
 
-/// Keys that are never right at the top of the file, whatever a release will bring.
+/// Keys that are invalid at the top level of the file in any release.
 constexpr std::array<std::string_view, 9> misplacedInPrometheus{"cluster", "external_labels", "groups", "inhibit_rules",
     "job_name", "receivers", "route", "scrape_interval", "static_configs"};
 constexpr std::array<std::string_view, 8> misplacedInAlertmanager{
@@ -140,7 +141,7 @@ bool isAncient(const Server& server)
 
 bool mayBeKnownKey(const Server& server, std::string_view key)
 {
-    if (server.kind == Kind::Prometheus) // distributors build these out
+    if (server.kind == Kind::Prometheus) // distribution builds omit these
         return key == "azuread" || key == "google_iam" || key == "sigv4";
     const auto version = releaseOf(server);
     return key.starts_with("hipchat_") && (!version || *version < Version{.minor = 21});

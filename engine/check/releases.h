@@ -1,7 +1,7 @@
 #pragma once
 
-// What the originals' releases refuse: flags and keys of a configuration. Only what is certain is told. The flags are
-// those of the real programs' --help, of their sources, and of the changes that they list.
+// Determines which flags and configuration keys an upstream release rejects. Only certain rejections are reported. The
+// flag data comes from the --help output, sources and changelogs of the real programs.
 
 #include "deploy/deployment.h"
 
@@ -11,30 +11,32 @@
 
 namespace halab::deploy::lint {
 
-/// Nobody has named it, and a reader took a likely one.
+/// Returns true if the files name no release, so that a likely one was assumed.
 bool isReleaseAssumed(const Server& server);
-/// Which release runs there. "latest" is newer than all that are known here; nothing for images of one's own.
+/// Returns the release that the server runs, or std::nullopt for a custom image or an unknown release. "latest" yields
+/// a version above all known ones.
 std::optional<Version> releaseOf(const Server& server);
-/// "Prometheus 3.5.0", "Alertmanager"
+/// Returns a name such as "Prometheus 3.5", without the version if it is unknown.
 std::string releaseName(const Server& server);
 
-/// Why a release does not start with a flag, in a sentence; empty if it takes it, or may take it.
+/// Returns a sentence that explains why the server's release rejects the flag, or an empty string if it may accept it.
 std::string refusalOf(const Server& server, const Flag& flag);
 
-/// Prometheus 1 and Alertmanager before 0.15, which have other flags and files.
+/// Returns true for Prometheus 1 and for Alertmanager before 0.15, which have different flags and file formats.
 bool isAncient(const Server& server);
 
-/// A key that our loaders refuse, and the server's own build may know.
+/// Returns true for a key that our loaders reject but that the server's build may support.
 bool mayBeKnownKey(const Server& server, std::string_view key);
-/// A key that no later release will know either. `isAtTop`: of the file.
+/// Returns true for a misplaced or removed key, which no later release will accept either.
 bool isNeverKey(Kind kind, std::string_view key, bool isAtTop);
 
+/// A configuration key that is newer than the server's release.
 struct LaterKey {
     Text key;
-    std::string since; ///< "0.26"
+    std::string since; ///< such as "0.26"
 };
 
-/// Kinds of receivers that came after the server's very release.
+/// Returns the integration keys in the receivers that were added after the server's exact release.
 std::vector<LaterKey> laterReceivers(const Server& server, const Document& configuration);
 
 } // namespace halab::deploy::lint

@@ -1,4 +1,5 @@
-// Two Prometheus servers need a label that tells them apart, and alerts must not carry it.
+// Lint rules for replica labels. Prometheus replicas need an external label that distinguishes them, and their alerts
+// must not carry it.
 
 #include "base/words.h"
 #include "check/families.h"
@@ -12,8 +13,9 @@ namespace halab::deploy::lint {
 
 namespace replica_labels {
 
-/// What an Alertmanager gets of an alert of this server; nothing if the alert is dropped, or if somebody may change it.
+/// The labels with which a sample alert reaches Alertmanager. They are empty if relabelling drops the alert.
 struct Sent {
+    /// False if the external labels or the relabelling rules are unknown.
     bool isKnown = false;
     model::Labels labels;
 };
@@ -34,7 +36,7 @@ Sent sentBy(const Server& server, const AlertmanagerTargets& told)
     return out;
 }
 
-/// A label in which two sets differ; empty if there is none.
+/// Returns the name of a label in which the two sets differ, or an empty string.
 std::string difference(const model::Labels& a, const model::Labels& b)
 {
     for (const auto& [name, value] : a)
@@ -46,7 +48,8 @@ std::string difference(const model::Labels& a, const model::Labels& b)
     return {};
 }
 
-/// A label in which the alerts of two servers differ, and the server that sends it; null: there is none.
+/// A label in which the alerts of two replicas differ, and a server that sends it. `sender` is nullptr if there is no
+/// such label.
 struct SentLabel {
     std::string name;
     const Server* sender = nullptr;
@@ -99,7 +102,7 @@ void lookForReplicaLabel(const View& view, Report& report)
     }
 }
 
-/// Whether a server takes the samples of at least two of a group by federation. It may as well take those of others.
+/// Returns true if the server federates from at least two servers of the group. It may also federate from others.
 bool federatesFrom(const View& view, const Server& server, const Group& group)
 {
     std::set<const Server*> sources;
@@ -114,7 +117,7 @@ bool federatesFrom(const View& view, const Server& server, const Group& group)
     return sources.size() > 1;
 }
 
-/// Somewhere the samples of several servers meet.
+/// Returns true if remote write, federation or Thanos combines the samples of several servers of the group.
 bool doesDataMeet(const View& view, const Group& group)
 {
     const auto sends = [](const Server* server) { return server->prometheus && !server->prometheus->sendsTo.empty(); };
@@ -126,7 +129,7 @@ bool doesDataMeet(const View& view, const Group& group)
     });
 }
 
-/// Labels that the targets get may tell the servers apart as well.
+/// Returns true if the scrape job settings differ, in which case target labels may distinguish the servers.
 bool doJobsDiffer(const Server& a, const Server& b)
 {
     const auto settings = [](const Server& server) {
@@ -138,7 +141,7 @@ bool doJobsDiffer(const Server& a, const Server& b)
     return settings(a) != settings(b);
 }
 
-/// A variable that stays empty or a text is the fault itself; equal labels are what comes of it.
+/// Returns true if a variable in an external label may be unset or unexpanded. Equal labels are then only a symptom.
 bool hasFaultyVariable(const Server& server)
 {
     return std::ranges::any_of(server.prometheus->externalLabels, [&](const auto& label) {

@@ -1,7 +1,8 @@
 #pragma once
 
-// A rule of the linter: what it looks for, and all that there is to say about it. Rules ask the model alone, through a
-// View, and keep quiet where a fact is not known. What each one has to know stands in needs.cpp.
+// Defines a lint rule: its check function and its documentation. Rules query the deployment only through a
+// DeploymentView, and report nothing if a fact is unknown. rule_requirements.cpp lists the facts that each rule depends
+// on.
 
 #include "check/finding.h"
 #include "check/view.h"
@@ -15,7 +16,7 @@ namespace halab::deploy::lint {
 
 struct Rule;
 
-/// Takes the findings of one rule. Of several at one place the first stays.
+/// Collects the findings of one rule. Keeps only the first finding at each location.
 class Report {
 public:
     Report(const Rule& rule, std::vector<Finding>& findings)
@@ -24,33 +25,38 @@ public:
     {
     }
 
-    /// The fix is the rule's unless another one is given.
+    /// Adds a finding with the rule's severity and fix, and returns it so that the caller can override them.
     Finding& add(const Place& place, std::string message);
-    /// The same, resting on the facts of these servers alone: gaps in those of others leave it certain (needs.h).
+    /// Adds a finding that is based only on these servers, so that gaps in others do not make it uncertain (see
+    /// rule_requirements.h).
     Finding& add(const std::vector<const Server*>& servers, const Place& place, std::string message);
 
 private:
     const Rule& m_rule;
     std::vector<Finding>& m_findings;
-    Finding m_repeated; ///< what a place has already, for who goes on writing into it
+    Finding m_repeated; ///< add() returns this for a duplicate, so that the caller can still assign to the result.
 };
 
 struct Rule {
     std::string_view id;
-    Severity severity = Severity::Warning; ///< as a rule; a finding may be milder
-    std::string_view found; ///< what the rule looks for
-    std::string_view happens; ///< and what comes of it
-    bool isMeasured = false; ///< with the real programs; otherwise documentation or source says so
+    Severity severity = Severity::Warning; ///< the default; an individual finding may be less severe
+    std::string_view found; ///< the problem that the rule detects
+    std::string_view happens; ///< what goes wrong if it is not fixed
+    /// True if the consequence was reproduced with the real programs, false if it comes from their documentation or
+    /// source.
+    bool isMeasured = false;
+    /// The default advice for findings, untranslated.
     std::string_view fix;
-    std::string_view evidence; ///< "AM#2210 P#9218 https://…", see evidenceOf()
+    std::string_view evidence; ///< space-separated references, such as "AM#2210 P#9218 https://…"; see evidenceUrls()
+    /// Reports the violations of the rule. nullptr if another module checks it.
     void (*look)(const View& view, Report& report) = nullptr;
 };
 
-/// All rules; those that bite most often first.
+/// Returns all rules, those for the most common problems first.
 std::span<const Rule> rules();
-/// Null if there is none of that name.
+/// Returns the rule with this ID, or nullptr.
 const Rule* findRule(std::string_view id);
-/// Addresses of the threads and pages behind a rule.
+/// Returns the URLs of the issues and pages that a rule is based on.
 std::vector<std::string> evidenceOf(const Rule& rule);
 
 } // namespace halab::deploy::lint

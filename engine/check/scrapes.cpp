@@ -1,4 +1,4 @@
-// Servers of the deployment that are scraped where they do not answer.
+// The lint rule for Prometheus servers and Alertmanagers that are scraped at the wrong path.
 
 #include "base/words.h"
 #include "check/families.h"
@@ -11,7 +11,8 @@ namespace halab::deploy::lint {
 
 namespace scrapes {
 
-/// Whether its alerts go to another path, too: then that is said, and both have one cause.
+/// Returns true if `server` also sends alerts to the wrong path of `scraped`. Both have the same cause, which
+/// path-prefix-missing reports.
 bool isToldElsewhere(const View& view, const Server& server, const Server& scraped)
 {
     return std::ranges::any_of(server.prometheus->alertmanagers, [&](const AlertmanagerTargets& entry) {
@@ -36,7 +37,7 @@ void lookForPaths(const View& view, Report& report)
                 const std::string path = webPathOf(scraped) + "/metrics";
                 const bool isKnown = scraped.kind != Kind::Other && scraped.areFlagsKnown &&
                     reach.port == webPortOf(scraped) && path.find('$') == std::string::npos;
-                // Other pages of it may be meant: /federate.
+                // The job may scrape another endpoint on purpose, such as /federate.
                 if (!isKnown || path == job.path || !job.path.ends_with("/metrics") ||
                     isToldElsewhere(view, server, scraped))
                     continue;

@@ -16,8 +16,8 @@ constexpr std::uint16_t prometheusPort = 9090;
 constexpr std::uint16_t alertmanagerPort = 9093;
 constexpr std::uint16_t gossipPort = 9094;
 
-/// Calls `use` with each variable of a text ("$NAME", "${NAME}") and `keep` with what stands between them; "$$" is a
-/// dollar.
+/// Calls `onVariable` with the name of each variable ("$NAME", "${NAME}") and `onLiteral` with the text between them.
+/// "$$" is a literal dollar sign.
 template <class Use, class Keep> void eachVariable(std::string_view text, Use use, Keep keep)
 {
     const auto isName = [](char c) {
@@ -42,7 +42,7 @@ template <class Use, class Keep> void eachVariable(std::string_view text, Use us
             const auto* const stop = std::ranges::find_if_not(text, isName);
             const auto size = static_cast<std::size_t>(stop - text.begin());
             if (size == 0)
-                keep("$"); // "$(NAME)" is nobody's variable here
+                keep("$"); // Prometheus does not expand "$(NAME)"
             else
                 use(std::string(text.substr(0, size)));
             text.remove_prefix(size);
@@ -110,7 +110,7 @@ std::string webPathOf(const Server& server)
         const auto slash = outside->value.find('/', scheme == std::string::npos ? 0 : scheme + 3);
         if (const auto url = parseUrl(outside->value))
             path = url->path;
-        else if (!outside->known) // a variable for the host, and a path that is written
+        else if (!outside->known) // the host is a variable, but the path may be literal
             path = slash == std::string::npos ? "$" : outside->value.substr(slash);
     }
     while (path.ends_with('/'))
@@ -152,7 +152,7 @@ Answer fillsInVariables(const Server& server)
             return Answer::Yes;
     if (server.version)
         return server.version->major >= 3 ? Answer::Yes : server.areFlagsKnown ? Answer::No : Answer::Unknown;
-    // An image without a version is the newest one. What a package installs is another matter.
+    // An image without a version is the latest release. The version of a package is unknown.
     return isContainer(server) ? Answer::Yes : Answer::Unknown;
 }
 

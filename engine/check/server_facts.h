@@ -1,6 +1,6 @@
 #pragma once
 
-// What the flags of a server come to, defaults of the programs included.
+// Derives the effective settings of a server from its flags, its environment and the program's defaults.
 
 #include "base/time.h"
 #include "deploy/deployment.h"
@@ -14,7 +14,7 @@
 
 namespace halab::deploy::lint {
 
-/// "host:port" in its parts; the port is 0 where none is written.
+/// The parts of "host:port". The port is 0 if the address has none.
 struct HostAndPort {
     std::string host;
     std::uint16_t port = 0;
@@ -22,44 +22,46 @@ struct HostAndPort {
 HostAndPort hostAndPort(std::string_view address);
 
 bool isLoopback(std::string_view host);
-/// "127.0.0.2", where it listens there alone: so several servers share one computer. Else empty.
+/// Returns the server's listen address if it is a dedicated loopback address such as "127.0.0.2", which lets several
+/// servers share one computer. Otherwise returns an empty string.
 std::string ownLoopbackOf(const Server& server);
-bool isAddress(std::string_view host); ///< no name
+bool isAddress(std::string_view host);
 
 std::uint16_t webPortOf(const Server& server);
 std::uint16_t gossipPortOf(const Server& server);
-/// `--cluster.listen-address=` switches gossip off.
+/// Returns true if an empty --cluster.listen-address disables gossip.
 bool isGossipOff(const Server& server);
-/// The path below which it answers: "/alertmanager", or "" for all.
+/// Returns the server's route prefix, such as "/alertmanager", or an empty string for the root.
 std::string webPathOf(const Server& server);
-/// A flag's span, or the program's default. Nothing if somebody may have given another one.
+/// Returns the value of a duration flag, or `defaultValue` if it is not set. Returns std::nullopt if the value is
+/// unknown or invalid.
 std::optional<Duration> spanOfFlag(const Server& server, std::string_view flag, Duration usual);
 bool isContainer(const Server& server);
-/// Shares the network of its machine.
+/// Returns true if the server shares the network namespace of its machine.
 bool isOnHostNetwork(const Server& server);
 
-/// Whether `${NAME}` in external labels becomes a value.
+/// Returns whether the server expands `${NAME}` in external labels.
 Answer fillsInVariables(const Server& server);
-/// The names of the variables in a text.
+/// Returns the names of the $NAME and ${NAME} variables in `text`.
 std::vector<std::string> variablesIn(std::string_view text);
-/// Whether the process has such a variable.
+/// Returns whether the server's process has a non-empty environment variable of this name.
 Answer hasVariable(const Server& server, const std::string& name);
-/// As this server attaches them; nothing if one of them is not known.
+/// Returns the external labels after variable expansion, or std::nullopt if any of them is unknown.
 std::optional<std::map<std::string, std::string>> externalLabelsOf(const Server& server);
 
-/// All rule files are there and were read.
+/// Returns true if all rule files exist and were read.
 bool areRulesAtHand(const PrometheusSetup& setup);
-/// Whether it may ever send an alert: it tells somebody, and has alerting rules, or some that are not at hand.
+/// Returns true if the Prometheus has Alertmanager targets and has, or may have, alerting rules.
 bool maySendAlerts(const PrometheusSetup& setup);
-bool tellsAnybody(const AlertmanagerTargets& entry); ///< `targets:` with nothing below is an empty list
+bool tellsAnybody(const AlertmanagerTargets& entry); ///< `targets:` without entries counts as no targets
 
-/// "a", "a and b", "a, b and c"
+/// Joins names as "a", "a and b" or "a, b and c".
 std::string spokenList(const std::vector<std::string>& names);
 std::string spokenNames(const std::vector<const Server*>& servers);
-/// "Prometheus", "Prometheus servers", "Alertmanager", "Alertmanagers"
+/// Returns "Prometheus", "Prometheus servers", "Alertmanager" or "Alertmanagers".
 std::string kindName(Kind kind, std::size_t count);
 
-/// A Prometheus that hands all samples on, keeps nothing and has no rules.
+/// Returns true for a Prometheus in agent mode, which only forwards samples and has no rules.
 bool isAgent(const Server& server);
 
 } // namespace halab::deploy::lint

@@ -1,4 +1,4 @@
-// Folders, volumes and mounts.
+// Lint rules for data directories, volumes, mounts and WAL replay.
 
 #include "base/durations.h"
 #include "base/words.h"
@@ -32,7 +32,7 @@ void lookForShared(const View& view, Report& report)
 
 void lookForForgetful(const View& view, Report& report)
 {
-    std::set<std::string> resources; // of several pods one tells it
+    std::set<std::string> resources; // to report only one pod per resource
     for (const Server& server : view.deployment().servers) {
         if (server.kind == Kind::Other || server.data.outlivesServer != Answer::No || isAgent(server) ||
             (!server.resource.empty() && !resources.insert(server.site + "/" + server.resource).second))
@@ -52,7 +52,7 @@ bool isConfiguration(const File& file)
         [&](std::string_view ending) { return file.path.ends_with(ending); });
 }
 
-/// Swarm hands out copies, which change with the service alone.
+/// Returns true for a Docker Swarm task. Swarm mounts copies of files, which change only when the service is updated.
 bool isInSwarm(const View& view, const Server& server)
 {
     const Resource* resource = view.resourceOf(server);

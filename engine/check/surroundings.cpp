@@ -1,4 +1,5 @@
-// What is around the servers: a chart that does not read a value, a port that is open to everybody.
+// Lint rules for the environment of the servers: the operator's namespace matchers, ignored Helm values and exposed
+// admin endpoints.
 
 #include "base/words.h"
 #include "check/families.h"
@@ -27,7 +28,7 @@ void lookForIgnoredValues(const View& view, Report& report)
                 filled(Words::tr("The chart ignores %1 here and uses its default values."), {one.key.value}));
 }
 
-/// Where others than this machine reach the web port; empty = nowhere, as far as the files tell.
+/// Describes where other machines can reach the web port. Returns an empty string if the files show no such address.
 std::string openAddress(const Server& server)
 {
     const auto port = webPortOf(server);

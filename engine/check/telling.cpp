@@ -1,5 +1,5 @@
-// The way of an alert: every Prometheus has to tell every Alertmanager, at the port and below the path where it
-// listens.
+// Lint rules for alert delivery. Every Prometheus must send its alerts to every Alertmanager, at the port and path
+// where it listens.
 
 #include "base/words.h"
 #include "check/families.h"
@@ -12,15 +12,16 @@ namespace halab::deploy::lint {
 
 namespace telling {
 
+/// One Alertmanager target of a Prometheus, and the servers that it resolves to.
 struct Told {
     const Server& prometheus;
     const AlertmanagerTargets& entry;
     const Text& target;
-    bool isLookedUp; ///< a name of which all addresses are told
+    bool isLookedUp; ///< a DNS discovery name; alerts go to all its addresses
     Reach reach;
 };
 
-/// Calls `use` with each target that is written down.
+/// Calls `visit` with each static or DNS-discovered Alertmanager target, skipping entries that relabel their targets.
 void eachTarget(const View& view, const std::function<void(const Told&)>& use)
 {
     for (const Server& server : view.deployment().servers) {
@@ -50,7 +51,7 @@ void lookForLoadBalancer(const View& view, Report& report)
     });
 }
 
-/// Whom a Prometheus tells. Nothing if others may be among them.
+/// Returns the Alertmanagers that a Prometheus sends alerts to, or std::nullopt if the list is not fully known.
 std::optional<std::vector<const Server*>> toldBy(const View& view, const Server& server)
 {
     std::vector<const Server*> out;
@@ -64,14 +65,15 @@ std::optional<std::vector<const Server*>> toldBy(const View& view, const Server&
             const Reach reach = view.reach(server, target, Kind::Alertmanager);
             const auto isOther = [](const Server* one) { return one->kind != Kind::Alertmanager; };
             if (!reach.isKnown || reach.servers.empty() || std::ranges::any_of(reach.servers, isOther))
-                return std::nullopt; // the fault is another one, if there is any
+                return std::nullopt; // if this target is wrong, another rule reports it
             out.insert(out.end(), reach.servers.begin(), reach.servers.end());
         }
     }
     return out;
 }
 
-/// Names of a server as the configuration has those of the others: with as many dots.
+/// Returns a name of the server that has the same form as `target`: as many dots, and an IP address only if it is one.
+/// Returns an empty string if there is none.
 std::string nameLike(const std::string& target, const Server& server)
 {
     const auto host = hostAndPort(target).host;
@@ -79,7 +81,7 @@ std::string nameLike(const std::string& target, const Server& server)
     const auto fits = [&](const std::string& name) {
         return std::ranges::count(name, '.') == dots && isAddress(name) == isAddress(host);
     };
-    // One that says what it is, since a machine has names for all its servers.
+    // Prefer a name that identifies this server, because a machine has names for all its servers.
     const auto own = std::ranges::find_if(
         server.names, [&](const std::string& name) { return fits(name) && server.name.starts_with(name); });
     if (own != server.names.end())
@@ -88,7 +90,8 @@ std::string nameLike(const std::string& target, const Server& server)
     return any == server.names.end() ? std::string() : *any;
 }
 
-/// It may be meant, as where a ruler sends the alerts.
+/// Reports a Prometheus with alerting rules but no Alertmanager. This is only a warning, because it may be intended,
+/// for example if a ruler sends the alerts.
 void lookForMute(const View& view, const Server& server, Report& report)
 {
     const auto members = view.deployment().ofKind(Kind::Alertmanager);
@@ -145,7 +148,8 @@ void lookForGossipPort(const View& view, Report& report)
             const auto host = told.target.value.substr(0, told.target.value.rfind(':'));
             const auto right = host + ":" + std::to_string(web);
             const auto& all = told.entry.targets.fixed;
-            if (std::ranges::find(all, right, &Text::value) == all.end()) // else another Alertmanager is meant
+            // otherwise the target refers to another Alertmanager
+            if (std::ranges::find(all, right, &Text::value) == all.end())
                 finding.repair = view.files().replace(told.target.place, told.target.value, right);
         }
     });
@@ -188,7 +192,7 @@ void lookForPathPrefix(const View& view, Report& report)
     });
 }
 
-/// Why the one Alertmanager that a target names takes nothing there; empty if it may.
+/// Returns why the single Alertmanager behind a target cannot receive alerts there, or an empty string if it may.
 std::string whyUnheard(const View& view, const Told& told)
 {
     if (told.reach.front != nullptr || told.reach.servers.size() != 1 || view.deployment().isRunning)

@@ -15,7 +15,7 @@ bool serves(const Server& server, std::uint16_t port)
         (server.kind == Kind::Alertmanager && port == gossipPortOf(server));
 }
 
-/// The server's own port behind one that is published; 0 = there is none.
+/// Returns the server's own port that is published as `hostPort`, or 0. An empty `address` matches any bind address.
 std::uint16_t behindPublished(const Server& server, std::uint16_t outside, std::string_view address)
 {
     const auto found = std::ranges::find_if(server.published,
@@ -23,7 +23,7 @@ std::uint16_t behindPublished(const Server& server, std::uint16_t outside, std::
     return found == server.published.end() ? std::uint16_t{0} : found->port;
 }
 
-/// Another container in a pod answers at "localhost" as well.
+/// Returns true if another container may share the server's localhost, as in a pod.
 bool mayShareItsNetwork(const Server& server, const Resource* resource)
 {
     return (resource != nullptr && resource->isKubernetes) || server.machine.empty() ||
@@ -99,7 +99,7 @@ Reach View::reach(const Server& from, const Text& address, Kind wanted) const
     if (Reach out = throughFront(from, host, port, wanted); out.front != nullptr)
         return out;
 
-    // A name of the machine leads to published ports; servers that share it are told apart by their ports.
+    // A machine's name leads to published ports. Servers that share a name are distinguished by port.
     std::vector<const Server*> named;
     const auto [first, last] = m_servers.equal_range(Name{from.site, host});
     for (auto it = first; it != last; ++it)
@@ -128,7 +128,7 @@ Reach View::reach(const Server& from, const Text& address, Kind wanted) const
         return out;
     }
     if (!named.empty())
-        return out; // the machine is there, and nobody answers at that port
+        return out; // the machine exists, but nothing listens on that port
     for (const auto& [server, inside] : m_addresses.at(host, port)) {
         out.servers.push_back(server);
         out.port = inside;
@@ -154,7 +154,7 @@ bool View::mayBeSomebody(const std::string& site, const std::string& host) const
     const auto [known, isNew] = m_mayBeSomebody.try_emplace({site, host}, false);
     if (!isNew)
         return known->second;
-    // Docker has longer names, too: "stack_alertmanager", "project-alertmanager-1".
+    // Docker also generates longer names: "stack_alertmanager", "project-alertmanager-1".
     const auto isLongFor = [&](const std::string& name) {
         return host.ends_with("_" + name) || host.find("-" + name + "-") != std::string::npos ||
             host.find("_" + name + "_") != std::string::npos;
@@ -233,7 +233,7 @@ bool View::isClosed(const Server& server, const std::string& host, std::uint16_t
         return isAlone && server.areFlagsKnown;
     if (own.empty() || own == "0.0.0.0" || own == "::")
         return false;
-    // A server that listens at one address does not answer at the others of its machine.
+    // A server that is bound to one address does not listen on the other addresses of its machine.
     return isLoopback(host) ? isAddress(own) && (!isLoopback(own) || (ownLoopbackOf(server) == own && host != own))
                             : isAlone && isLoopback(own);
 }

@@ -1,6 +1,7 @@
 #pragma once
 
-// A deployment as the rules see it: who stands in for whom, and who is meant by a name. Worked out once.
+// An indexed view of a deployment for lint rules. It groups servers into replicas, resolves addresses to servers, and
+// caches parsed expressions.
 
 #include "check/address_book.h"
 #include "check/finding.h"
@@ -18,23 +19,23 @@
 
 namespace halab::deploy::lint {
 
-/// Servers of one kind that stand in for each other.
+/// Servers of one kind that are replicas of each other.
 struct Group {
     Kind kind = Kind::Other;
     std::vector<const Server*> servers;
-    bool isCounted = true; ///< false: there may be more of them, or fewer
+    bool isCounted = true; ///< false if the real number of replicas may differ
 };
 
-/// Who answers at an address.
+/// The servers that an address leads to.
 struct Reach {
     std::vector<const Server*> servers;
-    const Front* front = nullptr; ///< what has the name, if it is no server
-    std::uint16_t port = 0; ///< at the servers; 0 = none is written
-    bool isKnown = true; ///< false: it may be somebody who is not in the files
+    const Front* front = nullptr; ///< the Service or proxy that owns the name, or nullptr
+    std::uint16_t port = 0; ///< the servers' own port, after port mapping; 0 if the address has none
+    bool isKnown = true; ///< false if the address may belong to a host that the files do not define
 
     bool isNobody() const { return isKnown && servers.empty() && front == nullptr; }
     bool includes(const Server& server) const;
-    /// Whether it leads out of the files in which that server is written down.
+    /// Returns true if the address leads neither to a frontend nor to a server in the site of `server`.
     bool leavesSiteOf(const Server& server) const;
 };
 
@@ -45,46 +46,50 @@ public:
     const Deployment& deployment() const { return m_reading.deployment; }
     const std::vector<Group>& groups() const { return m_groups; }
     const Group& groupOf(const Server& server) const;
+    /// Returns the resource that creates the server, such as its StatefulSet, or nullptr.
     const Resource* resourceOf(const Server& server) const;
-    /// Null if it is not understood: a newer function, a template.
+    /// Returns the alert's parsed expression, or nullptr if it cannot be parsed, for example because of a newer
+    /// function or a template.
     const promql::Expr* expressionOf(const AlertRule& alert) const;
-    /// What the servers refuse in their files.
+    /// Returns the errors that the servers would report when loading their files.
     const std::vector<Refusal>& refusals() const;
 
-    /// Who is meant by "alertmanager-1:9093" in the configuration or the flags of a server. Where several have the
-    /// name, those of the wanted kind.
+    /// Resolves an address such as "alertmanager-1:9093" from the configuration or flags of the server `from`. If
+    /// several servers share the name, selects those of `wantedKind`.
     Reach reach(const Server& from, const Text& address, Kind wanted) const;
-    /// Whether it is certain that nothing answers at a host and port that lead to this server.
+    /// Returns true if the server certainly does not listen at this host and port.
     bool isClosed(const Server& server, const std::string& host, std::uint16_t port) const;
-    /// Whether an address that is not known may be that server's: by its port.
+    /// Returns true if the address could not be resolved but has a port that fits the server.
     static bool mayMean(const Reach& reach, const Server& server);
 
     const edit::SourceFiles& files() const { return m_files; }
 
 private:
-    using Name = std::pair<std::string_view, std::string_view>; ///< site and name
+    using Name = std::pair<std::string_view, std::string_view>;
 
     void findGroups();
     Reach reachFromHome(const Server& from, std::string_view host, std::uint16_t port, Kind wanted) const;
     Reach throughFront(const Server& from, std::string_view host, std::uint16_t port, Kind wanted) const;
-    /// Whether a name that no server of a site has may still be somebody's who is not in the files.
+    /// Returns true if a name that no server of the site has may belong to a host outside the files.
     bool mayBeSomebody(const std::string& site, const std::string& host) const;
-    /// "alertmanager-0" alone: pods have names below a Service, and the files show one that leads to it.
+    /// Returns true for an unqualified pod name such as "alertmanager-0" if the files show a Service for that pod. Such
+    /// a name resolves only with the Service's name appended.
     bool isNameOfPod(const std::string& site, const std::string& host) const;
 
     const Reading& m_reading;
     edit::SourceFiles m_files{m_reading.files};
-    AddressBook m_addresses; ///< of machines beyond a server's own site
-    std::multimap<Name, const Server*> m_servers; ///< by their names
+    AddressBook m_addresses; ///< resolves the addresses of machines in other sites
+    std::multimap<Name, const Server*> m_servers;
     std::multimap<Name, const Front*> m_fronts;
     std::map<std::string_view, const Server*> m_serversByName;
     std::multimap<std::string_view, const Server*> m_serversBySite;
     std::map<Name, const Resource*> m_resources;
-    mutable std::map<std::pair<std::string, std::string>, bool> m_mayBeSomebody; ///< each name is looked for once
+    /// results of mayBeExternalHost(), by site and host
+    mutable std::map<std::pair<std::string, std::string>, bool> m_mayBeSomebody;
     std::vector<Group> m_groups;
     std::map<const Server*, std::size_t> m_groupOf;
-    mutable std::map<std::string, promql::ExprPtr, std::less<>> m_expressions; ///< each text is parsed once
-    mutable std::optional<std::vector<Refusal>> m_refusals; ///< each file is loaded once
+    mutable std::map<std::string, promql::ExprPtr, std::less<>> m_expressions; ///< parse cache, by expression text
+    mutable std::optional<std::vector<Refusal>> m_refusals; ///< computed on first use
 };
 
 } // namespace halab::deploy::lint
