@@ -6,7 +6,7 @@ namespace halab::classroom {
 
 namespace attendance_detail {
 
-/// The server's sentence, or what the status means.
+/// Returns the server's error message, or the status code as text if the body is empty.
 std::string sentenceOf(const Line::Answer& answer)
 {
     const auto text = bounded(answer.body, textBytesMax);
@@ -27,17 +27,17 @@ Attendance::Attendance(Line line, Joining joining, Events events)
 void Attendance::post(const char* path, std::string body, void (Attendance::*taken)(const Result<Line::Answer>&))
 {
     m_call = m_line.post(path, std::move(body), [this, taken](const Result<Line::Answer>& answer) {
-        const auto call = std::move(m_call); // it is over, and goes when this returns
+        const auto call = std::move(m_call); // keeps the finished call alive until this callback returns
         (this->*taken)(answer);
     });
 }
 
-/// Each time later, and not all at once: thirty come back in the same moment.
+/// Uses exponential backoff with jitter, so that a whole class does not reconnect at the same moment.
 void Attendance::retry(const std::string& why)
 {
     const bool isNews = !m_isLost, wasFrozen = m_isFrozen;
     m_isLost = true;
-    m_isFrozen = false; // nobody waits for a teacher who cannot be heard
+    m_isFrozen = false; // an unreachable teacher could never unfreeze the lab
     const auto wait =
         Duration{static_cast<Duration::rep>(static_cast<double>(m_wait.count()) * (0.5 + m_line.random.uniform()))};
     m_wait = std::min<Duration>(2 * m_wait, retryMost);
@@ -79,7 +79,7 @@ void Attendance::takeJoined(const Result<Line::Answer>& answer)
         return retry(answer.error().message);
     if (answer->status == 409)
         return displace();
-    if (answer->status == 429) { // the class is there, and has no answer yet
+    if (answer->status == 429) { // the class is reachable but cannot assign the seat yet
         m_timer = m_line.clock.after(2 * reportSoon, [this] { join(); });
         return;
     }
@@ -91,7 +91,7 @@ void Attendance::takeJoined(const Result<Line::Answer>& answer)
     if (!welcome)
         return m_events.ended ? m_events.ended(welcome.error().message) : void();
     if (welcome->ticket != m_joining.ticket)
-        m_seen = 0; // another class counts anew
+        m_seen = 0; // a different class restarts its command numbers
     m_joining.ticket = welcome->ticket;
     m_isSeated = true;
     m_isJoining = false;
@@ -119,7 +119,7 @@ void Attendance::tell(const Progress& progress)
     m_progress = progress;
     m_isNew = true;
     if (m_isJoining || m_isLost || m_call || m_hasLeft)
-        return; // it goes with the next report
+        return; // the next report will include it
     const auto since = m_line.clock.elapsed() - m_reportedAt;
     reportAfter(std::max<Duration>(Duration::zero(), reportSoon - since));
 }
@@ -137,7 +137,7 @@ void Attendance::report()
     auto text = toJson(report);
     if (m_isWatched && m_events.picture) {
         report.picture = m_events.picture();
-        if (auto whole = toJson(report); whole.size() <= bodyBytesMax) // else the class would not take it
+        if (auto whole = toJson(report); whole.size() <= bodyBytesMax) // the server would reject a larger body
             text = std::move(whole);
     }
     post(reportPath, std::move(text), &Attendance::takeReported);
@@ -147,7 +147,7 @@ void Attendance::takeReported(const Result<Line::Answer>& answer)
 {
     if (!answer)
         return retry(answer.error().message);
-    if (answer->status == 404) { // the teacher has opened the class anew
+    if (answer->status == 404) { // the teacher has restarted the class
         m_isSeated = false;
         return join();
     }
@@ -183,7 +183,7 @@ void Attendance::setWatched(bool on)
 void Attendance::take(const Reply& reply)
 {
     if (reply.isWatched && !m_isWatched)
-        reportAfter(reportSoon); // somebody waits for the picture
+        reportAfter(reportSoon); // the teacher is waiting for the preview
     setWatched(reply.isWatched);
     if (reply.isFrozen != m_isFrozen) {
         m_isFrozen = reply.isFrozen;
@@ -205,7 +205,7 @@ void Attendance::leave(std::function<void()> done)
     m_fetch.reset();
     m_hasLeft = true;
     if (!m_isSeated) {
-        m_call.reset(); // no seat is wanted any more
+        m_call.reset(); // cancels a pending join request
         return done();
     }
     const Report report{.ticket = m_joining.ticket, .seen = m_seen, .attempt = m_joining.attempt};

@@ -14,7 +14,7 @@ http::Response jsonAnswer(std::string body)
     return {.headers = {{"Content-Type", "application/json"}}, .body = std::move(body)};
 }
 
-/// The sentence is for the student.
+/// Builds a plain-text error response. The student sees `message`.
 http::Response refusal(int status, const std::string& sentence)
 {
     return {.status = status, .headers = {{"Content-Type", "text/plain; charset=utf-8"}}, .body = sentence + "\n"};
@@ -38,7 +38,7 @@ int statusOf(ErrorKind kind)
     }
 }
 
-/// Nobody can tell the next one from those before, though they come from one generator.
+/// Hashes the random bytes, so that the next ticket cannot be predicted from earlier ones of the same generator.
 std::string makeTicket(Random& random)
 {
     const auto bytes = random.bytes<32>();
@@ -188,7 +188,7 @@ http::Response Classroom::piece(const http::Request& request)
         .headers = {{"Content-Type", "application/octet-stream"}}, .body = m_lab.substr(wanted->from, bodyBytesMax)};
 }
 
-/// Where there is no program for a browser.
+/// Served to browsers if the web app is not available.
 http::Response Classroom::howToJoin(const http::Request& request) const
 {
     const auto* named = request.headers.find("Host");

@@ -1,9 +1,10 @@
 #pragma once
 
-// The teacher's end: a small HTTP server that students' windows report to. It lives on the thread of its host.
+// The teacher's side of a class: a small HTTP server that the students' windows report to. It runs on the thread of its
+// host.
 //
-// It also gives the program as a web page to whoever comes with a browser. That page takes part like an installed
-// program; pages of other servers are refused. Opened for others only where somebody has chosen such an address.
+// It also serves the browser build of HA Lab, which takes part like the installed program. Requests from pages of other
+// origins are rejected. Other machines can reach it only if the user has chosen such an address.
 
 #include "classroom/roster.h"
 #include "host/host.h"
@@ -20,11 +21,12 @@ namespace halab::classroom {
 
 class Classroom {
 public:
-    /// Of what is accepted from the network in one second, beside the sizes of messages.h.
+    /// Rate limits, in requests per second. The size limits are in messages.h.
     static constexpr std::size_t reportsOfSeatMax = 10, piecesOfSeatMax = 20, joinsMax = 60;
 
-    /// Port 0: any that is free. `page` is the folder of the program as a web page; without it, a browser is told how
-    /// to join with an installed one. Error: in the system's words, e.g. that the port is taken.
+    /// Starts the server. Port 0 selects a free port. `webAppFolder` contains the browser build; without it, browsers
+    /// get instructions for joining with the installed program. Returns the system's error, for example if the port is
+    /// in use.
     static Result<std::unique_ptr<Classroom>> open(
         Host& host, SocketAddress address, const Task& task, const std::string& page = {});
 
@@ -36,14 +38,14 @@ public:
     Time now() const { return m_host.clock().now(); }
     SocketAddress address() const { return m_server->address(); }
     bool hasPage() const { return m_page.has_value(); }
-    void setPage(const std::string& folder); ///< empty: none
+    void setPage(const std::string& folder); ///< an empty string disables the web app
 
-    /// The one lab that students with a seat can fetch, instead of that of before. Gives the task what they ask by.
-    /// Empty bytes, or more than labBytesMax: none.
+    /// Offers a lab for seated students to download, replacing the previous one, and returns `task` with the lab's
+    /// digest and size. Offers no lab if `bytes` is empty or larger than labBytesMax.
     Task withLab(Task task, std::string bytes);
 
 private:
-    /// How often somebody has asked within the last second.
+    /// Limits requests within a sliding window of one second.
     class Rate {
     public:
         bool takes(Duration now, std::size_t most);
@@ -67,7 +69,7 @@ private:
     std::optional<web::StaticFiles> m_page;
     std::unique_ptr<http::Server> m_server;
     std::string m_lab, m_digest;
-    std::map<std::string, Rate> m_rates, m_pieces; ///< by ticket, of those that are known
+    std::map<std::string, Rate> m_rates, m_pieces; ///< by ticket, for known tickets only
     Rate m_joins;
     Timer m_look;
 };

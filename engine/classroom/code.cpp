@@ -13,15 +13,15 @@ namespace halab::classroom {
 
 namespace code_detail {
 
-/// Crockford's base 32: no I, L, O and U, which are read as something else.
+/// Crockford's base 32, which omits I, L, O and U because they are easily misread.
 constexpr std::string_view letters = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 constexpr std::size_t shortCode = 8, longCode = 12, group = 4;
 constexpr int bitsOfLetter = 5, bitsOfCheck = 8, bitsOfLongCheck = 12, bitsOfPort = 16;
 
-/// A letter more or less, or two that changed places, give another sum.
+/// Returns a checksum of `bits` bits that detects wrong or swapped characters.
 std::uint64_t checkOf(std::uint64_t value, int bits)
 {
-    constexpr std::uint64_t spread = 0x9E3779B97F4A7C15; // of Fibonacci hashing
+    constexpr std::uint64_t spread = 0x9E3779B97F4A7C15; // Fibonacci hashing
     return ((value + 1) * spread) >> (64 - bits);
 }
 
@@ -34,7 +34,7 @@ std::optional<std::uint64_t> valueOf(char c)
     return at == std::string_view::npos ? std::nullopt : std::optional<std::uint64_t>(at);
 }
 
-/// Nothing where the text is no code at all; an error where it is one with a mistake.
+/// Returns std::nullopt if the text does not look like a join code, and an error if its checksum is wrong.
 std::optional<Result<Endpoint>> readCode(std::string_view typed)
 {
     std::uint64_t value = 0;
@@ -53,7 +53,7 @@ std::optional<Result<Endpoint>> readCode(std::string_view typed)
     const auto place = value >> bits;
     const bool isRight = checkOf(place, bits) == (value & ((1U << bits) - 1));
     if (!isRight && typed.find_first_of("-0123456789") == std::string_view::npos)
-        return std::nullopt; // the name of a machine, rather
+        return std::nullopt; // more likely a host name
     if (!isRight)
         return fail(ErrorKind::InvalidInput,
             "this code has a mistake: please compare it with the one on the wall. If it is a machine's name, add the "

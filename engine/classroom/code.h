@@ -1,5 +1,7 @@
 #pragma once
 
+// Converts between the address of a class and the short join code that the teacher shows to students.
+
 #include "base/result.h"
 #include "host/address.h"
 
@@ -8,12 +10,12 @@
 
 namespace halab::classroom {
 
-/// What is written on the wall instead of an address: "K7QM-2XHP", or twelve letters where the port is not the usual
-/// one. A letter that was misread is noticed. Empty for an address that has no code (IPv6).
+/// Encodes the address as a code such as "K7QM-2XHP", or as twelve characters if the port is not the default. A
+/// checksum detects typos. Returns an empty string for IPv6.
 std::string codeOf(const SocketAddress& address);
 
-/// Where a class is, from what a student types: a code in any case, with or without dashes; an address or a name, with
-/// or without a port. Errors in a sentence.
+/// Parses what a student types: a join code (case and dashes are ignored), or an IP address or host name with an
+/// optional port. Errors are user-facing messages.
 Result<Endpoint> placeOf(std::string_view typed);
 
 } // namespace halab::classroom

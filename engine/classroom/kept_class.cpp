@@ -50,7 +50,7 @@ Seat seatFrom(const json::Value& value)
 {
     Seat seat;
     seat.number = static_cast<int>(value["seat"].numberOr(0));
-    seat.name = bounded(value["name"].text(), nameBytesMax + idBytesMax); // with its number
+    seat.name = bounded(value["name"].text(), nameBytesMax + idBytesMax); // leaves space for a suffix such as " (2)"
     seat.typed = bounded(value["typed"].text(), nameBytesMax);
     seat.joinedAt = timeFrom(value["joined"]);
     seat.heardAt = seat.movedAt = timeFrom(value["heard"]);

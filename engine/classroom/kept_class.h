@@ -1,7 +1,7 @@
 #pragma once
 
-// A class as it is kept while it is open, so that a teacher whose program has ended by mistake goes on with the same
-// seats and results. Students' programs find their seats by their tickets.
+// Serializes an open class, so that a teacher whose program exits unexpectedly can resume with the same seats and
+// results. Students get their seats back by their tickets.
 
 #include "classroom/roster.h"
 
@@ -13,13 +13,13 @@
 namespace halab::classroom {
 
 struct KeptClass {
-    Time at = zeroTime; ///< when it was kept
+    Time at = zeroTime;
     Task task = {};
     std::uint64_t lastOrder = 0;
-    std::vector<std::pair<Seat, std::string>> seats = {}; ///< with their tickets; without what they did lately
+    std::vector<std::pair<Seat, std::string>> seats = {}; ///< each seat with its ticket, without its activity log
 };
 
-/// What there is to keep now, as JSON.
+/// Returns the current state of the class as JSON.
 std::string keptClassOf(const Roster& roster, Time now);
 Result<KeptClass> keptClassFrom(std::string_view json);
 

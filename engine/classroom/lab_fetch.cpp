@@ -21,7 +21,7 @@ void LabFetch::ask()
         return finish(fail(ErrorKind::Limit, "the exercise is too large"));
     const PieceWanted wanted{.ticket = m_ticket, .digest = m_task.digest, .from = m_bytes.size()};
     m_call = m_line.post(labPath, toJson(wanted), [this](const Result<Line::Answer>& answer) {
-        const auto call = std::move(m_call); // it is over, and goes when this returns
+        const auto call = std::move(m_call); // keeps the finished call alive until this callback returns
         take(answer);
     });
 }

@@ -1,6 +1,6 @@
 #pragma once
 
-// Brings the lab of a task from the class, piece by piece. It goes on after a lost connection, until it is dropped.
+// Downloads the lab of a task from the class in chunks. Retries after a lost connection until it is destroyed.
 
 #include "classroom/line.h"
 #include "classroom/messages.h"
@@ -13,7 +13,8 @@ namespace halab::classroom {
 class LabFetch {
 public:
     static constexpr std::chrono::seconds againAfter{1};
-    /// Exactly the bytes that the task names by size and digest. Called once and later; it may drop the fetch.
+    /// Receives the lab, verified against the task's size and digest. Called once, asynchronously. It may destroy the
+    /// LabDownload.
     using Done = std::function<void(const Result<std::string>&)>;
 
     LabFetch(Line line, std::string ticket, Task task, Done done);

@@ -1,6 +1,6 @@
 #pragma once
 
-// What a student's end needs of the place where it runs: a clock, randomness, and a way to the class.
+// The platform services that a ClassClient needs: a clock, a random generator and HTTP POST to the class.
 
 #include "host/host.h"
 
@@ -11,14 +11,15 @@ namespace halab::classroom {
 
 struct Line {
     struct Answer {
-        int status = 0; ///< of HTTP
+        int status = 0; ///< HTTP status code
         std::string body;
     };
     using Answered = std::function<void(const Result<Answer>&)>;
 
     Clock& clock;
     Random& random;
-    /// Posts a message to a path of the class. The answer comes later, once, unless the handle was dropped before.
+    /// Posts `body` to a path of the class server. Calls the callback once, asynchronously, unless the returned handle
+    /// is destroyed first.
     std::function<Call(const char* path, std::string body, Answered answered)> post;
 };
 

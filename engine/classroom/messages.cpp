@@ -16,7 +16,7 @@ namespace messages_detail {
 constexpr std::array<std::pair<Order::Kind, std::string_view>, 3> kinds{
     {{Order::Kind::Hint, "hint"}, {Order::Kind::Explanation, "explanation"}, {Order::Kind::Task, "task"}}};
 constexpr std::array<std::string_view, 5> hindrances{"", "missing", "fetching", "broken", "asked"};
-constexpr double largest = 1e15; ///< what a number of JSON holds exactly
+constexpr double largest = 1e15; ///< a JSON number represents all integers up to this exactly
 
 std::string cut(std::string_view text, std::size_t bytesMax, bool hasLines)
 {
@@ -51,7 +51,8 @@ std::uint64_t countOf(const json::Value& value)
     return std::isnan(number) ? 0 : static_cast<std::uint64_t>(std::clamp(number, 0.0, largest));
 }
 
-/// It also names a folder.
+/// Returns a SHA-256 hex digest, or an empty string if the value is not one. The check is strict because the digest is
+/// also used as a directory name.
 std::string digestFrom(const json::Value& value)
 {
     constexpr std::size_t letters = 64;
@@ -59,7 +60,7 @@ std::string digestFrom(const json::Value& value)
     return text.size() == letters && text.find_first_not_of("0123456789abcdef") == std::string::npos ? text : "";
 }
 
-/// A message is one object of bounded size.
+/// Parses a message, which must be one JSON object of at most bodyBytesMax.
 Result<json::Value> read(std::string_view text)
 {
     if (text.size() > bodyBytesMax)
@@ -266,7 +267,7 @@ Result<Reply> replyFrom(std::string_view json)
         const auto kind = order["kind"].text();
         const auto* const known = std::ranges::find(kinds, kind, &decltype(kinds)::value_type::second);
         if (known == kinds.end())
-            continue; // of a later version
+            continue; // a command of a newer version
         out.orders.push_back({.number = countOf(order["number"]),
             .kind = known->first,
             .text = boundedText(order["text"].text(), textBytesMax),

@@ -1,7 +1,7 @@
 #pragma once
 
-// What crosses the wire between a class's teacher and its students, as JSON over HTTP. Only what the teacher's window
-// shows: where somebody is in an exercise, points, answers. Whoever reads it bounds it; texts stay texts.
+// The JSON messages that teacher and students exchange over HTTP. They carry only what the teacher's window shows:
+// progress, points and answers. The parsers limit all sizes, and texts are always treated as plain text.
 
 #include "base/result.h"
 #include "classroom/picture.h"
@@ -17,66 +17,69 @@
 namespace halab::classroom {
 
 inline constexpr std::uint16_t usualPort = 7410;
-/// GET tells a page that its server is a class; students post to the others.
+/// A web page sends GET to this path to detect that its server is a class. Students POST to the paths below.
 inline constexpr char classPath[] = "/class/1";
 inline constexpr char joinPath[] = "/class/1/join", reportPath[] = "/class/1/report", leavePath[] = "/class/1/leave";
 inline constexpr char labPath[] = "/class/1/lab";
 
-// Of what either end accepts.
+// Size limits that both sides enforce.
 inline constexpr std::size_t bodyBytesMax = 48 * 1024;
 inline constexpr std::size_t nameBytesMax = 80, idBytesMax = 80, answerBytesMax = 160, textBytesMax = 1000;
 inline constexpr std::size_t answersMax = 40, ordersMax = 20, courseBytesMax = 160;
-inline constexpr std::size_t labBytesMax = 1024 * 1024; ///< it travels in pieces of bodyBytesMax
+inline constexpr std::size_t labBytesMax = 1024 * 1024; ///< transferred in chunks of bodyBytesMax
 inline constexpr int stepsMax = 100, pointsMax = 1000;
-inline constexpr std::chrono::seconds answerWithin{5}; ///< else it is asked again
+inline constexpr std::chrono::seconds answerWithin{5}; ///< the request is retried after this time
 
-/// A question's answer, by the question's id.
+/// A student's latest answer to one question.
 struct Answer {
     std::string value = {};
     bool isRight = false;
-    int wrong = 0; ///< tries before
+    int wrong = 0;
 
     bool operator==(const Answer&) const = default;
 };
 
-/// Where a student is.
+/// A student's progress in the open exercise.
 struct Progress {
-    std::string lab = {}; ///< its id; empty: none is open
-    int step = -1; ///< from 0; -1: it is starting; behind the last: done
+    std::string lab = {}; ///< lab ID; empty if no lab is open
+    int step = -1; ///< zero-based; -1 while the lab starts, stepCount when it is done
     int steps = 0;
     int points = 0;
-    int passed = 0; ///< checks, in all steps
-    int hints = 0; ///< that were taken
-    bool isWaiting = false; ///< a check is being waited for, and nobody can do anything
+    int passed = 0; ///< summed over all steps
+    int hints = 0;
+    bool isWaiting = false; ///< the student can only wait for a check to finish
+    /// By question ID.
     std::map<std::string, Answer> answers = {};
 
     bool isDone() const { return steps > 0 && step >= steps; }
-    /// Of two in the same exercise: done before begun, then more steps, then more points.
+    /// Returns true if this is less progress than `other` in the same exercise. Compares completion, then the step,
+    /// then the points.
     bool isBehind(const Progress& other) const;
     bool operator==(const Progress&) const = default;
 };
 
-/// What the class works on, and from which step on.
+/// The exercise that the class works on, and the step at which it starts.
 struct Task {
+    /// The lab ID and the name of the timing to run it with.
     std::string lab = {}, timing = {};
     int step = 0;
-    std::string course = {}; ///< what the teacher calls it; for the student's certificate
-    std::string digest = {}; ///< SHA-256 of the lab that the class sends to who asks; empty: it sends none
-    std::size_t bytes = 0; ///< of that
-    bool isOwn = false; ///< the teacher's: a lab of the same name at the student's is another one
+    std::string course = {}; ///< the teacher's name for the course, shown on the student's certificate
+    std::string digest = {}; ///< SHA-256 of the lab that students can download; empty if none is offered
+    std::size_t bytes = 0;
+    bool isOwn = false; ///< if true, a student's local lab with the same ID is a different lab
 
     bool operator==(const Task&) const = default;
 };
 
-/// What the teacher has sent to a seat.
+/// A message or instruction from the teacher to a seat.
 struct Order {
     enum class Kind {
         Hint, ///< a text for this student
-        Explanation, ///< the reason of the right answer, for all
-        Task, ///< open this exercise, or a state of it
+        Explanation, ///< the reason for the correct answer, sent to everyone
+        Task, ///< opens an exercise, possibly at a later step
     };
 
-    std::uint64_t number = 0; ///< grows; each is carried out once
+    std::uint64_t number = 0; ///< increasing sequence number, so that each command runs once
     Kind kind = Kind::Hint;
     std::string text = {};
     Task task = {};
@@ -86,12 +89,13 @@ struct Order {
 
 struct Joining {
     std::string name;
-    std::string ticket = {}; ///< of a seat that was had before; may be empty
-    std::string attempt = {}; ///< by chance, the same as long as a window is in the class: one seat each
+    std::string ticket = {}; ///< the ticket of a seat to reclaim; may be empty
+    /// A random ID that is constant while a window is in the class. Each ID gets only one seat.
+    std::string attempt = {};
 };
 
 struct Welcome {
-    std::string ticket; ///< proves the seat from now on
+    std::string ticket; ///< authenticates all further requests for this seat
     int seat = 0;
     Task task = {};
 };
@@ -99,16 +103,17 @@ struct Welcome {
 /// Why a student has not opened the exercise of the class.
 enum class Hindrance { None, Missing, Fetching, Broken, Asked };
 
+/// The periodic status message from a student to the teacher.
 struct Report {
     std::string ticket;
-    std::uint64_t seen = 0; ///< the last order that was carried out
+    std::uint64_t seen = 0; ///< acknowledges all commands up to this number
     Progress progress = {};
-    std::optional<Picture> picture = {}; ///< only while the teacher looks at it
-    std::string attempt = {}; ///< with which it has joined; empty from older programs, which also take no labs
+    std::optional<Picture> picture = {}; ///< set only while the teacher is watching this lab
+    std::string attempt = {}; ///< As in the JoinRequest. Empty for older clients, which cannot download labs either.
     Hindrance hindrance = Hindrance::None;
 };
 
-/// Asks for the bytes of a task's lab, from a place on. The answer is these bytes.
+/// Requests a chunk of the task's lab, starting at `offset`. The response body is the raw bytes.
 struct PieceWanted {
     std::string ticket, digest;
     std::size_t from = 0;
@@ -116,8 +121,9 @@ struct PieceWanted {
 
 struct Reply {
     std::vector<Order> orders;
+    /// True while the teacher has frozen this student's lab.
     bool isFrozen = false;
-    bool isWatched = false; ///< the teacher looks at this lab: the next reports bring its picture
+    bool isWatched = false; ///< the teacher is watching, so the next reports must include a LabPreview
 };
 
 void write(json::Writer& out, const Progress& progress);
@@ -131,16 +137,17 @@ std::string toJson(const Report& report);
 std::string toJson(const Reply& reply);
 std::string toJson(const PieceWanted& piece);
 
-// Errors say in a sentence what is wrong. What is too long is cut, what is too much is left out, numbers are bounded.
+// These parsers return user-facing errors. They truncate long texts, drop excess elements and clamp numbers.
 Result<Joining> joiningFrom(std::string_view json);
 Result<Welcome> welcomeFrom(std::string_view json);
 Result<Report> reportFrom(std::string_view json);
 Result<Reply> replyFrom(std::string_view json);
 Result<PieceWanted> pieceWantedFrom(std::string_view json);
 
-/// At most `bytesMax` bytes, whole letters, one line.
+/// Truncates `text` to at most `bytesMax` bytes at a UTF-8 character boundary, replaces control characters with spaces,
+/// and trims it.
 std::string bounded(std::string_view text, std::size_t bytesMax);
-/// The same with its lines.
+/// Works like truncateToLine(), but preserves line breaks.
 std::string boundedText(std::string_view text, std::size_t bytesMax);
 
 } // namespace halab::classroom

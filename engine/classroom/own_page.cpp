@@ -7,7 +7,7 @@ namespace halab::classroom {
 
 namespace own_page_detail {
 
-/// "Name:7410" → "name", "[::1]:7410" → "::1".
+/// Strips the port: "Name:7410" → "name", "[::1]:7410" → "::1".
 std::string hostIn(const std::string& authority)
 {
     if (authority.starts_with('['))
@@ -27,7 +27,7 @@ bool isFromStudent(const http::Request& request, const std::string& machine)
 {
     using namespace own_page_detail;
     const auto* origin = request.headers.find("Origin");
-    const auto* site = request.headers.find("Sec-Fetch-Site"); // browsers keep this back where there is no TLS
+    const auto* site = request.headers.find("Sec-Fetch-Site"); // browsers omit this header without TLS
     if (!origin && !site)
         return true;
     const auto host = request.headers.value("Host");

@@ -1,14 +1,16 @@
 #pragma once
 
+// Protects the class API against cross-origin requests and DNS rebinding.
+
 #include "host/http/message.h"
 
 #include <string>
 
 namespace halab::classroom {
 
-/// Whether students may send this: a program does not say from which page it asks, and a browser must have the page
-/// from this very server. The server is asked for by its address or by a name of its machine, since any other name may
-/// be somebody's who makes it lead here (DNS rebinding).
+/// Returns true if the request comes from an installed program, which sends no origin headers, or from a page of this
+/// server. A browser must address the server by IP address or by the machine's own name, because an attacker could
+/// point any other name here (DNS rebinding).
 bool isFromStudent(const http::Request& request, const std::string& machine);
 
 } // namespace halab::classroom

@@ -21,7 +21,7 @@ int numberFrom(const json::Value& value, int least, int most, int otherwise)
     return std::isnan(number) ? otherwise : static_cast<int>(std::clamp<double>(number, least, most));
 }
 
-/// What is usual is left out: most links are healthy, and most nodes have nothing to say.
+/// Omits the default value to keep reports small: most links are healthy, and most nodes have no text.
 void writeIf(json::Writer& out, std::string_view name, const std::string& text, std::size_t most = pictureTextBytesMax)
 {
     if (!text.empty())

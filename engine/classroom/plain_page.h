@@ -1,5 +1,7 @@
 #pragma once
 
+// Builds the simple HTML pages that the class server and the reachability test show to browsers.
+
 #include "host/http/message.h"
 
 #include <string>
@@ -7,7 +9,7 @@
 
 namespace halab::classroom {
 
-/// A page without a program in it, fit for a phone. Title and text are plain; `markup` follows them as it is.
+/// Returns a mobile-friendly page without scripts. `title` and `text` are escaped. `markup` is appended unescaped.
 http::Response plainPage(std::string_view title, std::string_view text, std::string_view markup = {});
 
 } // namespace halab::classroom

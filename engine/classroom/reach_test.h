@@ -1,7 +1,7 @@
 #pragma once
 
-// Whether others reach this machine, before a class depends on it: a server for a minute, with one page that says that
-// it was reached. It tells who has come.
+// Tests whether other devices can reach this machine before a class starts. It runs a temporary server with one
+// confirmation page and reports each visitor.
 
 #include "host/host.h"
 #include "host/http/server.h"
@@ -14,10 +14,11 @@ namespace halab::classroom {
 
 class ReachTest {
 public:
-    /// Of a visitor; `isOther`: it comes from another machine.
+    /// Called for each request. `isRemote` is true if it comes from another machine.
     using Arrived = std::function<void(const IpAddress& from, bool isOther)>;
 
-    /// `title` and `text` are what the visitor reads. Error: in the system's words, e.g. that the port is taken.
+    /// Starts the server, which shows `title` and `text` to visitors. Returns the system's error, for example if the
+    /// port is in use.
     static Result<std::unique_ptr<ReachTest>> open(
         Host& host, SocketAddress address, const std::string& title, const std::string& text, Arrived arrived);
 

@@ -10,7 +10,7 @@ namespace halab::classroom {
 
 std::string cellOf(std::string_view text)
 {
-    // Also the wide forms of Asian keyboards, which some programs take for the same.
+    // Includes the full-width forms of East Asian keyboards, which some spreadsheets treat the same way.
     static constexpr std::array<std::string_view, 11> beginnings{
         "=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠"};
     const auto first = std::min(text.find_first_not_of(' '), text.size());
@@ -27,7 +27,7 @@ std::string cellOf(std::string_view text)
 
 namespace results_detail {
 
-/// Those of a seat in the order in which they were begun; a seat that has begun none has a row, too.
+/// Returns the seat's results, oldest first. A seat that has started no exercise still gets one entry.
 std::vector<Standing> exercisesOf(const Seat& seat)
 {
     std::vector<Standing> all;

@@ -1,5 +1,7 @@
 #pragma once
 
+// Exports the results of a class as CSV.
+
 #include "classroom/roster.h"
 
 #include <string>
@@ -7,12 +9,11 @@
 
 namespace halab::classroom {
 
-/// The class as a table for a spreadsheet (CSV of RFC 4180), a row for each exercise of a seat: seat, name, exercise,
-/// steps, points, minutes, hints, and the answer to each question. A text that a spreadsheet would take for a formula
-/// stays a text.
+/// Returns the results as CSV (RFC 4180), with one row per seat and exercise: seat, name, exercise, steps, points,
+/// minutes, hints and the answer to each question. Cells are protected against formula injection.
 std::string resultsOf(const Roster& roster);
 
-/// One cell. Begins with an apostrophe where the text would be run.
+/// Quotes a cell if necessary, and prepends an apostrophe if a spreadsheet would evaluate the text as a formula.
 std::string cellOf(std::string_view text);
 
 } // namespace halab::classroom

@@ -50,7 +50,7 @@ Roster::Roster(Task task, std::function<std::string()> makeTicket)
 {
 }
 
-/// Two of a name are told apart by a number.
+/// Appends a number, such as " (2)", if another seat has the same name.
 std::string Roster::freeName(const std::string& wanted, int seat) const
 {
     const auto isTaken = [&](const std::string& name) {
@@ -80,15 +80,15 @@ void Roster::note(Seat& seat, Note note)
     ++m_changes;
 }
 
-/// A page that was loaded anew and a copy of its tab come with the same ticket. Only the first window's next report
-/// tells them apart.
+/// A reloaded page and a duplicated tab present the same ticket. Only a further report from the first window
+/// distinguishes them.
 Status Roster::claim(Post& post, const std::string& attempt, Time now)
 {
     const auto& seat = m_seats.at(post.seat);
     if (post.isHeldAgainst(attempt) && seat.isHere && now - seat.heardAt < freeAfter) {
         if (std::exchange(post.claimant, attempt) != attempt)
             post.claimedAt = now;
-        constexpr std::chrono::milliseconds onItsWay{500}; // the last report of a window that is gone
+        constexpr std::chrono::milliseconds onItsWay{500}; // the last report of a closed window may still be in flight
         if (seat.heardAt > post.claimedAt + onItsWay)
             return fail(ErrorKind::Unsupported, roster_detail::inUse);
         return fail(ErrorKind::Timeout, "this seat was in use a moment ago");
@@ -130,7 +130,7 @@ Result<Welcome> Roster::join(const Joining& joining, Time now)
     return Welcome{.ticket = std::move(ticket), .seat = number, .task = m_task};
 }
 
-/// What has happened since the last report, from what is different.
+/// Derives activity log entries from the difference to the previous report.
 void Roster::compare(Seat& seat, const Progress& now, Time at)
 {
     const auto& before = seat.progress;
@@ -144,7 +144,7 @@ void Roster::compare(Seat& seat, const Progress& now, Time at)
     };
     for (const auto& entry : now.answers) {
         const auto& [question, answer] = entry;
-        // A lab that was left and goes on brings the answers of before again.
+        // A resumed lab reports its earlier answers again.
         const bool isKnown = (!isAnew && isIn(before, entry)) ||
             (standing != seat.results.end() && isIn(standing->second.progress, entry));
         if (!isKnown && !answer.value.empty())
@@ -186,11 +186,11 @@ Result<Reply> Roster::report(const Report& report, Time now)
     auto& post = known->second;
     if (post.isHeldAgainst(report.attempt))
         return fail(ErrorKind::Unsupported, roster_detail::inUse);
-    if (post.holder.empty()) // a class that goes on
+    if (post.holder.empty()) // the class was restored
         post.holder = report.attempt;
     auto& seat = m_seats.at(post.seat);
     if (!seat.isHere) {
-        seat.movedAt = now; // the time away is nobody's fault
+        seat.movedAt = now; // time spent disconnected does not count as being stuck
         note(seat, {.at = now, .kind = Note::Kind::Back, .question = {}, .value = {}});
     }
     seat.isHere = true;
@@ -211,12 +211,12 @@ Result<Reply> Roster::report(const Report& report, Time now)
         see(report);
     while (!post.orders.empty() && post.orders.front().number <= report.seen)
         post.orders.pop_front();
-    constexpr std::size_t atOnce = 2; // the others come with the next answers: a reply is bounded
+    constexpr std::size_t atOnce = 2; // limits the response size; the rest follow in later responses
     const auto end = post.orders.begin() + static_cast<std::ptrdiff_t>(std::min(atOnce, post.orders.size()));
     return Reply{.orders = {post.orders.begin(), end}, .isFrozen = seat.isFrozen, .isWatched = isWatched};
 }
 
-/// The time is that of the work until it was done, whatever they do afterwards. The answers are those of that work.
+/// Once an exercise is completed, later work on it changes neither its time nor its answers.
 void Roster::keepResult(Seat& seat, Time now)
 {
     const auto& progress = seat.progress;
@@ -248,7 +248,7 @@ void Roster::watch(int seat)
     ++m_pictures;
 }
 
-/// The first report after the question comes without a picture, and an answer may be lost.
+/// Tolerates a few reports without a preview: the first one after watching starts has none, and a response may be lost.
 void Roster::see(const Report& report)
 {
     m_askedInVain = report.picture ? 0 : std::min(m_askedInVain + 1, asksMax);
@@ -277,7 +277,7 @@ void Roster::send(const std::vector<int>& seats, Order order)
         if (std::ranges::find(seats, post.seat) == seats.end())
             continue;
         auto& seat = m_seats.at(post.seat);
-        if (order.kind == Order::Kind::Task) { // only the last one counts
+        if (order.kind == Order::Kind::Task) { // a new task replaces pending ones
             std::erase_if(post.orders, [](const Order& other) { return other.kind == Order::Kind::Task; });
             seat.taskAt = m_lookedAt;
         }
@@ -337,7 +337,7 @@ std::string Roster::ticketOf(int seat) const
 
 void Roster::goOnWith(const KeptClass& before)
 {
-    constexpr std::uint64_t lostMax = 1000; // orders that were sent after it was kept
+    constexpr std::uint64_t lostMax = 1000; // skips the numbers of commands sent after the last save
     m_lastOrder = before.lastOrder + lostMax;
     for (const auto& [seat, ticket] : before.seats) {
         if (ticket.empty() || m_tickets.contains(ticket) || !m_seats.emplace(seat.number, seat).second)

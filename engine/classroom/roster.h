@@ -1,7 +1,7 @@
 #pragma once
 
-// Who is in the class, and how far. Told the time by who owns it, so that an hour of lesson is a millisecond in a test.
-// The window keeps a copy until the class is closed (kept_class.h).
+// Tracks the students of a class and their progress. The owner passes in the time, so that tests can simulate a lesson
+// instantly. The window saves a copy until the class is closed (see saved_class.h).
 
 #include "base/time.h"
 #include "classroom/messages.h"
@@ -18,111 +18,117 @@ namespace halab::classroom {
 
 struct KeptClass;
 
-/// One line of what a seat has done.
+/// One entry in the activity log of a seat.
 struct Note {
     enum class Kind { Joined, Gone, Back, Step, Right, Wrong, Hint, Done, HintSent };
 
     Time at = zeroTime;
     Kind kind = Kind::Joined;
     int step = -1;
-    std::string question = {}, value = {}; ///< of an answer; the text of a hint that was sent
-    std::string lab = {}; ///< whose step it is
+    /// The question ID and the student's answer. For HintSent, `value` is the hint's text.
+    std::string question = {}, value = {};
+    std::string lab = {}; ///< the ID of the lab that `step` belongs to
 
     bool operator==(const Note&) const = default;
 };
 
-/// How far somebody has come in an exercise at best, and when.
+/// A student's best progress in one exercise, and the period in which they worked on it.
 struct Standing {
     Progress progress;
     Time begunAt = zeroTime, workedUntil = zeroTime;
 };
 
+/// One student in the class.
 struct Seat {
     int number = 0;
-    std::string name; ///< bounded; no two are the same
-    std::string typed = {}; ///< the same as the student wrote it
+    std::string name; ///< display name; limited in length and unique in the class
+    std::string typed = {}; ///< the name before it was made unique
     Progress progress;
     Time joinedAt = zeroTime, heardAt = zeroTime;
-    Time movedAt = zeroTime; ///< something has passed, or nobody can do anything but wait
+    Time movedAt = zeroTime; ///< when the student last advanced, or last had no choice but to wait
     Time doneAt = zeroTime;
     bool isHere = true;
-    bool hasLeft = false; ///< on purpose
+    bool hasLeft = false; ///< the student left on purpose
     bool isFrozen = false;
-    std::map<std::string, int> hintsSent; ///< by exercise
-    std::deque<Note> notes; ///< the newest last
-    std::map<std::string, Standing> results; ///< by exercise: who begins another or the same anew loses nothing
-    Time taskAt = zeroTime; ///< when it was told its exercise
+    std::map<std::string, int> hintsSent; ///< by lab ID
+    std::deque<Note> notes; ///< oldest first
+    std::map<std::string, Standing> results; ///< by lab ID, so that switching or restarting an exercise loses nothing
+    Time taskAt = zeroTime;
     Hindrance hindrance = Hindrance::None;
-    bool takesLabs = true; ///< older programs do not
+    bool takesLabs = true; ///< false for older clients
 
-    /// What counts in an exercise: the finished one, whatever is open now; else the open one once it has started;
-    /// else the best. Null: it was never begun.
+    /// Returns the progress that counts for an exercise: a completed run, otherwise the open run once it has started,
+    /// otherwise the best earlier run. Returns nullptr if the student never began it.
     const Progress* standingIn(const std::string& lab) const;
-    const Answer* answerTo(const std::string& lab, const std::string& question) const; ///< null: none was given
-    Duration stuckFor(Time now) const; ///< zero: not stuck
-    Duration timeTaken(Time now) const; ///< for the open exercise, until it was done
+    const Answer* answerTo(const std::string& lab, const std::string& question) const; ///< nullptr if unanswered
+    Duration stuckFor(Time now) const; ///< zero if the student is not stuck
+    Duration timeTaken(Time now) const; ///< time spent on the open exercise, up to its completion
 };
 
 class Roster {
 public:
     static constexpr std::size_t seatsMax = 120, notesMax = 50, resultsOfSeatMax = 60;
-    /// No check has passed for so long, and none is being waited for.
+    /// A student counts as stuck after this long without a passed check, unless they are waiting for one.
     static constexpr std::chrono::minutes stuckAfter{3};
-    /// A student tells something every second.
+    /// A seat counts as disconnected after this long without a report. Clients report every second.
     static constexpr std::chrono::seconds goneAfter{6};
-    /// Another window gets a seat only when the one that has it is silent for so long.
+    /// Another window may take over a seat only after its holder has been silent for this long.
     static constexpr std::chrono::seconds freeAfter{4};
 
-    /// `makeTicket` gives texts that nobody can guess.
+    /// `makeTicket` must return unguessable strings.
     explicit Roster(Task task, std::function<std::string()> makeTicket);
 
     // The students' side.
-    /// With the ticket of a seat that seat again, whatever became of the connection; its name may have been corrected.
-    /// The same for who asks once more because the answer was late.
-    /// Limit: the class is full. Timeout: ask again, the seat's window may still be there. Unsupported: it is.
+    /// Assigns a seat. A known ticket or a repeated request gets the same seat again, possibly with a corrected name.
+    ///
+    /// Fails with Limit if the class is full, with Timeout if the seat's previous window may still be active (retry),
+    /// and with Unsupported if it is.
     Result<Welcome> join(const Joining& joining, Time now);
-    /// NotFound: this class does not know the ticket. Canceled: the teacher has taken the seat away.
-    /// Unsupported: another window has it now.
+    /// Records a student's report and returns pending commands. Fails with NotFound for an unknown ticket, with
+    /// Canceled if the teacher has removed the seat, and with Unsupported if another window holds it.
     Result<Reply> report(const Report& report, Time now);
     void leave(const std::string& ticket, Time now, const std::string& attempt = {});
     bool isSeated(const std::string& ticket) const { return m_tickets.contains(ticket); }
 
-    // The teacher's side. Numbers that have no seat are ignored.
+    // The teacher's side. Unknown seat numbers are ignored.
     void send(const std::vector<int>& seats, Order order);
     void freeze(const std::vector<int>& seats, bool isFrozen);
-    void freezeAll(bool isFrozen); ///< and who joins from now on
-    /// What who joins from now on begins with; the others are sent there.
+    void freezeAll(bool isFrozen); ///< also applies to students who join later
+    /// Sets the task for students who join later, and sends it to all current ones.
     void setTask(const Task& task);
     const Task& task() const { return m_task; }
-    void nameCourse(const std::string& course) { m_task.course = course; } ///< for who joins from now on
-    /// Its place is free, and who sat there is told; they may join anew.
+    void nameCourse(const std::string& course) { m_task.course = course; } ///< affects only students who join later
+    /// Removes a seat. Its student is notified at the next report and may join again.
     void remove(int seat);
 
-    /// Its lab is looked at, and no other; 0 = nobody's. What was seen before is forgotten.
+    /// Selects the one seat whose lab the teacher watches, or none for 0. Discards the previous preview.
     void watch(int seat);
     int watched() const { return m_watched; }
-    const std::optional<Picture>& picture() const { return m_picture; } ///< null: none has come yet
-    /// It was asked often enough: its program is older than this, and knows no pictures.
+    const std::optional<Picture>& picture() const { return m_picture; } ///< std::nullopt until the first one arrives
+    /// Returns true if the watched client has repeatedly sent no preview, which means that it is too old to support
+    /// them.
     bool cannotBeWatched() const { return !m_picture && m_askedInVain >= asksMax; }
 
-    /// Notices who has not been heard of. True: somebody's state has changed.
+    /// Marks seats that have stopped reporting as disconnected. Returns true if any seat changed.
     bool look(Time now);
 
     const std::map<int, Seat>& seats() const { return m_seats; }
-    std::string ticketOf(int seat) const; ///< empty: there is no such seat
+    std::string ticketOf(int seat) const; ///< empty if there is no such seat
     std::uint64_t lastOrder() const { return m_lastOrder; }
-    /// Goes on with a class that ended by mistake (kept_class.h): before anybody has joined. Its seats are away until
-    /// their students come back.
+    /// Restores a saved class (see saved_class.h). Call it before anyone joins. The seats are disconnected until their
+    /// students return.
     void goOnWith(const KeptClass& before);
     std::vector<int> numbers() const;
-    std::uint64_t changes() const { return m_changes; } ///< grows whenever there is something new to show
-    std::uint64_t pictures() const { return m_pictures; } ///< the same of who is looked at
+    std::uint64_t changes() const { return m_changes; } ///< increases whenever there is something new to show
+    std::uint64_t pictures() const { return m_pictures; } ///< increases whenever the preview may have changed
 
 private:
+    /// The connection state that belongs to a ticket.
     struct Post {
         int seat = 0;
-        std::deque<Order> orders; ///< not carried out yet
-        std::string holder = {}, claimant = {}; ///< attempts: of the window that has the seat, and of one that wants it
+        std::deque<Order> orders; ///< not yet acknowledged
+        /// client IDs of the window that holds the seat and of one that is trying to take it
+        std::string holder = {}, claimant = {};
         Time claimedAt = zeroTime;
 
         bool isHeldAgainst(const std::string& attempt) const
@@ -138,6 +144,7 @@ private:
     static void keepResult(Seat& seat, Time now);
     std::string freeName(const std::string& wanted, int seat) const;
     void rename(Seat& seat, const std::string& typed);
+    /// Appends to the seat's activity log, and drops the oldest entry if the log is full.
     void note(Seat& seat, Note note);
     void compare(Seat& seat, const Progress& now, Time at);
 
@@ -145,14 +152,14 @@ private:
     std::function<std::string()> m_makeTicket;
     std::map<int, Seat> m_seats;
     std::map<std::string, Post> m_tickets;
-    std::set<std::string> m_removed; ///< tickets
-    std::map<std::string, std::string> m_attempts; ///< to join, and the tickets that they got
-    std::optional<Picture> m_picture; ///< of the seat that is looked at
+    std::set<std::string> m_removed; ///< tickets of removed seats
+    std::map<std::string, std::string> m_attempts; ///< makes repeated join requests idempotent
+    std::optional<Picture> m_picture; ///< from the watched seat
     std::uint64_t m_lastOrder = 0, m_changes = 0, m_pictures = 0;
     int m_watched = 0, m_askedInVain = 0;
     int m_lastSeat = 0;
-    Time m_lookedAt = zeroTime; ///< the time of what the teacher does
-    bool m_isFrozen = false; ///< who joins now, too
+    Time m_lookedAt = zeroTime; ///< also used as the timestamp of the teacher's actions
+    bool m_isFrozen = false; ///< whether new seats start frozen
 };
 
 } // namespace halab::classroom
