@@ -68,7 +68,7 @@ Result<std::string> addZone(Site& site, const Nodes& nodes)
     return name;
 }
 
-/// Who reaches whom, by files and by peers.
+/// Returns the (from, to) pairs of nodes that configuration files and --cluster.peer flags connect.
 std::set<std::pair<std::string, std::string>> linksOf(const Nodes& nodes)
 {
     constexpr std::string_view peer = "--cluster.peer=";
@@ -105,7 +105,7 @@ Result<std::string> moveNode(Site& site, Nodes& nodes, NodeSpec& node, const std
     HALAB_TRY(machine);
     const auto before = linksOf(nodes);
     node.machine = *machine;
-    node.mayShareMachine = false; // its place is known now
+    node.mayShareMachine = false; // its placement is now explicit
     const auto after = linksOf(nodes);
     for (const auto& link : before)
         if (!after.contains(link))

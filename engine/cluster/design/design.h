@@ -1,6 +1,6 @@
 #pragma once
 
-// Where the nodes of a cluster run, and how that is changed, as values.
+// Edits the placement of a cluster's nodes on machines and zones. It changes only specs, not a running lab.
 
 #include "base/result.h"
 #include "exercise/exercise.h"
@@ -11,14 +11,15 @@
 
 namespace halab::lab {
 
-inline constexpr std::size_t designedMachinesMax = 60, designedZonesMax = 9; ///< beyond these, none is added
+inline constexpr std::size_t designedMachinesMax = 60, designedZonesMax = 9; ///< limits for adding machines and zones
 
-/// Anything but Redesign::undo. Returns the machine or zone that was added, or to which something went. A node that
-/// goes to a zone gets an empty machine there, or a new one. After an error, both values are of no use.
+/// Applies any change except undo. Returns the machine or zone that was added, removed or moved to. A node that moves
+/// to a zone gets an empty or new machine there. After an error, `site` and `nodes` may be partly modified and must be
+/// discarded.
 Result<std::string> redesign(Site& site, std::vector<NodeSpec>& nodes, const Redesign& change);
 
-/// Where a further node of this kind is safest: away from its siblings' machines, then their zones, then with the
-/// fewest others. Empty where there is no machine.
+/// Returns the best machine for a new node of this kind: the one with the fewest nodes of that kind, then the fewest in
+/// its zone, then the fewest nodes overall. Returns an empty string if there are no machines.
 std::string safestMachine(const Site& site, const std::vector<NodeSpec>& nodes, NodeKind kind);
 
 } // namespace halab::lab

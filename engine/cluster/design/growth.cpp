@@ -28,7 +28,7 @@ std::vector<const NodeSpec*> ofKind(const std::vector<NodeSpec>& nodes, NodeKind
     return out;
 }
 
-/// "alertmanager-" and 2 of "alertmanager-2"; 0 where it has no number.
+/// Splits "alertmanager-2" into "alertmanager-" and 2. A name without a number gets a trailing dash and 0.
 std::pair<std::string, int> withoutNumber(const std::string& name)
 {
     const auto end = name.find_last_not_of("0123456789") + 1;
@@ -37,7 +37,7 @@ std::pair<std::string, int> withoutNumber(const std::string& name)
     return {name.substr(0, end), std::stoi(name.substr(end))};
 }
 
-/// The next in the row of somebody's name or label: "b" behind "a", "prometheus-3" behind "prometheus-2".
+/// Returns the next unused name or label value in a sequence: "b" after "a", "prometheus-3" after "prometheus-2".
 std::string nextOf(const std::string& last, const std::function<bool(const std::string&)>& isTaken)
 {
     if (last.size() == 1 && last.front() >= 'a' && last.front() < 'z') {
@@ -66,7 +66,7 @@ void setValues(NodeSpec& node, std::string_view flag, std::vector<std::string> v
     node.arguments = withFlags(std::move(node.arguments), {{std::string(flag), std::move(values)}});
 }
 
-/// Ports of this machine, from that of the last sibling on.
+/// Maps each published port of `sibling` to the next host port that no node uses.
 std::map<std::uint16_t, std::uint16_t> freePorts(const std::vector<NodeSpec>& nodes, const NodeSpec& sibling)
 {
     std::set<std::uint16_t> taken;
@@ -86,7 +86,8 @@ std::map<std::uint16_t, std::uint16_t> freePorts(const std::vector<NodeSpec>& no
 
 bool isConfiguration(const yaml::Node& root) { return root.find("scrape_configs") || root.find("alerting"); }
 
-/// External labels and variables by which the siblings differ; of one alone, those that have its name or sound like it.
+/// Returns the labels or variables whose value is unique to the last sibling. If there is only one sibling, returns
+/// those whose value is its name or whose name suggests a replica.
 std::set<std::string> namesOfReplicas(
     const std::vector<std::map<std::string, std::string>>& all, const std::string& sibling)
 {
@@ -126,7 +127,8 @@ std::map<std::string, std::string> externalLabels(const std::string& text)
     return out;
 }
 
-/// So that two servers with the same samples are told apart.
+/// Gives the node its own values for replica labels and variables, so that its samples differ from those of its
+/// siblings.
 void takeOwnLabels(const std::vector<const NodeSpec*>& siblings, NodeSpec& node)
 {
     const std::string& last = siblings.back()->name;
@@ -150,7 +152,7 @@ void takeOwnLabels(const std::vector<const NodeSpec*>& siblings, NodeSpec& node)
     }
 }
 
-/// Each list of targets of a prometheus.yml, with the path of the job or of the Alertmanagers that it belongs to.
+/// Calls `visit` with each static target list of a prometheus.yml, and with the job or Alertmanager entry that owns it.
 void eachList(const EditedYaml& file, const std::function<void(const YamlPath& owner, const YamlPath& list)>& use)
 {
     for (const YamlPath& section : {YamlPath{"alerting", "alertmanagers"}, YamlPath{"scrape_configs"}}) {
@@ -165,12 +167,13 @@ void eachList(const EditedYaml& file, const std::function<void(const YamlPath& o
     }
 }
 
+/// A target to add, and the list to add it to.
 struct Place {
     YamlPath list;
     std::string target;
 };
 
-/// In one list of each job that has siblings, and of each set of Alertmanagers.
+/// Returns one insertion for each job and Alertmanager entry that lists a sibling of `node` but not `node` itself.
 std::vector<Place> placesBesideSiblings(
     const EditedYaml& file, const NodeSpec& reader, const std::vector<NodeSpec>& nodes, const NodeSpec& node)
 {
@@ -180,7 +183,7 @@ std::vector<Place> placesBesideSiblings(
     eachList(file, [&](const YamlPath& owner, const YamlPath& list) {
         for (const yaml::Node& target : file.at(list)->items) {
             if (kernel::Aliases::isLocalhost(target.scalar.substr(0, target.scalar.rfind(':'))))
-                continue; // each watches itself
+                continue; // each server scrapes itself at localhost
             for (const std::string& name : names.at(reader, target.scalar)) {
                 const auto sibling = std::ranges::find(nodes, name, &NodeSpec::name);
                 if (name == node.name)
@@ -197,7 +200,8 @@ std::vector<Place> placesBesideSiblings(
     return places;
 }
 
-/// Where no sibling stands: an Alertmanager is told, a target joins the first job, others are nobody's business.
+/// Adds a node that has no sibling in the file. An Alertmanager is added under `alerting`, and a target joins the first
+/// job. Other kinds are not added.
 Status addFirst(EditedYaml& file, const NodeSpec& node)
 {
     const std::string item = "- " + node.name + ":" + std::to_string(node.webPort) + "\n";
@@ -263,20 +267,21 @@ Status strike(NodeSpec& reader, const NodeNames& names, const std::string& node)
     return {};
 }
 
-/// Peers of a member, and servers behind a load balancer.
+/// Returns the flag with which the node lists Alertmanagers, as peers or as load balancer backends. Empty if it has
+/// none.
 std::string_view flagNaming(const NodeSpec& node)
 {
     return node.kind == NodeKind::Alertmanager ? peerFlag : kindOf(node.kind).targetFlag;
 }
 
-/// Who gossips with nobody on purpose stays alone.
+/// Returns true if --cluster.listen-address is empty. Such a member gets no peers.
 bool isAlone(const NodeSpec& member)
 {
     const auto listen = valuesOf(member, "cluster.listen-address");
     return !listen.empty() && listen.back().empty();
 }
 
-/// To the other members, and to the load balancers in front of them.
+/// Adds a new Alertmanager to the peer lists of the cluster and to the backends of its load balancers.
 void introduce(std::vector<NodeSpec>& nodes, const NodeSpec& added)
 {
     const NodeNames names(nodes);
@@ -284,7 +289,7 @@ void introduce(std::vector<NodeSpec>& nodes, const NodeSpec& added)
         return std::ranges::any_of(
             values, [&](const std::string& value) { return names.at(one, value) == std::vector{name}; });
     };
-    const bool areItselves = std::ranges::any_of(nodes, [&](const NodeSpec& one) { // the same list on all
+    const bool areItselves = std::ranges::any_of(nodes, [&](const NodeSpec& one) { // all members share one peer list
         return one.kind == added.kind && one.name != added.name && hasNamed(one, valuesOf(one, peerFlag), one.name);
     });
     for (NodeSpec& one : nodes) {
@@ -310,7 +315,7 @@ NodeSpec furtherNode(const std::vector<NodeSpec>& nodes, NodeKind kind, const st
 {
     namespace detail = growth_detail;
     auto siblings = detail::ofKind(nodes, kind);
-    if (kind == NodeKind::Receiver) // a further one plays nobody
+    if (kind == NodeKind::Receiver) // a new receiver is not a stand-in
         std::erase_if(siblings, [](const NodeSpec* one) { return !one->plays.empty(); });
     const auto isTaken = [&](const std::string& name) {
         return taken.contains(name) || std::ranges::find(nodes, name, &NodeSpec::name) != nodes.end();
@@ -330,7 +335,7 @@ NodeSpec furtherNode(const std::vector<NodeSpec>& nodes, NodeKind kind, const st
     node.start = true;
     node.plays.clear();
     node.blocked.clear();
-    node.machine.clear(); // its caller knows the machines
+    node.machine.clear(); // the caller chooses the machine
     node.mayShareMachine = false;
     if (kind == NodeKind::Prometheus)
         detail::takeOwnLabels(siblings, node);

@@ -1,7 +1,7 @@
 #pragma once
 
-// How a cluster grows and shrinks, as values: what a further node is like, and what that changes in the files and flags
-// of the others. The text of their files stays as its author wrote it.
+// Adds nodes to and removes nodes from the specs of a cluster, and updates the files and flags of the other nodes. The
+// formatting of their files is preserved.
 
 #include "base/result.h"
 #include "exercise/exercise.h"
@@ -12,16 +12,15 @@
 
 namespace halab::lab {
 
-/// A further node of this kind, as its siblings are configured; where there are none, as the workshop has it.
-/// `taken`: names that it cannot have besides those of the others.
+/// Returns a new node that is configured like the existing ones of its kind, or like the workshop's if there are none.
+/// Its name differs from those of `nodes` and from `reservedNames`.
 NodeSpec furtherNode(const std::vector<NodeSpec>& nodes, NodeKind kind, const std::set<std::string>& taken);
 
-/// The nodes with this one among them: whoever scrapes, tells or joins its siblings does so with it, and a
-/// receiver gets a route. Errors: a file
-/// into which nothing can be written, with its line.
+/// Returns `nodes` with `node` added. Nodes that scrape, send alerts to or peer with its siblings are configured for it
+/// too, and a receiver gets a route. Returns an error with the line if a file cannot be edited.
 Result<std::vector<NodeSpec>> grown(std::vector<NodeSpec> nodes, NodeSpec node);
 
-/// The nodes without it: nobody scrapes it, tells it, or looks for it as a peer.
+/// Returns `nodes` without the named node, which is also removed from all scrape, Alertmanager and peer lists.
 Result<std::vector<NodeSpec>> parted(std::vector<NodeSpec> nodes, const std::string& name);
 
 } // namespace halab::lab

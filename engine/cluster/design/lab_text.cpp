@@ -13,11 +13,11 @@ namespace halab::lab {
 
 namespace lab_text_detail {
 
-using Values = std::map<std::string, std::string>; ///< what stands behind each key, as it is written
+using Values = std::map<std::string, std::string>; ///< maps each key to its already serialized value
 
 constexpr std::size_t columns = 110;
 
-/// A text as a value of YAML, also within braces.
+/// Formats `text` as a YAML scalar that is also valid in flow style, quoting it if necessary.
 std::string word(const std::string& text)
 {
     static constexpr std::array<std::string_view, 8> others{"", "~", "null", "true", "false", "yes", "no", "on"};
@@ -38,7 +38,7 @@ std::string word(const std::string& text)
 
 std::string list(const std::vector<std::string>& items) { return "[" + joined(items, ", ", word) + "]"; }
 
-/// "{a: 1, b: 2}", or a line for each below the key where that is too long.
+/// Formats "key: {a: 1, b: 2}", or a block mapping if that is too long. Returns an empty string if there are no values.
 std::string section(const std::string& key, const Values& values, std::size_t indent)
 {
     if (values.empty())
@@ -53,7 +53,7 @@ std::string section(const std::string& key, const Values& values, std::size_t in
                                                             : blanks + key + ":\n" + lines;
 }
 
-/// What a node is started with, as `args` has it.
+/// Converts a node's command-line arguments to the entries of its `args` mapping.
 Values argumentsOf(const NodeSpec& node)
 {
     std::map<std::string, std::vector<std::string>> flags;
@@ -75,7 +75,7 @@ Values argumentsOf(const NodeSpec& node)
     return out;
 }
 
-/// "# - …", whatever stands in a user's file.
+/// Formats a note as "# - …". Control characters are replaced, because the note may quote a user's file.
 std::string comment(const std::string& note)
 {
     std::string out = "# - ";
@@ -84,6 +84,7 @@ std::string comment(const std::string& note)
     return out + "\n";
 }
 
+/// The sections of a node in lab.yaml that can be moved to the defaults of its kind.
 struct Part {
     Values files, arguments, environment;
 
@@ -107,7 +108,8 @@ void takeOut(Values& values, const Values& common)
     std::erase_if(values, [&](const auto& entry) { return common.contains(entry.first); });
 }
 
-/// "conf/rules.yml", or where another file has that name "conf/prometheus-2/rules.yml".
+/// Adds `text` to `files` and returns its path, such as "conf/rules.yml". If a different file has that path, uses
+/// "conf/prometheus-2/rules.yml".
 std::string place(
     const std::string& wanted, const NodeSpec& node, const std::string& text, std::map<std::string, std::string>& files)
 {
@@ -162,7 +164,7 @@ std::string nodeText(const NodeSpec& node, const Part& own, const std::vector<No
     return out + section("blocked", blocked, 6) + section("publish", ports, 6) + own.text(6);
 }
 
-/// Only what the nodes do not say by themselves.
+/// Formats the zones and machines. Returns an empty string if they can all be inferred from the nodes.
 std::string siteText(const Site& given, const std::vector<NodeSpec>& nodes)
 {
     const Site site = given.completedBy(nodes);
@@ -236,7 +238,7 @@ std::map<std::string, std::string> labFiles(const ClusterHead& head, const std::
         notes += comment(note);
     std::string title = head.title;
     for (auto at = title.find("{{"); at != std::string::npos; at = title.find("{{"))
-        title.erase(at, 1); // it is no template
+        title.erase(at, 1); // "{{" would be read as a template
     std::string text = "# A cluster of your own. `halab FOLDER` opens it in the window, and `halab run FOLDER` runs it "
                        "in a terminal.\n"
                        "# `halab check` and `halab export` accept the folder, too.\n" +

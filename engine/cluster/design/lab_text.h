@@ -1,7 +1,6 @@
 #pragma once
 
-// A cluster as the files of a lab folder: a lab.yaml that people read and change in any editor, and the configurations
-// beside it.
+// Serializes a cluster as a lab folder: a readable, hand-editable lab.yaml and the configuration files.
 
 #include "exercise/exercise.h"
 
@@ -12,22 +11,24 @@
 
 namespace halab::lab {
 
+/// The parts of a cluster's lab.yaml other than its nodes.
 struct ClusterHead {
     std::string title;
-    std::string timings; ///< the section of that name, as it is written; empty = none
-    std::vector<std::string> notes = {}; ///< comments at its head, a sentence each
-    std::string setup = {}; ///< the section of that name, as it is written; empty = none
-    Site site = {}; ///< zones, and machines that have a zone or no node; those that nodes name need not be in it
+    std::string timings; ///< the `timingsYaml` section, verbatim; may be empty
+    std::vector<std::string> notes = {}; ///< comments for the top of the file, one sentence each
+    std::string setup = {}; ///< the `setupYaml` section, verbatim; may be empty
+    /// The zones, and the machines that have a zone or no node. Other machines are inferred from the nodes.
+    Site site = {};
 };
 
-/// By their paths in the folder. `sources` of the nodes are the paths that their files would like to have; files that
-/// say the same are written once.
+/// Returns the file contents by their paths in the folder. The nodes' `sources` are the preferred paths. Nodes share a
+/// file if its preferred path and content are the same.
 std::map<std::string, std::string> labFiles(const ClusterHead& head, const std::vector<NodeSpec>& nodes);
 
-/// The notes at the head of a lab.yaml that was written so.
+/// Returns the notes at the top of a lab.yaml that generateLabFiles() has written.
 std::vector<std::string> notesOf(std::string_view lab);
 
-/// "my-cluster" for "My cluster!"
+/// Converts a title such as "My cluster!" to "my-cluster".
 std::string idFor(const std::string& title);
 
 } // namespace halab::lab

@@ -13,7 +13,8 @@ namespace receiver_route_detail {
 
 using edit::EditedYaml;
 
-/// Where a route matches, Alertmanager no longer uses the receiver at the top. So a last route stands for that.
+/// Once a child route matches, Alertmanager no longer uses the root's receiver. A final catch-all route takes its
+/// place.
 constexpr char lastRoute[] = "# All that the routes above do not take.\n- receiver: ";
 
 std::string textAt(const yaml::Node& map, std::string_view key)
@@ -30,6 +31,7 @@ bool namesIt(const yaml::Node& route, const std::string& receiver)
             std::ranges::any_of(below->items, [&](const auto& one) { return namesIt(one, receiver); }));
 }
 
+/// Applies `change` to each Alertmanager configuration of the node. `change` returns whether it modified the file.
 Status editConfiguration(NodeSpec& node, const std::function<Result<bool>(EditedYaml&)>& change)
 {
     for (auto& [path, text] : node.files) {
@@ -54,10 +56,11 @@ bool hasLastRoute(const EditedYaml& file)
         textAt(last, "receiver") == file.at({"route", "receiver"})->scalar;
 }
 
-/// A route that takes everything and goes on.
+/// Returns true for a route without matchers that has `continue: true`.
 bool isCopying(const yaml::Node& route) { return route.members.size() == 2 && textAt(route, "continue") == "true"; }
 
-/// What a route takes and hands on would reach a last route, too. So all routes go one level down, below that one.
+/// Moves all existing routes one level down, below the fallback route. Otherwise alerts that match a route with
+/// `continue` would also reach the fallback.
 Status nestRoutes(EditedYaml& file, const std::string& path)
 {
     const auto& members = file.at({"route"})->members;
@@ -122,11 +125,11 @@ Result<bool> removeFrom(EditedYaml& file, const std::string& receiver)
     };
     const auto route = indexIn({"route", "routes"},
         [&](const yaml::Node& one) { return isCopying(one) && textAt(one, "receiver") == receiver; });
-    if (!route || !file.removeItem({"route", "routes", *route}, {})) // in braces it stays
+    if (!route || !file.removeItem({"route", "routes", *route}, {})) // an item of a flow-style list cannot be removed
         return false;
     const auto entry = indexIn({"receivers"}, [&](const yaml::Node& one) { return textAt(one, "name") == receiver; });
     if (entry && !namesIt(*file.at({"route"}), receiver))
-        (void)file.removeItem({"receivers", *entry}, {}); // without a route it does no harm
+        (void)file.removeItem({"receivers", *entry}, {}); // a leftover receiver without a route is harmless
     return true;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
-// A receiver of the lab in the configuration of an Alertmanager: it gets every alert, and all others get what they got.
+// Adds a lab receiver to an Alertmanager configuration, or removes it. The receiver gets a copy of every alert, and the
+// routing to other receivers is unchanged.
 
 #include "base/result.h"
 #include "exercise/exercise.h"
@@ -9,9 +10,10 @@
 
 namespace halab::lab {
 
-/// Errors: a file into which nothing can be written. One that names the receiver already stays as it is.
+/// Adds the receiver and its route, unless the file already refers to it. Returns an error if the file cannot be
+/// edited.
 Status addRoute(NodeSpec& alertmanager, const NodeSpec& receiver);
-/// Takes out what addRoute() has written. What somebody else wrote stays.
+/// Removes the route and receiver that addReceiverRoute() added. Routes that the user wrote are preserved.
 Status removeRoute(NodeSpec& alertmanager, const std::string& receiver);
 
 } // namespace halab::lab

@@ -28,7 +28,7 @@ std::vector<std::string> addressesOf(const std::vector<NodeSpec>& nodes, std::in
     return out;
 }
 
-/// The list in the chapter's file has its own nodes.
+/// Replaces the workshop's own targets in `list` with `targets`.
 void setTargets(EditedYaml& file, const YamlPath& list, const std::vector<std::string>& targets)
 {
     const auto has = [](const std::vector<yaml::Node>& items, const std::string& target) {

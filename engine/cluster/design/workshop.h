@@ -1,6 +1,7 @@
 #pragma once
 
-// Nodes with the configuration of the workshop's chapter (conf/high_availability), for a cluster of these nodes.
+// Creates nodes with the configuration of the workshop's high-availability chapter (conf/high_availability), adapted to
+// a given cluster.
 
 #include "exercise/exercise.h"
 
@@ -9,11 +10,12 @@
 
 namespace halab::lab {
 
-/// The title of a cluster that has these files: its intervals are the workshop's, and not its owner's.
+/// The title of a cluster that uses the workshop's files. It indicates that the intervals are the workshop's, not the
+/// user's.
 inline constexpr char workshopTitle[] = "Your own cluster";
 
-/// The first of its kind in a cluster with these others: "prometheus-1", "alertmanager-1", "webhook", "app". It scrapes
-/// and tells all that are there.
+/// Returns the first node of its kind for a cluster, such as "prometheus-1", "alertmanager-1", "webhook" or "app". It
+/// is configured to scrape and send to the nodes in `others`.
 NodeSpec workshopNode(NodeKind kind, const std::vector<NodeSpec>& others);
 
 } // namespace halab::lab

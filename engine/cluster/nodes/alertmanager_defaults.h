@@ -1,7 +1,7 @@
 #pragma once
 
-// What holds for an Alertmanager of a lab where its flags say nothing. `halab alertmanager` saves each change and
-// gossips to everybody. A lab does neither: a rehearsal must not be safer than the real program.
+// The default options of an Alertmanager in a lab. `halab alertmanager` saves every change and gossips to every peer. A
+// lab does neither, because it must not be more reliable than the real program.
 
 #include "alertmanager/options.h"
 
@@ -12,7 +12,7 @@ inline alertmanager::Options alertmanagerDefaults()
     alertmanager::Options options(alertmanager::usualRelease());
     options.snapshotsOnly = true;
     options.cluster.thoroughGossip = false;
-    options.cluster.listenAddress = ":9094"; // a program of its own would listen on 127.0.0.1 only
+    options.cluster.listenAddress = ":9094"; // the standalone command listens only on 127.0.0.1
     return options;
 }
 

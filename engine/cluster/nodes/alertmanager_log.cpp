@@ -20,11 +20,12 @@ namespace alertmanager_log_detail {
 
 using explain::What;
 
-constexpr std::size_t groupsMax = 10'000; ///< of one Alertmanager; further ones are not concluded about
-/// After its turn has come an attempt follows at once, if one does.
+constexpr std::size_t groupsMax = 10'000; ///< per Alertmanager; further groups get no flush deadline
+/// Added to the peer wait. A send attempt, if there is one, follows the wait immediately.
 constexpr Duration leeway = std::chrono::seconds{1};
 
-/// As a notification says it since 0.32.
+/// Maps the reason text that notifications carry since 0.32 to our reason constant. Returns an empty string if it is
+/// unknown.
 std::string reasonTold(std::string_view words)
 {
     static constexpr std::array<std::pair<std::string_view, std::string_view>, 5> known{{
@@ -76,7 +77,7 @@ void AlertmanagerLog::take(const json::Value& value)
         return record(std::move(*silence));
     if (!message.starts_with("Notify for alerts failed"))
         return;
-    explain::Fact ended; // by a reload or a shutdown: for stories that is no failure
+    explain::Fact ended; // cancelled by a reload or shutdown, which stories do not treat as a failure
     ended.what = explain::What::GaveUp;
     ended.target.group = line->text("aggrGroup");
     ended.text = line->text("err");
@@ -93,7 +94,7 @@ void AlertmanagerLog::takeFact(const explain::LogLine& line, explain::Fact fact)
         conclude(fact.target.group);
     for (auto& event : m_events.take(fact, explain::alertLabels(line)))
         if (event.kind != kind::nodeStarted && event.kind != kind::nodeStopping && event.kind != kind::configReloaded)
-            record(std::move(event)); // its node tells of the others
+            record(std::move(event)); // the node itself records the excluded kinds
     if (fact.what == What::Flushed)
         noteFlush(fact.target.group);
     else if (fact.what == What::PeerGone)
@@ -102,7 +103,8 @@ void AlertmanagerLog::takeFact(const explain::LogLine& line, explain::Fact fact)
         m_peers.clear();
 }
 
-/// Its turn comes after those of the peers before it; who has said nothing by then has nothing to say.
+/// A member waits for the peers before it. If it has logged no attempt after the longest possible wait, it sends
+/// nothing.
 void AlertmanagerLog::noteFlush(const std::string& group)
 {
     using namespace alertmanager_log_detail;
@@ -138,7 +140,7 @@ void AlertmanagerLog::conclude(const std::string& group)
     record(std::move(*event));
 }
 
-/// It sends, so that its turn has come.
+/// A send attempt means that the peer wait is over.
 void AlertmanagerLog::begin(const explain::LogLine& line)
 {
     const auto group = line.text("group_key");

@@ -1,8 +1,8 @@
 #pragma once
 
-// The log of a real Alertmanager as its node's events, while it runs (program_log.h). explain/log_events.h reads it;
-// here is what needs a lab: the names of hosts, what the receivers got, and the time by which a flush has come to
-// nothing.
+// Converts the log of a running, real Alertmanager into events of its node (see program_log.h). The explain module
+// parses the lines. This class adds what requires a lab: host names, what the receivers got, and the deadline after
+// which a flush is known to have sent nothing.
 
 #include "base/json.h"
 #include "exercise/exercise.h"
@@ -28,6 +28,7 @@ private:
     void takeFact(const explain::LogLine& line, explain::Fact fact);
     void noteFlush(const std::string& group);
     void begin(const explain::LogLine& line);
+    /// Records that the group's open flush, if there is one, sent no notification.
     void conclude(const std::string& group);
     void stopTurn(const std::string& group);
     void record(Event event);
@@ -39,9 +40,9 @@ private:
     Trace& m_trace;
     int m_subscription;
     explain::LogEvents m_events;
-    std::map<std::string, Timer> m_turns; ///< by group key: run while nothing has come of its flush
-    std::map<std::string, explain::LogEvents::Delivery> m_deliveries; ///< the last of each group
-    std::map<std::string, std::string> m_peers; ///< addresses by names in the cluster, its own, too
+    std::map<std::string, Timer> m_turns; ///< by group key; a timer runs while the group's flush has no outcome
+    std::map<std::string, explain::LogEvents::Delivery> m_deliveries; ///< the latest delivery, by group key
+    std::map<std::string, std::string> m_peers; ///< by peer name, including this member
 };
 
 } // namespace halab::lab

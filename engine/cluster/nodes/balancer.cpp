@@ -13,7 +13,7 @@ namespace halab::lab {
 
 namespace balancer_detail {
 
-constexpr std::size_t requestsMax = 256; ///< under way at once; further ones are refused
+constexpr std::size_t requestsMax = 256; ///< further requests get status 503
 constexpr std::size_t bodyBytesMax = 8 * 1024 * 1024;
 
 http::Response answer(int status, std::string text)
@@ -21,7 +21,7 @@ http::Response answer(int status, std::string text)
     return {.status = status, .headers = {{"Content-Type", "text/plain; charset=utf-8"}}, .body = std::move(text)};
 }
 
-/// What belongs to one connection and not to the message that it carries.
+/// Returns true for a header that describes one connection and must not be forwarded.
 bool isOfConnection(const std::string& name)
 {
     static const http::Headers own{{"Host", ""}, {"Connection", ""}, {"Keep-Alive", ""}, {"Content-Length", ""},
@@ -58,7 +58,7 @@ public:
         m_stopTimer = m_host.clock().after({}, std::move(done));
     }
 
-    Status reload() override { return {}; } // its targets are flags
+    Status reload() override { return {}; } // the targets are flags, so there is nothing to reload
 
 private:
     void take(const http::Request& request, const http::Responder& responder)
@@ -70,7 +70,7 @@ private:
         forward(request, responder, m_turn++, m_options.targets.size());
     }
 
-    /// To the target whose turn it is, and on an error to the next of those `left`.
+    /// Forwards the request to one target, and retries with the next one on a transport error.
     void forward(const http::Request& request, const http::Responder& responder, std::size_t turn, std::size_t left)
     {
         const auto& target = m_options.targets[turn % m_options.targets.size()];
@@ -90,7 +90,7 @@ private:
         const auto id = m_nextCall++;
         m_calls[id] =
             m_client.send(std::move(out), [this, id, request, responder, turn, left, to = url->host](auto given) {
-                const auto call = std::move(m_calls[id]); // lives until the answer has been used
+                const auto call = std::move(m_calls[id]); // keeps the call alive until this callback returns
                 m_calls.erase(id);
                 if (!given && left > 1)
                     return forward(request, responder, turn + 1, left - 1);

@@ -1,7 +1,7 @@
 #pragma once
 
-// A load balancer for HTTP, as people put in front of their Alertmanagers: each request goes to one server, in turns;
-// where that one cannot be reached, to the next. It knows nothing of what it carries.
+// A round-robin HTTP load balancer, like those that people put in front of their Alertmanagers. If a server is
+// unreachable, it tries the next one. It does not inspect the requests.
 
 #include "base/flags.h"
 #include "host/host.h"
@@ -15,7 +15,7 @@ namespace halab::lab {
 
 struct BalancerOptions {
     std::string listenAddress = ":9093";
-    std::vector<std::string> targets; ///< "alertmanager-1:9093", in the order of their turns
+    std::vector<std::string> targets; ///< backends such as "alertmanager-1:9093", in round-robin order
 };
 
 void bindFlags(Flags& flags, BalancerOptions& options);

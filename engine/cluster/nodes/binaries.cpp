@@ -15,11 +15,11 @@ namespace halab::lab {
 
 namespace binaries_detail {
 
-/// Known to HA Lab's nodes alone. What the second one asks for is how the programs are.
+/// Flags that the real programs do not have. They always behave as with data.snapshots-only.
 constexpr std::array<std::string_view, 4> ownFlags{
     "like", "data.snapshots-only", "cluster.forget-left-nodes", "cluster.thorough-gossip"};
 
-/// "3.5" of "3.5.3", to compare.
+/// Parses "3.5.3" as {3, 5}.
 std::pair<int, int> asNumbers(std::string_view release)
 {
     std::pair<int, int> out;
@@ -30,7 +30,7 @@ std::pair<int, int> asNumbers(std::string_view release)
     return out;
 }
 
-/// The release that HA Lab's node would answer as to be like this program: a later one than the last is like the last.
+/// Returns the newest emulated release that is not newer than `release`, or an empty string.
 std::string likeOf(const std::string& release, const std::vector<std::string>& known)
 {
     std::string out;
@@ -40,7 +40,7 @@ std::string likeOf(const std::string& release, const std::vector<std::string>& k
     return out;
 }
 
-/// What the lab asks for; empty = any.
+/// Returns the value of the node's --like flag, or an empty string if any release will do.
 std::string wantedRelease(const NodeSpec& node)
 {
     constexpr std::string_view flag = "--like=";
@@ -83,7 +83,7 @@ Result<FoundProgram> programFor(const NodeSpec& node, Programs& programs)
         return std::ranges::find_if(
             found, [&](const FoundProgram& one) { return likeOf(one.release, known) == release; });
     };
-    // A lab that asks for none was made with the usual one, but does with others, too.
+    // A lab without --like was written for the default release, but also works with others.
     auto fits = isLike(wanted.empty() ? known.front() : wanted);
     if (fits == found.end() && wanted.empty())
         fits = std::ranges::find_if(found, [](const FoundProgram& one) { return !one.release.empty(); });

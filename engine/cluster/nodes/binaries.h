@@ -1,7 +1,7 @@
 #pragma once
 
-// Which real program runs as a node of a lab, and what it is started with. The lab's flags are the program's own, but
-// for a few that only HA Lab's nodes have.
+// Selects the real binary that runs as a lab node, and builds its arguments. A lab's flags are those of the real
+// program, except for a few that only HA Lab's nodes have.
 
 #include "base/result.h"
 #include "exercise/exercise.h"
@@ -12,14 +12,14 @@
 
 namespace halab::lab {
 
-/// Whether a real program runs as a node of this kind; HA Lab plays the others.
+/// Returns true if a real program can run as a node of this kind. HA Lab always implements the other kinds itself.
 bool isProgram(NodeKind kind);
 
-/// The first that is of the release which the lab asks for; its `release` is that of HA Lab's node which is like it.
-/// The error says what is missing, and what to do.
+/// Returns the first installed binary of the release that the node requests. Its `release` is set to the closest
+/// release that HA Lab emulates. The error explains what is missing and how to provide it.
 Result<FoundProgram> programFor(const NodeSpec& node, Programs& programs);
 
-/// With a log that tells all it can in this release.
+/// Returns the arguments for the real binary, with the most detailed logging that `release` supports.
 std::vector<std::string> programArguments(const NodeSpec& node, const std::string& release);
 
 } // namespace halab::lab

@@ -1,7 +1,7 @@
 #pragma once
 
-// A host whose program keeps its data on a disk that others use, too, as programs on one machine do. Its configuration
-// stays its own.
+// Lets several nodes store their data on one disk, as programs on one machine do, while each keeps its own
+// configuration files.
 
 #include "host/host.h"
 
@@ -12,7 +12,7 @@ namespace halab::lab {
 
 class CommonDisk final : public Disk {
 public:
-    /// `mounted`: files that the node is given. They and what lies beside them are on its own disk.
+    /// The directories of `mountedFiles`, the node's configuration, stay on `own`. All other paths go to `shared`.
     CommonDisk(Disk& own, Disk& common, const std::vector<std::string>& mounted);
 
     Result<std::string> read(const std::string& path) const override { return at(path).read(path); }
@@ -42,10 +42,10 @@ private:
 
     Disk& m_own;
     Disk& m_common;
-    std::vector<std::string> m_ownFolders; ///< "/etc/prometheus/"
+    std::vector<std::string> m_ownFolders; ///< path prefixes that stay on m_ownDisk, such as "/etc/prometheus/"
 };
 
-/// The same host with another disk. Neither outlives the host.
+/// Wraps a host and replaces its disk. Neither the wrapper nor the disk may outlive the host.
 class HostWithDisk final : public Host {
 public:
     HostWithDisk(Host& host, std::unique_ptr<Disk> disk)

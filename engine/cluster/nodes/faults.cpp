@@ -30,7 +30,7 @@ bool isAwake(NodeState state) { return !isPaused(state); }
 bool isThere(NodeState state) { return !isDown(state); }
 bool always(NodeState /*state*/) { return true; }
 
-/// A verb of the fleet that takes a node and nothing else.
+/// Adapts a Fleet method that takes only a node name to FaultDefinition::apply.
 template <Status (Fleet::*verb)(const std::string&, Actor)>
 Status toNode(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor by)
 {
@@ -108,7 +108,7 @@ Status cutOff(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor /
     return fleet.setCutOff(target == Target::Zone, command.place, isCut);
 }
 
-/// Whether it is, or has, a machine that is not so yet.
+/// Returns true if the machine, or a machine of the zone, is not yet in the requested power state.
 template <Target target, bool isOn> bool changesPower(const Snapshot& lab, const LabCommand& command)
 {
     return std::ranges::any_of(lab.site.machines, [&](const MachineView& one) {
@@ -134,6 +134,7 @@ template <Upkeep upkeep> Status keepUp(Fleet& fleet, Wires& /*wires*/, const Lab
                                       : controller->drain(command.place, upkeep == Upkeep::Upgrade);
 }
 
+/// Returns true if the lab models Kubernetes and the command's machine has the given cordon state.
 template <bool isCordoned> bool isWorker(const Snapshot& lab, const LabCommand& command)
 {
     const auto machine = std::ranges::find(lab.site.machines, command.place, &MachineView::name);
@@ -141,6 +142,7 @@ template <bool isCordoned> bool isWorker(const Snapshot& lab, const LabCommand& 
         std::ranges::count(lab.nodes, NodeKind::Kubernetes, &NodeView::kind) > 0;
 }
 
+/// Returns true if the receiver is visibly slow or failing, or if the lab has hidden faults.
 bool isTroubled(const Snapshot& lab, const LabCommand& command)
 {
     const auto node = std::ranges::find(lab.nodes, command.node, &NodeView::name);

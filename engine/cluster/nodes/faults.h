@@ -1,8 +1,8 @@
 #pragma once
 
-// What can be done to a lab: to its nodes, links, machines and zones. One table, from which follow the actions of
-// lab.yaml, the commands of `halab run`, the window's menus, the words of the trace and the guide's way back. A new
-// fault is a row here, and a verb of Fleet or Wires that does it.
+// The table of faults that can be applied to a lab's nodes, links, machines and zones. It drives the actions of
+// lab.yaml, the commands of `halab run`, the menus, the trace messages and the guide's undo. To add a fault, add a row
+// and implement it in Fleet or LinkFaultController.
 
 #include "base/result.h"
 #include "exercise/lab_command.h"
@@ -21,74 +21,78 @@ class Wires;
 struct NodeSpec;
 struct Snapshot;
 
+/// Describes one kind of fault or repair, and how to apply it.
 struct Fault {
     enum class Target {
         Node, ///< one node
-        Pair, ///< the link between two nodes, both ways
+        Pair, ///< the link between two nodes, in both directions
         Link, ///< the link from one node to another
         Clock, ///< one node's clock
-        File, ///< a file that a node is given
-        Flags, ///< what a node is started with
-        Machine, ///< LabCommand::place
-        Zone, ///< likewise
+        File, ///< a configuration file of a node
+        Flags, ///< the command-line flags of a node
+        Machine, ///< the machine that the command names
+        Zone, ///< the zone that the command names
     };
-    /// Its symbol in a menu.
+    /// The fault's icon in a menu.
     enum class Look { Start, Stop, Pause, Kill, Restart, Reload, Wipe, Clock, Cut, Mend, Slow };
 
-    /// The one value that it takes: LabCommand::by if it is a span of time, else LabCommand::number.
+    /// Describes the fault's single parameter, which a LabCommand carries as a duration or as a number.
     struct Value {
-        std::string_view key = {}; ///< in lab.yaml: "port"; empty = it takes none
-        std::string_view label = {}; ///< of its field in a dialog, marked for translators
-        std::string_view usual = {}; ///< what that field proposes
+        std::string_view key = {}; ///< its key in lab.yaml, such as "port"; empty if the fault has no parameter
+        std::string_view label = {}; ///< the label of its input field, marked for translation
+        std::string_view usual = {}; ///< the initial text of its input field
         bool isSpan = false;
-        int min = 0, max = 0; ///< of a span in seconds
+        int min = 0, max = 0; ///< inclusive limits; in seconds for a duration
     };
 
-    std::string_view word; ///< in lab.yaml, on the console, in a LabCommand
+    std::string_view word; ///< identifies the fault in lab.yaml, on the console and in a LabCommand
     Target target;
     Look look;
-    std::string_view label; ///< on a button: "Stop"; it, `about` and `done` are marked for translators (base/words.h)
-    std::string_view like; ///< what it is outside of a lab: "SIGTERM"
-    std::string_view about; ///< a sentence for a tooltip
-    /// Whether it can be done to a node in this state; a link's ends may be in any.
+    /// The button text, such as "Stop". It is marked for translation, as are `tooltip` and `pastTenseText`.
+    std::string_view label;
+    std::string_view like; ///< such as "SIGTERM"; may be empty
+    std::string_view about;
+    /// Returns true if the fault can be applied to a node in this state. Link faults allow any state.
     bool (*possible)(NodeState state);
     Status (*apply)(Fleet& fleet, Wires& wires, const LabCommand& command, Actor by);
-    std::array<std::string_view, 2> events = {}; ///< kinds of events of its own that tell of it
-    /// Where they do not say all, the event `fault` does, in these words after "You": "switched off the machine
-    /// {place}".
+    std::array<std::string_view, 2> events = {}; ///< the specific event kinds that applying the fault records
+    /// The message of the generic `fault` event, which follows "You": "switched off the machine {place}". Empty if
+    /// `eventKinds` describe the fault completely.
     std::string_view done = {};
-    std::string_view undo = {}; ///< the word of the fault that takes it back; empty = none does
+    std::string_view undo = {}; ///< the keyword of the fault that reverts this one; empty if there is none
     Value value = {};
-    std::optional<NodeKind> only = {}; ///< the one kind of node that can meet it
-    /// Whether it would change anything as the lab is now, beyond what `possible` says; null = always.
+    std::optional<NodeKind> only = {}; ///< if set, the fault applies only to nodes of this kind
+    /// Returns true if the command would change the lab's current state. Checked in addition to `isPossibleIn`. nullptr
+    /// means always.
     bool (*isNews)(const Snapshot& lab, const LabCommand& command) = nullptr;
 
-    /// It is one of the everyday verbs, with an event of its own.
+    /// Returns true for the basic faults, which need no generic `fault` event.
     bool isPlain() const { return done.empty(); }
     bool isOfPlace() const { return target == Target::Machine || target == Target::Zone; }
 };
 
-/// In the order of a menu.
+/// Returns all faults in menu order.
 std::span<const Fault> faults();
-/// Null for a word that is none.
+/// Returns the fault with this keyword, or nullptr.
 const Fault* faultNamed(std::string_view word);
-/// Whether it gives a node another file or other flags.
+/// Returns true if the command changes a node's files or flags.
 bool changesConfiguration(const LabCommand& command);
 
-/// Whether a menu offers it now.
+/// Returns true if menus should offer the fault in the lab's current state.
 bool isOffered(const Fault& fault, const Snapshot& lab, const LabCommand& command);
 
-/// Whether a node is of a kind that can meet it. The error is a sentence.
+/// Returns a user-facing error if the fault does not apply to this kind of node.
 Status checkKind(const Fault& fault, const NodeSpec& node);
-/// Whether the command's value is within the fault's bounds. The error is a sentence that names them.
+/// Returns a user-facing error with the limits if the command's parameter is out of range.
 Status checkValue(const Fault& fault, const LabCommand& command);
-/// Sets the command's value from what somebody typed: "30s", "9094". The same error.
+/// Sets the command's parameter from user input such as "30s" or "9094". Fails like validateFaultParameter().
 Status readValue(const Fault& fault, std::string_view text, LabCommand& command);
 
-/// The fields of the event `fault` that tells of a command, and the command of such an event, without its value.
+/// Returns the fields of the `fault` event that records the command.
 Fields fieldsOf(const LabCommand& command, Actor by);
+/// Reconstructs the command of a `fault` event, without its parameter.
 LabCommand commandIn(const Event& event);
-/// Whether an event takes back the earlier event `fault`: it tells of its `undo`, done to the same thing.
+/// Returns true if `event` reverts the `fault` event `earlier`, by applying its undo fault to the same target.
 bool undoes(const Event& event, const Event& earlier);
 
 } // namespace halab::lab

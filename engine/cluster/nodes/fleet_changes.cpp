@@ -1,4 +1,4 @@
-// What befalls the fleet of a cluster whose nodes come and go.
+// The Fleet methods that add, remove and change nodes while a cluster runs.
 
 #include "cluster/nodes/fleet.h"
 #include "host/vocabulary.h"
@@ -10,7 +10,7 @@ namespace halab::lab {
 
 void Fleet::follow(Exercise& exercise, std::map<std::string, NodeSpec>& away)
 {
-    // Their specs may lie elsewhere by now: hosts know their names.
+    // The spec pointers may be dangling by now, so identify slots by host name.
     auto known = std::exchange(m_slots, {});
     std::ranges::move(std::exchange(m_aside, {}), std::back_inserter(known));
     for (NodeSpec& spec : exercise.nodes) {
@@ -52,7 +52,8 @@ Status Fleet::rearrange(const NodeSpec& wanted, Actor by)
         HALAB_TRY(configure(wanted.name, path, {}, text, by));
         isNews = true;
     }
-    slot.spec->arguments = wanted.arguments; // peers, for the next start: those that run tell each other
+    // peer flags for the next start; running members learn of changes by gossip
+    slot.spec->arguments = wanted.arguments;
     if (isNews && isUp(wanted.name))
         return reload(wanted.name, by);
     return {};

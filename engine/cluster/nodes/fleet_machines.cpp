@@ -1,4 +1,4 @@
-// What befalls the machines and zones of a fleet.
+// The Fleet methods that switch off and isolate machines and zones.
 
 #include "cluster/nodes/fleet.h"
 #include "cluster/nodes/kubernetes/controller.h"
@@ -46,13 +46,13 @@ Status Fleet::setPower(bool isZone, const std::string& place, bool isOn, Actor b
     for (const auto& machine : *machines)
         if (isOn ? m_off.erase(machine) > 0 : m_off.insert(machine).second)
             changed.insert(machine);
-    followSite(); // first, so that nobody hears the connections of the killed nodes close
+    followSite(); // first, so that no peer sees the connections of the killed nodes close
     for (Slot& slot : m_slots) {
         if (!changed.contains(slot.spec->machine))
             continue;
         if (isOn) {
             if (slot.startsWithMachine)
-                (void)begin(slot, {}, by); // a failure is an event and the node's state
+                (void)begin(slot, {}, by); // a failure shows up as an event and in the node's state
             continue;
         }
         const bool hasData = slot.state != NodeState::Stopped;
@@ -145,7 +145,7 @@ void Fleet::followSite()
     tellCutLinks();
 }
 
-/// Whoever explains a duplicate looks for a cut link, and need not know of machines.
+/// Records isolation as link.changed events, so that the code that explains duplicates need not know about machines.
 void Fleet::tellCutLinks()
 {
     decltype(m_toldCut) now;

@@ -19,14 +19,14 @@ namespace halab::lab {
 
 namespace kinds_detail {
 
-/// At x50 an hour is two days of a lab's time, whose samples nobody asks for.
+/// Limits memory use: at 50x speed, one hour produces two days of samples that nobody queries.
 constexpr Duration retentionDefault = std::chrono::hours{6};
 
 constexpr std::uint16_t mailPort = 2525;
 
 std::string listenAddress(const NodeSpec& spec) { return ":" + std::to_string(spec.webPort); }
 
-/// Before any flag is read. Who names no release has the usual one.
+/// Returns the options before any flag is parsed, for the default release.
 template <typename Options> Options begun() { return {}; }
 template <> prometheus::Options begun() { return prometheus::Options(prometheus::usualRelease()); }
 template <> alertmanager::Options begun() { return alertmanagerDefaults(); }
@@ -46,7 +46,7 @@ template <typename Options, void (*bind)(Flags&, Options&)> Status check(const s
     return read<Options, bind>(arguments, options);
 }
 
-/// Also what only a later release knows.
+/// Also rejects flags that only a later release has.
 Status checkAlertmanager(const std::vector<std::string>& arguments)
 {
     auto options = begun<alertmanager::Options>();
@@ -61,7 +61,7 @@ Status checkPrometheus(const std::vector<std::string>& arguments)
     return prometheus::checkRelease(options);
 }
 
-/// In the program's own words, as a shell offers them.
+/// Lists a program's flags, with the descriptions from its shell completion.
 template <typename Options, void (*bind)(Flags&, Options&)> std::vector<FlagInfo> flagsOf()
 {
     auto options = begun<Options>();
@@ -80,7 +80,7 @@ template <typename Options, void (*bind)(Flags&, Options&)> std::vector<FlagInfo
     return out;
 }
 
-/// A container's programs listen on their host's own address; flags may say otherwise.
+/// As in a container, the program listens on its host's address unless a flag overrides that.
 Result<std::unique_ptr<Node>> makeAlertmanager(const NodeSpec& spec, Host& host)
 {
     auto options = begun<alertmanager::Options>();
@@ -151,7 +151,7 @@ Result<std::unique_ptr<Node>> makeKubernetesNode(const NodeSpec& spec, Host& hos
 constexpr std::array prometheusAnswers{"/api/v1/targets", "/api/v1/rules", "/api/v1/alerts"};
 constexpr std::array alertmanagerAnswers{"/api/v2/status", "/api/v2/alerts", "/api/v2/silences"};
 constexpr std::array prometheusBinaries{"prometheus"};
-constexpr std::array alertmanagerBinaries{"alertmanager", "prometheus-alertmanager"}; ///< the latter of Debian
+constexpr std::array alertmanagerBinaries{"alertmanager", "prometheus-alertmanager"}; ///< the second is Debian's name
 constexpr std::array receiverAnswers{"/api/notifications"};
 
 constexpr auto table = std::to_array<KindInfo>({
@@ -239,7 +239,6 @@ std::vector<NodeKind> kindsThat(bool (*fits)(const KindInfo&))
     return out;
 }
 
-/// Whether an argument sets this flag.
 bool isOf(const std::string& argument, const std::string& flag)
 {
     return argument == "--" + flag || argument == "--no-" + flag || argument.starts_with("--" + flag + "=");

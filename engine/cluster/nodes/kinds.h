@@ -1,8 +1,7 @@
 #pragma once
 
-// The kinds of nodes that a lab can have: one table, over which everything in the lab walks. A new kind needs a value
-// in NodeKind, an entry here, its program, and an entry in app/gui/kit/theme/kind_looks.cpp, which says how the window
-// shows it.
+// The table of node kinds, which all lab code uses. A new kind needs a NodeKind value, an entry here, an
+// implementation, and a style entry in app/gui/kit/theme.
 
 #include "exercise/exercise.h"
 #include "host/host.h"
@@ -17,25 +16,27 @@
 
 namespace halab::lab {
 
-/// A flag that a program takes.
+/// Describes a command-line flag of a node's program.
 struct FlagInfo {
-    std::string name, value; ///< without dashes; what holds where it is not given
-    std::string about; ///< a sentence
+    std::string name, value; ///< the name has no leading dashes
+    std::string about;
 };
 
+/// The static properties and factory functions of one node kind.
 struct KindInfo {
     NodeKind kind;
-    std::string_view word; ///< in lab.yaml, traces, recordings, journals and a class's pictures
-    std::string_view program; ///< "load balancer"
-    std::string_view firstName; ///< of the first such node that a cluster gets
-    std::uint16_t webPort; ///< of its HTTP API, inside the lab
-    std::uint16_t otherPort = 0; ///< for gossip, or for mail; 0 = none
-    const char* readyPath; ///< where it says that it can be used
-    std::span<const char* const> shown = {}; ///< what the lab keeps asking its API, to show the answers
-    std::string_view targetFlag = {}; ///< names the Alertmanagers to which it passes alerts; empty: it passes none
-    bool answersQueries = false; ///< in PromQL, as a Prometheus does
-    std::span<const char* const> binaries = {}; ///< what the real program may be called; empty: HA Lab plays it
-    /// Errors are what the program itself says to its flags.
+    std::string_view word; ///< identifies the kind in lab.yaml, traces, recordings, journals and class previews
+    std::string_view program; ///< such as "load balancer"
+    std::string_view firstName; ///< the name of the first node of this kind in a cluster
+    std::uint16_t webPort; ///< the port of the HTTP API inside the lab
+    std::uint16_t otherPort = 0; ///< the gossip or SMTP port; 0 if there is none
+    const char* readyPath; ///< the HTTP path of the readiness check
+    std::span<const char* const> shown = {}; ///< API paths that the lab polls for display
+    std::string_view targetFlag = {}; ///< the flag that lists the Alertmanagers it forwards alerts to; may be empty
+    bool answersQueries = false; ///< true if it serves PromQL queries
+    /// possible file names of the real program; empty if only HA Lab implements it
+    std::span<const char* const> binaries = {};
+    /// Returns the program's own error message for invalid flags.
     Status (*check)(const std::vector<std::string>& arguments);
     std::vector<FlagInfo> (*flags)();
     Result<std::unique_ptr<Node>> (*make)(const NodeSpec& spec, Host& host);
@@ -43,19 +44,19 @@ struct KindInfo {
 
 std::span<const KindInfo> kinds();
 const KindInfo& kindOf(NodeKind kind);
-/// Null for a word that is none.
+/// Returns the kind with this keyword, or nullptr.
 const KindInfo* kindNamed(std::string_view word);
 
 std::vector<NodeKind> everyKind();
-/// Those that answer PromQL.
+/// Returns the kinds that serve PromQL queries.
 std::vector<NodeKind> queriedKinds();
 
-/// The path below which a node answers, by its flags: "/alertmanager"; empty = all.
+/// Returns the route prefix that the node's flags set, such as "/alertmanager", or an empty string for the root.
 std::string webPathOf(const NodeSpec& node);
 
-/// "--name=value", or of a switch "--name" and "--no-name".
+/// Returns "--name=value", or "--name" and "--no-name" for the values "true" and "false".
 std::string asArgument(const std::string& flag, const std::string& value);
-/// The arguments with other values for these flags, in the place of the old ones.
+/// Returns `arguments` with the values of `flags` replaced in place. New flags are appended.
 std::vector<std::string> withFlags(std::vector<std::string> arguments, const FlagValues& flags);
 
 } // namespace halab::lab

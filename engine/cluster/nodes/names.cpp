@@ -101,7 +101,7 @@ std::vector<HostAlias> aliasesOf(const NodeSpec& node)
     for (const std::string& name : node.names) {
         auto alias = readAlias(name);
         if (!alias)
-            continue; // the loader has complained
+            continue; // the loader has already reported it
         if (alias->port == 0) {
             for (const auto port : own)
                 out.push_back({.name = alias->name, .port = port, .inside = port});

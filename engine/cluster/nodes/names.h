@@ -1,6 +1,7 @@
 #pragma once
 
-// `names` of a node in lab.yaml: what the others' configurations call it. They are found in the lab alone.
+// Resolves the `names` of nodes in lab.yaml: the aliases that other nodes' configurations use. They resolve only inside
+// the lab.
 
 #include "base/result.h"
 #include "exercise/exercise.h"
@@ -13,18 +14,18 @@
 
 namespace halab::lab {
 
-/// "hooks.slack.com", "mail.example.com:587", or "192.0.2.11:9095:9093", whose last number is the node's own port (as
-/// `docker run --publish` has it). The error is a sentence.
+/// Parses "hooks.slack.com", "mail.example.com:587" or "192.0.2.11:9095:9093". In the last form, the final number is
+/// the node's own port, as in `docker run --publish`. Errors are user-facing.
 Result<HostAlias> readAlias(const std::string& name);
 
-/// Who is meant by a place in a node's configuration.
+/// Finds the nodes that an address in a node's configuration refers to.
 class NodeNames {
 public:
     explicit NodeNames(const std::vector<NodeSpec>& nodes);
 
-    /// By their names, in the order of the lab; none where it is nobody of the lab.
+    /// Returns the names of the nodes that `from` reaches at `address`, in lab order. Empty if it is not a lab node.
     std::vector<std::string> at(const NodeSpec& asking, const Endpoint& place) const;
-    /// The same of "host:port".
+    /// Resolves an address of the form "host:port".
     std::vector<std::string> at(const NodeSpec& asking, const std::string& place) const;
 
 private:
@@ -32,7 +33,7 @@ private:
     kernel::Aliases m_aliases;
 };
 
-/// All names of a node with their ports. One that the node does not listen on leads to its web port.
+/// Returns all aliases of a node with their ports. A port that the node does not listen on maps to its web port.
 std::vector<HostAlias> aliasesOf(const NodeSpec& node);
 
 } // namespace halab::lab

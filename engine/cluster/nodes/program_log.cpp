@@ -14,7 +14,7 @@ namespace halab::lab {
 
 namespace program_log_detail {
 
-/// "INFO" of later releases, "info" of earlier ones.
+/// Returns the level in lower case. Newer releases log "INFO", older ones "info".
 std::string levelOf(const json::Value& line) { return lowerAscii(line["level"].text("info")); }
 
 bool isShownApart(std::string_view key)
@@ -70,14 +70,15 @@ public:
     const std::string& lastError() const override { return m_lastError; }
 
 private:
-    /// From somebody who has no log yet: the reader of the flags, or the system.
+    /// Treats a non-JSON line as an error. It comes from the flag parser or the system, before logging is set up.
     void takePlain(std::string_view text)
     {
         m_lastError = text;
         m_host.trace().log("error", "", text);
     }
 
-    /// The first time is the start. Later Alertmanagers say nothing of that; all listen only when they have loaded.
+    /// Records config.reloaded for every load after the initial one. Newer Alertmanagers do not log the initial load,
+    /// but all of them listen only after it.
     void takeReload(const std::string& message, const std::string& error)
     {
         if (m_alertmanager && message.starts_with("Listening on"))

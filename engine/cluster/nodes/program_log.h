@@ -1,7 +1,7 @@
 #pragma once
 
-// The log of a real program, line by line, as events of its node. A program tells less than one of HA Lab's nodes does;
-// what it does not tell is concluded where its lines leave no other way, and such an event says so.
+// Converts the log of a real program, line by line, into events of its node. A real program logs less than HA Lab's
+// nodes record. Missing events are inferred if the log allows only one conclusion, and are marked as inferred.
 
 #include "exercise/exercise.h"
 #include "host/host.h"
@@ -17,11 +17,11 @@ public:
     virtual ~ProgramLog() = default;
 
     virtual void take(std::string_view line) = 0;
-    /// Of the lines so far: what the program would exit with. Empty if it had nothing to complain of.
+    /// Returns the last error logged so far, which serves as the exit reason. Empty if there was none.
     virtual const std::string& lastError() const = 0;
 };
 
-/// `trace` of the whole lab: who was notified says more about a notification than its sender.
+/// `trace` is that of the entire lab, because a receiver records more about a notification than its sender logs.
 std::unique_ptr<ProgramLog> makeProgramLog(const NodeSpec& spec, Host& host, Trace& trace);
 
 } // namespace halab::lab

@@ -11,7 +11,7 @@ namespace halab::lab {
 
 namespace program_node_detail {
 
-/// Those of the files that the node is given: "/etc/prometheus".
+/// Returns the directories of the node's files, such as "/etc/prometheus".
 std::vector<std::string> foldersOf(const NodeSpec& spec)
 {
     std::set<std::string> out;
@@ -69,7 +69,7 @@ private:
     void hasEnded()
     {
         m_isOver = true;
-        // Whoever is told may not destroy this before it has returned.
+        // Deferred, because the callback could otherwise destroy this object while it is still in use.
         m_end = m_host.clock().after({}, [this] {
             if (m_done)
                 return std::exchange(m_done, nullptr)();
@@ -81,7 +81,7 @@ private:
     const NodeSpec& m_spec;
     Host& m_host;
     Programs& m_programs;
-    std::string m_disk; ///< whose it uses
+    std::string m_disk; ///< the host whose disk holds the data; empty for the node's own
     std::unique_ptr<ProgramLog> m_log;
     std::unique_ptr<Program> m_program;
     std::function<void()> m_done;

@@ -1,6 +1,6 @@
 #pragma once
 
-// A node of a lab that is the real program.
+// A lab node that runs the real Prometheus or Alertmanager binary.
 
 #include "exercise/exercise.h"
 #include "host/node.h"
@@ -11,8 +11,8 @@
 
 namespace halab::lab {
 
-/// `world` has programs (host/program.h). What the program logs becomes events, as far as it tells of them. Its data
-/// are on the disk of the host `disk`; empty = on its own.
+/// Creates the node and converts its log into events. `world` must support real programs (see host/program.h).
+/// `diskHost` names the host whose disk holds the data; empty means the node's own.
 std::unique_ptr<Node> makeProgramNode(const NodeSpec& spec, Host& host, World& world, std::string disk);
 
 } // namespace halab::lab

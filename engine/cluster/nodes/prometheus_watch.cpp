@@ -12,7 +12,7 @@ namespace halab::lab {
 
 namespace prometheus_watch_detail {
 
-/// How long a change may take until it is seen.
+/// Limits how long a change goes unnoticed.
 constexpr Duration askEvery = std::chrono::milliseconds{300};
 
 /// "http://alertmanager-1:9093/api/v2/alerts" → "alertmanager-1".
@@ -112,7 +112,7 @@ void PrometheusWatch::noteAlerts(Host& host, const json::Value& alerts, Known& k
         const auto state = alerts.at(i)["state"].text();
         const auto before = known.alerts.find(name);
         if (before == known.alerts.end())
-            tellAlert(host, kind::alertPending, labels); // whoever fires was pending, if only for a moment
+            tellAlert(host, kind::alertPending, labels); // every firing alert was pending first, if only briefly
         if (state == "firing" && (before == known.alerts.end() || before->second.state != state))
             tellAlert(host, kind::alertFiring, labels);
         known.alerts.erase(name);
@@ -122,7 +122,7 @@ void PrometheusWatch::noteAlerts(Host& host, const json::Value& alerts, Known& k
         tellAlert(host, gone.state == "firing" ? kind::alertResolved : kind::alertDropped, gone.labels);
 }
 
-/// prometheus_notifications_sent_total counts what failed, too.
+/// prometheus_notifications_sent_total includes failed sends.
 void PrometheusWatch::noteSent(Host& host, const std::string& metrics, Known& known)
 {
     std::map<std::string, Sent> now;

@@ -1,7 +1,7 @@
 #pragma once
 
-// A real Prometheus logs next to nothing of its work, but its API and its metrics tell it: what changes there becomes
-// events of its node. They come a little later than it happened.
+// Polls the API and metrics of real Prometheus servers, which log almost nothing about their work, and records the
+// changes as events of their nodes. The events lag slightly behind.
 
 #include "cluster/nodes/fleet.h"
 #include "cluster/nodes/poller.h"
@@ -21,7 +21,7 @@ public:
     {
     }
 
-    /// To be called all the time.
+    /// Records the changes since the last call. Call it continuously.
     void look();
 
 private:
@@ -32,19 +32,21 @@ private:
         std::string state;
         model::Labels labels;
     };
+    /// The numbers of alerts that a Prometheus has sent to one Alertmanager.
     struct Sent {
         double all = 0, failed = 0;
     };
+    /// The last observed state of one Prometheus.
     struct Known {
-        EventId started = 0; ///< a new start knows nothing
-        std::map<std::string, Time> seen; ///< the newest answer, by path
+        EventId started = 0; ///< a different start resets the state
+        std::map<std::string, Time> seen; ///< identifies the last processed response, by path
         std::map<std::string, Target> targets; ///< by job and instance
         std::map<std::string, Alert> alerts; ///< by their labels as text
-        std::map<std::string, Sent> sent; ///< alerts, by the Alertmanager's URL
+        std::map<std::string, Sent> sent; ///< by Alertmanager URL
     };
 
     void lookAt(const Fleet::Slot& slot);
-    /// An answer that was not looked at before, or null.
+    /// Returns the successful response for `path` if it has not been processed yet, otherwise nullptr.
     const Sample* news(const Fleet::Slot& slot, const std::string& path, Known& known);
     static void noteTargets(Host& host, const json::Value& targets, Known& known);
     static void noteAlerts(Host& host, const json::Value& alerts, Known& known);

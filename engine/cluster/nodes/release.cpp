@@ -8,7 +8,7 @@ namespace release_detail {
 
 constexpr std::string_view flag = "--like=";
 
-/// Of several flags the last one counts, as for the programs.
+/// Returns the value of the last --like flag, which wins as it does in the programs.
 std::string_view likeOf(const NodeSpec& node)
 {
     std::string_view like;

@@ -1,7 +1,7 @@
 #pragma once
 
-// Which release of its program a node of a lab answers as: the one that `like` names, at the node or for the whole lab,
-// else the program's usual one. Whoever judges, describes or exports a node asks here.
+// Determines which release a lab node emulates: the one that `like` selects for the node or the lab, otherwise the
+// default. All code that checks, describes or exports a node uses this.
 
 #include "alertmanager/traits.h"
 #include "exercise/exercise.h"
@@ -14,7 +14,8 @@ namespace halab::lab {
 const prometheus::Traits& prometheusReleaseOf(const NodeSpec& node);
 const alertmanager::Traits& alertmanagerReleaseOf(const NodeSpec& node);
 
-/// "--like=3.5", of a Prometheus or an Alertmanager: clusters of one's own run the newest that was compared.
+/// Returns the flag for a Prometheus or Alertmanager of a user's own cluster, such as "--like=3.5". It selects the
+/// newest release that was compared with the real program.
 std::string workshopLike(NodeKind kind);
 
 } // namespace halab::lab

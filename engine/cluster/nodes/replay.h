@@ -1,7 +1,7 @@
 #pragma once
 
-// A Prometheus while it replays a large write-ahead log: NodeSpec::replay. The logs of a lab are read in no time, so
-// this stands in for the program until then. As in the original, /-/healthy and /metrics answer, and the rest says 503.
+// Simulates a Prometheus that replays a large write-ahead log for NodeSpec::replay. A lab's own log loads instantly, so
+// this node runs first. As upstream, it serves /-/healthy and /metrics, and responds with 503 otherwise.
 
 #include "exercise/exercise.h"
 #include "host/host.h"

@@ -37,7 +37,7 @@ std::vector<ServicePlace> servicesOf(const std::string& alertmanagerYml)
 {
     std::vector<ServicePlace> out;
     const auto config = alertmanager::loadConfig(
-        alertmanagerYml, "alertmanager.yml", alertmanager::newestRelease()); // which knows most
+        alertmanagerYml, "alertmanager.yml", alertmanager::newestRelease()); // supports the most integrations
     if (!config)
         return out;
     for (const auto& receiver : config->receivers) {

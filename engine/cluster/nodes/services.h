@@ -1,6 +1,6 @@
 #pragma once
 
-// Where the messages of an Alertmanager go, by its configuration and the program's defaults.
+// Finds the endpoints that an Alertmanager sends notifications to, from its configuration and the program's defaults.
 
 #include "host/address.h"
 
@@ -14,8 +14,8 @@ struct ServicePlace {
     Endpoint place; ///< "hooks.slack.com", 443
 };
 
-/// Each place once, in the order of the receivers; none of a configuration that cannot be read. An address that stands
-/// in a file of its own is not known.
+/// Returns the distinct endpoints in receiver order, or an empty list if the configuration is invalid. Omits addresses
+/// that are stored in separate files.
 std::vector<ServicePlace> servicesOf(const std::string& alertmanagerYml);
 
 } // namespace halab::lab

@@ -10,7 +10,7 @@ namespace halab::lab {
 
 namespace stage_detail {
 
-constexpr Duration startDistance = std::chrono::milliseconds{2}; ///< members are ranked by the time of their start
+constexpr Duration startDistance = std::chrono::milliseconds{2}; ///< cluster positions follow the order of start times
 
 Exercise exerciseOf(std::vector<NodeSpec> nodes, Site site)
 {

@@ -1,7 +1,7 @@
 #pragma once
 
-// The nodes of a cluster in a simulated world of their own, without a lesson and without anybody who watches. The same
-// nodes give the same run. It lives on the thread that made it.
+// Runs the nodes of a cluster in their own simulated world, without a lesson or a user interface. Runs are
+// deterministic. Use it only on the thread that created it.
 
 #include "base/result.h"
 #include "cluster/nodes/fleet.h"
@@ -24,20 +24,21 @@ public:
     Stage(const Stage&) = delete;
     Stage& operator=(const Stage&) = delete;
 
-    /// Events of one kind, until the stage ends.
+    /// Subscribes to events of one kind for the lifetime of this object.
     void listen(std::string_view kind, Trace::Subscriber listener);
-    /// All nodes that run from the beginning. The error is that of the first one that does not start.
+    /// Starts all nodes that are configured to start. Returns the first error.
     Status start();
     Fleet& fleet() { return m_fleet; }
     World& world() { return *m_world; }
-    /// A fault of faults.h.
+    /// Applies a fault from faults.h.
     Status perform(const LabCommand& command);
 
     Time now() const { return m_world->now(); }
     void pass(Duration span);
-    /// The body of a node's good answer to GET, or with `posted` to POST. Time passes until it has come.
+    /// Sends GET, or POST if `body` is not empty, and advances time until the response arrives. Returns its body, or an
+    /// error unless the status is 200.
     Result<std::string> ask(const std::string& node, const std::string& path, const std::string& posted = {});
-    /// No time passes, and nobody looks at the answer.
+    /// Sends a request without advancing time, and ignores the response.
     void post(const std::string& node, const std::string& path, const std::string& posted);
 
 private:

@@ -50,7 +50,7 @@ void bindFlags(Flags& flags, StoreOptions& options)
     flags.prometheusDuration("retention", options.retention, "How long samples are kept.");
 }
 
-/// Within it is a Prometheus that has nothing to scrape.
+/// The store is a Prometheus without scrape jobs.
 std::unique_ptr<Node> makeStore(Host& host, const StoreOptions& options)
 {
     prometheus::Options out(prometheus::newestComparedRelease());
@@ -59,11 +59,11 @@ std::unique_ptr<Node> makeStore(Host& host, const StoreOptions& options)
     out.enableRemoteWriteReceiver = true;
     out.storage.retentionTime = options.retention;
     out.replicas = store_detail::replicasOf(options);
-    out.replicas.file = "replicas.json"; // Mimir keeps it in a store of its own, which outlives it
+    out.replicas.file = "replicas.json"; // Mimir also persists the election across restarts, in a key-value store
     out.configFile = store_detail::configFile;
     const bool takesAnyOrder = out.replicas.mode == prometheus::ReplicaOptions::Mode::Dedup;
     const auto window = formatDuration(takesAnyOrder ? options.retention : Duration::zero());
-    // A disk that does not take it says so when the store reads it.
+    // If the write fails, the store reports the error when it loads the file.
     static_cast<void>(
         host.disk().replace(out.configFile, "storage: {tsdb: {out_of_order_time_window: " + window + "}}\n"));
     return prometheus::makeServer(host, std::move(out));

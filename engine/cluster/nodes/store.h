@@ -1,8 +1,8 @@
 #pragma once
 
-// The common store of several Prometheus servers: takes what they send by remote write, and is asked like a Prometheus.
-// What replicas send twice it treats in one of three ways: it takes the samples of one of them (Mimir, Cortex), joins
-// their series when they are read (Thanos), or lets all write one series and thins that out (VictoriaMetrics).
+// A central store that receives remote write from several Prometheus servers and serves queries like a Prometheus. It
+// deduplicates replicas in one of three ways: it accepts one elected replica (Mimir, Cortex), merges their series at
+// query time (Thanos), or lets all write one series and downsamples it (VictoriaMetrics).
 
 #include "base/flags.h"
 #include "host/host.h"
@@ -16,10 +16,11 @@ namespace halab::lab {
 
 struct StoreOptions {
     std::string listenAddress = ":9090";
-    std::string replicas = "elect"; ///< or merge, dedup, keep
-    std::string counters = "corrected"; ///< or raw
-    std::string replicaLabel; ///< empty: __replica__ where one is elected, else replica
-    prometheus::ReplicaOptions ofMode; ///< what needs no translation
+    std::string replicas = "elect"; ///< "elect", "merge", "dedup" or "keep"
+    /// "corrected" hides a counter's drop when merging switches replicas; "raw" does not
+    std::string counters = "corrected";
+    std::string replicaLabel; ///< if empty, "__replica__" in elect mode and "replica" otherwise
+    prometheus::ReplicaOptions ofMode; ///< mode-specific settings that flags set directly
     Duration retention = std::chrono::hours{6};
 };
 

@@ -14,7 +14,7 @@ namespace halab::lab {
 
 namespace target_detail {
 
-constexpr std::size_t waitingMax = 1000; ///< answers held back at once; further ones are given at once
+constexpr std::size_t waitingMax = 1000; ///< further responses are sent without delay
 constexpr long long requestsPerSecondMax = 1'000'000;
 
 class TargetNode final : public Node {
@@ -52,7 +52,7 @@ public:
 private:
     void take(const http::Request& request, const http::Responder& responder)
     {
-        if (request.path == "/-/healthy") // its host asks whether it runs, not how it feels
+        if (request.path == "/-/healthy") // the lab's liveness check ignores the simulated delay and status
             return responder.send({.status = 200, .headers = {{"Content-Type", "text/plain"}}, .body = "OK"});
         const auto status = static_cast<int>(m_options.answerStatus);
         m_metrics
@@ -62,7 +62,7 @@ private:
         if (const auto rate = static_cast<double>(m_options.requestsPerSecond); rate > 0)
             m_metrics.counter("app_requests_total", "Requests of the app's users, who come at a steady rate.")
                 .set(std::floor(rate * seconds(m_host.clock().elapsed() - m_startedAt)));
-        // Further series are lines of the plain text format.
+        // Extra series are appended as text lines, so they force the plain text format.
         const auto format = exposition::negotiate(m_options.series.empty() ? request.headers.value("Accept") : "");
         http::Response answer{.status = status,
             .headers = {{"Content-Type", std::string(format.contentType)}},
@@ -73,7 +73,7 @@ private:
             return responder.send(answer);
         const auto id = m_nextWaiting++;
         m_waiting[id] = m_host.clock().after(m_options.answerDelay, [this, id, responder, answer] {
-            const auto timer = std::move(m_waiting[id]); // lives until the answer is given
+            const auto timer = std::move(m_waiting[id]); // keeps the timer alive until this callback returns
             m_waiting.erase(id);
             responder.send(answer);
         });
@@ -85,7 +85,7 @@ private:
     std::unique_ptr<http::Server> m_server;
     Duration m_startedAt{};
     Timer m_stopTimer;
-    std::map<std::uint64_t, Timer> m_waiting; ///< answers that are held back
+    std::map<std::uint64_t, Timer> m_waiting;
     std::uint64_t m_nextWaiting = 1;
 };
 

@@ -1,7 +1,7 @@
 #pragma once
 
-// What a Prometheus scrapes where the real program cannot run: it answers each path with a few metrics of its own, so
-// that `up` is 1 as long as it runs.
+// A scrape target that stands in for an application that cannot run in a lab. It serves a few metrics at every path, so
+// that `up` is 1 while it runs.
 
 #include "base/flags.h"
 #include "host/host.h"
@@ -15,10 +15,10 @@ namespace halab::lab {
 
 struct TargetOptions {
     std::string listenAddress = ":8080";
-    Duration answerDelay{}; ///< one that is slow
-    long long answerStatus = 200; ///< one that is ill
-    std::vector<std::string> series; ///< that it has besides its own, each with the value 1: app_ok{zone="a"}
-    long long requestsPerSecond = 0; ///< by which app_requests_total grows; 0 = there is no such counter
+    Duration answerDelay{}; ///< simulates a slow target
+    long long answerStatus = 200; ///< an error status simulates a failing target
+    std::vector<std::string> series; ///< each is exposed with the value 1, such as app_ok{zone="a"}
+    long long requestsPerSecond = 0; ///< the rate of app_requests_total; 0 omits the counter
 };
 
 void bindFlags(Flags& flags, TargetOptions& options);

@@ -7,7 +7,7 @@ namespace halab::lab {
 
 namespace wires_detail {
 
-/// The state of a link in one word, by which exercises ask for the event.
+/// Returns the value of the event's `state` field, which exercises match on.
 std::string stateOf(const LinkFaults& faults) { return faults.cut ? "cut" : faults.isHealthy() ? "healthy" : "bad"; }
 
 } // namespace wires_detail

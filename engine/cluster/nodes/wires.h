@@ -1,6 +1,6 @@
 #pragma once
 
-// The links between the nodes of a lab, and what is done to them; each change is an event with who asked.
+// Applies faults to the links between the nodes of a lab, and records each change as an event with its actor.
 
 #include "exercise/lab_command.h"
 #include "host/world.h"
@@ -20,15 +20,16 @@ public:
     {
     }
 
-    /// What goes from one node to another. Errors: NotFound for an unknown name, InvalidInput for a node and itself.
+    /// Sets the faults of one direction of a link. Fails with NotFound for an unknown node, and with InvalidInput if
+    /// both are the same.
     Status set(const std::string& from, const std::string& to, const LinkFaults& faults, Actor by);
     Status setBoth(const std::string& one, const std::string& other, const LinkFaults& faults, Actor by);
-    /// Drops this port, or without one all UDP, both ways and on top of what the link has already.
+    /// Blocks `port`, or all UDP if it is std::nullopt, in both directions. Keeps the link's other faults.
     Status block(const std::string& one, const std::string& other, std::optional<std::uint16_t> port, Actor by);
 
-    /// As it may be shown: what the lab did in secret looks healthy until somebody else does something to the link.
+    /// Returns the faults that the student may see. A link that the lab's setup broke appears healthy until another
+    /// actor changes it.
     LinkFaults shown(const std::string& from, const std::string& to) const;
-    /// There are no secrets any more.
     void reveal() { m_secret.clear(); }
 
 private:
@@ -37,9 +38,9 @@ private:
     std::set<std::pair<std::string, std::string>> m_secret;
 };
 
-/// "UDP, port 9094"; empty where nothing is blocked.
+/// Returns a text such as "UDP, port 9094", or an empty string if nothing is blocked.
 std::string blockedIn(const LinkFaults& faults);
-/// Of the event link.changed.
+/// Returns the fields of a link.changed event.
 Fields linkFields(const std::string& from, const std::string& to, const LinkFaults& faults, Actor by);
 
 } // namespace halab::lab

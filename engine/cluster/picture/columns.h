@@ -1,6 +1,6 @@
 #pragma once
 
-// Nodes stand in columns from left to right, as alerts go.
+// Assigns nodes to the columns of the topology diagram, from left to right in the direction of alert flow.
 
 #include "exercise/cluster_view.h"
 
@@ -21,7 +21,7 @@ constexpr std::size_t columnOf(NodeKind kind)
         return 1;
     case NodeKind::Balancer:
         return 2;
-    case NodeKind::Store: // the Prometheus servers send to both
+    case NodeKind::Store: // Prometheus sends to both stores and Alertmanagers
     case NodeKind::Alertmanager:
         return 3;
     case NodeKind::Kubernetes:
@@ -31,7 +31,8 @@ constexpr std::size_t columnOf(NodeKind kind)
     return 4;
 }
 
-/// What is scraped and never notified is an app, whatever program plays it. It stands with the targets.
+/// Returns true for a receiver that is scraped but never notified. It acts as an application and is drawn with the
+/// targets.
 bool isApp(const Snapshot& snapshot, const NodeView& node);
 
 } // namespace halab::lab

@@ -1,4 +1,4 @@
-// Frames and the cards of jobs. Lines are in line_figures.cpp.
+// Draws frames and job cards. line_figures.cpp draws the links.
 
 #include "cluster/picture/figures.h"
 
@@ -12,12 +12,13 @@ namespace halab::lab::picture {
 
 namespace {
 
-// In letters.
+// All in em.
 constexpr double zoneLetters = 1, machineLetters = 0.86, jobLetters = 1.05, countLetters = 0.92;
 constexpr double jobPad = 0.8, jobLine = 1.35, signRoom = 1.1;
 
 double lettersOf(const Frame& frame, double em) { return (frame.isZone ? zoneLetters : machineLetters) * em; }
 
+/// The arrangement of the target dots on a job card.
 struct DotGrid {
     explicit DotGrid(std::size_t count)
         : perRow(std::clamp(std::size_t(std::sqrt(double(count) * 3)), std::size_t{7}, std::size_t{25}))
@@ -27,10 +28,10 @@ struct DotGrid {
     }
 
     std::size_t perRow, rows;
-    double pitch; ///< in letters
+    double pitch; ///< the distance between dots, in em
 };
 
-/// One dot needs no count.
+/// Returns the height above the dots, in em. A job with one dot has no count line.
 double jobHead(const Job& job) { return jobPad * 0.7 + jobLine * (job.dots.size() > 1 ? 2 : 1) + 0.15; }
 
 } // namespace
@@ -145,7 +146,7 @@ void addJob(const Scene& scene, const NodeView& card, const std::string& selecte
         out.push_back(textFigure(line, card.stateText, countLetters * em, Tone::Muted));
     for (std::size_t i = 0; i < job.dots.size(); ++i) {
         const auto cell = dotBox(scene, card.name, i), dot = cell.grown(-cell.width * 0.14);
-        if (job.dots[i].isRunning) // a ring differs not by its colour alone
+        if (job.dots[i].isRunning) // stopped targets are rings, so that they differ by more than colour
             out.push_back({.box = dot, .fill = Tone::Ok, .radius = dot.width / 2});
         else
             out.push_back({.box = dot.grown(-0.7),

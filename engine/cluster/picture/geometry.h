@@ -1,6 +1,6 @@
 #pragma once
 
-// Places in a picture, in pixels; y grows downwards.
+// Geometry types for the topology diagram. Units are pixels, and y grows downwards.
 
 #include <vector>
 
@@ -27,14 +27,14 @@ struct Box {
     }
 };
 
-/// Straight pieces from point to point. A curve has many short ones.
+/// Points joined by straight segments. A curve is approximated by many short ones.
 using Way = std::vector<Point>;
 
-/// After this share of its length. The way must not be empty.
+/// Returns the point at `fraction` of the path's length. The path must not be empty.
 Point pointOn(const Way& way, double share);
 double distanceTo(const Way& way, const Point& point);
 Box boundsOf(const Way& way);
-/// Goes on from its last point, along a Bézier curve.
+/// Extends the path from its last point with a cubic Bézier curve.
 void curveTo(Way& way, const Point& first, const Point& second, const Point& end);
 
 } // namespace halab::lab::picture

@@ -10,25 +10,25 @@ namespace halab::lab::picture {
 namespace {
 
 constexpr double sideEdge = 14, topEdge = 12, circleGap = 4;
-/// Nodes that are further apart are harder to see at one glance.
+/// Nodes that are further apart than this are hard to take in at a glance.
 constexpr double gapMax = 260, rowGapMax = 110, frameGapMax = 36;
-/// The share of the free width before each column: alerts fan out, notifications come together.
+/// The share of the spare width that goes before each column. Alerts fan out and need the most; notifications converge.
 constexpr std::array<double, columnCount> gapShares{0, 1.2, 1.0, 1.6, 1.0};
-// In letters.
+// All in em.
 constexpr double machinePad = 0.55, zonePad = 0.65, titleHigh = 1.3, frameGap = 0.6, emptyHigh = 1.6;
 constexpr double machineHead = 2, zoneHead = 2;
 
-/// A card, or a frame with what stands in it.
+/// A card, or a frame with its contents if `card` is nullptr.
 struct Block {
     const NodeView* card = nullptr;
     std::size_t frame = 0;
-    std::size_t first = columnCount, last = 0; ///< columns
-    double height = 0, gap = 0; ///< the latter to the next one above or below
-    double y = 0; ///< within the frame around it
+    std::size_t first = columnCount, last = 0;
+    double height = 0, gap = 0; ///< `gap` is the distance to the block above or below
+    double y = 0; ///< relative to the enclosing frame
     std::vector<Block> inside = {};
 };
 
-/// Lets each block fall to the top, as far as its columns are free. Returns the height of all.
+/// Places each block as high as the earlier blocks in its columns allow. Returns the total height.
 double stack(const std::vector<Block*>& blocks, double moreGap)
 {
     std::array<const Block*, columnCount> lowest{};
@@ -43,10 +43,10 @@ double stack(const std::vector<Block*>& blocks, double moreGap)
     return height;
 }
 
-/// Blocks that share columns, also by way of others; in each group the wide ones first, and stores last.
+/// Groups blocks that share columns, directly or transitively. Within a group, wide blocks come first and stores last.
 std::vector<std::vector<Block*>> groupsOf(std::vector<Block>& blocks)
 {
-    std::array<std::size_t, columnCount> begin{}; // of the group that a column is in
+    std::array<std::size_t, columnCount> begin{}; // the first column of each column's group
     for (std::size_t column = 1; column < columnCount; ++column) {
         const auto bridges = [&](const Block& block) { return block.first < column && column <= block.last; };
         begin[column] = std::ranges::any_of(blocks, bridges) ? begin[column - 1] : column;
@@ -69,7 +69,7 @@ double leastHeight(std::vector<Block>& blocks)
     return height;
 }
 
-/// Each group in the middle of `height`.
+/// Centres each group of blocks within `height`. With `widensGaps`, spare height first widens the gaps.
 void spread(std::vector<Block>& blocks, double height, bool widensGaps)
 {
     constexpr int halvings = 12;
@@ -161,7 +161,8 @@ private:
         }
     }
 
-    /// A frame that has all its blocks, and at least the columns of `like`. An empty one stands with the servers.
+    /// Computes the size of a frame once it has all its children. It covers at least the columns of `minimumSpan`. An
+    /// empty frame goes into a server column.
     Block closed(Block frame, const Block& like)
     {
         const double em = m_measures.em;
@@ -180,7 +181,7 @@ private:
         return frame;
     }
 
-    /// Returns the width of all.
+    /// Sets the minimum gap after each column, and returns the total width.
     double measureGaps()
     {
         for (std::size_t column = 0; column < columnCount; ++column)
@@ -239,7 +240,7 @@ private:
     const Measures& m_measures;
     std::vector<Block> m_blocks;
     std::array<double, columnCount> m_widths = {};
-    std::vector<std::size_t> m_used; ///< columns
+    std::vector<std::size_t> m_used; ///< indices of the non-empty columns
     Layout m_out;
 };
 

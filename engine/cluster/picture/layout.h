@@ -1,7 +1,7 @@
 #pragma once
 
-// Where everything stands. Cards and the titles of frames lie within columns, and lines bend only in the gaps between
-// the columns: so nothing can cover anything else. What has no room makes the picture larger.
+// Computes the positions in a topology diagram. Cards and frame titles lie within columns, and links bend only in the
+// gaps between them, so nothing overlaps. The diagram grows if the content does not fit.
 
 #include "cluster/picture/columns.h"
 #include "cluster/picture/geometry.h"
@@ -11,53 +11,57 @@
 
 namespace halab::lab::picture {
 
-/// What the caller knows, because it has the fonts.
+/// The sizes that the layout needs. The caller supplies them, because it knows the fonts.
 struct Measures {
     struct Card {
-        Size size; ///< at least: it gets the width of its column
-        double rim = 0; ///< the side of a shape at its top, at which links end; 0 = they end at its edge
+        Size size; ///< the minimum size; the card is widened to its column
+        /// The side length of a shape at the top of the card to which links attach. If 0, they attach to the card's
+        /// edge.
+        double rim = 0;
     };
 
-    double em = 13; ///< the height of ordinary letters
+    double em = 13; ///< the base font size in pixels
     std::map<std::string, Card> cards = {};
-    std::vector<double> titles = {}; ///< their widths, for each frame of the plan
-    double gap = 0, rowGap = 0, gossipGap = 0; ///< at least: between columns, cards, and Alertmanagers
+    std::vector<double> titles = {}; ///< one for each frame of the plan
+    double gap = 0, rowGap = 0, gossipGap = 0; ///< minimum distances between columns, cards and Alertmanager cards
 };
 
 struct Place {
+    /// The card's bounds, and the box to which its links attach.
     Box card, rim;
     std::size_t column = 0;
 };
 
 struct FramePlace {
     Box box, title;
-    std::size_t column = 0; ///< of its title
+    std::size_t column = 0; ///< the column that contains the title
 };
 
 struct Column {
-    double left = 0, right = 0; ///< the same where it is empty
+    double left = 0, right = 0; ///< equal if the column is empty
     double gapAfter = 0;
 };
 
-/// The line of a bundle.
+/// The lines of a link bundle: a shared trunk with a stub to each card.
 struct Bus {
-    std::map<std::string, Way> sources, ends; ///< from each card to the trunk; gossip has sources alone
+    /// by card name, from the card to the trunk; gossip has only source stubs
+    std::map<std::string, Way> sources, ends;
     std::vector<Way> trunk;
-    Way middle; ///< where it passes other columns: that part, from the sources to the ends
+    Way middle; ///< the part of the trunk that crosses other columns, from sources to targets; may be empty
 };
 
 struct Layout {
-    Size size; ///< at least the room
-    Size least; ///< of a room in which it fits
-    double inset = 0; ///< how far frames reach out of a column
+    Size size; ///< at least the available size
+    Size least;
+    double inset = 0; ///< how far frames extend beyond a column
     std::array<Column, columnCount> columns = {};
-    std::map<std::string, Place> places = {}; ///< by the card
-    std::vector<FramePlace> frames = {}; ///< as in the plan
-    std::vector<Bus> buses = {}; ///< for its bundles
+    std::map<std::string, Place> places = {}; ///< by card name
+    std::vector<FramePlace> frames = {}; ///< parallel to DiagramPlan::frames
+    std::vector<Bus> buses = {}; ///< parallel to DiagramPlan::bundles
 };
 
 Layout layOut(const Plan& plan, const Measures& measures, const Size& room);
-/// Layout::least alone.
+/// Computes only DiagramLayout::minimumSize.
 Size leastSize(const Plan& plan, const Measures& measures);
 
 } // namespace halab::lab::picture

@@ -1,4 +1,4 @@
-// Which links are drawn, and how.
+// Decides which links of the topology diagram are drawn, and creates their figures.
 
 #include "cluster/picture/figures.h"
 #include "cluster/picture/ways.h"
@@ -22,7 +22,7 @@ bool isSelected(const LinkView& link, const Focus& focus)
         touches(link, focus.link->to);
 }
 
-/// The card whose own links are shown; empty = none.
+/// Returns the hovered or else the selected card, whose links are emphasized. Empty if there is none.
 const std::string& lookedAt(const Focus& focus) { return focus.pointed.empty() ? focus.selected : focus.pointed; }
 
 void breakLine(Figure& line, bool isCut)
@@ -32,7 +32,6 @@ void breakLine(Figure& line, bool isCut)
     line.stroke = isCut ? Figure::Stroke::Dotted : line.stroke;
 }
 
-/// With a tip where it leads to, if it `points`.
 void addWithTip(Figure line, bool points, Figures& out)
 {
     constexpr double length = 7, half = 3.2;
@@ -57,7 +56,7 @@ void addBus(const Scene& scene, std::size_t place, const Focus& focus, Figures& 
     const auto& plan = scene.plan;
     const auto& bundle = plan.bundles[place];
     const auto& bus = scene.layout.buses[place];
-    std::set<std::string> busy, joined; // cards with such a link
+    std::set<std::string> busy, joined; // cards with an active link, and with an uncut link
     for (const auto& link : plan.links) {
         if (plan.bundleOf(link) != &bundle || link.cut)
             continue;
@@ -131,8 +130,8 @@ Shown howShown(const Plan& plan, const LinkView& link, const Focus& focus)
     if (link.layer != LinkLayer::Scrape || target->kind == NodeKind::Target || focus.counting.contains(link.to))
         return Shown::Alone;
     if (link.cut && plan.bundleOf({.from = link.from, .to = link.to, .layer = LinkLayer::Alert}))
-        return Shown::Not; // the line of their alerts tells of it
-    // Among many lines, those of the servers' scrapes would hide the others of the same node.
+        return Shown::Not; // their alert link already shows the cut
+    // In a large diagram, scrapes between servers would hide the node's other links.
     return isNews || (!isLarge && (touches(link, lookedAt(focus)) || !isAlive(*target))) ? Shown::Alone : Shown::Not;
 }
 
@@ -157,11 +156,11 @@ void addLine(const Scene& scene, const LinkView& link, const Focus& focus, Figur
         return;
     const auto &source = *plan.cardOf(link.from), &target = *plan.cardOf(link.to);
     const bool isGossip = link.layer == LinkLayer::Gossip, isLarge = !plan.bundles.empty();
-    // Old recordings and clusters that are only watched have the numbers of members alone.
+    // Old recordings and observed clusters provide only member counts.
     const bool areAlone = isGossip && source.members < 2 && target.members < 2;
     if (!link.cut && (link.areStrangers || areAlone))
         return;
-    if (isGossip && link.to < link.from) // the dashes of both directions fall on each other
+    if (isGossip && link.to < link.from) // aligns the dashes of both directions
         std::ranges::reverse(way);
     const bool works = isAlive(source) && isAlive(target) && !link.cut, isActive = isBusy(plan, link);
     auto line = lineFigure(link.layer, std::move(way), isActive);

@@ -23,7 +23,8 @@ bool isApp(const Snapshot& snapshot, const NodeView& node)
     return node.kind == NodeKind::Receiver && leadsHere(LinkLayer::Scrape) && !leadsHere(LinkLayer::Notification);
 }
 
-/// A number for each Alertmanager: the same for those that find each other by their flags, also by way of others.
+/// Returns a group number for each node. Alertmanagers that their peer flags connect, directly or transitively, get the
+/// same number.
 static std::map<std::string, std::size_t> peerGroupsOf(const Exercise& exercise)
 {
     const auto gossips = [](const NodeSpec& node) {
@@ -81,14 +82,14 @@ namespace picture {
 
 namespace {
 
-/// The steps of an exercise name its targets: up to so many keep a place of their own.
+/// Up to this many targets get their own cards, because the steps of an exercise refer to them by name.
 constexpr std::size_t targetsApartMax = 5;
-/// More machines that run nothing but targets get no frames.
+/// If more machines than this run only targets, those machines get no frames.
 constexpr std::size_t targetMachinesMax = 6;
-/// More links between two columns are a bundle, and so are those of more cards on one side.
+/// Links between two columns are bundled if they exceed one of these limits: links, cards on one side, or gossip peers.
 constexpr std::size_t linksApartMax = 8, endsApartMax = 4, peersApartMax = 3;
 
-/// The machines that have a frame.
+/// Adds the frames of zones and machines, and returns the machines that have one.
 std::set<std::string> addFrames(const Snapshot& snapshot, const std::vector<NodeView>& nodes, Plan& plan)
 {
     std::set<std::string> ofTargets, framed;
@@ -111,7 +112,7 @@ std::set<std::string> addFrames(const Snapshot& snapshot, const std::vector<Node
     return framed;
 }
 
-/// The card of `members`, which are of one job and place.
+/// Turns the first member's card into a job card for all `members`, which share a job, machine and zone.
 void addJob(const std::string& name, Job job, const std::vector<const NodeView*>& members, bool areMany, Plan& plan)
 {
     auto& card = plan.nodes[plan.places.at(members.front()->name)];
@@ -194,10 +195,10 @@ void addLinks(const Snapshot& snapshot, Plan& plan)
     }
 }
 
-/// Who leads to a card, by that card.
+/// Maps each card to the cards that link to it.
 using Sources = std::map<std::string, std::set<std::string>>;
 
-/// The parts that have no source in common.
+/// Splits the links into components that have no source in common.
 std::vector<Bundle> connectedParts(LinkLayer layer, const Sources& sources)
 {
     std::vector<Bundle> parts;
@@ -222,7 +223,8 @@ bool isCrowded(const Bundle& bundle)
                                              : from * to > linksApartMax || std::max(from, to) > endsApartMax;
 }
 
-/// Where most links of a part are there, the others are missing. Not so with scrapes: servers may share out the jobs.
+/// Bundles a component. If most of its possible links exist, the rest are shown as missing. Scrapes are exempt, because
+/// servers may divide the jobs among them.
 void addBundles(const Bundle& part, const Sources& sources, Plan& plan)
 {
     if (!isCrowded(part))

@@ -1,6 +1,6 @@
 #pragma once
 
-// What the picture of a cluster has, before anything has a place: cards, frames, and links that are drawn as one.
+// The content of a topology diagram before layout: cards, frames, and bundles of links that are drawn as one line.
 
 #include "exercise/cluster_view.h"
 
@@ -15,12 +15,13 @@ struct Snapshot;
 
 struct Exercise;
 
-/// The nodes of a lab as its files describe them, and as if all of them ran.
+/// Returns a snapshot of the nodes as the lab's files describe them, with all of them running.
 Snapshot stillSnapshot(const Exercise& exercise);
 
 namespace picture {
 
-/// The targets of one job in one place. A stand-in has a dot for each address at which it is scraped.
+/// A card for the targets of one scrape job on one machine or in one zone. A stand-in has a dot for each address at
+/// which it is scraped.
 struct Job {
     struct Dot {
         std::string node;
@@ -30,23 +31,24 @@ struct Job {
     };
 
     std::string title;
-    std::string zone; ///< where it stands, if not on a machine
+    std::string zone; ///< the enclosing zone, if the card is not inside a machine's frame
     std::vector<Dot> dots = {};
 
     bool operator==(const Job&) const = default;
 };
 
-/// A machine or a zone.
+/// The frame around the cards of a machine or a zone.
 struct Frame {
     std::string name;
     bool isZone = false;
-    std::string zone = {}; ///< of a machine
+    std::string zone = {}; ///< the zone that contains this machine
     bool isOff = false, isCutOff = false, isCordoned = false;
 
     bool operator==(const Frame&) const = default;
 };
 
-/// Links from each of some cards to each of others, but for Plan::missing. Both sides of gossip are the same.
+/// The links from every card in `from` to every card in `to`, except DiagramPlan::missingLinks. For gossip, both sets
+/// are equal.
 struct Bundle {
     LinkLayer layer = LinkLayer::Alert;
     std::set<std::string> from = {}, to = {};
@@ -55,22 +57,23 @@ struct Bundle {
 };
 
 struct Plan {
-    /// One for each card. That of a job has the name of its node, or if it has several, a name that no node can have.
+    /// One entry per card. A job card has the name of its node or, if it has several, a name that no node can have.
     std::vector<NodeView> nodes;
-    std::vector<LinkView> links; ///< between cards: cut where all that it stands for are, bad where some are
-    std::map<std::string, Job> jobs; ///< by the card
+    /// Links between cards. A merged link is cut if all its links are cut, and degraded if only some are.
+    std::vector<LinkView> links;
+    std::map<std::string, Job> jobs; ///< by card name
     std::vector<Frame> frames; ///< zones first
     std::vector<Bundle> bundles;
-    std::vector<LinkView> missing; ///< that a bundle lacks
-    std::map<std::string, std::size_t> places; ///< in `nodes`, by the name of a card or of a node on it
+    std::vector<LinkView> missing; ///< links that a bundle suggests but that do not exist
+    std::map<std::string, std::size_t> places; ///< index into `nodes`, by the name of a card or of a node on it
 
-    /// Null where there is none.
+    /// Returns the card that shows the node. Like the next two functions, returns nullptr if there is no match.
     const NodeView* cardOf(const std::string& node) const;
     const Job* jobOf(const std::string& card) const;
     const Bundle* bundleOf(const LinkView& link) const;
-    /// The machine or zone that is cut off with this card in it.
+    /// Returns the cut-off machine or zone that contains the card, or nullptr.
     const Frame* islandOf(const std::string& card) const;
-    /// It can have the same layout.
+    /// Returns true if the plans differ only in state, so that a layout can be reused.
     bool hasShapeOf(const Plan& other) const;
 };
 

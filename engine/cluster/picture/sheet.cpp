@@ -16,7 +16,7 @@ constexpr std::size_t roleBytesMax = 48, faultNotesMax = 12;
 
 bool isLaterByte(char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80; }
 
-/// A little more than DejaVu Sans needs, the widest of the usual fonts.
+/// Estimates slightly more than the width in DejaVu Sans, the widest common font.
 double estimatedWidth(const std::string& text, double letters, bool isBold)
 {
     const auto isOneOf = [](std::string_view these, char c) { return these.find(c) != std::string_view::npos; };
@@ -34,7 +34,7 @@ double estimatedWidth(const std::string& text, double letters, bool isBold)
     return width * letters * (isBold ? 1.12 : 1);
 }
 
-/// What stands below a node's name.
+/// Returns the text lines below a node's name.
 std::vector<std::string> linesOf(const NodeView& node)
 {
     auto role = visibleLine(node.plays.empty() || node.state != NodeState::Running ? node.stateText : node.plays);
@@ -88,7 +88,7 @@ void addCard(const Scene& scene, const NodeView& node, Figures& out)
     }
 }
 
-/// At the bottom of the sheet, which grows by it.
+/// Adds a text at the bottom of the sheet and widens the sheet if needed. The caller increases the height.
 void addNote(const std::string& text, double x, Tone ink, Sheet& sheet)
 {
     const Box box{x, sheet.size.height, estimatedWidth(text, smallLetters, false), sheetLine};
@@ -144,7 +144,7 @@ Sheet sheetOf(const Snapshot& snapshot, const std::string& title)
 {
     Scene scene{.plan = planOf(snapshot), .layout = {}, .em = sheetEm};
     for (const auto& [card, job] : scene.plan.jobs)
-        if (isZero(snapshot.now)) // of files alone: nobody knows what runs
+        if (isZero(snapshot.now)) // a snapshot from files does not know what is running
             scene.plan.nodes[scene.plan.places.at(card)].stateText =
                 Words::tr("%n target|%n targets", nullptr, int(job.dots.size()));
     scene.layout = layOut(scene.plan, measuresOf(scene.plan), {});

@@ -1,7 +1,7 @@
 #pragma once
 
-// The picture for a runbook or a slide: all of it, with a title and a legend. It needs no fonts: the widths of texts
-// are estimated, with room for wide ones.
+// Builds a complete diagram with title and legend, for a runbook or a slide. It needs no fonts, because text widths are
+// estimated generously.
 
 #include "cluster/picture/figures.h"
 #include "exercise/snapshot.h"

@@ -11,14 +11,14 @@ namespace picture {
 
 namespace {
 
-/// In the order of Tone: the window's colours, light and dark.
+/// The window's light and dark colours, indexed by DiagramColor.
 constexpr std::array<std::array<const char*, 2>, 12> svgColors{
     {{"none", "none"}, {"#F8FAFC", "#14181D"}, {"#FFFFFF", "#1B2026"}, {"#1B2430", "#E7ECF2"}, {"#5B6776", "#A3AFBC"},
         {"#064171", "#5AAEFF"}, {"#047D4C", "#21D993"}, {"#906C05", "#F0AF0D"}, {"#696F7C", "#838B92"},
         {"#762409", "#EB683F"}, {"#064171", "#0E86F8"}, {"#AA35BF", "#E7B5F1"}}};
 static_assert(svgColors.size() == std::size_t(Tone::Notification) + 1);
 
-/// With up to two digits after a point, whatever the locale. Nothing in a picture is negative.
+/// Formats a number with up to two decimals, independent of the locale. Diagrams have no negative values.
 std::string svgNumber(double value)
 {
     const auto hundredths = std::llround(std::max(value, 0.0) * 100);
@@ -38,7 +38,7 @@ std::string elementOf(const Figure& figure, bool isDark)
     const auto color = [&](Tone tone) { return std::string(svgColors[std::size_t(tone)][isDark ? 1 : 0]); };
     const auto& box = figure.box;
     if (figure.kind == Figure::Kind::Text) {
-        constexpr double baseline = 0.35; // below the middle, in letters
+        constexpr double baseline = 0.35; // below the centre, as a fraction of the font size
         return "<text" + attribute("x", box.x) + attribute("y", box.middle().y + baseline * figure.width) +
             attribute("font-size", figure.width) + (figure.isBold ? attribute("font-weight", 600) : "") +
             attribute("fill", color(figure.ink)) + ">" + escapeXml(figure.text) + "</text>\n";

@@ -1,12 +1,12 @@
 #pragma once
 
-// A picture as SVG. Names stay text, and the same picture gives the same bytes.
+// Renders a topology diagram as SVG. Names remain text elements, and the output is deterministic.
 
 #include "cluster/picture/sheet.h"
 
 namespace halab::lab {
 
-/// Of the nodes as the lab's files describe them, in light colours and without a title.
+/// Renders the nodes as the lab's files describe them, in light colours and without a title.
 std::string pictureSvg(const Exercise& exercise);
 
 namespace picture {

@@ -8,12 +8,12 @@ namespace halab::lab::picture {
 
 namespace {
 
-constexpr double air = 6; ///< between a line and a card that it passes
-constexpr double apart = 8; ///< between the lines of two layers that join the same nodes
-constexpr double laneStep = 10; ///< between two trunks
+constexpr double air = 6; ///< the distance between a link and a card that it passes
+constexpr double apart = 8; ///< separates links of different layers between the same nodes
+constexpr double laneStep = 10;
 constexpr double besideLanes = 18;
 
-/// What a line that passes a column has to keep off.
+/// Returns the cards and frame titles that a link through the column must avoid.
 std::vector<Box> boxesIn(const Layout& layout, std::size_t column)
 {
     std::vector<Box> boxes;
@@ -26,7 +26,7 @@ std::vector<Box> boxesIn(const Layout& layout, std::size_t column)
     return boxes;
 }
 
-/// The height nearest to `wanted` at which the column is free. Above all cards it always is.
+/// Returns the y nearest to `preferredY` at which a link can cross the column. There is always one above all cards.
 double freeLane(const Layout& layout, std::size_t column, double wanted)
 {
     const auto boxes = boxesIn(layout, column);
@@ -44,7 +44,7 @@ double freeLane(const Layout& layout, std::size_t column, double wanted)
     return best;
 }
 
-/// On to `end`, and level at both ends.
+/// Extends the path to `end` with a curve that is horizontal at both ends.
 void bendTo(Way& way, const Point& end)
 {
     const Point start = way.back();
@@ -52,7 +52,8 @@ void bendTo(Way& way, const Point& end)
     curveTo(way, {middle, start.y}, {middle, end.y}, end);
 }
 
-/// From the rim to the edge of the card. A line that bends before that crosses the name below a shape.
+/// Returns the horizontal segment from the card's anchor to its edge. A link that bent earlier would cross the name
+/// below the shape.
 Way leaving(const Place& place, bool isRight, double side)
 {
     const double most = std::max(0.0, place.rim.height / 2 - 2);
@@ -60,8 +61,8 @@ Way leaving(const Place& place, bool isRight, double side)
     return {{isRight ? place.rim.right() : place.rim.x, y}, {isRight ? place.card.right() : place.card.x, y}};
 }
 
-/// Through the columns between two others, if there are any, from `start` to `end`. It keeps nearer to
-/// the height of its start, so that two links which cross pass a card on different sides.
+/// Returns the path through the columns between `from` and `to`, which is empty if there are none. It stays closer to
+/// the height of `start`, so that two crossing links pass a card on different sides.
 Way through(const Layout& layout, std::size_t from, std::size_t to, const Point& start, const Point& end)
 {
     Way way;
@@ -96,7 +97,8 @@ Way acrossColumns(const Layout& layout, const Place& from, const Place& to, doub
     return way;
 }
 
-/// Straight where nothing stands between them, else around on the right: the further, the wider.
+/// Returns a straight line if nothing lies between the cards. Otherwise returns an arc on the right that widens with
+/// their distance.
 Way withinColumn(const Layout& layout, const Place& from, const Place& to, double side)
 {
     const bool isDown = to.card.y > from.card.y;
@@ -125,7 +127,7 @@ std::size_t columnOf(const Plan& plan, const std::set<std::string>& cards)
     return lab::columnOf(plan.cardOf(*cards.begin())->kind);
 }
 
-/// The bundles with a trunk between two columns that have no cards between them.
+/// Returns the bundles that have a trunk in the gap between two adjacent non-empty columns.
 std::vector<const Bundle*> trunksBetween(const Plan& plan, std::size_t column, std::size_t next, bool isGossip)
 {
     std::vector<const Bundle*> out;
@@ -138,7 +140,7 @@ std::vector<const Bundle*> trunksBetween(const Plan& plan, std::size_t column, s
     return out;
 }
 
-/// Room is kept for every bundle of gossip that there can be: cards must not move when peers find each other.
+/// Reserves width for every possible gossip bundle, so that cards do not move when peers connect.
 double roomForGossip(const Plan& plan, std::size_t column)
 {
     constexpr std::ptrdiff_t bundleFrom = 4;
@@ -178,13 +180,14 @@ public:
     }
 
 private:
+    /// Returns the vertical line that covers all the points.
     static Way upright(const Way& points)
     {
         const auto box = boundsOf(points);
         return {{box.x, box.y}, {box.x, box.bottom()}};
     }
 
-    /// The nearest column with cards on that side; itself where there is none.
+    /// Returns the nearest column with cards on the given side, or `column` if there is none.
     std::size_t beside(std::size_t column, bool isRight) const
     {
         for (auto i = column; isRight ? i + 1 < columnCount : i > 0;) {
@@ -195,7 +198,7 @@ private:
         return column;
     }
 
-    /// Of its trunk beside a column. Gossip keeps near its cards.
+    /// Returns the x position of the bundle's trunk beside a column. Gossip trunks stay close to their cards.
     double laneOf(const Bundle& bundle, std::size_t column, bool isRight) const
     {
         const auto left = isRight ? column : beside(column, false), next = beside(left, true);
@@ -209,7 +212,8 @@ private:
         return from + (to - from) * place / double(trunks.size() + 1);
     }
 
-    /// Each at a height at which it falls on none of another bundle. Returns where they meet the trunk.
+    /// Adds a stub from each card to the trunk at `x`, avoiding the stubs of other bundles. Returns the points where
+    /// they meet the trunk.
     Way addStubs(const Bundle& bundle, const std::set<std::string>& cards, double x, std::map<std::string, Way>& stubs)
     {
         Way joints;
@@ -245,7 +249,7 @@ Way ownWay(const Layout& layout, const LinkView& link)
     if (from == layout.places.end() || to == layout.places.end() || from == to)
         return {};
     double side = link.layer == LinkLayer::Scrape ? apart : -apart;
-    if (link.layer == LinkLayer::Gossip) // both talk on one line
+    if (link.layer == LinkLayer::Gossip) // both directions share one line
         side = 0;
     return from->second.column == to->second.column ? withinColumn(layout, from->second, to->second, side)
                                                     : acrossColumns(layout, from->second, to->second, side);

@@ -1,21 +1,23 @@
 #pragma once
 
-// Where the links run: level through the columns, past every card and title, and bent in the gaps between them.
+// Routes the links of a topology diagram. They run horizontally through columns, avoid cards and titles, and bend in
+// the gaps between columns.
 
 #include "cluster/picture/layout.h"
 
 namespace halab::lab::picture {
 
-/// Of a link that is drawn by itself. Empty where one of its ends has no card.
+/// Returns the path of a link that is drawn separately. Empty if one of its ends has no card.
 Way ownWay(const Layout& layout, const LinkView& link);
-/// Of one of the bundle's links.
+/// Returns the path that one link takes through its bundle.
 Way wayAlong(const Bus& bus, const LinkView& link);
 
 // For layOut().
 
-/// The width that lines need between a column and the next one that has cards; that is itself for the last one.
+/// Returns the width that links need between `column` and `next`, the next column with cards. For the last column,
+/// `next` equals `column`.
 double roomForLines(const Plan& plan, std::size_t column, std::size_t next);
-/// When cards and frames have their places.
+/// Routes all bundles. The cards and frames of `layout` must already be positioned.
 std::vector<Bus> busesOf(const Plan& plan, const Layout& layout);
 
 } // namespace halab::lab::picture

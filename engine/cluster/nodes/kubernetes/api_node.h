@@ -1,7 +1,7 @@
 #pragma once
 
-// The node of the kind `kubernetes`. Its files are manifests, and a start or a reload applies them as
-// `kubectl apply --prune` does. What follows from them is the Controller's work.
+// The node of the kind `kubernetes`. Its files are manifests, which a start or reload applies like `kubectl apply
+// --prune`. The ClusterController acts on the applied objects.
 
 #include "base/flags.h"
 #include "cluster/nodes/kubernetes/objects.h"
@@ -21,10 +21,12 @@ struct ApiOptions {
 void bindFlags(Flags& flags, ApiOptions& options);
 std::unique_ptr<Node> makeApiNode(Host& host, const NodeSpec& spec, const ApiOptions& options);
 
-/// What such a node has applied last: another object after each time. Null of any other node.
+/// Returns the objects that the node last applied; every apply yields a new pointer. Returns nullptr for other kinds of
+/// nodes.
 std::shared_ptr<const Objects> appliedBy(const Node* node);
 
-/// Whether a lab has at most one such node, its files can be read, and each of their pods is a node.
+/// Checks that the lab has at most one `kubernetes` node, that its manifests are valid, and that each of their pods is
+/// a lab node.
 Status checkNodes(const std::vector<NodeSpec>& nodes);
 
 } // namespace halab::lab::kubernetes

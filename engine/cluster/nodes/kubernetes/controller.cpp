@@ -72,7 +72,7 @@ void Controller::tick()
         report(set);
 }
 
-/// The first time, the pods are there already: the lab has started them.
+/// On the first apply, the pods already exist because the lab has started them.
 void Controller::takeObjects()
 {
     const auto* slot = api();
@@ -93,7 +93,7 @@ void Controller::takeObjects()
         }
     }
     for (RunningPod& pod : m_pods)
-        pod.obstacle.clear(); // if it stands, it is told again
+        pod.obstacle.clear(); // so that it is reported again if it persists
     m_reported.clear();
     readPolicies(isFirst && !m_exercise.setup.empty() ? Actor::Setup : Actor::Kubernetes);
 }
@@ -146,8 +146,8 @@ void Controller::remove(RunningPod& pod, std::string_view reason)
     terminate(pod);
 }
 
-/// kubernetes.io/docs/concepts/workloads/controllers/statefulset/#rolling-updates: from the largest ordinal down, and
-/// the next one only when the updated pod is ready. Budgets do not limit it.
+/// Updates pods from the largest ordinal down, each only after the previous one is ready. Disruption budgets do not
+/// apply. See kubernetes.io/docs/concepts/workloads/controllers/statefulset/#rolling-updates.
 void Controller::update(const StatefulSet& set)
 {
     for (RunningPod& pod : std::views::reverse(m_pods)) {
@@ -198,7 +198,8 @@ void Controller::place(RunningPod& pod)
     const auto because = m_student.trace().because(tell(pod.name, kind::podScheduled, "Scheduled",
         {{"machine", pod.machine}, {"beside", joined(beside)}}, "Successfully assigned to " + pod.machine));
     m_fleet.place(pod.name, pod.machine);
-    (void)m_fleet.restartElsewhere(pod.name, Actor::Kubernetes); // a failure is an event and the node's state
+    // a failure shows up as an event and in the node's state
+    (void)m_fleet.restartElsewhere(pod.name, Actor::Kubernetes);
 }
 
 Status Controller::canChange(const std::string& machine) const

@@ -1,10 +1,10 @@
 #pragma once
 
-// A model of what Kubernetes does with the pods of a lab: the kubelet's probes and restarts (controller_pods.cpp),
-// rolling updates, placement and drains (controller.cpp), and network policies (controller_network.cpp). It looks at
-// the fleet five times a second. Each decision is an event, and a line in the log of the node `kubernetes`.
+// Models how Kubernetes manages the pods of a lab: the kubelet's probes and restarts (controller_pods.cpp), rolling
+// updates, scheduling and drains (controller.cpp), and network policies (controller_network.cpp). It polls the fleet
+// five times a second. Each decision is recorded as an event and logged by the `kubernetes` node.
 //
-// While that node is away, probes, restarts and policies go on, as on real machines. Nothing else does.
+// While that node is down, only probes, restarts and policies keep working, as in a real cluster.
 
 #include "cluster/nodes/fleet.h"
 #include "cluster/nodes/kubernetes/objects.h"
@@ -24,19 +24,19 @@ namespace halab::lab::kubernetes {
 
 class Controller {
 public:
-    /// Probes come from the student's host, which no fault of a link affects.
+    /// Probes are sent from the student's host, which link faults do not affect.
     Controller(World& world, Host& student, const Exercise& exercise, Fleet& fleet, Wires& wires);
 
-    /// Begins to work if the lab has a node `kubernetes`, and it has not begun yet.
+    /// Starts the control loop if the lab has a `kubernetes` node and the loop is not running yet.
     void wake();
 
-    /// `kubectl drain`. An upgrade waits for those before it, and ends with `kubectl uncordon`.
+    /// Acts like `kubectl drain`. An upgrade waits for earlier upgrades and ends with `kubectl uncordon`.
     Status drain(const std::string& machine, bool isUpgrade);
     Status uncordon(const std::string& machine);
     bool isCordoned(const std::string& machine) const;
-    /// It has no machine, so nobody can start it.
+    /// Returns true if the node is a pod without a machine, which cannot be started.
     bool isPending(const std::string& node) const;
-    /// Adds what it knows about a node to its card.
+    /// Adds the Kubernetes status of a node to its state text and badge.
     void describe(NodeView& view) const;
 
 private:
@@ -44,16 +44,17 @@ private:
 
     struct Probing {
         Time next = zeroTime;
-        int failures = 0, successes = 0; ///< in a row
+        int failures = 0, successes = 0; ///< consecutive results
         Call call;
     };
 
-    /// One start of a pod's program.
+    /// The state of one run of a pod's container.
     struct Container {
         EventId started = 0;
+        /// True once the startup probe has passed, or if there is none.
         bool hasStartedUp = false;
         std::array<Probing, 3> probes;
-        std::optional<Time> killAt; ///< it was told to stop
+        std::optional<Time> killAt; ///< the end of the grace period; set once the container has received SIGTERM
     };
 
     struct RunningPod : Pod {
@@ -63,16 +64,17 @@ private:
         Phase phase = Phase::Placed;
         Container container;
         Time startedAt = zeroTime;
-        Duration backOff{}; ///< before the next restart
+        Duration backOff{}; ///< the delay before the next restart
         std::optional<Time> restartAt;
-        std::string obstacle; ///< why it was last not placed, or not evicted
+        std::string obstacle; ///< why the last scheduling or eviction attempt failed
     };
     using Phase = RunningPod::Phase;
 
+    /// A requested drain of a machine. It exists until the machine is uncordoned.
     struct Drain {
         std::string machine;
         bool isUpgrade = false, hasBegun = false, isOver = false;
-        Time next = zeroTime; ///< of the next evictions, or the end of an upgrade
+        Time next = zeroTime; ///< when to retry evictions, or when the upgrade ends
     };
 
     void tick();
@@ -86,14 +88,16 @@ private:
     void remove(RunningPod& pod, std::string_view reason);
     void update(const StatefulSet& set);
     void place(RunningPod& pod);
+    /// Returns an error unless the `kubernetes` node is running and the machine exists.
     Status canChange(const std::string& machine) const;
     void proceed(Drain& drain);
     void evict(RunningPod& pod);
     void report(const StatefulSet& set);
-    /// The event at `node`, and Kubernetes' own words for it in the log.
+    /// Records an event at `node`, and logs `message`, in Kubernetes' wording, at the `kubernetes` node.
     EventId tell(const std::string& node, std::string_view kind, std::string_view reason, Fields fields,
         const std::string& words);
 
+    /// Does the kubelet's periodic work for one pod: probes, termination and restarts.
     void look(RunningPod& pod);
     void restartSoon(RunningPod& pod);
     void terminate(RunningPod& pod);
@@ -113,12 +117,13 @@ private:
     http::Client m_client;
     std::string m_apiName;
     std::shared_ptr<const Objects> m_objects;
-    std::list<RunningPod> m_pods; ///< by StatefulSet and ordinal
+    std::list<RunningPod> m_pods; ///< ordered by StatefulSet and ordinal
     std::vector<Drain> m_drains;
-    std::map<std::string, Fields> m_reported; ///< by StatefulSet
+    std::map<std::string, Fields> m_reported; ///< the last recorded status, by StatefulSet name
     using Ends = std::pair<std::string, std::string>;
-    std::map<Ends, std::string> m_open; ///< what was last told of the ports that one node reaches at a pod
-    std::map<Ends, LinkFaults> m_closed; ///< what the policies block of the traffic that the nodes have
+    std::map<Ends, std::string> m_open; ///< the last recorded list of open ports, by source node and pod
+    /// the link faults that implement the policies, for traffic that the nodes actually send
+    std::map<Ends, LinkFaults> m_closed;
     Timer m_tick;
 };
 

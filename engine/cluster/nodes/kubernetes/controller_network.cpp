@@ -1,4 +1,4 @@
-// The network plugin's part: it turns NetworkPolicies into faults of links.
+// Models the network plugin, which turns NetworkPolicies into link faults.
 
 #include "base/text.h"
 #include "cluster/nodes/kinds.h"
@@ -14,7 +14,7 @@ namespace {
 struct Listener {
     std::string protocol;
     std::uint16_t port = 0;
-    bool isUsed = false; ///< by the node in question. Blocking any other changes nothing
+    bool isUsed = false; ///< the source node sends traffic to this port; blocking other ports has no effect
 };
 
 std::vector<Listener> listenersOf(const NodeSpec& to, const NodeSpec& from)
@@ -63,7 +63,7 @@ void Controller::readPolicies(Actor by)
     enforce(by);
 }
 
-/// On a link that a policy limits, it has the last word: also after somebody has restored that by hand.
+/// A policy wins on the links that it restricts, even after the user has restored such a link.
 void Controller::enforce(Actor by)
 {
     for (const auto& [ends, closed] : m_closed) {

@@ -1,4 +1,4 @@
-// The kubelet's part: kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle, with restartPolicy: Always.
+// Models the kubelet, with restartPolicy: Always. See kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle.
 
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/kubernetes/controller.h"
@@ -12,7 +12,7 @@ namespace halab::lab::kubernetes {
 namespace {
 
 constexpr Duration backOffFirst = std::chrono::seconds{10}, backOffMax = std::chrono::minutes{5};
-constexpr Duration backOffEnds = std::chrono::minutes{10}; ///< of a container's life
+constexpr Duration backOffEnds = std::chrono::minutes{10}; ///< a container that has run this long resets its back-off
 constexpr std::array<const char*, 3> probeNames{"startupProbe", "livenessProbe", "readinessProbe"};
 
 } // namespace
@@ -56,8 +56,8 @@ void Controller::look(RunningPod& pod)
         setReady(pod, true);
 }
 
-/// The first restart comes at once, and each further one after twice the time. Nothing happens on a machine that is
-/// off: a StatefulSet makes no new pod until it knows that the old one is gone.
+/// The first restart is immediate, and the delay then doubles each time. Nothing happens on a machine that is off: a
+/// StatefulSet creates no new pod until it knows that the old one is gone.
 void Controller::restartSoon(RunningPod& pod)
 {
     const Time now = m_world.now();
@@ -70,7 +70,7 @@ void Controller::restartSoon(RunningPod& pod)
         pod.backOff = {};
         pod.restartAt.reset();
         m_fleet.place(pod.name, {});
-        return readPolicies(Actor::Kubernetes); // it may have other labels and ports
+        return readPolicies(Actor::Kubernetes); // the new pod may have different labels and ports
     }
     if (!pod.restartAt) {
         const auto wait = now - pod.startedAt >= backOffEnds ? Duration::zero() : pod.backOff;
@@ -84,10 +84,10 @@ void Controller::restartSoon(RunningPod& pod)
         return;
     pod.restartAt.reset();
     pod.startedAt = now;
-    (void)m_fleet.start(pod.name, Actor::Kubernetes); // a failure is an event and the node's state
+    (void)m_fleet.start(pod.name, Actor::Kubernetes); // a failure shows up as an event and in the node's state
 }
 
-/// SIGTERM, and SIGKILL after the grace period. A program that is paused heeds only the latter.
+/// Sends SIGTERM and schedules SIGKILL for the end of the grace period. A paused program reacts only to SIGKILL.
 void Controller::terminate(RunningPod& pod)
 {
     setReady(pod, false);
@@ -112,7 +112,7 @@ void Controller::probe(RunningPod& pod, ProbeKind which)
         return;
     probing.next = std::max(probing.next + wanted->timing.period, m_world.now());
     const NodeSpec& spec = *m_fleet.find(pod.name)->spec;
-    if (!wanted->path) { // the system accepts a connection, also for a program that hangs
+    if (!wanted->path) { // the kernel accepts TCP connections even if the program hangs
         const bool isOpen = wanted->port == spec.webPort ||
             (spec.kind == NodeKind::Alertmanager && wanted->port == kindOf(spec.kind).otherPort);
         return takeResult(pod, which, isOpen ? "" : "connect: connection refused");
@@ -127,7 +127,8 @@ void Controller::probe(RunningPod& pod, ProbeKind which)
     request.headers.add("Connection", "close");
     request.timeout = wanted->timeout;
     probing.call = m_client.send(std::move(request), [this, &pod, which](const Result<http::Response>& answer) {
-        const auto call = std::exchange(pod.container.probes.at(which).call, {}); // lives until its answer is used
+        // keeps the call alive until this callback returns
+        const auto call = std::exchange(pod.container.probes.at(which).call, {});
         if (!answer)
             return takeResult(pod, which, answer.error().message);
         const bool isGood = answer->status >= 200 && answer->status < 400;
@@ -157,7 +158,7 @@ void Controller::takeResult(RunningPod& pod, ProbeKind which, const std::string&
         return;
     }
     if (probing.failures > wanted.timing.failureThreshold)
-        return; // of a pod that stays unready: it was told
+        return; // the pod is still unready, which was already reported
     const std::string name = probeNames.at(which);
     const Fields fields{{"probe", name}, {"failures", std::int64_t{probing.failures}}, {"error", error}};
     const auto because =

@@ -81,7 +81,7 @@ PodTemplate templateIn(const Field& field)
     return out;
 }
 
-/// The pods are nodes of the lab, which stay what they are.
+/// The pods are fixed lab nodes, so their number, identity and image cannot change.
 void compareWithGiven(const Field& root, const StatefulSet& set, const Objects& given)
 {
     const auto was = std::ranges::find(given.sets, set.name, &StatefulSet::name);
@@ -136,7 +136,7 @@ void readObject(const Field& root, Objects& out, const Objects* given)
         out.policies.push_back(readNetworkPolicy(root["spec"]));
 }
 
-/// Each begins with as many empty lines as stand before it in the file, so that its lines keep their numbers.
+/// Splits `text` at "---". Each document is padded with empty lines, so that its line numbers match the file.
 std::vector<std::string> documentsIn(const std::string& text)
 {
     std::vector<std::string> out(1);
@@ -167,7 +167,7 @@ std::vector<Mistake> readManifest(const std::string& text, Objects& out, const O
         else if (!root->isNull())
             readObject(Field(*root, mistakes), out, given);
     }
-    // A field that is missing or wrong may be one that is misspelt, or indented wrongly.
+    // If there are unknown fields, report only those: a typo or wrong indentation probably causes the other errors.
     if (std::ranges::any_of(mistakes, [](const Mistake& one) { return !one.known.empty(); }))
         std::erase_if(mistakes, [](const Mistake& one) { return one.known.empty(); });
     std::ranges::stable_sort(mistakes, {}, &Mistake::line);

@@ -1,7 +1,7 @@
 #pragma once
 
-// Manifests as the model reads them. A field that it cannot play is a mistake, also where Kubernetes has it: nothing
-// that somebody writes is ignored.
+// Parses the manifests of a lab. A field that the model cannot simulate is an error even if Kubernetes supports it, so
+// that nothing is silently ignored.
 
 #include "base/result.h"
 #include "cluster/nodes/kubernetes/objects.h"
@@ -15,11 +15,11 @@ namespace halab::lab::kubernetes {
 
 using k8s::Mistake;
 
-/// Adds the objects of all documents in a file. Returns its mistakes in the order of their lines. `given` has the
-/// StatefulSets as the lab was written, where they are known: the model cannot make others.
+/// Adds the objects of all documents in `text` to `out`, and returns the errors in line order. `original`, if not
+/// nullptr, has the lab's initial StatefulSets, because the model cannot create others.
 std::vector<Mistake> readManifest(const std::string& text, Objects& out, const Objects* given = nullptr);
 
-/// The same of several files by their paths. The error is the first mistake, with its place.
+/// Parses several files, given by path. Returns the first error with its location.
 Result<Objects> readManifests(const std::map<std::string, std::string>& files, const Objects* given = nullptr);
 
 } // namespace halab::lab::kubernetes

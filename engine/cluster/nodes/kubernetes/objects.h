@@ -1,7 +1,7 @@
 #pragma once
 
-// The workloads that a lab can play. engine/kubernetes makes the decisions about them; docs/kubernetes.md has the
-// limits.
+// The Kubernetes objects that a lab can simulate. engine/kubernetes makes the decisions about them, and
+// docs/kubernetes.md lists the limits.
 
 #include "base/time.h"
 #include "kubernetes/budget.h"
@@ -20,7 +20,7 @@ namespace halab::lab::kubernetes {
 using k8s::Labels;
 
 struct Probe {
-    std::optional<std::string> path; ///< of httpGet; none: tcpSocket
+    std::optional<std::string> path; ///< the httpGet path; std::nullopt for a tcpSocket probe
     std::uint16_t port = 0;
     k8s::ProbeTiming timing;
     Duration timeout{};
@@ -40,7 +40,7 @@ struct PodTemplate {
     bool operator==(const PodTemplate&) const = default;
 };
 
-/// Its pods are the nodes of the lab that are called NAME-0, NAME-1 and so on.
+/// A StatefulSet whose pods are the lab nodes named NAME-0, NAME-1 and so on.
 struct StatefulSet {
     std::string name, serviceName;
     int replicas = 0;
@@ -56,6 +56,7 @@ struct Pod {
     std::string machine;
     bool isReady = false;
 
+    /// Converts the pod to the type that engine/kubernetes works with.
     k8s::Pod toModel() const
     {
         k8s::Pod pod{.labels = spec.labels,
@@ -72,7 +73,7 @@ struct Objects {
     std::vector<StatefulSet> sets;
     std::vector<k8s::Budget> budgets;
     std::vector<k8s::NetworkPolicy> policies;
-    std::set<std::string> names; ///< of all: "StatefulSet/prometheus"
+    std::set<std::string> names; ///< the kind and name of every object, such as "StatefulSet/prometheus"
 };
 
 } // namespace halab::lab::kubernetes
