@@ -68,7 +68,7 @@ Route locateRoute(const alertmanager::Route& parsed, const yaml::Node& node, con
     return route;
 }
 
-/// Opsgenie's may be said for all receivers.
+/// Returns the integration's URL. Opsgenie falls back to the global opsgenie_api_url.
 Text addressOf(std::string_view type, const yaml::Node& node, const yaml::Node* global, const std::string& file)
 {
     if (type != "opsgenie")

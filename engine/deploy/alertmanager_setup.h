@@ -1,6 +1,6 @@
 #pragma once
 
-// Whom an Alertmanager tells, and when. Takes what any version knows.
+// The routes and receivers of an Alertmanager configuration, with source locations. Accepts the syntax of any release.
 
 #include "alertmanager/defaults.h"
 #include "alertmanager/traits.h"
@@ -18,8 +18,8 @@ namespace halab::deploy {
 
 struct Integration {
     std::string type; ///< "webhook"
-    std::string settings; ///< all that it says, in one order
-    Text url; ///< where it sends to: of a webhook, of Opsgenie, of Teams; empty where the file does not say it
+    std::string settings; ///< all settings as canonical text, for comparison
+    Text url; ///< the destination of a webhook, Opsgenie or Teams; empty if the file does not set it
     std::optional<Duration> timeout;
     Place place;
 };
@@ -29,16 +29,16 @@ struct Receiver {
     std::vector<Integration> integrations;
 };
 
-/// With all that it inherits.
+/// A node of the routing tree, with inherited settings filled in.
 struct Route {
     Text receiver;
-    std::vector<model::Matcher> matchers; ///< its own
+    std::vector<model::Matcher> matchers; ///< without those of its parents
     bool areMatchersKnown = true;
     std::vector<std::string> groupBy;
     Duration groupWait = alertmanager::defaultGroupWait;
     Duration groupInterval = alertmanager::defaultGroupInterval;
     Duration repeatInterval = alertmanager::defaultRepeatInterval;
-    /// Where the value is written; the route's own place for a default.
+    /// Where each value is set, or the route's own location if it is inherited or the default.
     Place groupWaitPlace, groupIntervalPlace, repeatIntervalPlace;
     bool continues = false;
     std::vector<Route> routes;
@@ -51,7 +51,8 @@ struct AlertmanagerSetup {
     std::vector<Receiver> receivers;
 
     const Receiver* receiver(std::string_view name) const;
-    /// The routes that take an alert with these labels, as the program finds them. None if that cannot be known.
+    /// Returns the routes that Alertmanager would select for an alert with these labels. Empty if that cannot be
+    /// determined.
     std::vector<const Route*> routesOf(const std::map<std::string, std::string>& labels) const;
 };
 

@@ -1,4 +1,4 @@
-// Which files of a user are looked at.
+// Collects the user's files that may describe a deployment, from files, folders and ZIP archives.
 
 #include "base/ascii.h"
 #include "base/letters.h"
@@ -15,12 +15,12 @@ namespace halab::deploy {
 
 namespace {
 
-constexpr std::size_t entriesMax = 50'000; ///< files and folders, looked at or not
-constexpr std::size_t fileBytesMax = 16 * 1024 * 1024; ///< as for any YAML
+constexpr std::size_t entriesMax = 50'000; ///< files and folders, including skipped ones
+constexpr std::size_t fileBytesMax = 16 * 1024 * 1024; ///< the same limit as for any YAML file
 constexpr std::size_t bytesMax = 256 * 1024 * 1024;
 constexpr std::size_t depthMax = 32;
 
-/// Sources of programs, pictures and archives, which say nothing about a deployment and are many.
+/// Source code, images and archives, which are numerous and irrelevant to a deployment. Sorted for binary search.
 constexpr std::array<std::string_view, 41> others{"7z", "a", "bz2", "c", "cc", "class", "cpp", "css", "deb", "gif",
     "go", "gz", "h", "htm", "html", "ico", "jar", "java", "jpeg", "jpg", "js", "jsx", "lock", "map", "md", "o", "pdf",
     "png", "pyc", "rpm", "rs", "rst", "so", "sum", "svg", "tar", "tgz", "ts", "tsx", "xz", "zip"};
@@ -70,7 +70,7 @@ public:
             m_root = real ? real->path : name;
             return folder(name, {m_root});
         }
-        // A pipe of the shell ("<(helm template …)") has no real path, and can be read.
+        // A shell pipe such as "<(helm template …)" has no real path but is readable.
         auto bytes = m_disk.read(spelled(name));
         HALAB_TRY(bytes);
         if (isNamedLikeAZip(name))
@@ -106,6 +106,7 @@ private:
         return {};
     }
 
+    /// Scans a subfolder unless it is too deep, outside the root, or a symlink back to one of `ancestors`.
     Status folderBelow(const std::string& path, std::vector<std::string> open)
     {
         if (open.size() >= depthMax) {
@@ -137,11 +138,11 @@ private:
         auto bytes = m_disk.read(path);
         if (bytes)
             return take(path, *bytes);
-        m_files.unread.insert(path); // of somebody else
+        m_files.unread.insert(path); // for example, permission denied
         return {};
     }
 
-    /// As the folder that was packed: "cluster.zip/compose.yaml".
+    /// Adds the archive as if it were a folder: "cluster.zip/compose.yaml".
     Status zip(const std::string& name, const std::string& bytes)
     {
         const auto unzipped = unzip(bytes);
@@ -183,8 +184,8 @@ private:
 
     const Disk& m_disk;
     Files m_files;
-    std::string m_top; ///< the folder that the user named
-    std::string m_root; ///< where it really is
+    std::string m_top; ///< the folder or archive that the user named
+    std::string m_root; ///< that folder with symlinks resolved
     std::size_t m_entries = 0, m_bytes = 0;
 };
 

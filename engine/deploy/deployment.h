@@ -1,10 +1,10 @@
 #pragma once
 
-// A deployment: the servers that somebody runs, wherever that was written down. Sources read compose files, scripts,
-// units, manifests and labs into it, exports are written from it, and the linter's rules ask nothing else.
+// The platform-independent model of the servers that a user runs. Readers build it from Compose files, scripts, systemd
+// units, manifests and labs. Exports and lint rules use only this model.
 //
-// A guess never looks like a fact. A text has its Origin, a question may have `Answer::Unknown`, and whatever a reader
-// passes over, cuts off, assumes or cannot parse is a Gap (gaps.h).
+// Assumptions are always marked: a value has an origin, a property may be Tristate::Unknown, and whatever a reader
+// skips, truncates, assumes or cannot parse is a Gap (see gaps.h).
 
 #include "deploy/alertmanager_setup.h"
 #include "deploy/gaps.h"
@@ -31,62 +31,63 @@ struct Version {
 struct Flag {
     std::string name; ///< without dashes: "cluster.peer"
     Text value;
-    bool hasOneDash = false; ///< "-config.file", which only the oldest releases take
+    bool hasOneDash = false; ///< written like "-config.file", which only the oldest releases accept
 };
 
-/// A file as a server finds it.
+/// A file at the path where the server sees it.
 struct File {
     std::string path; ///< "/etc/prometheus/rules.yml"
     Document document;
-    bool isMountedAlone =
-        false; ///< the file, not its folder: an editor that replaces it changes nothing for the server
+    bool isMountedAlone = false; ///< mounted without its folder, so the server misses edits that replace the file
     Place mount;
 };
 
-/// A port that others reach from outside of the server's own network.
+/// A port that is reachable from outside the server's own network.
 struct Published {
-    std::uint16_t port = 0; ///< of the server
-    std::string address; ///< outside; empty = every address of the machine
-    std::uint16_t outside = 0; ///< 0 = not known
+    std::uint16_t port = 0; ///< the port on which the server listens
+    std::string address; ///< the external bind address; empty means every address of the machine
+    std::uint16_t outside = 0; ///< the external port; 0 if unknown
     bool tcp = true, udp = false;
     Place place;
 };
 
-/// Where a server keeps what it must not lose.
+/// The data directory of a server.
 struct Storage {
-    std::string path; ///< within the server
-    std::string identity; ///< equal for two servers that write into the same; empty = not known
-    Answer outlivesServer = Answer::Unknown; ///< its container or pod
-    bool isCarriedOver = false; ///< by compose from a container to the next one, until somebody takes all down
+    std::string path; ///< as the server sees it
+    std::string identity; ///< equal for servers that write to the same directory; empty if unknown
+    Answer outlivesServer = Answer::Unknown; ///< whether the data survives replacing the container or pod
+    bool isCarriedOver = false; ///< Compose passes it to the next container, but it is lost after `docker compose down`
     Answer isNetworkFileSystem = Answer::Unknown;
     Place place;
 };
 
-/// What a server fails together with. Names count within its site.
+/// The machine and zone that a server fails together with. The names are unique only within its site.
 struct Placement {
+    /// How the placement was determined.
     enum class By {
-        Files, ///< they say it
-        Scheduler, ///< chooses: this is one of the cases that the files allow, with names of our own
-        Address, ///< at which it was asked; another address may be of the same machine
-        Design, ///< of a lab
+        Files, ///< stated in the files
+        Scheduler, ///< a scheduler decides; this is one outcome that the files allow, with invented names
+        Address, ///< inferred from the queried address; different addresses may be the same machine
+        Design, ///< set in a lab's cluster design
     };
 
-    std::string machine = {}, zone = {}; ///< empty = not known
+    std::string machine = {}, zone = {}; ///< empty if unknown
     By by = By::Files;
-    bool isZoneAssumed = false; ///< the files keep it out of others' zones, and name none
-    bool mayShare = false; ///< nothing keeps it away from the machine of another one of its kind
+    bool isZoneAssumed = false; ///< the files require separate zones but name none
+    bool mayShare = false; ///< nothing prevents it from sharing a machine with another server of its kind
 };
 
-/// A probe restarts the server if it is not ready so long after its start.
+/// The time after its start at which a probe restarts a server that is not yet ready.
 struct StartLimit {
     Duration time{};
     std::string probe; ///< "livenessProbe"
     Place place;
 };
 
-/// In the environment of a server, where its platform has no word for zones.
+/// The environment variable that gives a server's zone on platforms without a concept of zones.
 inline constexpr char zoneVariable[] = "AVAILABILITY_ZONE";
 
+/// One process, container or pod of a deployment.
 struct Server {
     Kind kind = Kind::Other;
     std::string name; ///< "alertmanager-1"
@@ -95,53 +96,55 @@ struct Server {
     std::optional<Version> version;
 
     std::vector<Flag> flags;
-    bool areFlagsKnown = true; ///< false: an image, a wrapper or a template adds some
-    bool getsFlags = true; ///< false: a wrapper is started with `flags`, and may do something else with them
+    bool areFlagsKnown = true; ///< false if an image, a wrapper or a template adds flags
+    bool getsFlags = true; ///< false if `flags` go to a wrapper, which may not pass them on unchanged
     std::map<std::string, Text> environment;
     bool isEnvironmentKnown = true;
     std::vector<File> files;
-    bool areFilesKnown = true; ///< false: a mount leads to what is not at hand
-    bool isOperated = false; ///< an operator starts it, with flags of its own
-    std::vector<File> made = {}; ///< that the operator would write: for who takes the server elsewhere
+    bool areFilesKnown = true; ///< false if a mount refers to files that are not available
+    bool isOperated = false; ///< an operator starts the server and adds its own flags
+    std::vector<File> made = {}; ///< the files that the operator would write, needed to run the server elsewhere
 
     Storage data;
     std::vector<Published> published;
-    /// What lets peers through to its gossip port where something stands between them: a policy, or ports that are
-    /// published to other machines. Nothing stands there if it is empty.
+    /// The ports that let peers reach the gossip listener through a NetworkPolicy or a port mapping. Empty if access is
+    /// not restricted.
     std::vector<Published> gossipWays;
-    Answer knowsItsAddress = Answer::Unknown; ///< the one that its peers reach it at, without being told
+    Answer knowsItsAddress = Answer::Unknown; ///< whether it finds the address that peers can reach without a flag
     bool isBehindPorts =
-        false; ///< a container on a network that ends at its machine: others come in by published ports
-    bool areNamesKnown = true; ///< `names`; false: nobody wrote down how others call it
-    bool isWatched = true; ///< of a lab: an alert has to tell when it stops; else there are those that its lesson needs
+        false; ///< a container on a machine-local network, which other machines reach only through published ports
+    bool areNamesKnown = true; ///< false if the files do not state its host names, so that `names` may be incomplete
+    /// In a lab: an alert must fire when this server stops. If false, the lab has only the alerts that its lesson
+    /// needs.
+    bool isWatched = true;
 
-    std::string machine; ///< whose network it is on; empty = a scheduler chooses
+    std::string machine; ///< the machine whose network it is on; empty if a scheduler decides
     Placement placement = {};
     std::optional<StartLimit> startLimit = {};
-    std::string site; ///< names count within one: a compose project, a cluster, a set of machines
-    /// That others of its site call it by, without a port. Servers on one machine may share them: then ports tell them
-    /// apart.
+    std::string site; ///< the scope in which names resolve: a Compose project, a cluster or a set of machines
+    /// The host names under which others in its site reach it, without ports. Servers on one machine may share names
+    /// and differ by port.
     std::vector<std::string> names;
-    std::string resource; ///< of `Deployment::resources`; empty = it was written by itself
-    std::string share; ///< of the targets, where they are divided: who has another one does not stand in for it
+    std::string resource; ///< the name of its entry in Deployment::resources; empty for a standalone server
+    std::string share; ///< identifies its part of sharded targets; servers of different shards are not replicas
 
-    // Read from the files, or made from a resource that stands for them.
+    // The configuration, parsed from the files or derived from an operator resource.
     std::optional<PrometheusSetup> prometheus;
     std::optional<AlertmanagerSetup> alertmanager;
 
-    std::vector<Gap> gaps = {}; ///< in what was read of it; ask gapsOf()
+    std::vector<Gap> gaps = {}; ///< only those that readers recorded; gapsOf() returns all
 
-    /// The last one counts, as for the programs; null = not given.
+    /// Returns the flag's last value, which wins as it does in the programs, or nullptr if it is not set.
     const Text* flag(std::string_view flagName) const;
     std::vector<const Text*> flagsNamed(std::string_view flagName) const;
     const File* file(std::string_view path) const;
     /// Returns the release whose parser reads the files of this Alertmanager: the newest, if its version is unknown.
     const alertmanager::Traits& alertmanagerRelease() const;
-    /// On `machine`, in the zone that its environment names.
+    /// Sets `placement` to `machine` and to the zone in the server's environment.
     void placeAsWritten();
 };
 
-/// What makes servers of one kind by number: a StatefulSet, a resource of the operator, a service with replicas.
+/// Something that creates a number of equal servers: a StatefulSet, an operator resource or a service with replicas.
 struct Resource {
     enum class Apart { Unknown, No, Preferred, Required };
 
@@ -149,59 +152,64 @@ struct Resource {
     Kind kind = Kind::Other;
     Place place;
     std::optional<int> replicas;
-    Apart areKeptApart = Apart::Unknown; ///< on nodes of their own
-    Answer mayBeDrainedTogether = Answer::Unknown; ///< no disruption budget, or one that lets all go
+    Apart areKeptApart = Apart::Unknown; ///< whether the pods are kept on separate nodes
+    Answer mayBeDrainedTogether = Answer::Unknown; ///< no disruption budget prevents evicting all pods at once
     bool isKubernetes = false;
-    int pendingPods = 0; ///< For which the placement rules leave no node.
+    int pendingPods = 0; ///< The number of pods for which the placement rules leave no node.
     std::optional<Place> blockingBudget = {}; ///< A disruption budget that allows no eviction at all.
-    std::optional<Text> refusedBudget = {}; ///< Why Kubernetes refuses a disruption budget for these pods.
+    std::optional<Text> refusedBudget = {}; ///< Why Kubernetes rejects a disruption budget for these pods.
 };
 
-/// A name that stands for several servers, or for what stands in front of them.
+/// A Service, proxy or DNS name in front of several servers.
 struct Front {
-    enum class Leads { ToAnyOne, ToEach }; ///< a load balancer, or a name with an address for each
+    enum class Leads { ToAnyOne, ToEach }; ///< a load balancer, or a name that resolves to every server's address
 
     std::vector<std::string> names;
     std::string site;
     Leads leads = Leads::ToAnyOne;
-    Answer keepsToOne = Answer::Unknown; ///< the same client reaches the same server
-    Answer namesTheUnready = Answer::Unknown; ///< also servers that have just started, so that they can find each other
-    std::vector<std::string> servers; ///< by name
-    std::map<std::uint16_t, std::uint16_t> ports; ///< its own, and the servers' behind them; empty = the same
+    Answer keepsToOne = Answer::Unknown; ///< whether a client always reaches the same server
+    /// whether the name includes starting servers, so that they can find each other
+    Answer namesTheUnready = Answer::Unknown;
+    std::vector<std::string> servers; ///< the names of the backends
+    std::map<std::uint16_t, std::uint16_t> ports; ///< maps frontend ports to server ports; empty if they are the same
     Place place;
 };
 
-/// The files show every name that stands right below it: "alertmanager-3.alertmanager" is nobody's where a Service
-/// "alertmanager" has two pods.
+/// A DNS domain whose direct children all appear in the files. For example, "alertmanager-3.alertmanager" cannot exist
+/// if the Service "alertmanager" has two pods.
 struct Domain {
-    std::string name; ///< empty = names without a dot
+    std::string name; ///< empty for names without a dot
     std::string site;
-    bool isOfPods = false; ///< whose names end in a number; "x.alertmanager" may be x in a namespace of that name
+    /// Only names that end in a number are known, because "x.alertmanager" may be x in the namespace "alertmanager".
+    bool isOfPods = false;
 };
 
-/// What looks as if it were read, and is not.
+/// A setting that appears to take effect but does not.
 struct Ignored {
+    /// NamespaceMatcher means that the operator's implicit namespace matcher keeps a route from matching.
     enum class Why { ChartDoesNotReadIt, MapHoldsOnlyTheLast, NamespaceMatcher };
 
     Why why = Why::ChartDoesNotReadIt;
     Text key;
-    std::string about; ///< the server or the alert that it was meant for
+    std::string about; ///< the server or alert that the setting was meant for
 };
 
 struct Deployment {
-    bool isLab = false; ///< its intervals are those of a class
+    bool isLab = false; ///< read from a lab, whose intervals are shortened for teaching
     std::vector<Server> servers;
     std::vector<Resource> resources;
     std::vector<Front> fronts;
     std::vector<Ignored> ignored;
-    std::vector<std::string> sitesWithOtherNames; ///< whose names may also come from elsewhere
+    /// sites in which names that the files do not define may still resolve
+    std::vector<std::string> sitesWithOtherNames;
     std::vector<Domain> domains;
-    std::vector<Gap> gaps = {}; ///< that belong to no server: a script that may start one, an address without answer
+    /// gaps that belong to no server, such as a script that may start one, or an address that did not respond
+    std::vector<Gap> gaps = {};
     bool isRunning = false; ///< read from the servers themselves, not from files
 
     std::vector<const Server*> ofKind(Kind kind) const;
     const Server* server(std::string_view name) const;
-    /// Whether a name that no server and no front of the site has may still be somebody's.
+    /// Returns true if a name that no server or frontend of the site has may still resolve to an unknown host.
     bool mayBeElsewhere(std::string_view site, std::string_view name) const;
 };
 

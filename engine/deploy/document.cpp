@@ -1,4 +1,4 @@
-// Documents within files, and within other documents.
+// Parses YAML documents from files and from strings inside other documents, preserving their source locations.
 
 #include "base/utf8.h"
 #include "deploy/sources/source.h"
@@ -10,7 +10,7 @@ namespace halab::deploy {
 
 namespace {
 
-/// Applies `move` to the places of a node and all below it.
+/// Calls `adjust` with the line and column of the node and of all its descendants.
 template <class Move> void moveAll(yaml::Node& node, const Move& move)
 {
     move(node.line, node.column);
@@ -24,7 +24,7 @@ template <class Move> void moveAll(yaml::Node& node, const Move& move)
     }
 }
 
-/// Rule files are read by yaml.v3, the others by yaml.v2, which takes merge keys that v3 refuses.
+/// Upstream reads rule files with yaml.v3 and other files with yaml.v2, which accepts merge keys that v3 rejects.
 Result<yaml::Node> loadAny(const std::string& text, const std::string& file)
 {
     auto root = yaml::load(text, file, yaml::Dialect::GoV3);
@@ -51,7 +51,7 @@ std::string_view fromColumn(std::string_view line, int column)
 
 int blanksBefore(std::string_view line) { return static_cast<int>(std::min(line.find_first_not_of(' '), line.size())); }
 
-/// A literal block, whose head may have an anchor and a tag: "&rules !!str |-".
+/// Returns true for the header of a literal block, which may have an anchor and a tag: "&rules !!str |-".
 bool isLiteral(std::string_view head)
 {
     while (head.starts_with('&') || head.starts_with('!')) {
@@ -61,7 +61,7 @@ bool isLiteral(std::string_view head)
     return head.starts_with('|');
 }
 
-/// How far a block's lines are indented: the first one that is not blank tells it.
+/// Returns how far the block `text` is indented in `outer`, judging by its first non-blank line.
 int indentOf(std::string_view outer, std::string_view text)
 {
     while (!text.empty() && !outer.empty()) {
@@ -156,7 +156,7 @@ std::optional<Error> faultIn(const Document& document)
     Error error = std::move(loaded).error();
     if (error.line > 0)
         error.line += std::max(document.place.line, 1) - 1;
-    // Go counts lines in its own way, and says so within the sentence.
+    // Remove Go's line number from the message, because Go counts lines differently.
     constexpr std::string_view head = "yaml: ";
     std::string_view says = error.message;
     if (!says.starts_with(head))

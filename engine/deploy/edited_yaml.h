@@ -1,6 +1,6 @@
 #pragma once
 
-// An export adds to the files of its user as base/edit does.
+// Imports the YAML editor of base/edit, which exports use to modify the user's files.
 
 #include "base/edit/edited_yaml.h"
 #include "deploy/line.h"

@@ -1,7 +1,8 @@
 #pragma once
 
-// What is not known of a deployment, or only assumed. Readers of files and of running servers record it beside what
-// they have read. `check` ends with it and rests no error on it; an opened cluster lists it as its differences.
+// Defines gaps: the facts about a deployment that are unknown or only assumed. Readers of files and of running servers
+// record them. `halab check` lists them last and bases no error on them, and an imported cluster shows them as its
+// differences.
 
 #include "deploy/place.h"
 
@@ -14,59 +15,59 @@ namespace halab::deploy {
 struct Deployment;
 struct Server;
 
-/// A part of what there is to know about a server.
+/// A category of facts about a server.
 enum class Aspect {
     Release,
-    Flags, ///< peers among them
+    Flags, ///< including peers
     Environment,
     Configuration, ///< prometheus.yml; alertmanager.yml with its routes and receivers
     Rules,
-    Jobs, ///< and their targets
-    Replicas, ///< how many there are, and whether it is started at all
+    Jobs, ///< scrape jobs and their targets
+    Replicas, ///< the number of replicas, and whether the server is started at all
     Network, ///< names, ports, policies
     Storage,
-    Placement, ///< on machines
-    State, ///< of a running server: alerts, silences, peers, counters
+    Placement, ///< machines and zones
+    State, ///< runtime state: alerts, silences, peers, counters
     Other, ///< no rule depends on it
-    All, ///< a file that was not read may say anything
+    All, ///< every aspect, because an unread file may contain anything
 };
 
 struct Gap {
     enum class Why {
-        Unknown, ///< nothing that was read says it
-        Unreadable, ///< it is there, and could not be opened, fetched or parsed
-        PassedOver, ///< the reader does not understand it
-        CutOff, ///< at a bound, which the text gives
-        Assumed, ///< the reader went on with a likely value, which the text gives
+        Unknown, ///< no input provides the fact
+        Unreadable, ///< the input exists but could not be opened, fetched or parsed
+        PassedOver, ///< the reader does not understand the input
+        CutOff, ///< reading stopped at a limit, which `text` states
+        Assumed, ///< the reader used a likely value, which `text` states
     };
 
     Why why = Why::Unknown;
     Aspect aspect = Aspect::Other;
     Place place = {}; ///< a file and its line, or an address
-    /// Whole plain sentences, without the place and without the server's name, since replicas share them: "The number
-    /// of replicas is ${REPLICAS}, which has no value here. HA Lab assumes 1." No secret.
+    /// The explanation in complete sentences: "The number of replicas is ${REPLICAS}, which has no value here. HA Lab
+    /// assumes 1." It omits the location and the server's name, because replicas share it. It must not contain secrets.
     std::string text = {};
-    std::string key = {}; ///< the one flag or key that it is about: "cluster.peer"; empty = any of the aspect
+    std::string key = {}; ///< the affected flag or key, such as "cluster.peer"; empty for the entire aspect
 
     auto operator<=>(const Gap&) const = default;
 };
 
-/// A gap, once for all servers that have it.
+/// A gap together with all servers that have it.
 struct ListedGap {
     Gap gap;
-    std::vector<std::string> servers; ///< empty = it belongs to none
+    std::vector<std::string> servers; ///< empty if the gap belongs to the deployment itself
 };
 
-/// Those that were recorded, and one for each part that the model marks as unknown or assumed where no reader has said
-/// why: `areFlagsKnown`, a flag that is not `known`, a configuration that is not at hand, replicas without a number.
+/// Returns the server's recorded gaps, plus one for each unknown or assumed fact that no reader has explained:
+/// incomplete flags, an unknown flag value, a missing configuration or an unknown replica count.
 std::vector<Gap> gapsOf(const Deployment& deployment, const Server& server);
-/// Of the deployment itself and of each Prometheus and Alertmanager, in the order of their places.
+/// Returns the gaps of the deployment and of each Prometheus and Alertmanager, ordered by location.
 std::vector<ListedGap> gapsOf(const Deployment& deployment);
 
-/// "compose.yaml:12: alertmanager-1, alertmanager-2: The number of replicas …"
+/// Formats a gap as "compose.yaml:12: alertmanager-1, alertmanager-2: The number of replicas …".
 std::string asLine(const ListedGap& listed);
 
-/// For other programs: "passed-over", "flags".
+/// Returns the machine-readable name, such as "passed-over" or "flags".
 std::string_view keywordOf(Gap::Why why);
 std::string_view keywordOf(Aspect aspect);
 

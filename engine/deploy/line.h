@@ -1,6 +1,6 @@
 #pragma once
 
-// The lines of an export are those of base/edit.
+// Imports the line types and helpers of base/edit, which exports use.
 
 #include "base/edit/line.h"
 

@@ -1,4 +1,4 @@
-// The gaps of a deployment: those that its readers have recorded, and those that the model marks.
+// Lists the gaps of a deployment: those that readers recorded, and those implied by unknown values in the model.
 
 #include "base/words.h"
 #include "deploy/deployment.h"
@@ -14,7 +14,7 @@ namespace halab::deploy {
 
 namespace gaps_detail {
 
-/// Adds what the model marks, unless a reader has said more about it.
+/// Adds gaps for the unknown facts of a server, unless a reader has already recorded a more specific one.
 class Marks {
 public:
     explicit Marks(const Server& server)
@@ -30,7 +30,7 @@ public:
             m_gaps.push_back({.why = Gap::Why::Unknown, .aspect = aspect, .place = place, .text = std::move(text)});
     }
 
-    /// `what`: "--cluster.peer"
+    /// Adds a gap if the value is assumed or unknown. `displayName` appears in the message, such as "--cluster.peer".
     void add(const Text& text, Aspect aspect, const std::string& key, const std::string& what)
     {
         if (text.origin() < Origin::Assumed)
@@ -59,7 +59,8 @@ private:
     std::vector<Gap> m_gaps;
 };
 
-/// "$(POD_IP):9094": each start has another address, and all that matters is written.
+/// Returns true for a value such as "$(POD_IP):9094". It is not a gap: the address changes at every start, and the port
+/// is known.
 bool isOwnAddress(const Flag& flag)
 {
     const std::string& value = flag.value.value;

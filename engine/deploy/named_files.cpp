@@ -1,3 +1,5 @@
+// Loads the files that the input files refer to: rule files, mounted configurations and kustomize bases.
+
 #include "base/unzip.h"
 #include "base/words.h"
 #include "deploy/paths.h"
@@ -17,13 +19,15 @@ namespace halab::deploy {
 
 namespace named_files {
 
-/// Of what is found because a file names it.
+/// Maximum number of file references that are followed.
 constexpr std::size_t besideMax = 200;
-constexpr int roundsMax = 16; ///< a compose file names a configuration, which names its rules; an overlay its base
+/// Longest chain of references that is followed, such as compose file -> configuration -> rules, or overlay -> base.
+constexpr int roundsMax = 16;
 
 constexpr std::array<std::string_view, 3> kustomizations{"kustomization.yaml", "kustomization.yml", "Kustomization"};
 
-/// Words of a value that may be a path: "./conf:/etc/prometheus:ro" has the first, "rules/*.yml" is one.
+/// Splits `scalar` into words that may be paths and appends them to `out`. For example, "./conf:/etc/prometheus:ro"
+/// yields "./conf" first, and "rules/*.yml" is a single word.
 void addWords(const std::string& scalar, std::vector<std::string>& out)
 {
     constexpr std::size_t lengthMax = 4096;
@@ -38,6 +42,7 @@ void addWords(const std::string& scalar, std::vector<std::string>& out)
     }
 }
 
+/// Appends the possible paths in all scalar values under `node` to `out`.
 void addScalars(const yaml::Node& node, std::vector<std::string>& out)
 {
     addWords(node.scalar, out);
@@ -47,7 +52,8 @@ void addScalars(const yaml::Node& node, std::vector<std::string>& out)
         addScalars(member.value, out);
 }
 
-/// The files in `folder` that the text of `file` speaks of.
+/// Returns the existing paths that `text`, the content of `file`, refers to. If `folder` is set, only paths inside it
+/// count.
 std::vector<std::string> namedBy(
     const Disk& disk, const std::optional<std::string>& folder, const std::string& file, const std::string& text)
 {
@@ -64,7 +70,7 @@ std::vector<std::string> namedBy(
     std::vector<std::string> found;
     for (std::string_view word : words) {
         for (const std::string_view home :
-            {"/etc/prometheus/", "/etc/alertmanager/"}) // of the server, not of this machine
+            {"/etc/prometheus/", "/etc/alertmanager/"}) // paths on the server, not on this machine
             if (word.starts_with(home))
                 word.remove_prefix(home.size());
         if (word.starts_with('$') && text.find("valueFiles") != std::string::npos) // Argo CD's "$values/prod.yaml"
@@ -72,20 +78,20 @@ std::vector<std::string> namedBy(
         const bool isWay = word != "." && word != ".." && word != "/" && word != "./" &&
             (word.find('.') != std::string_view::npos || word.find('/') != std::string_view::npos);
         const auto path = isWay ? pathFrom(folderOf(file), word) : std::string();
-        // A folder above the file is mounted for something else than a configuration.
+        // A parent folder of the file is mounted for some purpose other than configuration.
         const bool isOurs =
             folder ? !below(*folder, path).empty() : !word.starts_with('/') && below(path, file).empty();
         if (path.empty() || !isOurs || path == file)
-            continue; // what lies elsewhere is not ours to read
+            continue; // never read outside the requested scope
         for (const auto& one : word.find('*') == std::string_view::npos ? std::vector{path} : glob(disk, path))
-            if (disk.follow(one) && !isNamedLikeAZip(one)) // a server would not look into it
+            if (disk.follow(one) && !isNamedLikeAZip(one)) // a server would not look inside an archive
                 found.push_back(one);
     }
     return found;
 }
 
-/// The folders that a kustomization builds on, and that are not at hand yet. Like kustomize, this leaves the
-/// kustomization's own folder only for another one that has a kustomization.
+/// Returns the base folders of the kustomization `file` that are not loaded yet. Like kustomize, it leaves the
+/// kustomization's folder only for another folder that has a kustomization.
 std::vector<std::string> basesOf(
     const Disk& disk, const std::optional<std::string>& folder, const std::string& file, const Files& files)
 {
@@ -107,7 +113,8 @@ std::vector<std::string> basesOf(
     return out;
 }
 
-/// What the files that are not in `asked` yet name, by who names it.
+/// Scans the files that are not in `scanned` yet and adds them to it. Returns a map from each referenced path that is
+/// not loaded to the file that refers to it.
 std::map<std::string, std::string> nextOf(
     const Disk& disk, const std::optional<std::string>& folder, const Files& files, std::set<std::string>& asked)
 {
@@ -116,7 +123,7 @@ std::map<std::string, std::string> nextOf(
         if (!asked.insert(name).second)
             continue;
         auto named = basesOf(disk, folder, name, files);
-        if (files.alone.contains(name)) // beside what lies in a named folder all has been read
+        if (files.alone.contains(name)) // folders given as input are already fully loaded
             std::ranges::move(namedBy(disk, folder, name, text), std::back_inserter(named));
         for (const std::string& other : named)
             if (!files.texts.contains(other))
@@ -146,7 +153,7 @@ std::size_t addNamedFiles(const Disk& disk, const std::optional<std::string>& fo
                 return beside;
             }
             auto found = collectFiles(disk, {path});
-            if (!found) { // a folder of data, say, that is too large to look at
+            if (!found) { // for example, a data folder that is too large to scan
                 files.unread.insert(path);
                 continue;
             }

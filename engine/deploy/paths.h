@@ -1,6 +1,6 @@
 #pragma once
 
-// Names of files, as `Files` has them: relative to where the user stands, or absolute.
+// Helpers for the paths used in `InputFiles`, which are absolute or relative to the user's working directory.
 
 #include "base/text.h"
 
@@ -9,13 +9,14 @@
 
 namespace halab::deploy {
 
-/// Without ".", doubled slashes and what ".." takes back; empty for the folder in which the user stands.
+/// Removes "." and repeated slashes, and resolves "..". Returns an empty string for the working directory.
 std::string tidyPath(std::string_view path);
 
-/// A path as it is meant in a folder: "lab/conf" for "./conf" in "lab".
+/// Resolves `path` against `folder`: "./conf" in "lab" is "lab/conf".
 std::string pathFrom(std::string_view folder, std::string_view path);
 
-/// What follows the folder in a path below it: "a/b.yml" for "conf/a/b.yml" in "conf"; empty for all others.
+/// Returns `path` relative to `folder` ("a/b.yml" for "conf/a/b.yml" in "conf"), or an empty string if it is not inside
+/// `folder`.
 std::string_view below(std::string_view folder, std::string_view path);
 
 } // namespace halab::deploy

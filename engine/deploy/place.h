@@ -1,6 +1,6 @@
 #pragma once
 
-// Texts of other people's files, and where they stand.
+// Values and documents read from the user's files, together with their source locations.
 
 #include "base/source_location.h"
 #include "base/yaml.h"
@@ -12,32 +12,34 @@ namespace halab::deploy {
 
 using Place = SourceLocation;
 
-/// Where a fact comes from; the surest first.
+/// Where a value comes from, ordered from most to least certain.
 enum class Origin {
-    Read, ///< at a line of a file, or from an address
-    Default, ///< nobody wrote it, and that release or chart has this value
-    Assumed, ///< a reader took the likely value
+    Read, ///< Read from a file or from a running server.
+    Default, ///< Not specified; the default of the release or chart.
+    Assumed, ///< HA Lab guessed the likely value.
     Unknown,
 };
 
+/// A string from the user's deployment, with its location and how certain it is.
 struct Text {
     std::string value;
     Place place;
-    bool known = true; ///< false: a template, a variable without a value
-    Origin from = Origin::Read; ///< of a value that is known
+    bool known = true; ///< False if the value contains a template or an unresolved variable.
+    Origin from = Origin::Read; ///< Only meaningful if `known` is true. See origin().
 
     Origin origin() const { return known ? from : Origin::Unknown; }
 };
 
 enum class Answer { Unknown, No, Yes };
 
-/// A text that is a file to a server, and may stand within another one: in a ConfigMap, in a chart's values.
+/// The content of a file as a server sees it. It may be embedded in another file, such as a ConfigMap or Helm values.
 struct Document {
-    std::string text; ///< as the server reads it
-    Place place; ///< of its first line
-    std::shared_ptr<const yaml::Node> root; ///< its places are those of `place.file`; null = no YAML
-    bool known = true; ///< false: it is named, and not at hand
-    std::string source = {}; ///< the user's own lines, where a chart has made the text of them; empty = it is theirs
+    std::string text; ///< The content that the server reads.
+    Place place; ///< Location of the first line.
+    /// The parsed YAML, or nullptr if the text is not valid YAML. Node positions refer to `location.file`.
+    std::shared_ptr<const yaml::Node> root;
+    bool known = true; ///< False if the file is referenced but its content is not available.
+    std::string source = {}; ///< The user's own lines if a chart generated `text` from them; otherwise empty.
 };
 
 } // namespace halab::deploy

@@ -12,7 +12,8 @@ namespace halab::deploy {
 
 namespace placeholders {
 
-/// Whether an action in double braces is none of an alert's or a notification's template.
+/// Returns true if `text` has a {{ ... }} action that belongs to an external tool, not to an alert or notification
+/// template.
 bool hasForeignAction(std::string_view text)
 {
     constexpr std::size_t actionBytesMax = 1024;
@@ -27,7 +28,7 @@ bool hasForeignAction(std::string_view text)
     return false;
 }
 
-/// "a: {{ name }}" is YAML by chance: a map whose key is a map.
+/// Returns true if any key under `node` is a map, which is how "a: {{ name }}" happens to parse as YAML.
 bool hasMapAsKey(const yaml::Node& node)
 {
     return std::ranges::any_of(node.items, hasMapAsKey) ||
@@ -35,10 +36,11 @@ bool hasMapAsKey(const yaml::Node& node)
             [](const yaml::Member& one) { return one.key.kind == yaml::Node::Kind::Map || hasMapAsKey(one.value); });
 }
 
-using Path = std::vector<std::string_view>; ///< the keys above a value
+using Path = std::vector<std::string_view>; ///< The YAML keys from the root down to a value.
 
-/// In what starts a server. The readers themselves know what a single flag or variable may be; these keys have lists,
-/// or names by which things find each other.
+/// Returns the aspect that a placeholder at `path` hides in a compose service or manifest, or std::nullopt if other
+/// code handles that key. The readers deal with single flags and variables; the keys here hold lists, or names that
+/// link objects.
 std::optional<Aspect> aspectOfStart(const Path& path)
 {
     static const Regex environment = *Regex::compileAnchored("environment|env|env_file|envFrom");
@@ -66,11 +68,12 @@ std::optional<Aspect> aspectOfStart(const Path& path)
     return std::ranges::any_of(path, isRead) ? std::nullopt : std::optional(Aspect::Other);
 }
 
-/// What a placeholder hides there; nothing where the server itself gives such texts a meaning.
+/// Returns the aspect hidden by a placeholder in `text`, the value at `path`. Returns std::nullopt if there is no
+/// placeholder, or if the server itself interprets that syntax there.
 std::optional<Aspect> aspectAt(FileRole role, const Path& path, std::string_view text)
 {
     const auto isBelow = [&](std::string_view key) { return std::ranges::find(path, key) != path.end(); };
-    // Most values have none of the marks, and there may be very many.
+    // Fast path: there can be many values, and most contain no placeholder characters.
     if (text.find_first_of("${<%@[") == std::string_view::npos && text.find("__") == std::string_view::npos)
         return std::nullopt;
     if (role == FileRole::Rules && isBelow("annotations"))
@@ -91,7 +94,7 @@ std::optional<Aspect> aspectAt(FileRole role, const Path& path, std::string_view
     if (path.empty() || (path.size() == 1 && path.front() == "global"))
         return Aspect::All;
     if (role == FileRole::AlertmanagerConfiguration) {
-        const bool isSetting = isBelow("receivers") && path.size() > 2; // of an integration
+        const bool isSetting = isBelow("receivers") && path.size() > 2; // a setting of an integration
         return isBelow("route") || (isBelow("receivers") && !isSetting) ? Aspect::Configuration : Aspect::Other;
     }
     const bool isLogin = isBelow("basic_auth") || isBelow("authorization") || isBelow("oauth2");
@@ -102,21 +105,25 @@ std::optional<Aspect> aspectAt(FileRole role, const Path& path, std::string_view
     return path.front().starts_with("scrape_config") || isBelow("global") ? Aspect::Jobs : Aspect::Other;
 }
 
-/// Gap::key. Where alerts go says nothing about their labels.
+/// Returns the Gap::key for a placeholder at `path`. A placeholder in the Alertmanager targets does not affect alert
+/// labels.
 std::string_view keyAt(const Path& path)
 {
     const bool isOfEntry = path.size() > 2 && path[0] == "alerting" && path[1] == "alertmanagers";
     return isOfEntry && path[2] != "alert_relabel_configs" ? "alertmanagers" : "";
 }
 
+/// The location and YAML key of the first placeholder that hides an aspect, and how many there are in total.
 struct Found {
     Place place;
     std::string key;
     int count = 0;
 };
 
+/// Keyed by aspect and Gap::key.
 using AllFound = std::map<std::pair<Aspect, std::string_view>, Found>;
 
+/// Records all placeholders under `node`, which is at `path`, in `matches`.
 void search(const yaml::Node& node, FileRole role, const std::string& file, Path& path, AllFound& all)
 {
     const bool isBare = isBarePlaceholder(node);
@@ -163,7 +170,7 @@ bool isBarePlaceholder(const yaml::Node& node)
 bool isTemplateFile(const Document& document)
 {
     static const Regex control = *Regex::compile(R"(\{%|<%|%\{[ ~]|[^\w)]\.(Values|Release)\.)");
-    // As a line of its own, or in brackets, a variable is no YAML.
+    // A variable on its own line or inside brackets makes the YAML invalid.
     static const Regex variable = *Regex::compile(R"((?m)^\s*\$[{A-Z]|^[^#'"\n]*[\[{,]\s*[^\s'"]*\$\{)");
     static const Regex comment = *Regex::compile(R"((?m)^\s*#.*$)");
     const std::string text = comment.replaceAll(document.text, "");

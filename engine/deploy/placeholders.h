@@ -1,6 +1,7 @@
 #pragma once
 
-// Texts that somebody fills in before a server reads them: envsubst, sed, Helm, Jinja, a store of secrets.
+// Detects placeholders that a tool (envsubst, sed, Helm, Jinja, a secret store) fills in before a server reads the
+// file.
 
 #include "deploy/gaps.h"
 #include "deploy/place.h"
@@ -10,19 +11,22 @@
 
 namespace halab::deploy {
 
-/// By its form: ${NAME}, $NAME, {{ name }}, __NAME__. Not the servers' own: $1, {{ $labels.job }}, {{ .Status }}.
+/// Returns true if `text` contains placeholder syntax such as ${NAME}, $NAME, {{ name }} or __NAME__. The servers' own
+/// syntax does not count: $1, {{ $labels.job }}, {{ .Status }}.
 bool hasPlaceholder(std::string_view text);
-/// Also what only a reader takes for one: "<your URL>", SLACK_URL, "changeme".
+/// Like hasPlaceholder(), but also accepts text that is meant to be replaced by hand: "<your URL>", SLACK_URL,
+/// "changeme".
 bool mayBePlaceholder(std::string_view text);
-/// Whether a whole file is made into YAML by somebody else.
+/// Returns true if the whole document is a template that another tool renders into YAML.
 bool isTemplateFile(const Document& document);
 
-/// `key: {{ name }}`, which YAML takes for a map in a map.
+/// Returns true for the unquoted value in `key: {{ name }}`, which YAML parses as a map inside a map.
 bool isBarePlaceholder(const yaml::Node& node);
 
+/// What a file is used for. It determines which aspect of the deployment a placeholder hides.
 enum class FileRole { PrometheusConfiguration, AlertmanagerConfiguration, Rules, Jobs, ComposeService, Manifest };
 
-/// One gap for each aspect that placeholders in a file hide, at the first of them.
+/// Returns one gap for each aspect that placeholders in `document` hide, located at the first such placeholder.
 std::vector<Gap> placeholdersIn(const Document& document, FileRole role);
 
 } // namespace halab::deploy

@@ -9,7 +9,8 @@ namespace halab::deploy {
 
 namespace prometheus_reader {
 
-/// Names of type A lead to addresses; the port is written beside them. Others bring their own ports.
+/// Adds the A and AAAA names of a dns_sd_configs list, with the configured port. Skips other record types, which supply
+/// their own ports.
 void addLookedUp(const yaml::Node& list, const std::string& file, Targets& targets)
 {
     for (const auto& one : itemsOf(&list)) {
@@ -24,7 +25,7 @@ void addLookedUp(const yaml::Node& list, const std::string& file, Targets& targe
     }
 }
 
-/// `static_configs` are names; every other list of the kind asks somebody for them.
+/// Reads `static_configs` and all `*_sd_configs` of `node`.
 Targets targetsOf(const yaml::Node& node, const std::string& file)
 {
     Targets targets;
@@ -56,7 +57,8 @@ bool dividesTargets(const yaml::Node& job)
     });
 }
 
-/// Labels of fixed targets belong to what a job does; the targets themselves are told apart by name.
+/// Returns ScrapeJob::canonicalSettings. It includes the labels of static targets, but not the targets, which are
+/// compared by name.
 std::string settingsOfJob(const yaml::Node& job)
 {
     std::vector<std::string> labels;
@@ -101,7 +103,7 @@ void readGlobal(const yaml::Node* global, const std::string& file, PrometheusSet
     if (labels == nullptr || labels->kind != yaml::Node::Kind::Map)
         return;
     for (const auto& [key, value] : labels->members) {
-        // ${NAME} is Prometheus' own way to fill in a value, no template of somebody else.
+        // Prometheus expands ${NAME} itself, so it is not an external template.
         const bool isKnown = value.scalar.find("{{") == std::string::npos;
         setup.externalLabels[key.scalar] = {.value = value.scalar, .place = placeOf(value, file), .known = isKnown};
     }

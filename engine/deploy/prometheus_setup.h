@@ -1,7 +1,7 @@
 #pragma once
 
-// What a Prometheus is told to do, as far as high availability depends on it. Unlike our own server's configuration it
-// takes what any version knows: the files are other people's.
+// The parts of a Prometheus configuration that matter for high availability. Unlike the parser of our own server, this
+// one accepts the settings of any release, because it reads users' files.
 
 #include "base/time.h"
 #include "deploy/place.h"
@@ -15,73 +15,78 @@
 
 namespace halab::deploy {
 
-/// Where targets come from: names that are written down, or somebody who is asked.
+/// The static targets and service discovery settings of a scrape job or an `alertmanagers` entry.
 struct Targets {
-    std::vector<Text> fixed; ///< "prometheus-1:9090"
-    std::vector<Text> discovered; ///< "dns_sd_configs"
-    std::vector<Text> lookedUp; ///< of these, names whose addresses are asked for: "tasks.alertmanager:9093"
-    std::vector<std::string> files; ///< of these, patterns of lists: "targets/*.yml"
-    std::set<std::string> listed; ///< in the lists that are at hand
-    bool areListsKnown = false; ///< all of them are, and nobody else is asked
+    std::vector<Text> fixed; ///< For example "prometheus-1:9090".
+    std::vector<Text> discovered; ///< The service discovery keys in use, such as "dns_sd_configs".
+    std::vector<Text> lookedUp; ///< A and AAAA names from dns_sd_configs, with port: "tasks.alertmanager:9093".
+    std::vector<std::string> files; ///< File patterns from file_sd_configs: "targets/*.yml".
+    std::set<std::string> listed; ///< Targets listed in the available file_sd files.
+    bool areListsKnown = false; ///< True if all file_sd files were read and no other service discovery is used.
 };
 
 struct ScrapeJob {
     Text name;
     Targets targets;
-    std::optional<Duration> interval; ///< its own
-    /// All that it says but its name and its fixed targets, in one order: equal for jobs that do the same.
+    std::optional<Duration> interval; ///< std::nullopt if the job has no valid scrape_interval of its own.
+    /// All settings except the name and the static targets, in canonical form. Equal for jobs that behave the same.
     std::string settings;
-    std::string path = "/metrics"; ///< metrics_path; empty = a rule for labels may choose another one
+    std::string path = "/metrics"; ///< Empty if relabelling or a template may change it.
     Place place;
-    bool isShare = false; ///< hashmod: others scrape the rest
+    bool isShare = false; ///< True if the job uses hashmod, so other servers scrape the remaining targets.
 };
 
+/// One entry of `alerting.alertmanagers`.
 struct AlertmanagerTargets {
     Targets targets;
     std::string scheme = "http", pathPrefix;
-    Text apiVersion; ///< empty = the release's own, which is v2 for all but old ones
-    bool relabels = false; ///< targets may become others
-    prometheus::RelabelConfigs alertRelabelling; ///< for these alone, after that for all; since 2.51
+    Text apiVersion; ///< Empty for the release's default, which is v2 except in old releases.
+    bool relabels = false; ///< True if relabel_configs may rewrite the targets.
+    /// Applies to this entry only, after the global alert relabelling. Supported since Prometheus 2.51.
+    prometheus::RelabelConfigs alertRelabelling;
     bool isAlertRelabellingKnown = true;
     Place place;
 };
 
 struct AlertRule {
     Text name, expression;
-    std::optional<Duration> holds; ///< for
-    Place holdsPlace; ///< where it is written
+    std::optional<Duration> holds; ///< The rule's `for` clause.
+    Place holdsPlace; ///< Location of the `for` value.
     std::map<std::string, std::string> labels;
     std::string group;
     Place place;
 };
 
+/// What was read from a prometheus.yml and the rule and scrape files that it refers to.
 struct PrometheusSetup {
     Place place;
-    Duration scrapeInterval = std::chrono::minutes{1}; ///< 0 = not known
+    Duration scrapeInterval = std::chrono::minutes{1}; ///< Zero if unknown.
     Duration evaluationInterval = std::chrono::minutes{1};
-    std::map<std::string, Text> externalLabels; ///< as written, "${REPLICA}"
+    std::map<std::string, Text> externalLabels; ///< Values are not expanded: "${REPLICA}".
     prometheus::RelabelConfigs alertRelabelling;
     bool isAlertRelabellingKnown = true;
-    Place alerting; ///< the map that could hold `alert_relabel_configs` and does not; line 0 = there is none
+    /// Location of the `alertingLocation` map, for inserting `alert_relabel_configs`. The line is 0 if the map is
+    /// missing or already has that key.
+    Place alerting;
     std::vector<AlertmanagerTargets> alertmanagers;
     std::vector<Text> ruleFiles;
-    std::vector<Text> missingRuleFiles; ///< of them, where the folder is at hand and does not hold them
+    std::vector<Text> missingRuleFiles; ///< Entries of `ruleFiles` that match no file although their folder was read.
     std::vector<AlertRule> alerts;
-    std::set<std::string> recordings; ///< the recording rules: name, expression, labels
-    bool areRulesKnown = true; ///< false: a rule file is not at hand
+    std::set<std::string> recordings; ///< One string per rule, made of its name, expression and labels.
+    bool areRulesKnown = true; ///< False if a rule file is not available.
     std::vector<ScrapeJob> jobs;
-    bool areJobsKnown = true; ///< false: some stand in files that are not at hand
-    std::vector<Place> sendsTo; ///< remote_write
-    std::vector<Document> ruleResources = {}; ///< of an operator: what stands for rule files
+    bool areJobsKnown = true; ///< False if some jobs are in files that are not available.
+    std::vector<Place> sendsTo; ///< One per remote_write entry.
+    std::vector<Document> ruleResources = {}; ///< Operator resources that take the place of rule files.
 };
 
-/// Of a prometheus.yml of any version. Rules and jobs in other files are added by the two below.
+/// Parses a prometheus.yml of any release. Use addRules() and addJobs() for the files that it refers to.
 PrometheusSetup readPrometheusSetup(const Document& document);
-/// `groups` of a rule file, or of a resource that holds them.
+/// Adds the rules under `groups` of a rule file or rule resource to `setup`.
 void addRules(const yaml::Node& root, const std::string& file, PrometheusSetup& setup);
-/// `scrape_configs` of either file.
+/// Adds the `scrape_configs` of a prometheus.yml or a separate scrape config file to `setup`.
 void addJobs(const yaml::Node& root, const std::string& file, PrometheusSetup& setup);
-/// Rules for labels of targets, samples or alerts; nothing if one of them is not understood.
+/// Parses a list of relabelling rules for targets, samples or alerts. Returns std::nullopt if any rule is invalid.
 std::optional<prometheus::RelabelConfigs> readRelabelling(const yaml::Node* list);
 
 } // namespace halab::deploy

@@ -1,4 +1,4 @@
-// What the servers of a deployment are told to do: their configurations, read as each server would find them.
+// Reads the configuration of each server in a deployment, resolving paths as that server would.
 
 #include "deploy/setups.h"
 
@@ -16,7 +16,8 @@ namespace halab::deploy {
 
 namespace setups {
 
-/// `*` and `?` stay within a folder, as in Go. Prometheus takes `*` in a file's name only.
+/// Converts a glob to a regular expression. As in Go, `*` and `?` do not match a slash. Prometheus allows `*` only in
+/// the file name.
 std::string expressionOf(std::string_view pattern)
 {
     std::string expression;
@@ -31,7 +32,7 @@ std::string expressionOf(std::string_view pattern)
     return expression;
 }
 
-/// Whether all is known that lies there: nothing is mounted over it that nobody could read.
+/// Returns true if all files in the server's `folder` are known, which requires that no unreadable mount covers it.
 bool isAtHand(const Server& server, const std::string& folder)
 {
     bool isThere = server.areFilesKnown;
@@ -43,7 +44,7 @@ bool isAtHand(const Server& server, const std::string& folder)
     return isThere;
 }
 
-/// Calls `use` with each file that a pattern of the configuration finds; 0 where there is none.
+/// Calls `visit` with the document of each server file that matches the glob `pattern`. Returns the number of matches.
 template <class Use> int eachFile(const Server& server, const std::string& pattern, Use use)
 {
     const auto wanted = Regex::compileAnchored(expressionOf(pattern));
@@ -57,7 +58,7 @@ template <class Use> int eachFile(const Server& server, const std::string& patte
     return count;
 }
 
-/// The targets that file_sd_configs finds.
+/// Reads the files that file_sd_configs refers to and adds their targets to `targets`.
 void readLists(const Server& server, const std::string& folder, Targets& targets)
 {
     targets.areListsKnown = !targets.files.empty() && targets.discovered.size() == 1;
@@ -72,15 +73,15 @@ void readLists(const Server& server, const std::string& folder, Targets& targets
     }
 }
 
-/// Whether a file of a server can be read. What keeps it or a part of it from that becomes a gap. `named`: where the
-/// server is given `name`.
+/// Returns true if `document` was parsed. Adds gaps to `server` if it is missing, invalid or has placeholders.
+/// `reference` is the flag value or configuration entry that names the file.
 bool isReadable(Server& server, const Document& document, FileRole role, const Text& named)
 {
     const Aspect aspect = role == FileRole::Rules ? Aspect::Rules
         : role == FileRole::Jobs                  ? Aspect::Jobs
                                                   : Aspect::Configuration;
     std::vector<Gap> gaps = placeholdersIn(document, role);
-    if (!document.known && server.isOperated) // its reader has named the Secret
+    if (!document.known && server.isOperated) // the operator reader already reported the Secret
         return false;
     if (!document.known)
         gaps.push_back({.why = Gap::Why::Unreadable,
@@ -99,7 +100,7 @@ bool isReadable(Server& server, const Document& document, FileRole role, const T
     return document.root != nullptr;
 }
 
-/// Of a server whose setup an operator makes.
+/// Adds gaps for placeholders in the rules or configuration of an operator-managed server.
 void notePlaceholders(Server& server)
 {
     if (server.prometheus)
@@ -109,13 +110,15 @@ void notePlaceholders(Server& server)
         isReadable(server, file->document, FileRole::AlertmanagerConfiguration, {});
 }
 
+/// Returns a shared document that represents a file whose content is not available.
 const Document& notAtHand()
 {
     static const Document none{.text = {}, .place = {}, .root = nullptr, .known = false};
     return none;
 }
 
-/// The official image brings a prometheus.yml, which counts where nothing is mounted over it.
+/// Falls back to the prometheus.yml shipped in the official image, unless a mount may hide it. Returns true if the
+/// fallback applies.
 bool takeImagesFile(Server& server, const Text& named)
 {
     const std::string path = "/etc/prometheus/prometheus.yml";
@@ -141,6 +144,7 @@ bool takeImagesFile(Server& server, const Text& named)
     return true;
 }
 
+/// Reads the rule, scrape config and file_sd files that `configuration` refers to into `setup`.
 void readOtherFiles(Server& server, const File& configuration, PrometheusSetup& setup)
 {
     const std::string folder = folderOf(configuration.path);

@@ -1,14 +1,17 @@
 #pragma once
 
+// Locates the configuration file of a server and the files that it refers to.
+
 #include "deploy/deployment.h"
 
 namespace halab::deploy {
 
-/// The configuration file that a server is started with, or the only one that can be it. Null where its files do not
-/// tell; it may be there and not be at hand.
+/// Returns the file named by --config.file or, without that flag, the only file with the default name. Returns nullptr
+/// if there is no such file. The content of the returned file may be unknown.
 const File* configurationFile(const Server& server);
 
-/// The files that a list of patterns in the configuration finds: "rule_files", "templates". Some may not be at hand.
+/// Returns the documents that match the patterns under `key` ("rule_files", "templates") in the configuration. The
+/// content of some may be unknown.
 std::vector<const Document*> documentsNamed(const Server& server, const File& configuration, std::string_view key);
 
 } // namespace halab::deploy

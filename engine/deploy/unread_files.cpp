@@ -1,4 +1,4 @@
-// Files that are there and could not be read, or not in full, as gaps of the deployment.
+// Records gaps for input files that could not be read, or that contain placeholders.
 
 #include "base/words.h"
 #include "deploy/paths.h"
@@ -14,7 +14,7 @@ namespace halab::deploy {
 
 namespace unread_files {
 
-/// By its name: it may say how a server is started, or what is around it.
+/// Returns true if the file name suggests that the file describes how a server is started, or its environment.
 bool mayDescribe(std::string_view path)
 {
     constexpr std::array<std::string_view, 10> endings{
@@ -23,7 +23,7 @@ bool mayDescribe(std::string_view path)
         fileNameOf(path).starts_with(".env") || path.find("etc/") != std::string_view::npos;
 }
 
-/// Whether a file lies beside the one that describes a server, or in the folders of the same machine.
+/// Returns true if `path` is next to the file that defines `server`, or in the same machine's folder tree.
 bool isNear(const std::string& path, const Server& server)
 {
     return namedFolder(folderOf(path)) == namedFolder(folderOf(server.place.file)) ||
@@ -31,7 +31,8 @@ bool isNear(const std::string& path, const Server& server)
             path.starts_with(server.place.file.substr(0, server.place.file.find("etc/") + 4)));
 }
 
-/// A file that a server needs, and has a gap for, says nothing about its start.
+/// Returns true if a server loads this file and already has a gap for it. Such a file does not affect how the server is
+/// started.
 bool isReadByServer(const Deployment& deployment, const std::string& path)
 {
     return std::ranges::any_of(deployment.servers, [&](const Server& server) {
@@ -42,6 +43,7 @@ bool isReadByServer(const Deployment& deployment, const std::string& path)
     });
 }
 
+/// Adds a gap for an unreadable file to the servers that it may affect, or else to the deployment.
 void add(Deployment& deployment, const Place& place, const std::string& text)
 {
     const bool mayMatter = mayDescribe(place.file) && !isReadByServer(deployment, place.file);
@@ -56,6 +58,7 @@ void add(Deployment& deployment, const Place& place, const std::string& text)
         deployment.gaps.push_back(std::move(gap));
 }
 
+/// Adds `gaps` to `server`, skipping locations for which it already has a gap.
 void addNew(Server& server, const std::vector<Gap>& gaps)
 {
     for (const Gap& gap : gaps)
@@ -63,7 +66,7 @@ void addNew(Server& server, const std::vector<Gap>& gaps)
             server.gaps.push_back(gap);
 }
 
-/// Placeholders in the services of a compose file.
+/// Adds gaps for the placeholders in compose services to the servers that these services define.
 void searchServices(const Document& document, const yaml::Node& services, const std::vector<Server*>& beside)
 {
     for (const auto& member : services.members) {
@@ -75,7 +78,7 @@ void searchServices(const Document& document, const yaml::Node& services, const 
     }
 }
 
-/// Placeholders in a manifest or in values that have a server, or that may say how it is reached.
+/// Adds gaps for the placeholders in a manifest or Helm values to the servers that the document defines or may affect.
 void searchManifest(const Document& document, const std::vector<Server*>& beside)
 {
     const auto gaps = placeholdersIn(document, FileRole::Manifest);
@@ -94,6 +97,7 @@ void searchManifest(const Document& document, const std::vector<Server*>& beside
     }
 }
 
+/// Adds gaps for placeholders in all compose files, manifests and Helm values.
 void notePlaceholders(Reading& reading)
 {
     for (const auto& entry : reading.documents) {
@@ -129,7 +133,7 @@ void noteUnread(Reading& reading)
             unread_files::add(reading.deployment, {.file = error.file, .line = error.line, .column = error.column},
                 filled(Words::tr("This file could not be read: %1."), {error.message}));
     for (const std::string& name : reading.unread) {
-        // A link to a folder has no ending; the blocks of a database have digits or no dot either.
+        // A link to a folder has no extension. Neither do TSDB files, but these contain digits or are called "index".
         const auto last = fileNameOf(name);
         const bool mayBeFolder = last.find_first_of(".0123456789") == std::string_view::npos && last != "index";
         if ((unread_files::mayDescribe(name) || mayBeFolder) && ++count <= namedMax)

@@ -10,7 +10,7 @@ namespace halab::deploy {
 
 namespace written_block_detail {
 
-/// Whether a node says all that is written, and perhaps more.
+/// Returns true if `node` contains everything in `subset`. Its maps may have additional keys.
 bool says(const yaml::Node& node, const yaml::Node& written)
 {
     if (node.kind != written.kind || node.scalar != written.scalar || node.items.size() != written.items.size())
@@ -24,6 +24,8 @@ bool says(const yaml::Node& node, const yaml::Node& written)
     });
 }
 
+/// Returns the unindented block that starts at the 1-based `line` and `column`, or std::nullopt if no block-style value
+/// starts there.
 std::optional<std::string> blockAt(std::string_view file, int line, int column)
 {
     const auto lines = edit::splitLines(file);
@@ -34,7 +36,7 @@ std::optional<std::string> blockAt(std::string_view file, int line, int column)
         lines[first][indent] == '{' || lines[first][indent] == '[')
         return std::nullopt;
     const bool isList = lines[first][indent] == '-';
-    // Comments above the first line belong to it, as long as they stand below the key.
+    // Include comments between the parent key and the first line.
     const auto isIts = [&](const std::string& text) {
         return isBlank(text) || (edit::isComment(text) && edit::indentOf(text) >= indent);
     };

@@ -1,7 +1,7 @@
 #pragma once
 
-// A value of somebody's YAML as its own file: the lines that it is written in, with comments, and without what stands
-// before all of them.
+// Extracts a YAML value from the user's file as a standalone text, keeping its comments and removing the common
+// indentation.
 
 #include "base/yaml.h"
 
@@ -11,8 +11,9 @@
 
 namespace halab::deploy {
 
-/// `firstLine` is that of `file` in the places of the node. Nothing where it is written in braces, or elsewhere.
-/// Defaults may have been added to the node since.
+/// Returns the source lines of `node`, or std::nullopt if it is in flow style or not in `fileText`. `firstLine` is the
+/// number of the first line of `fileText` in the node's positions. `node` may contain defaults that were added after
+/// parsing.
 std::optional<std::string> blockOf(std::string_view file, const yaml::Node& node, int firstLine = 1);
 
 } // namespace halab::deploy

@@ -1,6 +1,7 @@
 #pragma once
 
-// YAML from nodes that have no text of their own: values of charts, and lists in braces that are needed in blocks.
+// Serializes YAML nodes that have no usable source text: chart values, and flow-style lists that are needed in block
+// style.
 
 #include "base/yaml.h"
 
@@ -8,7 +9,7 @@
 
 namespace halab::deploy {
 
-/// A map or a list, in blocks.
+/// Returns a map or list as block-style YAML.
 std::string writtenYaml(const yaml::Node& node);
 
 } // namespace halab::deploy

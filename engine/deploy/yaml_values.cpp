@@ -67,7 +67,7 @@ std::string settingsOf(const yaml::Node& node, const std::vector<std::string_vie
             out += settingsOf(item) + ",";
         return "[" + out + "]";
     }
-    std::map<std::string_view, const yaml::Node*> members; // of a key that stands there twice, the last
+    std::map<std::string_view, const yaml::Node*> members; // the last duplicate key wins
     for (const auto& [key, value] : node.members)
         if (std::ranges::find(without, key.text()) == without.end())
             members[key.text()] = &value;

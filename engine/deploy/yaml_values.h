@@ -1,7 +1,7 @@
 #pragma once
 
-// Values of other people's YAML. What is missing, or of another kind than it should be, is nothing and never an error:
-// the file is for somebody else, who may know more than we do.
+// Lenient accessors for users' YAML. A missing value or one of the wrong type gives an empty result, never an error,
+// because the file is meant for another program that may accept more than we do.
 
 #include "base/time.h"
 #include "deploy/place.h"
@@ -14,22 +14,25 @@
 
 namespace halab::deploy {
 
-/// The value of a key; null where `node` is null, no map, or has no such key or an empty one.
+/// Returns the value of `key`, or nullptr if `node` is nullptr or not a map, or if the key is missing or null.
 const yaml::Node* memberOf(const yaml::Node* node, std::string_view key);
-/// The elements of a list; none of anything else.
+/// Returns the items of a list, or an empty vector if `node` is not a list.
 const std::vector<yaml::Node>& itemsOf(const yaml::Node* node);
 
 Place placeOf(const yaml::Node& node, const std::string& file);
-/// A scalar. Not known if somebody still has to put something in: `{{ .Values.x }}`, `${X}`.
+/// Returns a scalar with its location, or an empty value for other nodes. It is marked as unknown if it contains a
+/// template such as `{{ .Values.x }}` or `${X}`.
 Text textOf(const yaml::Node* node, const std::string& file);
-/// Scalars by name.
+/// Returns the scalar values of a map by key, or an empty map for other nodes.
 std::map<std::string, std::string> textsOf(const yaml::Node* node);
-/// "30s", "5m"; nothing where it is no such span.
+/// Parses a duration such as "30s" or "5m". Returns std::nullopt if `node` is not a valid duration.
 std::optional<Duration> spanOf(const yaml::Node* node);
 
+/// Returns true if `text` contains "{{" or "${".
 bool isTemplate(std::string_view text);
 
-/// All that a node says, in one order: equal for two that say the same. `without` is left out of the outermost map.
+/// Serializes `node` with sorted keys, so that equivalent nodes give equal strings. Omits `excludedKeys` from the
+/// top-level map.
 std::string settingsOf(const yaml::Node& node, const std::vector<std::string_view>& without = {});
 
 } // namespace halab::deploy

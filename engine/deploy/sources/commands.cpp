@@ -14,7 +14,7 @@ std::vector<shell::Command> commandsOf(const Reading& reading, std::string_view 
     std::vector<shell::Command> out;
     const auto take = [&](shell::Command command) {
         auto& words = command.words;
-        words.front().value.erase(0, words.front().value.starts_with('@') ? 1 : 0); // make does not print it
+        words.front().value.erase(0, words.front().value.starts_with('@') ? 1 : 0); // make's no-echo prefix
         words.erase(words.begin(), std::ranges::find_if(words, [](const Text& word) {
             return word.value != "sudo" && word.value != "exec" && word.value != "env" &&
                 word.value.find('=') == std::string::npos;

@@ -1,7 +1,7 @@
 #pragma once
 
-// What scripts and Makefiles say about how other files are used: `helm upgrade -f a.yaml -f b.yaml`, `docker stack
-// deploy`.
+// Finds commands in scripts and Makefiles that show how other files are used, such as `helm upgrade -f a.yaml -f
+// b.yaml` or `docker stack deploy`.
 
 #include "deploy/sources/shell/script.h"
 #include "deploy/sources/source.h"
@@ -13,14 +13,14 @@
 
 namespace halab::deploy {
 
-/// The commands whose program's name begins with `program`, without "sudo" and the like before it.
+/// Returns the script commands whose program name starts with `program`, with prefixes such as "sudo" removed.
 std::vector<shell::Command> commandsOf(const Reading& reading, std::string_view program);
 
-/// The values of an option that has several names, in their order: "-f a", "--values=b".
+/// Returns all values of the option spelled as any of `names`, in order. Accepts both "-f a" and "--values=b".
 std::vector<Text> optionsOf(const shell::Command& command, std::initializer_list<std::string_view> names);
 
-/// A path as it is meant in a folder or in one above it, such as the root of the repository. Empty if no such file is
-/// at hand.
+/// Resolves `path` against `folder` and then against each parent, such as the repository root. Returns the first match
+/// among the input files, or an empty string.
 std::string fileNear(const Reading& reading, std::string folder, const std::string& path);
 
 } // namespace halab::deploy

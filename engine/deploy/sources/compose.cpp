@@ -1,4 +1,4 @@
-// Compose projects.
+// Reads the servers of Docker Compose projects and Swarm stacks.
 
 #include "base/words.h"
 #include "deploy/paths.h"
@@ -21,9 +21,9 @@ namespace {
 
 using compose::Service;
 
-constexpr int replicasMax = 10; ///< more tell nothing new
+constexpr int replicasMax = 10; ///< Replicas modelled per service; more would reveal nothing new.
 
-/// The servers of one project on one machine.
+/// Adds the servers of one compose project on one machine to the deployment.
 class ProjectReader {
 public:
     ProjectReader(Reading& reading, const compose::Project& project, const compose::Machine& machine)
@@ -43,13 +43,14 @@ public:
             add(service);
     }
 
-    /// Names that the containers of this project give to addresses.
+    /// Returns the (host name, address) pairs from `extra_hosts` and `links` of all services.
     const std::vector<std::pair<std::string, std::string>>& hosts() const { return m_hosts; }
+    /// Returns true if a service uses an external or host network, so it may reach containers outside the project.
     bool hasOtherContainers() const { return m_hasOtherContainers; }
 
 private:
-    /// `deploy` is often left over from a file that somebody copied. A script knows best, then what works only in a
-    /// Swarm.
+    /// Detects Swarm mode from a deploy script if there is one, otherwise from Swarm-only settings. A `deploy` key is
+    /// weak evidence, because it is often left over from a copied file.
     void findSwarm()
     {
         const auto asksForTasks = [](const Text& word) { return word.value.find("tasks.") != std::string::npos; };
@@ -119,6 +120,8 @@ private:
 
     bool isOnEachNode(const Service& service) const { return service.isOnEachNode && m_isInSwarm; }
 
+    /// Returns the number of containers to model. A global Swarm service is assumed to run on two nodes, unless it is
+    /// pinned to one.
     int countOf(const Service& service) const
     {
         if (!isOnEachNode(service))
@@ -126,6 +129,7 @@ private:
         return service.nodes.find("node.hostname==") != std::string::npos ? 1 : 2;
     }
 
+    /// Returns the networks of `service`, with nullptr for each external one.
     std::vector<const DockerNetwork*> networksOf(const Service& service)
     {
         std::vector<const DockerNetwork*> out;
@@ -164,7 +168,8 @@ private:
                 service.replicas.value_or(1) > 1);
         if (!isPlaced)
             out.machine =
-                m_machine.name.empty() ? "Docker of " + m_project.site : m_machine.name; // not of its variants
+                // variants do not share a machine
+                m_machine.name.empty() ? "Docker of " + m_project.site : m_machine.name;
         out.nodes = isPlaced ? service.nodes : "";
         out.carriesVolumesOver = !isPlaced;
         out.place = service.place;
@@ -182,7 +187,8 @@ private:
         return out;
     }
 
-    /// Whether it is an Alertmanager on several networks, and all others are on the same ones.
+    /// Returns true if `service` is an Alertmanager on several networks and all other Alertmanagers are on the same
+    /// ones.
     bool sharesItsNetworks(const Service& service) const
     {
         const auto isAlertmanager = [](const Service& one) {
@@ -198,7 +204,7 @@ private:
         return one.first;
     }
 
-    /// "network_mode: host", or in a Swarm the external network of that name.
+    /// Returns true for "network_mode: host", and for the external network "host" that a Swarm uses instead.
     bool sharesNetworkOfMachine(const Service& service) const
     {
         const auto isHost = [&](const auto& one) {
@@ -216,7 +222,7 @@ private:
     {
         if (sharesNetworkOfMachine(service)) {
             out.names = {"localhost", "127.0.0.1"};
-            out.knowsItsAddress = Answer::Yes; // the machine's own
+            out.knowsItsAddress = Answer::Yes; // the host's address
             m_hasOtherContainers = true;
             return;
         }
@@ -227,7 +233,7 @@ private:
         for (const auto& [network, aliases] : service.networks)
             out.names.insert(out.names.end(), aliases.begin(), aliases.end());
         const bool isAlone = service.networkMode.empty() || service.networkMode == "bridge";
-        out.knowsItsAddress = m_isInSwarm ? Answer::No // it sits on the network of the services and on Docker's own
+        out.knowsItsAddress = m_isInSwarm ? Answer::No // it is on both the service network and Docker's own
             : sharesItsNetworks(service)  ? Answer::Unknown // any of its addresses will do
             : isAlone                     ? knowsItsAddress(networksOf(service))
                                           : Answer::Unknown;
@@ -250,7 +256,8 @@ private:
         addReplicas(service, container);
     }
 
-    /// A Swarm may put all that have the same constraints on one node.
+    /// Builds the server for the 1-based `replica` and sets its placement. A Swarm may put all containers with the same
+    /// constraints on one node.
     Server serverOf(const Service& service, const Container& container, int replica)
     {
         constexpr std::string_view pinned = "|node.hostname==";
@@ -269,6 +276,7 @@ private:
         return server;
     }
 
+    /// Adds the servers, the resource and the DNS names of a replicated service.
     void addReplicas(const Service& service, const Container& container)
     {
         Deployment& deployment = m_reading.deployment;
@@ -314,13 +322,15 @@ private:
     compose::Shared m_shared;
     std::vector<Service> m_services;
     std::map<std::string, DockerNetwork> m_networks;
+    /// (host name, address) pairs from `extra_hosts`.
     std::vector<std::pair<std::string, std::string>> m_hosts;
     bool m_isInSwarm = false, m_isSwarmGuessed = false;
     bool m_hasOtherContainers = false;
 };
 
-/// Each machine is reached at the address of its published ports, and by the names that the project has for it.
-/// False if names lead to other machines as well.
+/// Names the servers of a multi-machine project and sets how they are reached: by the addresses of their machine's
+/// published ports, and by the names that `extraHosts` gives these. Returns false if `extraHosts` also points to other
+/// machines.
 bool joinMachines(std::span<Server> servers, const std::vector<std::pair<std::string, std::string>>& hosts)
 {
     std::map<std::string, std::set<std::string>> names;
@@ -339,7 +349,7 @@ bool joinMachines(std::span<Server> servers, const std::vector<std::pair<std::st
     }
     for (Server& server : servers) {
         const auto& others = names[server.machine];
-        // "alertmanager-1" of the machine's names is what people call the service "alertmanager" on it.
+        // If the machine has a name such as "alertmanager-1", use it for the machine's "alertmanager" service.
         const auto called = std::ranges::find_if(
             others, [&](const std::string& name) { return name.starts_with(server.name) && name != server.name; });
         const std::string own = called == others.end() ? server.name + " on " + server.machine : *called;
@@ -348,7 +358,7 @@ bool joinMachines(std::span<Server> servers, const std::vector<std::pair<std::st
         const bool hasNetworkOfMachine = std::ranges::find(server.names, "localhost") != server.names.end();
         if (server.kind == Kind::Alertmanager && !hasNetworkOfMachine) {
             server.gossipWays = gossipWays(server);
-            server.knowsItsAddress = Answer::No; // the container's own leads nowhere from another machine
+            server.knowsItsAddress = Answer::No; // other machines cannot reach the container address
         }
     }
     return areAllOurs;
@@ -372,12 +382,12 @@ void readProject(Reading& reading, const compose::Project& project)
     Deployment& deployment = reading.deployment;
     const bool areHostsOurs =
         machines.size() > 1 ? joinMachines(std::span(deployment.servers).subspan(first), hosts) : hosts.empty();
-    // Names with a dot may come from any name server, those without only from Docker.
+    // Names with a dot may come from any DNS server; names without one only from Docker.
     deployment.sitesWithOtherNames.push_back(project.site);
     if (!hasOtherContainers && areHostsOurs)
         deployment.domains.push_back({.name = {}, .site = project.site});
     addProxies(deployment, first);
-    // "compose-1.yaml" and "compose-2.yaml" are for two machines.
+    // Numbered files ("compose-1.yaml", "compose-2.yaml") are for different machines, so they are not variants.
     const auto file = fileNameOf(project.files.back());
     if (file.find_first_of("0123456789") == std::string_view::npos)
         reading.variants[project.site] = {.family = "compose " + project.folder,

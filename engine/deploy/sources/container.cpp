@@ -14,11 +14,12 @@ namespace halab::deploy {
 
 namespace {
 
-/// What the programs' images do when they are told nothing.
+/// Default settings of an official Prometheus or Alertmanager image.
 struct Usual {
     Kind kind;
-    std::string_view home; ///< where the program starts, and a volume is made
+    std::string_view home; ///< The image also declares an anonymous volume here.
     std::string_view configuration;
+    /// Name of the flag that sets the data directory.
     std::string_view dataFlag;
 };
 
@@ -32,6 +33,7 @@ const Usual* usualOf(Kind kind)
     return found == usuals.end() ? nullptr : found;
 }
 
+/// Adds the input file `name` to `server` at `path` and marks it as used.
 void addFile(
     Reading& reading, Server& server, const std::string& name, std::string path, const Volume& volume, bool isAlone)
 {
@@ -42,7 +44,7 @@ void addFile(
         .mount = volume.place});
 }
 
-/// A path that is mounted, and not at hand.
+/// Adds a mounted path whose content is not available.
 void addUnknown(Server& server, const Volume& volume, std::string path)
 {
     Document unknown;
@@ -52,13 +54,15 @@ void addUnknown(Server& server, const Volume& volume, std::string path)
         {.path = std::move(path), .document = std::move(unknown), .isMountedAlone = false, .mount = volume.place});
 }
 
+/// Adds the input files under the volume's source folder to `server`. Returns false if there are none.
 bool addFolder(Reading& reading, Server& server, const Volume& volume)
 {
     const std::string folder = volume.source.value.empty() ? "" : volume.source.value + "/";
     const auto pathOf = [&](const std::string& name) {
         return pathFrom(volume.target, std::string_view(name).substr(folder.size()));
     };
-    constexpr std::size_t bytesMax = 8 * 1024 * 1024; ///< a configuration is small; somebody mounts all that they have
+    /// Configurations are small, but users may mount a whole project.
+    constexpr std::size_t bytesMax = 8 * 1024 * 1024;
     std::size_t bytes = 0;
     bool isFound = false;
     for (auto it = reading.files.lower_bound(folder); it != reading.files.end(); ++it) {
@@ -83,21 +87,23 @@ bool addFolder(Reading& reading, Server& server, const Volume& volume)
     return isFound;
 }
 
+/// Returns true if `path` is the mount point `target` or lies inside it.
 bool covers(const std::string& target, const std::string& path)
 {
     const std::string folder = tidyPath(target);
     return folder == path || !below(folder, path).empty();
 }
 
-/// What is mounted from elsewhere on the machine ("~/monitoring/prometheus", "${HOME}/alertmanager.yml") often lies
-/// beside the file that says so, to be copied there. Empty if it does not.
+/// Returns the input path that is probably copied to the volume's source, or an empty string. Files mounted from
+/// elsewhere on the host ("~/monitoring/prometheus", "${HOME}/alertmanager.yml") are often stored next to the file that
+/// mounts them.
 std::string copyOf(const Reading& reading, const Container& container, const Volume& volume, const Server& server)
 {
     std::string_view source = volume.source.value;
     const std::string folder = folderOf(container.place.file);
     const bool isElsewhere = source.starts_with('/') || source.starts_with('~') || !volume.source.known;
     if (!isElsewhere || (!folder.empty() && !below(folder, source).empty()) ||
-        covers(volume.target, server.data.path)) // which begins empty
+        covers(volume.target, server.data.path)) // the data directory starts empty
         return {};
     const Text* given = server.flag("config.file");
     const std::string configuration(
@@ -135,7 +141,8 @@ void addMounts(Reading& reading, const Container& container, Server& server)
     }
 }
 
-/// `imagesVolume`: where the image makes one without a name; empty if that is not known.
+/// Returns the storage that backs the data directory `path`. `imageVolume` is the path of the image's anonymous volume,
+/// or empty if unknown.
 Storage storageOf(const Container& container, std::string path, std::string_view imagesVolume)
 {
     const Volume* holder = nullptr;
@@ -167,7 +174,7 @@ Storage storageOf(const Container& container, std::string path, std::string_view
     return out;
 }
 
-/// The flags that an image starts its program with, where nobody says others.
+/// Adds the flags of the image's default command.
 void addUsualFlags(const Usual& usual, Server& server)
 {
     const auto add = [&](std::string_view name, std::string_view value) {
@@ -196,7 +203,7 @@ std::vector<Published> gossipWays(const Server& server)
     for (const Published& one : server.published)
         if ((one.port == 0 || std::to_string(one.port) == port) && !one.address.starts_with("127."))
             out.push_back(one);
-    if (out.empty()) // nobody gets through
+    if (out.empty()) // the gossip port is unreachable
         out.push_back({.port = 9094, .address = {}, .tcp = false, .place = server.place});
     return out;
 }
@@ -262,7 +269,7 @@ Server makeServer(Reading& reading, const Container& container)
 
     server.flags = readFlags(command);
     server.getsFlags = startsProgram(command);
-    // The entrypoint of somebody's own image may bring flags.
+    // The entrypoint of a custom image may add flags.
     const bool isProgramAlone = server.getsFlags && (container.entrypoint || startsPlainly(server.image));
     server.areFlagsKnown = isProgramAlone && areAllKnown(command);
     noteStart(server, container.entrypoint.has_value());
@@ -287,7 +294,7 @@ Server makeServer(Reading& reading, const Container& container)
         if (folder != nullptr && !folder->known)
             server.data = {.path = {}, .identity = {}, .place = folder->place};
     }
-    // What other programs mount may be the whole folder of the user, and says nothing.
+    // Skip the mounts of other programs: they are irrelevant and may cover the user's whole folder.
     if (server.kind != Kind::Other || isProxy(server.image))
         addMounts(reading, container, server);
     return server;

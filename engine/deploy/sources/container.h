@@ -1,6 +1,6 @@
 #pragma once
 
-// A container, as compose files, scripts and images describe it, and the server that it is.
+// Describes a container as read from a compose file, script or Dockerfile, and converts it to a Server.
 
 #include "deploy/sources/source.h"
 
@@ -11,63 +11,71 @@
 
 namespace halab::deploy {
 
+/// A mount of a container, or a path that was copied into its image.
 struct Volume {
-    enum class Type {
-        Folder,
-        Named,
-        Anonymous,
-        Memory
-    }; ///< a folder or file of the machine, a volume of Docker, tmpfs
+    /// A bind mount of a host file or folder, a named or anonymous Docker volume, or a tmpfs.
+    enum class Type { Folder, Named, Anonymous, Memory };
 
     Type type = Type::Folder;
-    Text source; ///< a path as seen from where the user stands, or the volume's name
-    std::string target; ///< within the container
-    std::optional<Document> document; ///< of a file whose text stands where it is mounted
+    Text source; ///< The volume name, or a host path that is absolute or relative to the user's working directory.
+    std::string target; ///< Path inside the container.
+    std::optional<Document> document; ///< The content, if the mounted file is defined inline.
     Answer isNetworkFileSystem = Answer::Unknown;
-    bool isCopied = false; ///< into the image: nothing that is written there stays
+    bool isCopied = false; ///< True if copied into the image, so writes to it do not persist.
     Place place;
 };
 
+/// The settings of one container, independent of the format they were read from. Fields that Server also has mean the
+/// same as there.
 struct Container {
     std::string name, site, machine;
     Place place;
     Text image;
-    std::optional<std::vector<Text>> entrypoint, arguments; ///< nothing = as the image has them
+    std::optional<std::vector<Text>> entrypoint, arguments; ///< std::nullopt means the image's default.
     std::map<std::string, Text> environment;
     bool isEnvironmentKnown = true;
     std::vector<Volume> volumes;
     std::vector<Published> published;
+    /// Host names by which other containers reach this one.
     std::vector<std::string> names;
+    /// Whether it can detect the address at which its peers reach it.
     Answer knowsItsAddress = Answer::Unknown;
+    /// True if other machines reach it only through published ports.
     bool isBehindPorts = false;
-    std::string nodes; ///< of a Swarm, that may run it: what is kept on one is not there on the others
-    bool carriesVolumesOver = false; ///< those without a name, when compose replaces it
+    /// Identifies the Swarm nodes that may run it. Data stored on one node is not available on the others.
+    std::string nodes;
+    bool carriesVolumesOver = false; ///< True if Compose reuses its anonymous volumes when recreating it.
     std::vector<Gap> gaps = {};
 };
 
-/// "[ADDRESS:][OUTSIDE:]INSIDE[/PROTOCOL]" with ranges; what is not known in it stays open. Adds to a port that is
-/// there for the other protocol.
+/// Parses "[ADDRESS:][HOST_PORT:]CONTAINER_PORT[/PROTOCOL]", which may contain ranges, and adds the result to `ports`.
+/// Unresolved parts stay unspecified.
 void addPublished(std::vector<Published>& ports, const Text& written);
+/// Adds `port` to `ports`, merging it with an entry for the same port and the other protocol.
 void addPublished(std::vector<Published>& ports, const Published& port);
 
-/// "SOURCE:TARGET[:MODE]", or a target alone, as both `docker run` and compose have it. The source stays as it is
-/// written.
+/// Parses "SOURCE:TARGET[:MODE]" or a bare target, as used by `docker run` and Compose. Does not resolve the source
+/// path.
 Volume readVolume(const Text& written);
 
-/// Whether a file or folder of that name is among the user's.
+/// Returns true if the input contains a file or folder with this path.
 bool isAtHand(const Reading& reading, const std::string& name);
 
-/// The ports that let peers on other machines through to where this one gossips; a closed one if there is none.
+/// Returns the published ports through which peers on other machines reach the server's gossip port, or one closed port
+/// if there are none.
 std::vector<Published> gossipWays(const Server& server);
 
-/// The user's file or folder `name` is taken for what a server finds at `path` of its machine.
+/// Returns a gap saying that `hostPath` on the server's machine is assumed to be a copy of the input file or folder
+/// `inputPath`.
 Gap assumedCopy(const std::string& path, const std::string& name, const Place& place);
+/// Returns a gap saying that the environment file `file` is not among the input files.
 Gap missingVariables(const Text& file);
 
-/// For a server of which there may be any number.
+/// Assigns `server` to a new resource whose replica count is unknown.
 void addUncounted(Deployment& deployment, Server& server);
 
-/// Its flags, files and data, also those that the programs' own images bring.
+/// Builds the server that runs in `container`, with its flags, files and storage, including the defaults of the
+/// official images.
 Server makeServer(Reading& reading, const Container& container);
 
 } // namespace halab::deploy

@@ -1,5 +1,5 @@
-// Packages and systemd: /etc/default files, units and drop-ins. A folder may hold several machines, each with what will
-// be copied onto its /etc.
+// Reads servers installed as packages or systemd services from /etc/default files, units and drop-ins. The input may
+// hold several machines, each as a folder with the content of its /etc.
 
 #include "base/words.h"
 #include "deploy/paths.h"
@@ -25,7 +25,7 @@ using systemd::Package;
 using systemd::UnitFiles;
 using systemd::UnitKey;
 
-/// Names of a machine, as its hosts file has them.
+/// The entries of a hosts file: each address with its host names.
 using Hosts = std::vector<std::pair<std::string, std::vector<std::string>>>;
 
 Hosts readHosts(std::string_view text)
@@ -50,6 +50,7 @@ Hosts readHosts(std::string_view text)
     return out;
 }
 
+/// Adds the server that one systemd unit starts to the deployment.
 class UnitReader {
 public:
     UnitReader(Reading& reading, const UnitKey& key, const UnitFiles& files)
@@ -78,7 +79,7 @@ public:
         const bool runsPackage = package != nullptr && unit.command.value.starts_with(package->program);
         takeEnvironment(unit);
         auto words = systemd::readCommand(unit.command, m_environment, m_isEnvironmentKnown);
-        for (Text& word : words) // what systemd fills in: the instance, the machine's name
+        for (Text& word : words) // systemd expands the instance and host name
             for (const auto* specifier : {"%i", "%I", "%H"})
                 word.known = word.known && word.value.find(specifier) == std::string::npos;
         if (m_key.etc == "-" || m_key.name.ends_with('@'))
@@ -93,6 +94,7 @@ public:
     }
 
 private:
+    /// Returns the file to report for this unit: its /etc/default file, else the unit file, else the first drop-in.
     Place firstPlace() const
     {
         const bool hasVariables = !m_files.variables.empty();
@@ -109,7 +111,8 @@ private:
         systemd::readUnit(m_reading.files.at(file), file, unit);
     }
 
-    /// A file of the machine among those of the user: "/etc/default/prometheus" in "machine-1/etc".
+    /// Maps a path on the machine to an input path: "/etc/default/prometheus" to "machine-1/etc/default/prometheus".
+    /// Returns an empty string if there is no mapping.
     std::string here(std::string_view path) const
     {
         if (m_key.etc == "-")
@@ -144,7 +147,7 @@ private:
         }
     }
 
-    /// What a container mounts from its machine may be among the user's files.
+    /// Rewrites the sources of bind mounts to input paths if the input contains them.
     void findMounts(std::vector<Volume>& volumes) const
     {
         for (Volume& volume : volumes) {
@@ -169,7 +172,7 @@ private:
         container.gaps.insert(container.gaps.end(), m_gaps.begin(), m_gaps.end());
         findMounts(container.volumes);
         const bool isBehindPorts = run.networks.empty() || run.networks.front() == "bridge";
-        container.knowsItsAddress = isBehindPorts ? Answer::No : Answer::Unknown; // that of its machine
+        container.knowsItsAddress = isBehindPorts ? Answer::No : Answer::Unknown; // peers need the host's address
         Server server = makeServer(m_reading, container);
         if (isBehindPorts && server.kind == Kind::Alertmanager)
             server.gossipWays = gossipWays(server);
@@ -207,8 +210,9 @@ private:
         m_reading.deployment.servers.push_back(std::move(server));
     }
 
-    /// What a unit that stands by itself finds at a path of its machine is often kept beside it or in a folder next to
-    /// it: "prometheus/prometheus.yml" for "systemd/prometheus.service". Empty if it is not there.
+    /// Returns the input file that probably ends up at `path` on the machine, or an empty string. Used for standalone
+    /// units, whose files are often in the same or a sibling folder: "prometheus/prometheus.yml" for
+    /// "systemd/prometheus.service".
     std::string keptNearby(std::string_view path) const
     {
         for (std::string folder = m_key.folder;; folder = folderOf(folder)) {
@@ -220,6 +224,7 @@ private:
         }
     }
 
+    /// Adds the configuration file and everything else in its folder to `server`.
     void addFiles(Server& server)
     {
         const Text* given = server.flag("config.file");
@@ -248,7 +253,8 @@ private:
         }
     }
 
-    /// By the address that it listens at or tells others, and what the hosts file beside the machines calls it.
+    /// Sets the server's name and host names from its listen and advertise addresses, and from hosts files in the
+    /// enclosing folders.
     void nameIt(Server& server)
     {
         std::vector<std::string> addresses;
@@ -287,13 +293,13 @@ private:
     Reading& m_reading;
     const UnitKey& m_key;
     const UnitFiles& m_files;
-    std::string m_machine; ///< its folder
+    std::string m_machine; ///< The input folder that represents the machine.
     systemd::Environment m_environment;
     bool m_isEnvironmentKnown = true;
     std::vector<Gap> m_gaps;
 };
 
-/// The address that one server of a machine tells is that of the others on it, too.
+/// Gives each server the addresses and host names of all other servers on its machine.
 void shareNames(std::span<Server> servers)
 {
     std::map<std::pair<std::string, std::string>, std::set<std::string>> names; // by site and machine

@@ -1,4 +1,4 @@
-// Containers that scripts start, or Podman by units of systemd.
+// Reads containers that are started by shell scripts or Podman Quadlet units.
 
 #include "base/words.h"
 #include "deploy/paths.h"
@@ -26,7 +26,7 @@ bool isScript(const std::string& name, const std::string& text)
     return isShell && runs && text.find(" run") != std::string::npos;
 }
 
-/// "vm.sh" for "vm1.sh" and "vm2.sh".
+/// Removes all digits, so that "vm1.sh" and "vm2.sh" both become "vm.sh".
 std::string withoutDigits(std::string_view name)
 {
     std::string out(name);
@@ -34,7 +34,7 @@ std::string withoutDigits(std::string_view name)
     return out;
 }
 
-/// Where others find it, and whom it is told to look for.
+/// Returns the known values of `flag` in the container's arguments.
 std::vector<std::string> valuesOf(const Container& container, std::string_view flag)
 {
     std::vector<std::string> out;
@@ -44,8 +44,9 @@ std::vector<std::string> valuesOf(const Container& container, std::string_view f
     return out;
 }
 
-/// What two scripts of a folder start by the same name is one container, started in another way, unless it says itself
-/// that it lives elsewhere.
+/// Returns true if the settings of two same-named containers from one folder show that they run on different machines.
+/// Otherwise they are two ways to start one container. `areScriptsNumbered` means that the script names differ only in
+/// digits.
 bool areOnTwoMachines(const Container& a, const Container& b, bool areNumbered)
 {
     const auto its = valuesOf(a, "cluster.advertise-address"), others = valuesOf(b, "cluster.advertise-address");
@@ -61,11 +62,11 @@ bool areOnTwoMachines(const Container& a, const Container& b, bool areNumbered)
     return areNumbered && (haveOtherVariables || valuesOf(a, "cluster.peer") != valuesOf(b, "cluster.peer"));
 }
 
-/// Of Docker and Podman, where nobody names another one.
+/// The default networks of Docker and Podman.
 constexpr std::array<std::string_view, 6> usualNetworks{
     "bridge", "default", "podman", "private", "pasta", "slirp4netns"};
 
-/// The containers of all scripts and units.
+/// Adds the containers of all scripts and Quadlet units to the deployment.
 class DockerReader {
 public:
     explicit DockerReader(Reading& reading)
@@ -105,7 +106,8 @@ public:
     }
 
 private:
-    /// The scripts of a folder are for one machine, as long as nothing speaks against it.
+    /// Returns the name of the machine that `script` runs on. Scripts in one folder share a machine unless their
+    /// containers indicate otherwise.
     std::string machineOf(const std::string& script, const std::vector<DockerRun>& runs) const
     {
         const std::string folder = folderOf(script);
@@ -127,9 +129,9 @@ private:
         const std::string network = run.networks.empty() ? "bridge" : run.networks.front();
         if (network == "host") {
             container.names = {"localhost", "127.0.0.1"};
-            container.knowsItsAddress = Answer::Yes; // the machine's own
+            container.knowsItsAddress = Answer::Yes; // the host's address
         } else if (std::ranges::find(usualNetworks, network) != usualNetworks.end()) {
-            container.knowsItsAddress = Answer::Yes; // but nobody can ask for it by a name
+            container.knowsItsAddress = Answer::Yes; // but it has no DNS name
             container.isBehindPorts = true;
         } else if (network == "none" || network.starts_with("container:")) {
             container.knowsItsAddress = Answer::Unknown;
@@ -142,7 +144,7 @@ private:
         }
         auto& deployment = m_reading.deployment;
         if (std::ranges::find(deployment.sitesWithOtherNames, container.site) == deployment.sitesWithOtherNames.end()) {
-            // Names with a dot may come from any name server, those without only from Docker.
+            // Names with a dot may come from any DNS server; names without one only from Docker.
             deployment.sitesWithOtherNames.push_back(container.site);
             if (m_networks.contains(network) && run.hosts.empty())
                 deployment.domains.push_back({.name = {}, .site = container.site});
@@ -167,17 +169,19 @@ private:
                 .text = filled(Words::tr("HA Lab assumes that it runs on the same machine as what %1 starts."),
                     {other->place.file})});
         deployment.servers.push_back(makeServer(m_reading, container));
-        // Who may run never, once or often is told apart by a part of the name that nobody knows.
+        // An unresolved variable in the name means that any number of these containers may run.
         if (container.name.find("${") != std::string::npos)
             addUncounted(deployment, deployment.servers.back());
     }
 
+    /// Returns the image name without registry, path, tag and digest.
     static std::string nameOfImage(std::string_view image)
     {
         image = fileNameOf(image.substr(0, image.find('@')));
         return std::string(image.substr(0, image.find(':')));
     }
 
+    /// Returns the networks of `run`, with nullptr for each one whose definition was not found.
     std::vector<const DockerNetwork*> networksOf(const DockerRun& run) const
     {
         std::vector<const DockerNetwork*> out;
@@ -190,7 +194,8 @@ private:
 
     Reading& m_reading;
     std::map<std::string, DockerNetwork> m_networks;
-    std::vector<std::pair<std::string, Container>> m_started; ///< with their scripts
+    /// The containers read so far, each with the path of its script.
+    std::vector<std::pair<std::string, Container>> m_started;
 };
 
 } // namespace

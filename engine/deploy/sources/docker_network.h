@@ -1,6 +1,6 @@
 #pragma once
 
-// Networks of Docker, as far as they decide who finds whom.
+// The properties of Docker networks that determine whether containers can reach each other.
 
 #include "deploy/place.h"
 
@@ -9,18 +9,20 @@
 
 namespace halab::deploy {
 
-/// What `docker network create` made.
+/// A network defined by `docker network create`, a compose file or a Quadlet unit.
 struct DockerNetwork {
+    /// True for --internal, which blocks traffic to the outside.
     bool isInternal = false;
-    std::string subnet; ///< empty = one that Docker chooses
-    bool endsAtMachine = true; ///< a bridge; macvlan, ipvlan and overlay lead to other machines by themselves
+    std::string subnet; ///< Empty if Docker chooses it.
+    bool endsAtMachine = true; ///< True for a bridge. False for macvlan, ipvlan and overlay, which span machines.
 };
 
-/// Whether a container finds an address of its own that its peers can reach: it has one network, that leads out, with
-/// addresses of RFC 1918.
+/// Returns whether a container on `networks` can detect an address at which its peers reach it. That requires a single,
+/// non-internal network with RFC 1918 addresses. nullptr stands for an unknown network.
 Answer knowsItsAddress(const std::vector<const DockerNetwork*>& networks);
 
-/// Whether other machines reach it by published ports alone. False where a network is not known.
+/// Returns true if other machines reach a container on `networks` only through published ports. Returns false if a
+/// network is unknown (nullptr).
 bool isBehindPorts(const std::vector<const DockerNetwork*>& networks);
 
 } // namespace halab::deploy

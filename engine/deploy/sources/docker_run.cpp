@@ -19,8 +19,10 @@ namespace {
 constexpr std::array<std::string_view, 20> runSwitches{"detach", "disable-content-trust", "help", "init", "interactive",
     "no-healthcheck", "no-hosts", "oom-kill-disable", "privileged", "publish-all", "quiet", "read-only", "replace",
     "rm", "rmi", "sig-proxy", "tls-verify", "tty", "attachable", "internal"};
+/// Single-character options that take no value.
 constexpr std::string_view shortSwitches = "ditPq";
 
+/// Returns the long form of a short option, or "?" for options that are ignored.
 std::string_view longName(char option)
 {
     switch (option) {
@@ -39,7 +41,7 @@ std::string_view longName(char option)
     }
 }
 
-/// Walks over options as Docker reads them, and stops at the first other word.
+/// Iterates over command-line options as Docker parses them, stopping at the first positional argument.
 class Options {
 public:
     explicit Options(const std::vector<Text>& words, std::size_t from)
@@ -48,6 +50,7 @@ public:
     {
     }
 
+    /// Reads the next option into `name` and `value`. Returns false if the next word is not an option.
     bool next()
     {
         if (m_next >= m_words.size() || !m_words[m_next].value.starts_with('-') || m_words[m_next].value == "-")
@@ -77,7 +80,8 @@ public:
         return true;
     }
 
-    /// "$OPTIONS": more options, if one of the two programs' images still follows.
+    /// Skips an unresolved variable such as "$OPTIONS" if a Prometheus or Alertmanager image follows later, because it
+    /// must then hold options. Returns true if it skipped one.
     bool skipUnknown()
     {
         if (m_next >= m_words.size() || m_words[m_next].known || !m_words[m_next].value.starts_with("${"))
@@ -106,7 +110,8 @@ private:
     std::size_t m_next;
 };
 
-/// Behind "docker run", "sudo podman container run" and the like; 0 for other commands.
+/// Returns the index of the word after a subcommand such as "docker run" or "sudo podman container run", or 0 if the
+/// command does not match `group` and `verb`.
 std::size_t behind(const std::vector<Text>& words, std::string_view group, std::string_view verb)
 {
     std::size_t i = 0;
@@ -118,7 +123,7 @@ std::size_t behind(const std::vector<Text>& words, std::string_view group, std::
     if (program != "docker" && program != "podman" && program != "nerdctl")
         return 0;
     Options options(words, i + 1);
-    while (options.next()) { } // of Docker itself
+    while (options.next()) { } // skip Docker's global options
     i = options.at();
     if (i < words.size() && words[i].value == group)
         ++i;
@@ -127,6 +132,7 @@ std::size_t behind(const std::vector<Text>& words, std::string_view group, std::
     return i < words.size() && words[i].value == verb ? i + 1 : 0;
 }
 
+/// Parses the value of --mount into `volume`.
 void addMount(const Text& written, Volume& volume)
 {
     std::string_view rest = written.value;
@@ -147,7 +153,7 @@ void addMount(const Text& written, Volume& volume)
     }
 }
 
-/// A path of the machine as the user's files are named.
+/// Converts a host path in a command that runs in `folder` to an input path.
 std::string hostPath(const std::string& folder, const std::string& path)
 {
     return path.starts_with(shell::here) ? shell::withoutHere(path) : pathFrom(folder, path);
@@ -171,7 +177,7 @@ void addVariable(Container& container, const Text& written)
 {
     const auto equals = written.value.find('=');
     const std::string name = written.value.substr(0, equals);
-    const bool isWritten = equals != std::string::npos; // otherwise it is the shell's
+    const bool isWritten = equals != std::string::npos; // otherwise it is inherited from the shell
     container.environment[name] = {.value = isWritten ? written.value.substr(equals + 1) : "",
         .place = written.place,
         .known = written.known && isWritten};
@@ -191,7 +197,8 @@ void addVariables(Reading& reading, Container& container, const Text& written, c
         container.environment.try_emplace(name, value);
 }
 
-/// A name, with what else is said about it: "name=NAME,alias=OTHER" as Docker has it, "NAME:alias=OTHER" as Podman.
+/// Adds the network and aliases of a --network value: "NAME", Docker's "name=NAME,alias=OTHER" or Podman's
+/// "NAME:alias=OTHER".
 void addNetwork(DockerRun& run, const std::string& written)
 {
     const bool isOfOther = written.starts_with("container:") || written.starts_with("ns:");
@@ -298,7 +305,7 @@ std::optional<std::pair<std::string, DockerNetwork>> readNetworkCreate(const std
             network.endsAtMachine = false;
     }
     std::string name;
-    for (std::size_t at = first; at < words.size(); ++at) { // options may stand behind the name
+    for (std::size_t at = first; at < words.size(); ++at) { // options may follow the name
         Options option(words, at);
         while (option.next()) {
             network.isInternal = network.isInternal || (option.name == "internal" && option.value.value != "false");

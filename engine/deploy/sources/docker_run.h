@@ -1,6 +1,6 @@
 #pragma once
 
-// The command line of `docker run` and `podman run`.
+// Parses `docker run`, `docker network create` and their Podman equivalents.
 
 #include "deploy/sources/container.h"
 #include "deploy/sources/docker_network.h"
@@ -12,16 +12,18 @@
 
 namespace halab::deploy {
 
+/// A parsed `docker run` command.
 struct DockerRun {
     Container container;
     std::vector<std::string> networks, otherNames;
-    std::vector<std::pair<std::string, std::string>> hosts; ///< --add-host
+    std::vector<std::pair<std::string, std::string>> hosts; ///< (host name, address) pairs from --add-host.
 };
 
-/// Nothing if the command is another one. `folder` is the one in which it runs.
+/// Parses a `run` or `create` command whose working directory is `folder`. Returns std::nullopt for other commands, or
+/// if the image is missing.
 std::optional<DockerRun> readDockerRun(Reading& reading, const std::vector<Text>& words, const std::string& folder);
 
-/// The name and what it is, of `docker network create`.
+/// Parses `docker network create` into the network's name and settings. Returns std::nullopt for other commands.
 std::optional<std::pair<std::string, DockerNetwork>> readNetworkCreate(const std::vector<Text>& words);
 
 } // namespace halab::deploy

@@ -16,7 +16,7 @@ namespace halab::deploy {
 namespace {
 
 struct Instruction {
-    std::string name; ///< "COPY"
+    std::string name; ///< In upper case, such as "COPY".
     Text rest;
 };
 
@@ -44,7 +44,7 @@ std::vector<Instruction> readInstructions(std::string_view text, const std::stri
     return out;
 }
 
-/// ["a", "b"], or a line for the shell.
+/// Splits a CMD or ENTRYPOINT value in exec form (["a", "b"]) or shell form into words.
 std::vector<Text> readCommand(const Text& written)
 {
     const auto list = yaml::load(written.value, written.place.file, yaml::Dialect::GoV3);
@@ -56,7 +56,7 @@ std::vector<Text> readCommand(const Text& written)
     return out;
 }
 
-/// What the last stage says.
+/// Interprets Dockerfile instructions in order. Afterwards `currentStage` holds the settings of the last stage.
 class StageReader {
 public:
     StageReader(const Reading& reading, const std::string& context)
@@ -113,6 +113,7 @@ private:
         m_name = words.end() - image > 2 ? (image + 2)->value : "";
     }
 
+    /// Handles an ARG or ENV assignment.
     void set(std::string_view instruction, const std::string& name, const Text& value)
     {
         m_variables[name] = value;
@@ -146,7 +147,7 @@ private:
             volume.place = path.place;
             volume.source = {.value = pathFrom(m_context, "./" + path.value), .place = path.place};
             volume.source.known = path.known && path.value.find_first_of("*?[") == std::string::npos;
-            // A file goes into the folder, of a folder its content does.
+            // A file is copied into the target folder; for a folder, only its content is.
             const bool isFile = m_reading.files.contains(volume.source.value);
             volume.target = tidyPath(isFile && isInto ? target + "/" + std::string(fileNameOf(path.value)) : target);
             built.volumes.push_back(std::move(volume));
@@ -155,7 +156,7 @@ private:
 
     const Reading& m_reading;
     const std::string& m_context;
-    std::string m_name; ///< of the stage
+    std::string m_name;
     Variables m_variables;
     std::map<std::string, Container> m_stages;
 };
@@ -185,7 +186,7 @@ void addBuilt(Reading& reading, const std::string& dockerfile, const std::string
     if (!container.arguments)
         container.arguments = built.arguments;
     container.environment.merge(built.environment);
-    // What is mounted lies over what was copied.
+    // Mounts hide what was copied to the same path.
     for (Volume& volume : built.volumes)
         if (std::ranges::find(container.volumes, volume.target, &Volume::target) == container.volumes.end())
             container.volumes.push_back(std::move(volume));

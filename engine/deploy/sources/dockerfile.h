@@ -1,6 +1,6 @@
 #pragma once
 
-// Images that are made from one of the two programs' own: a Dockerfile that copies a configuration into it.
+// Reads Dockerfiles that extend a Prometheus or Alertmanager image, typically by copying a configuration into it.
 
 #include "deploy/sources/container.h"
 
@@ -8,8 +8,8 @@
 
 namespace halab::deploy {
 
-/// Puts what the last stage of a Dockerfile says under what is known about the container: its image becomes the one
-/// that the stage starts from. `context` is the folder that it copies from. A file that is not at hand is a gap.
+/// Applies the last stage of a Dockerfile as defaults to `container` and sets its image to that stage's base image.
+/// `context` is the build context folder. Records a gap if the Dockerfile is not among the input files.
 void addBuilt(Reading& reading, const std::string& dockerfile, const std::string& context, Container& container);
 
 } // namespace halab::deploy

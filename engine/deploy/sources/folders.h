@@ -1,13 +1,13 @@
 #pragma once
 
-// Folders of configurations, and what their names say.
+// Finds the folder whose name identifies a machine or installation.
 
 #include <string>
 
 namespace halab::deploy {
 
-/// The nearest folder to which somebody gave a name of its own: "site/mon1" for "site/mon1/etc/prometheus". Empty if
-/// all are called as everywhere.
+/// Strips generic trailing components such as "etc" or "config": "site/mon1/etc/prometheus" becomes "site/mon1".
+/// Returns an empty string if all components are generic.
 std::string namedFolder(std::string folder);
 
 } // namespace halab::deploy

@@ -1,7 +1,7 @@
-// Manifests, kustomizations, the resources of prometheus-operator and the values of charts.
+// Reads manifests, kustomizations, prometheus-operator resources and Helm values.
 //
-// A chart makes resources of the operator, the operator makes pods, and all that a cluster knows about pods holds for
-// these: each step adds objects or servers for the next one.
+// Each step adds objects or servers for the next: charts produce operator resources, the operator produces pods, and
+// the cluster's Services and policies then apply to those pods.
 
 #include "base/words.h"
 #include "deploy/sources/kubernetes/charts.h"
@@ -22,7 +22,8 @@ namespace {
 
 using namespace kubernetes;
 
-/// A namespace is closed where both kinds of servers are at hand: whom they name there must be there.
+/// Marks the DNS names of a namespace as fully known if it is the only one with both Prometheus and Alertmanager. Any
+/// name that they use in it must then be defined in the input.
 void closeNamespaces(Site& site)
 {
     site.deployment.sitesWithOtherNames.push_back(site.cluster.site);
@@ -47,7 +48,8 @@ void closeNamespaces(Site& site)
             site.deployment.domains.push_back({.name = nameSpace + ending, .site = site.cluster.site});
 }
 
-/// Those of a cluster without servers count only if they are about some.
+/// Assigns the cluster's gaps to its servers, which start at index `firstServer`, and registers it as a variant. If it
+/// has no servers, only gaps that mention Prometheus or Alertmanager are retained.
 void addGaps(Reading& reading, const Cluster& cluster, std::size_t first)
 {
     std::vector<Server*> servers;
@@ -95,7 +97,8 @@ bool hasOperatedServer(const Cluster& cluster)
     });
 }
 
-/// Rules, jobs, routes and Secrets are often applied apart from the operator's servers that take them.
+/// Returns the operator resources and Secrets of clusters without an operator-managed server. Rules, jobs, routes and
+/// Secrets are often applied separately from the servers that use them.
 std::vector<Manifest> straysOf(const std::vector<Cluster>& clusters)
 {
     std::vector<Manifest> out;
@@ -111,6 +114,7 @@ std::vector<Manifest> straysOf(const std::vector<Cluster>& clusters)
     return out;
 }
 
+/// Adds the `orphans` that `cluster` does not define itself, and records the assumption as a gap.
 void lend(const std::vector<Manifest>& strays, Cluster& cluster)
 {
     std::set<std::pair<std::string, std::string>> own;
@@ -130,7 +134,8 @@ void lend(const std::vector<Manifest>& strays, Cluster& cluster)
     }
 }
 
-/// The stack takes the rules and jobs whose label `release` is its own name.
+/// Returns the Helm release name implied by the `release` label of `orphans`, or an empty string. kube-prometheus-stack
+/// selects rules and jobs by that label.
 std::string releaseOfStrays(const std::vector<Manifest>& strays)
 {
     for (const Manifest& one : strays)

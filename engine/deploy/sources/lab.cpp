@@ -20,7 +20,7 @@ Kind kindFor(lab::NodeKind kind)
     return kind == lab::NodeKind::Alertmanager ? Kind::Alertmanager : Kind::Other;
 }
 
-/// Of the real program whose words the node speaks.
+/// Returns the Prometheus or Alertmanager release that the node emulates, or std::nullopt for other nodes.
 std::optional<Version> versionOf(const lab::NodeSpec& node)
 {
     if (node.kind == lab::NodeKind::Prometheus)
@@ -30,7 +30,7 @@ std::optional<Version> versionOf(const lab::NodeSpec& node)
     return std::nullopt;
 }
 
-/// "--cluster.peer=alertmanager-1:9094", and of a switch "--web.enable-lifecycle".
+/// Parses an argument such as "--cluster.peer=alertmanager-1:9094" or "--web.enable-lifecycle".
 Flag flagOf(const std::string& argument, const Place& place)
 {
     const auto equals = argument.find('=');
@@ -65,7 +65,7 @@ Server serverOf(const lab::NodeSpec& node, const std::string& folder, const lab:
         .outlivesServer = node.hasVolume ? Answer::Yes : Answer::No,
         .place = place};
     server.knowsItsAddress = Answer::Yes;
-    server.machine = node.name; // each is a host of its own
+    server.machine = node.name; // each node is a separate host
     const auto* machine = site.machine(node.machine);
     server.placement = {.machine = node.machine,
         .zone = machine != nullptr ? machine->zone : "",

@@ -1,6 +1,6 @@
 #pragma once
 
-// A lab as the deployment that it describes: as written, without its timings and whatever happened while it ran.
+// Converts a lab definition to a Deployment, ignoring timings and any changes made while the lab ran.
 
 #include "deploy/deployment.h"
 #include "exercise/exercise.h"
@@ -10,7 +10,7 @@
 
 namespace halab::deploy {
 
-/// Of nodes as they are described; their sources are files below `folder`.
+/// Returns the deployment that `nodes` describe. Their source files are relative to `folder`.
 Deployment deploymentOf(const std::vector<lab::NodeSpec>& nodes, const std::string& folder, const lab::Site& site = {});
 
 } // namespace halab::deploy

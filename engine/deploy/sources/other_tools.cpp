@@ -36,7 +36,7 @@ bool isAnsibles(std::string_view name, std::string_view text)
     const bool isInPlace = hasOne(name, {"roles/", "group_vars/", "host_vars/", "playbooks/"});
     const bool isPlay = hasOne(text, {"ansible.builtin."}) ||
         (hasOne(text, {"hosts:"}) && hasOne(text, {"roles:", "tasks:", "import_playbook:"}));
-    // A pipeline of Tekton has tasks, too.
+    // Tekton pipelines also have `tasks`.
     return ((isYaml(name) && isPlay) || ((isYaml(name) || name.ends_with(".j2")) && isInPlace)) &&
         !kubernetes::looksLikeManifest(text);
 }
@@ -53,9 +53,11 @@ bool isJsonnets(std::string_view name, std::string_view)
     return name.ends_with(".jsonnet") || name.ends_with(".libsonnet");
 }
 
+/// A deployment tool whose files HA Lab recognizes but does not read.
 struct Tool {
     bool (*isFileOf)(std::string_view name, std::string_view text);
     std::string_view name;
+    /// Untranslated message; %1 is the tool's name and %2 an example command.
     const char* advice;
 };
 
@@ -71,7 +73,7 @@ constexpr std::array tools{Tool{isNomads, "Nomad", rendered}, Tool{isTerraforms,
 
 constexpr std::string_view servers = "halab check http://PROMETHEUS:9090 http://ALERTMANAGER:9093";
 
-/// The line of the first flag with which only the two programs are started; 0 = there is none.
+/// Returns the number of the first line with a flag specific to Prometheus or Alertmanager, or 0 if there is none.
 int lineOfStart(std::string_view text)
 {
     int number = 0;
@@ -87,7 +89,8 @@ int lineOfStart(std::string_view text)
     return 0;
 }
 
-/// How much a file says about the servers: that it starts one counts most, then its name, then each mention.
+/// Returns a sort key for the relevance of a file: whether it starts a server, whether its name mentions one, and the
+/// number of mentions in its text.
 std::array<std::size_t, 3> weightOf(const std::string& name, const std::string& text)
 {
     const std::string lower = lowerAscii(text);
@@ -121,7 +124,7 @@ std::vector<Gap> gapsOfTools(const Reading& reading)
     return out;
 }
 
-/// Those from which a server or a flag of one was taken, or about which a reader has spoken.
+/// Returns the files that a source has used, or that already have a gap or an error.
 std::set<std::string> filesTold(const Reading& reading)
 {
     std::set<std::string> out = reading.used;

@@ -1,7 +1,7 @@
 #pragma once
 
-// Files that are about Prometheus or Alertmanager, and that no source reads: Ansible, Terraform, a Vagrantfile. People
-// want to hear which these are, and what they can give HA Lab instead.
+// Reports files that concern Prometheus or Alertmanager but have an unsupported format (Ansible, Terraform, a
+// Vagrantfile), and suggests what to give HA Lab instead.
 
 #include "deploy/sources/source.h"
 
@@ -10,14 +10,14 @@
 
 namespace halab::deploy {
 
-/// Whether the name of one of the two programs stands in a text.
+/// Returns true if `text` contains "prometheus" or "alertmanager", ignoring case.
 bool speaksOfServers(std::string_view text);
 
-/// Adds a gap for each tool, at its file that says most about the servers, and one for each other file that starts a
-/// server. After all sources.
+/// Adds a gap for each unsupported tool, located at its most relevant file, and one for each other unread file that
+/// starts a server. Call it after all sources have run.
 void noteOtherTools(Reading& reading);
 
-/// Why no server was found.
+/// Returns a message that explains why the input yielded no server.
 std::string whyNothingIsThere(const Reading& reading);
 
 } // namespace halab::deploy

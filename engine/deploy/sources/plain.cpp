@@ -1,5 +1,5 @@
-// Configurations by themselves: a folder with a prometheus.yml, its rules, an alertmanager.yml. Nobody knows how the
-// servers are started, how many there are, or how others call them.
+// Reads standalone configurations: a folder with a prometheus.yml, its rules or an alertmanager.yml. The servers'
+// flags, replica counts and host names are unknown.
 
 #include "base/words.h"
 #include "deploy/paths.h"
@@ -33,8 +33,9 @@ bool mayBeConfiguration(const std::string& name, const std::string& text)
 
 std::string_view programOf(Kind kind) { return kind == Kind::Prometheus ? "prometheus" : "alertmanager"; }
 
-/// "prometheus-1" for "prometheus-1.yml" and for "prometheus-1/prometheus.yml", "prometheus on mon1" for
-/// "mon1/etc/prometheus/prometheus.yml". Folders count where several of a kind have to be told apart.
+/// Derives a server name from its configuration path: "prometheus-1" for "prometheus-1.yml" or
+/// "prometheus-1/prometheus.yml", "prometheus on mon1" for "mon1/etc/prometheus/prometheus.yml". The folder is only
+/// used if there are several servers of that kind.
 std::string nameOf(const std::string& file, std::string_view program, bool isOnly)
 {
     const auto last = fileNameOf(file);
@@ -48,8 +49,9 @@ std::string nameOf(const std::string& file, std::string_view program, bool isOnl
     return folder == folderOf(file) ? own : std::string(program) + " on " + own;
 }
 
-/// Whether it is what servers of others are to find: a compose file often mounts "/etc/prometheus/prometheus.yml" of
-/// its machine, and what has to be copied there lies beside it.
+/// Uses `file` as the content of same-named, unresolved mounts of servers defined in its folder. Returns true if there
+/// was one. Compose files often mount the host's "/etc/prometheus/prometheus.yml", and the file to copy there is stored
+/// next to them.
 bool isMountedElsewhere(Reading& reading, const std::string& file, Kind kind)
 {
     const std::string* site = nullptr;
@@ -69,7 +71,8 @@ bool isMountedElsewhere(Reading& reading, const std::string& file, Kind kind)
     return site != nullptr;
 }
 
-/// Rule files that lie elsewhere among the user's: an image, or whoever installs them, may put them together.
+/// Marks rule files as unknown rather than missing if a file of that name exists elsewhere in the input. An image build
+/// or an installer may put them in place.
 void addRulesElsewhere(const std::set<std::string_view>& lastNames, const yaml::Node* configuration,
     const std::string& home, Server& server)
 {
@@ -83,8 +86,8 @@ void addRulesElsewhere(const std::set<std::string_view>& lastNames, const yaml::
     }
 }
 
-/// `isOnly`: there is no other one of its kind. `left` are the bytes that all servers together may still have in files:
-/// a folder may hold many configurations.
+/// Adds a server for the configuration `file`. `remainingBytes` is the file size budget shared by all such servers,
+/// because a folder may hold many configurations.
 void addServer(Reading& reading, const std::string& file, Kind kind, bool isOnly,
     const std::set<std::string_view>& lastNames, std::size_t& left)
 {

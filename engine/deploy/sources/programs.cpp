@@ -13,7 +13,7 @@ namespace halab::deploy {
 
 namespace {
 
-/// Flags that take no value, of any version. "--no-…" takes none either.
+/// Flags that take no value, across all releases. Flags that start with "--no-" take none either.
 constexpr std::array<std::string_view, 19> switches{"agent", "auto-gomaxprocs", "auto-gomemlimit",
     "cluster.allow-insecure-public-advertise-address-discovery", "help", "help-long", "help-man", "h",
     "storage.agent.no-lockfile", "storage.tsdb.allow-overlapping-blocks", "storage.tsdb.no-lockfile",
@@ -25,6 +25,7 @@ bool isSwitch(std::string_view name)
     return name.starts_with("no-") || std::ranges::find(switches, name) != switches.end();
 }
 
+/// Returns the image name without registry, path, tag and digest.
 std::string_view imageName(std::string_view image)
 {
     image = image.substr(0, image.find('@'));
@@ -32,6 +33,7 @@ std::string_view imageName(std::string_view image)
     return image.substr(0, image.find(':'));
 }
 
+/// Returns the server kind that an image or program name indicates.
 Kind kindOfName(std::string_view name)
 {
     // "mirrored-prometheus-prometheus" is Rancher's, "prometheus-alertmanager" Debian's and Ubuntu's.
@@ -50,9 +52,10 @@ std::string_view flagName(std::string_view argument)
     return argument.substr(0, argument.find('='));
 }
 
-/// "{{ peers }}" of a template may become anything.
+/// Returns true if `text` is known and has no template such as "{{ peers }}", which could expand to anything.
 bool isKnown(const Text& text) { return text.known && text.value.find("{{") == std::string::npos; }
 
+/// Returns true if at least the flag name can be read: the argument is resolved or has the form "name=value".
 bool isKnownFrom(const Text& argument) { return isKnown(argument) || argument.value.find('=') != std::string::npos; }
 
 } // namespace
@@ -61,7 +64,7 @@ Kind kindOf(std::string_view image, const std::vector<Text>& arguments)
 {
     if (const auto byImage = kindOfName(imageName(image)); byImage != Kind::Other)
         return byImage;
-    bool isValue = false; // "--tsdb.path /prometheus" starts no Prometheus
+    bool isValue = false; // in "--tsdb.path /prometheus", the path is not a program
     for (const Text& argument : arguments) {
         const auto name = flagName(argument.value);
         const bool isProgram = name.empty() && !std::exchange(isValue, false);
@@ -151,7 +154,7 @@ bool startsPlainly(std::string_view image)
     const auto isOf = [&](std::string_view other) {
         return image.starts_with(other) || image.find("/" + std::string(other)) != std::string_view::npos;
     };
-    // "registry.example.com/mirror/prom/alertmanager:v0.28.1" is a copy.
+    // Mirrors count too: "registry.example.com/mirror/prom/alertmanager:v0.28.1".
     return std::ranges::any_of(others, isOf) ||
         (versionOfImage(image).has_value() && (isOf("prom/") || isOf("prometheus/")));
 }

@@ -1,6 +1,6 @@
 #pragma once
 
-// What images and command lines say about the two programs, wherever they are written down.
+// Derives the kind, version and flags of a server from its image and command line, for all sources.
 
 #include "deploy/deployment.h"
 
@@ -10,35 +10,39 @@
 
 namespace halab::deploy {
 
-/// What runs there: by the image's own name ("quay.io/prometheus/prometheus:v3.5.0"), by the program that the command
-/// starts with, or by flags that only one of the two has.
+/// Detects the server kind from the image name ("quay.io/prometheus/prometheus:v3.5.0"), the command's program, or
+/// flags that only Prometheus or only Alertmanager has.
 Kind kindOf(std::string_view image, const std::vector<Text>& arguments);
 
-/// Of the tag "v3.5.0", "2.53" or "v0.28.1-distroless"; none for "latest", "v3" and the like.
+/// Parses the version from an image tag such as "v3.5.0", "2.53" or "v0.28.1-distroless". Returns std::nullopt for tags
+/// such as "latest" and "v3".
 std::optional<Version> versionOfImage(std::string_view image);
 
-/// "--a=b", "--a b", "-a=b" and "--switch" (whose value is empty), as both programs take them. A flag whose name is not
-/// known is left out; the caller says so in `Server::areFlagsKnown`, see areAllKnown().
+/// Parses "--a=b", "--a b", "-a=b" and "--switch" (with an empty value) as the servers do. Skips flags whose name is
+/// unresolved; the caller records that in `DeployedServer::areFlagsKnown`, see areAllFlagsKnown().
 std::vector<Flag> readFlags(const std::vector<Text>& arguments);
 
-/// Whether the program itself gets the flags of a command. A command of flags alone is given to what the image starts.
-/// A wrapper ("/start.sh --x") may add flags and leave out others.
+/// Returns true if the command's flags go straight to the server. A command of only flags goes to the image's
+/// entrypoint. A wrapper ("/start.sh --x") may add or drop flags.
 bool startsProgram(const std::vector<Text>& command);
 
-/// The projects' own images. What others with the same name were given, nobody knows.
+/// Returns true for images published by the Prometheus project. The content of other images with the same name is
+/// unknown.
 bool isOfficial(std::string_view image);
 
-/// Images that start the program as it is: the projects' own, copies of them, and those of some distributors.
+/// Returns true if the image starts the server without a wrapper, as the official images, their mirrors and some
+/// vendors' images do.
 bool startsPlainly(std::string_view image);
 
-/// Records why the flags of a container may be others than those that were read. `hasProgram`: its command says what is
-/// started.
+/// Records as gaps why the server's actual flags may differ from those that were read. `hasEntrypoint` is true if the
+/// container specifies the program to start.
 void noteStart(Server& server, bool hasProgram);
 
-/// Records a release that is not known or only likely, and forgets the tag of an own image that cannot be one.
+/// Records a gap if the server's release is unknown or assumed. Clears the version if the tag of a custom image cannot
+/// be a release.
 void noteRelease(Server& server);
 
-/// False if an argument as a whole may stand for anything: "$EXTRA_ARGS".
+/// Returns false if an entire argument is unresolved, such as "$EXTRA_ARGS", and may therefore hold any flags.
 bool areAllKnown(const std::vector<Text>& arguments);
 
 } // namespace halab::deploy

@@ -14,18 +14,19 @@ namespace halab::deploy {
 
 namespace {
 
-/// Words that begin a group of servers which stand in for each other.
+/// Describes how a proxy's configuration delimits a group of interchangeable backends.
 struct Proxy {
+    /// Substring of the image name that identifies the proxy.
     std::string_view image;
-    std::string_view group; ///< at the start of a line; empty = the file as a whole
-    char end; ///< of the group; a line feed for one line, 0 = the next group
+    std::string_view group; ///< Starts a group at the beginning of a line. If empty, the whole file is one group.
+    char end; ///< Ends a group: a line feed for one-line groups, or 0 if the next unindented line ends it.
 };
 
 constexpr std::array proxies{Proxy{"nginx", "upstream ", '}'}, Proxy{"openresty", "upstream ", '}'},
     Proxy{"haproxy", "backend ", '\0'}, Proxy{"haproxy", "listen ", '\0'}, Proxy{"caddy", "reverse_proxy ", '\n'},
     Proxy{"traefik", "", '\0'}, Proxy{"envoy", "", '\0'}};
 
-/// What keeps a client with one server, or the others in reserve.
+/// Directives that pin a client to one backend or make the other backends standbys.
 constexpr std::array<std::string_view, 8> steady{"ip_hash", "hash $remote_addr", "hash $binary_remote_addr",
     "balance source", "stick on", "backup", "sticky", "cookie"};
 
@@ -37,6 +38,7 @@ bool isNamePart(char c)
         c == '.';
 }
 
+/// Returns true if `name` occurs in `text` as a complete host name.
 bool names(std::string_view text, std::string_view name)
 {
     for (auto at = text.find(name); at != std::string_view::npos; at = text.find(name, at + 1)) {
@@ -47,6 +49,7 @@ bool names(std::string_view text, std::string_view name)
     return false;
 }
 
+/// Returns the text of each backend group in a proxy configuration.
 std::vector<std::string_view> groupsOf(std::string_view text, const Proxy& proxy)
 {
     if (proxy.group.empty())

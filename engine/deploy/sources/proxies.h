@@ -1,6 +1,6 @@
 #pragma once
 
-// Programs that stand in front of others: nginx, HAProxy, Caddy, Traefik, Envoy.
+// Detects reverse proxies in front of the servers: nginx, HAProxy, Caddy, Traefik and Envoy.
 
 #include "deploy/deployment.h"
 
@@ -9,10 +9,11 @@
 
 namespace halab::deploy {
 
-/// By the name of its image.
+/// Returns true if the image name contains that of a supported proxy.
 bool isProxy(std::string_view image);
 
-/// Finds proxies among the servers from `first` on, and which servers their configurations lead to.
+/// Finds the proxies among the servers from index `firstServer` on, and adds a frontend for each group of backends in
+/// their configurations.
 void addProxies(Deployment& deployment, std::size_t first);
 
 } // namespace halab::deploy

@@ -1,4 +1,4 @@
-// Ports and volumes as Docker takes them.
+// Parses Docker's short syntax for published ports and volumes.
 
 #include "deploy/sources/container.h"
 
@@ -11,12 +11,13 @@ namespace halab::deploy {
 
 namespace {
 
-constexpr int rangeMax = 100; ///< ports of one line; more count as any
+constexpr int rangeMax = 100; ///< A range with more ports than this is treated as "any port".
 
 struct Range {
-    int first = 0, last = 0; ///< 0 = not known
+    int first = 0, last = 0; ///< Inclusive; 0 if unknown.
 };
 
+/// Returns the port number, or 0 if `text` is not a valid port.
 int portOf(std::string_view text)
 {
     int port = 0;
@@ -34,7 +35,7 @@ Range rangeOf(std::string_view text)
     return last < first ? Range{} : Range{.first = first, .last = last};
 }
 
-/// Cuts the last part behind a colon off; an address of IPv6 stands in brackets.
+/// Removes the last colon-separated field from `text` and returns it. Ignores colons in a bracketed IPv6 address.
 std::string_view takeLast(std::string_view& text)
 {
     const auto colon = text.rfind(':');
@@ -46,6 +47,7 @@ std::string_view takeLast(std::string_view& text)
     return last;
 }
 
+/// Strips IPv6 brackets. Returns an empty string for a wildcard address.
 std::string withoutBrackets(std::string_view address)
 {
     if (address.starts_with('[') && address.ends_with(']'))
@@ -100,7 +102,7 @@ Volume readVolume(const Text& written)
     const std::string& text = written.value;
     Volume out;
     out.place = written.place;
-    // "C:/conf:/etc/prometheus" of Windows; "d:/prometheus:ro" is a volume with a short name.
+    // "C:/conf:/etc/prometheus" starts with a Windows drive, but "d:/prometheus:ro" is a volume named "d".
     const auto second = text.find(':', 2);
     const bool hasDrive =
         text.size() > 2 && text[1] == ':' && second != std::string::npos && text.substr(second + 1).starts_with('/');

@@ -1,3 +1,5 @@
+// Runs all deployment sources over the input files and post-processes their result.
+
 #include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/folders.h"
@@ -19,7 +21,7 @@ namespace {
 
 bool isYaml(std::string_view name) { return name.ends_with(".yml") || name.ends_with(".yaml"); }
 
-/// By its name, or by what stands at the start of its lines.
+/// Returns true if the file name or the top-level keys suggest a format that one of the sources reads.
 bool isMeantForReader(std::string_view name, std::string_view text)
 {
     const auto has = [&](const std::string& key) {
@@ -36,7 +38,8 @@ bool isMeantForReader(std::string_view name, std::string_view text)
             speaksOfServers(text));
 }
 
-/// Tells about files that a source would read, and that are no YAML. A template is none, and need not be: it is a gap.
+/// Reports invalid YAML in files that a source or server would read. A template need not be valid YAML, so it yields a
+/// gap instead of an error.
 void reportUnreadable(Reading& reading)
 {
     std::set<std::pair<std::string, int>> reported;
@@ -64,7 +67,7 @@ void reportUnreadable(Reading& reading)
                 report(file.document, true);
 }
 
-/// Called "prometheus", "alertmanager-2" or so, though neither its image nor its command shows that it is one.
+/// Returns true if an unrecognized container has a name such as "prometheus" or "alertmanager-2".
 bool mayBeServer(const Server& other)
 {
     std::string name = other.name.substr(0, other.name.find("-pod-"));
@@ -72,7 +75,7 @@ bool mayBeServer(const Server& other)
     return name == "prometheus" || name == "alertmanager";
 }
 
-/// What is open about a server, whichever source has found it.
+/// Adds the gaps that apply to all sources: unrecognized containers, and unknown releases and environments.
 void noteOpenFacts(Deployment& deployment)
 {
     for (Server& server : deployment.servers) {
@@ -95,15 +98,16 @@ void noteOpenFacts(Deployment& deployment)
     }
 }
 
-/// Where somebody wrote a machine down: "mon1" for "mon1/compose.yaml", "vm1.sh" for a script among others.
+/// Returns a label for the server's machine, taken from the folder ("mon1" for "mon1/compose.yaml") or the file
+/// ("vm1.sh") that defines it.
 std::string machineWord(const Server& server, bool isByFile)
 {
     const std::string folder = isByFile ? std::string() : namedFolder(folderOf(server.place.file));
     return std::string(fileNameOf(folder.empty() ? server.place.file : folder));
 }
 
-/// Each machine and each variant of a stack may have a "prometheus": findings and exports have to say which one they
-/// mean.
+/// Appends " on <qualifier>" to duplicate server names. Each machine or variant may have its own "prometheus", and
+/// findings and exports must identify which one they mean.
 void tellApart(Reading& reading)
 {
     std::map<std::string, std::vector<Server*>> byName;

@@ -1,16 +1,17 @@
 #pragma once
 
-// The sources by name, for the table in source.cpp.
+// Entry points of the deployment sources, for the table in source.cpp. Each adds the servers that it finds to
+// `input.deployment`.
 
 namespace halab::deploy {
 
 struct Reading;
 
-void readKubernetes(
-    Reading& reading); ///< manifests, kustomizations, resources of prometheus-operator, values of charts
+/// Reads manifests, kustomizations, prometheus-operator resources and Helm values.
+void readKubernetes(Reading& reading);
 void readCompose(Reading& reading);
-void readDocker(Reading& reading); ///< scripts with `docker run`, and Podman's .container files
-void readDebian(Reading& reading); ///< /etc/default files and units of systemd
-void readPlain(Reading& reading); ///< configurations by themselves
+void readDocker(Reading& reading); ///< Reads scripts that call `docker run`, and Podman .container files.
+void readDebian(Reading& reading); ///< Reads /etc/default files and systemd units.
+void readPlain(Reading& reading); ///< Reads configuration files that no other source has used.
 
 } // namespace halab::deploy

@@ -1,6 +1,7 @@
 #pragma once
 
-// A source is one way to write a deployment down. Each is a file in sources/ and an entry in the table of source.cpp.
+// Loads the user's files and reads a Deployment from them. A source is the reader for one deployment format; each has a
+// file in sources/ and an entry in the table in source.cpp.
 
 #include "base/result.h"
 #include "deploy/deployment.h"
@@ -16,74 +17,86 @@
 
 namespace halab::deploy {
 
-/// Files of a user, in UTF-8 with plain line ends. A name is the way from where the user stands ("lab/conf/rules.yml"
-/// for the folder "lab", "conf/rules.yml" for "."), so that a terminal and an editor can open it.
+/// The user's files, as UTF-8 with LF line endings. Paths start from the user's working directory ("lab/conf/rules.yml"
+/// for the folder "lab", "conf/rules.yml" for "."), so a terminal or editor can open them.
 struct Files {
+    /// File contents by path.
     std::map<std::string, std::string> texts;
-    std::set<std::string> unread; ///< they are there, but too large, binary, or behind a link that leads away
-    std::set<std::string> alone; ///< named by themselves: nobody knows what stands beside them
-    std::vector<Gap> gaps = {}; ///< bounds at which looking for more files ended
+    /// Files that exist but are too large, binary, or behind a link that leaves the folder.
+    std::set<std::string> unread;
+    /// Files given individually rather than by folder, so their sibling files are unknown.
+    std::set<std::string> alone;
+    std::vector<Gap> gaps = {}; ///< Limits that stopped the search for more files.
 };
 
-/// A site that may be another way to start the servers of one beside it.
+/// Describes a site that may be an alternative way to deploy the servers of another site, such as a second compose
+/// file.
 struct Variant {
-    std::string family; ///< equal for those that may stand for each other: a folder of compose files, Kubernetes
-    std::string file; ///< what a user knows it by
+    /// Equal for sites that may be alternatives: the compose files of one folder, or all Kubernetes sites.
+    std::string family;
+    std::string file; ///< The file that identifies the variant in messages.
 };
 
-/// What was found, and what is still to be read.
+/// The state that all sources share: the input files and the deployment read from them so far.
 struct Reading {
-    std::map<std::string, std::string> files; ///< by name, see Files
-    std::set<std::string> unread, alone; ///< of Files: a rule file among them, or beside them, is not missing
-    std::map<std::string, std::string> variables; ///< of the user's environment, where a source may ask for them; empty
-    std::set<std::string> used; ///< files that belong to a deployment already: a prometheus.yml that is mounted
+    std::map<std::string, std::string> files; ///< File contents by path; see InputFiles.
+    /// See InputFiles. A rule file that is unread, or may be next to an individually given file, is not reported as
+    /// missing.
+    std::set<std::string> unread, alone;
+    /// The user's environment variables, which override .env files. Empty by default.
+    std::map<std::string, std::string> variables;
+    std::set<std::string> used; ///< Files that a source has already consumed, such as a mounted prometheus.yml.
     Deployment deployment;
-    std::vector<Error> errors; ///< files that look like a source's, and cannot be read
-    std::map<std::string, std::vector<Document>> documents; ///< read once for all sources: ask documentsOf()
-    std::map<std::string, Variant> variants; ///< by site
+    std::vector<Error> errors; ///< Errors in files that appear to have a supported format.
+    std::map<std::string, std::vector<Document>> documents; ///< Parse cache shared by all sources; use documentsOf().
+    std::map<std::string, Variant> variants; ///< Keyed by site name.
 };
 
+/// The reader for one deployment format.
 struct Source {
-    std::string_view name; ///< "compose"
+    std::string_view name; ///< For example "compose".
     void (*read)(Reading& reading);
 };
 
-/// In the order in which they look: plain configurations are the last, since the others mount them.
+/// Returns the sources in the order in which they run. Standalone configurations come last, because the others may
+/// mount them.
 std::span<const Source> sources();
 
-/// All files below the paths that may say something about a deployment. Bounded in number and size; links that lead out
-/// of a folder are not followed, and hidden folders are left out.
+/// Loads the files under `paths` that may describe a deployment, up to limits on number and size. Skips hidden folders
+/// and links that lead out of a folder.
 Result<Files> collectFiles(const Disk& disk, const std::vector<std::string>& paths);
 
-/// Adds what files that were named by themselves speak of and that lies in `folder`: rules, templates, what a compose
-/// file mounts. Without a folder, whatever they name from where they lie ("../conf"). The bases of a
-/// kustomization are added for a folder, too. Returns how many.
+/// Loads the files that individually given files refer to (rules, templates, compose mounts), and the bases of all
+/// kustomizations. If `folder` is set, only paths inside it are loaded; otherwise relative paths such as "../conf" are
+/// followed. Returns the number of files added.
 std::size_t addNamedFiles(const Disk& disk, const std::optional<std::string>& folder, Files& files);
 
-/// Asks every source, and reads the setups of the servers from their files.
+/// Runs every source on `files`, then parses the configurations of the servers found.
 Reading readDeployment(Files files);
 Reading readDeployment(std::map<std::string, std::string> texts);
 
-/// Fills in `Server::prometheus` and `Server::alertmanager` where their configuration is at hand.
+/// Fills in `Server::prometheus` and `Server::alertmanager` for servers whose configuration is available.
 void readSetups(Deployment& deployment);
 
-/// Makes gaps of the files that are unread or broken. They count for the servers that are described beside them.
+/// Adds gaps for files that are unread or invalid, or have placeholders. They apply to the servers defined next to
+/// these files.
 void noteUnread(Reading& reading);
 
-/// Why a document is no YAML, with its line; nothing if it is some.
+/// Returns the document's YAML syntax error with its line, or std::nullopt if it is valid.
 std::optional<Error> faultIn(const Document& document);
 
-/// A text that stands within a file, as a document with places of that file. `indent` columns stand before each line.
+/// Parses `text`, which starts at `location` in a file and is indented there by `indent` columns. Node positions refer
+/// to that file.
 Document makeDocument(std::string text, Place place, int indent = 0);
 
-/// A text that is a value in another document, as a ConfigMap has it. The lines of a literal block (|) keep their
-/// places; all of a text that is quoted or folded stands where the value does.
+/// Parses a string value of `outer` as its own document, as in a ConfigMap. Lines of a literal block (|) retain their
+/// positions; all nodes of a quoted or folded string get the position of `value`.
 Document embeddedDocument(const Document& outer, const yaml::Node& value);
 
-/// A whole file, as a server reads it. Not `known` if it is not at hand.
+/// Returns an entire input file as one document, as a server reads it. `known` is false if the file is not available.
 Document documentOf(Reading& reading, const std::string& name);
 
-/// The documents of a file one by one ("---" stands between them), without empty ones.
+/// Returns the non-empty YAML documents of an input file, which "---" separates. The result is cached.
 const std::vector<Document>& documentsOf(Reading& reading, const std::string& name);
 
 } // namespace halab::deploy

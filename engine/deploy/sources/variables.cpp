@@ -10,15 +10,16 @@ namespace halab::deploy {
 
 namespace {
 
-constexpr int nestingMax = 20; ///< ${A:-${B:-…}}
-constexpr std::size_t growthMax = 16 * 1024; ///< bytes; what becomes longer is not known
-constexpr std::size_t variablesMax = 10'000; ///< of one file
+constexpr int nestingMax = 20; ///< Maximum depth of nested expansions: ${A:-${B:-…}}.
+constexpr std::size_t growthMax = 16 * 1024; ///< A text that grows by more than this during expansion becomes unknown.
+constexpr std::size_t variablesMax = 10'000; ///< Maximum number of variables read from one file.
 
 bool isNameLetter(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
 }
 
+/// Implements interpolateVariables() and tracks whether all variables could be resolved.
 class Expander {
 public:
     Expander(const Variables& variables, std::set<std::string>* used)
@@ -70,7 +71,7 @@ private:
         return name;
     }
 
-    /// The brace that belongs to the first one.
+    /// Returns the index of the brace that closes the leading one, or the size of `text` if there is none.
     static std::size_t closing(std::string_view text)
     {
         int open = 0;
@@ -83,6 +84,7 @@ private:
         return text.size();
     }
 
+    /// Records `name` as referenced and returns its value, or nullptr if it is not set.
     const Text* find(std::string_view name)
     {
         if (m_used != nullptr)
@@ -91,6 +93,7 @@ private:
         return found == m_variables.end() ? nullptr : &found->second;
     }
 
+    /// Marks the result as unknown and returns "${name}".
     std::string unknown(std::string_view name)
     {
         m_isKnown = false;
@@ -125,7 +128,7 @@ private:
     bool m_isKnown = true;
 };
 
-/// Up to the quote that ends it.
+/// Returns the content of the quoted string at the start of `text`. Backslash escapes apply only in double quotes.
 std::string quotedValue(std::string_view text)
 {
     const char quote = text.front();
@@ -144,7 +147,7 @@ Text withVariables(std::string_view text, Place place, const Variables& variable
 {
     Expander expander(variables, used);
     Text out{.value = expander.expand(text), .place = std::move(place)};
-    out.known = expander.isKnown() && out.value.find("{{") == std::string::npos; // somebody fills it in
+    out.known = expander.isKnown() && out.value.find("{{") == std::string::npos; // an unrendered template
     return out;
 }
 

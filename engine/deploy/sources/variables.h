@@ -1,6 +1,6 @@
 #pragma once
 
-// Variables in other people's texts: what compose puts in for ${NAME}, and files that give them values.
+// Compose-style ${NAME} interpolation and parsing of .env files.
 
 #include "deploy/gaps.h"
 
@@ -13,13 +13,14 @@ namespace halab::deploy {
 
 using Variables = std::map<std::string, Text, std::less<>>;
 
-/// Puts values in for $NAME, ${NAME}, ${NAME:-other}, ${NAME:?why}, ${NAME:+other} and $$, as compose does. The text is
-/// not `known` if a variable has no value; it then stands there as ${NAME}. The names are added to `used`.
+/// Expands $NAME, ${NAME}, ${NAME:-default}, ${NAME:?error}, ${NAME:+alternative} and $$ as Compose does. A variable
+/// without a value remains as ${NAME} and makes the result unknown. Adds the names of all referenced variables to
+/// `referenced`, if given.
 Text withVariables(
     std::string_view text, Place place, const Variables& variables, std::set<std::string>* used = nullptr);
 
-/// NAME=VALUE lines with comments, quotes and "export", as .env files have them. A value may use what stands above it.
-/// `gaps` is told where the file has too many.
+/// Parses a .env file: NAME=VALUE lines with comments, quotes and "export". Values may refer to earlier lines and to
+/// `inherited`. Adds a gap to `gaps`, if given, when the file has too many variables.
 Variables readEnvironmentFile(
     std::string_view text, const std::string& file, const Variables& above = {}, std::vector<Gap>* gaps = nullptr);
 

@@ -10,13 +10,15 @@ namespace halab::deploy {
 
 namespace variants_detail {
 
+/// A site that may be a variant, with its Prometheus and Alertmanager servers.
 struct Stack {
     std::string site;
     Variant variant;
     std::vector<const Server*> servers;
 };
 
-/// An Alertmanager that looks for a peer outside is a part of something larger, and no variant of it.
+/// Returns true if an Alertmanager has a peer outside `stack`. The stack is then part of a larger deployment, not a
+/// variant.
 bool hasPeerElsewhere(const Deployment& deployment, const Stack& stack)
 {
     std::set<std::string_view> names;
@@ -33,7 +35,8 @@ bool hasPeerElsewhere(const Deployment& deployment, const Stack& stack)
         [&](const Server* server) { return std::ranges::any_of(server->flagsNamed("cluster.peer"), isElsewhere); });
 }
 
-/// Made from the same lines, or called the same: by the name of its pod or its service, without a namespace.
+/// Returns true if both have the same kind, and either the same source location or the same pod or service name,
+/// ignoring the namespace.
 bool isSameServer(const Server& a, const Server& b)
 {
     const auto nameOf = [](const Server& server) {
@@ -50,7 +53,7 @@ bool areVariants(const Stack& a, const Stack& b)
     return a.variant.family == b.variant.family && std::ranges::any_of(a.servers, isInOther);
 }
 
-/// The largest first.
+/// Returns the stacks that may be variants, sorted by descending number of servers.
 std::vector<Stack> stacksOf(const Reading& reading)
 {
     std::map<std::string, Stack> bySite;
@@ -68,6 +71,7 @@ std::vector<Stack> stacksOf(const Reading& reading)
     return out;
 }
 
+/// Removes `stack` from the deployment and records as a gap that `selected` was used instead.
 void leaveOut(Deployment& deployment, const Stack& stack, const Stack& taken)
 {
     const auto isIts = [&](const auto& one) { return one.site == stack.site; };

@@ -1,14 +1,14 @@
 #pragma once
 
-// A folder often holds one stack several times: a small and a large compose file, an overlay for each stage. `check`
-// judges each. A cluster and an export are made of one.
+// Chooses among the variants of a stack, such as a small and a large compose file, or one overlay per stage. `check`
+// evaluates all of them, but a cluster or an export is built from one.
 
 #include "deploy/sources/source.h"
 
 namespace halab::deploy {
 
-/// Of each stack the variant with the most servers; the others are named among its gaps. Fails if there is neither a
-/// Prometheus nor an Alertmanager, and says why.
+/// Returns the deployment with only the variant of each stack that has the most servers; the others are listed as gaps.
+/// Returns an error that explains why if there is no Prometheus or Alertmanager.
 Result<Deployment> oneDeploymentOf(const Reading& reading);
 
 } // namespace halab::deploy

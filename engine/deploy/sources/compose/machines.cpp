@@ -10,7 +10,7 @@ namespace halab::deploy::compose {
 
 namespace {
 
-/// "machine-1.env", ".env.production"; not the samples that people copy and fill in.
+/// Returns true for names such as "machine-1.env" and ".env.production", but not for ".env" or sample files.
 bool isVariant(std::string_view name)
 {
     for (const std::string_view sample : {"example", "sample", "template", "dist", "default"})
@@ -34,7 +34,7 @@ bool isSame(const Variables& a, const Variables& b, const std::set<std::string>&
     });
 }
 
-/// What differs between the two and stands in the other under another name.
+/// Returns true if a variable differs between the two and its value in `a` appears in `b` under another name.
 bool nameEachOther(const Variables& a, const Variables& b, const std::set<std::string>& asked)
 {
     for (const std::string& name : asked) {
@@ -50,6 +50,7 @@ bool nameEachOther(const Variables& a, const Variables& b, const std::set<std::s
     return false;
 }
 
+/// Returns the variables of all machines. Those with conflicting values are marked as unknown.
 Variables common(const std::vector<Machine>& all)
 {
     Variables out;
@@ -114,7 +115,7 @@ std::vector<Machine> findMachines(Reading& reading, const Project& project, cons
     for (Machine& machine : machines)
         machine.gaps = gaps;
     for (Machine& machine : machines)
-        for (const auto& [name, value] : reading.variables) // the user's environment counts more
+        for (const auto& [name, value] : reading.variables) // the user's environment takes precedence
             machine.variables[name] = {.value = value, .place = {}};
     return machines;
 }

@@ -1,6 +1,6 @@
 #pragma once
 
-// One compose project on several machines, told apart by files with variables.
+// Detects a compose project that runs on several machines, each with its own .env file.
 
 #include "deploy/sources/compose/project.h"
 
@@ -9,15 +9,16 @@
 
 namespace halab::deploy::compose {
 
+/// A machine that runs the project, with the variables used for interpolation there.
 struct Machine {
-    std::string name; ///< "machine-1" for machine-1.env; empty for the only one
+    std::string name; ///< "machine-1" for machine-1.env; empty if there is only one machine.
     Variables variables;
     std::vector<Gap> gaps = {};
 };
 
-/// `.env` as it is. Files beside it that give values to the variables of the project (`asked`) are machines if one
-/// names the other's address: PEER in the first is ADDRESS in the second. Without `.env` and without such pairs a value
-/// counts where all files have the same.
+/// Returns the machines that run `project`; at least one. Env files in its folder that set `referencedVariables` are
+/// separate machines if they refer to each other, as when PEER in one equals ADDRESS in the other. Otherwise there is
+/// one machine, with the values of `.env` or, without that file, the values on which all env files agree.
 std::vector<Machine> findMachines(Reading& reading, const Project& project, const std::set<std::string>& asked);
 
 } // namespace halab::deploy::compose

@@ -15,7 +15,7 @@ namespace halab::deploy::compose {
 
 namespace {
 
-constexpr int extendsMax = 20; ///< services that build on each other
+constexpr int extendsMax = 20; ///< Maximum depth of `extends` and `include` chains.
 
 constexpr std::array<std::string_view, 4> usualNames{
     "compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"};
@@ -28,12 +28,13 @@ const yaml::Node* rootOf(Reading& reading, const std::string& name)
     return all.empty() ? nullptr : all.front().root.get();
 }
 
+/// Returns the `services` map of an input file, or nullptr if it is not a compose file.
 const yaml::Node* servicesOf(Reading& reading, const std::string& name)
 {
     const auto file = reading.files.find(name);
     if (file == reading.files.end() || !(name.ends_with(".yml") || name.ends_with(".yaml")))
         return nullptr;
-    // A look at the text first: most files of a large folder are manifests.
+    // Check the text before parsing, because most files in a large folder are manifests.
     if (!file->second.starts_with("services:") && file->second.find("\nservices:") == std::string::npos)
         return nullptr;
     const auto* services = memberOf(rootOf(reading, name), "services");
@@ -42,7 +43,7 @@ const yaml::Node* servicesOf(Reading& reading, const std::string& name)
     return isMap && std::ranges::any_of(services->members, isService) ? services : nullptr;
 }
 
-/// What starts without the help of another file.
+/// Returns true if every service has `image`, `build` or `extends`, so the file is not just an override.
 bool isWhole(const yaml::Node& services)
 {
     return std::ranges::all_of(services.members, [](const yaml::Member& service) {
@@ -56,7 +57,8 @@ bool haveCommon(const yaml::Node& a, const yaml::Node& b)
     return std::ranges::any_of(a.members, [&](const yaml::Member& one) { return b.find(one.key.text()) != nullptr; });
 }
 
-/// Files that others take in: they are no projects of their own.
+/// Returns the files that the compose files `names` refer to with `extends` or `include`. They are not separate
+/// projects.
 std::set<std::string> takenIn(Reading& reading, const std::vector<std::string>& names)
 {
     std::set<std::string> out;
@@ -78,7 +80,8 @@ std::set<std::string> takenIn(Reading& reading, const std::vector<std::string>& 
     return out;
 }
 
-/// COMPOSE_FILE of .env, or the usual names.
+/// Returns those of `names` that Compose loads by default in `folder`: COMPOSE_FILE from .env, or else the default file
+/// and its override.
 std::vector<std::string> mainFiles(Reading& reading, const std::string& folder, const std::vector<std::string>& names)
 {
     std::vector<std::string> out;
@@ -105,9 +108,10 @@ std::vector<std::string> mainFiles(Reading& reading, const std::string& folder, 
     return out;
 }
 
-/// Files as a script hands them to compose or to a Swarm. None = the usual names in its folder.
+/// A `docker compose up` or `docker stack deploy` command in a script.
 struct Start {
     std::string folder;
+    /// Empty if the command uses the default files of `folder`.
     std::vector<std::string> files;
     bool isInSwarm = false;
 };
@@ -131,7 +135,8 @@ std::vector<Start> startsOf(const Reading& reading)
     return out;
 }
 
-/// In a Swarm if any script says so.
+/// Returns Yes if any script deploys the project to a Swarm, No if scripts only start it with Compose, and otherwise
+/// Unknown.
 Answer isStartedInSwarm(const std::vector<Start>& starts, const Project& project)
 {
     const std::string& main = project.files.front();
@@ -146,7 +151,7 @@ Answer isStartedInSwarm(const std::vector<Start>& starts, const Project& project
     return out;
 }
 
-/// Whether a file changes a service that may be a Prometheus or an Alertmanager.
+/// Returns true if the override `changes` affects a service of `files` that may be a Prometheus or Alertmanager.
 bool changesServer(Reading& reading, const yaml::Node& changes, const std::vector<std::string>& files)
 {
     return std::ranges::any_of(changes.members, [&](const yaml::Member& one) {
@@ -157,7 +162,8 @@ bool changesServer(Reading& reading, const yaml::Node& changes, const std::vecto
     });
 }
 
-/// Those of one folder, of which `all` are not spoken for yet.
+/// Returns the projects of one folder, adding each of `candidates` to `mainProject` or to a new project. Unused
+/// override files are skipped.
 std::vector<Project> projectsOf(Reading& reading, Project first, const std::vector<std::string>& all)
 {
     const bool hasMain = !first.files.empty();
@@ -189,6 +195,7 @@ std::vector<Project> projectsOf(Reading& reading, Project first, const std::vect
     return out;
 }
 
+/// Collects the service definitions from a project's files and merges them by name.
 class ServicesReader {
 public:
     explicit ServicesReader(const Context& context, Shared& shared)
@@ -242,6 +249,7 @@ public:
     }
 
 private:
+    /// The definition of a service in one file, before merging.
     struct Part {
         Part(std::string_view itsName, const yaml::Node* itsNode, std::string itsFile)
             : name(itsName)
@@ -263,6 +271,7 @@ private:
                 {std::to_string(extendsMax)})});
     }
 
+    /// Merges the definition `node` into `out`, after the services that it extends.
     void service(const yaml::Node& node, const std::string& file, Service& out, int depth)
     {
         if (const auto* extends = memberOf(&node, "extends")) {
@@ -290,7 +299,7 @@ private:
     const Context& m_context;
     Shared& m_shared;
     std::vector<Part> m_parts;
-    std::set<std::string> m_files; ///< that are read already
+    std::set<std::string> m_files;
 };
 
 } // namespace
@@ -302,7 +311,7 @@ std::vector<Project> findProjects(Reading& reading)
         if (servicesOf(reading, name) != nullptr)
             names.push_back(name);
     const auto taken = takenIn(reading, names);
-    std::set<std::string> layered; // by a script
+    std::set<std::string> layered; // files that a script merges with others
     const auto siteOf = [](const std::string& folder) { return "compose project " + (folder.empty() ? "." : folder); };
     const auto starts = names.empty() ? std::vector<Start>() : startsOf(reading);
     std::vector<Project> out;
@@ -315,7 +324,7 @@ std::vector<Project> findProjects(Reading& reading)
             .files = start.files});
         layered.insert(start.files.begin(), start.files.end());
     }
-    for (const Start& start : starts) // it is also started by itself
+    for (const Start& start : starts) // unless a script also starts them on their own
         if (start.files.size() < 2)
             for (const std::string& name : start.files.empty() ? mainFiles(reading, start.folder, names) : start.files)
                 layered.erase(name);

@@ -1,6 +1,6 @@
 #pragma once
 
-// Which compose files make up a project, and what they say together.
+// Groups compose files into projects and merges their services.
 
 #include "deploy/sources/compose/service.h"
 
@@ -9,20 +9,23 @@
 
 namespace halab::deploy::compose {
 
+/// A set of compose files that are started together.
 struct Project {
     std::string folder;
-    std::string site; ///< its names count within it
-    std::vector<std::string> files; ///< a later one lies over those before it
-    Answer isInSwarm = Answer::Unknown; ///< as a script starts it
-    std::vector<std::string> guessed = {}; ///< of `files`: nothing says that they are started with the others
+    std::string site; ///< The `Server::site` of its servers, which is the scope of their host names.
+    std::vector<std::string> files; ///< Later files override earlier ones.
+    Answer isInSwarm = Answer::Unknown; ///< Whether a script deploys it to a Swarm; Unknown if no script starts it.
+    /// The entries of `files` that are only assumed to be started with the others.
+    std::vector<std::string> guessed = {};
 };
 
-/// All projects of the user's files. In a folder the usual names come first, with their override file; another file
-/// belongs to the same project if it brings services of its own, and is a project of its own if it has the same ones.
-/// Files that a script starts together, or that were named together, lie over each other.
+/// Returns all compose projects in the input. In each folder, the default file and its override file come first.
+/// Another file joins that project if it defines different services, and forms its own project if it defines the same
+/// ones. Files that a script starts together, or that the user gave together, are merged.
 std::vector<Project> findProjects(Reading& reading);
 
-/// Its services with all that their files, `extends` and `include` bring.
+/// Returns the project's services, merged from all its files, `extends` and `include`. Fills `topLevel`, and adds the
+/// names of interpolated variables to `referencedVariables` unless it is nullptr.
 std::vector<Service> readServices(
     Reading& reading, const Project& project, const Variables& variables, Shared& shared, std::set<std::string>* used);
 

@@ -13,6 +13,7 @@ namespace halab::deploy::compose {
 
 namespace {
 
+/// Merges one YAML service definition into a ComposeService.
 class ServiceReader {
 public:
     ServiceReader(const Context& context, const yaml::Node& node, const std::string& file, Service& service)
@@ -77,7 +78,7 @@ private:
         m_service.dockerfile = pathFrom(m_service.buildContext, file == nullptr ? "Dockerfile" : text(*file).value);
     }
 
-    /// A list, or one text that stands for it.
+    /// Returns the interpolated items of a list. A scalar counts as a list of one.
     std::vector<Text> listOf(const yaml::Node* node) const
     {
         std::vector<Text> out;
@@ -88,7 +89,8 @@ private:
         return out;
     }
 
-    /// "NAME=value" or "name:value" in a list, or a map. `use` gets no value where none is written.
+    /// Calls `visit(name, value)` for each entry of a map, or of a list of "NAME=value" or "name:value" strings.
+    /// `value` is nullptr if the entry has none.
     template <class Use> void pairs(const yaml::Node* node, std::string_view separators, const Use& use) const
     {
         for (const Text& item : listOf(node)) {
@@ -121,7 +123,7 @@ private:
         for (const auto& item : itemsOf(node))
             out->push_back(text(item));
         if (out->empty() && key == "command")
-            out.reset(); // null: the image's own
+            out.reset(); // null selects the image's default
     }
 
     void environment()
@@ -148,7 +150,7 @@ private:
                 m_service.environment[name.value] = *value;
                 return;
             }
-            // Without a value it is that of the user's shell, or of .env.
+            // A variable without a value is inherited from the user's shell or .env.
             if (m_context.used != nullptr)
                 m_context.used->insert(name.value);
             const auto given = m_context.variables->find(name.value);
@@ -264,7 +266,8 @@ private:
                 m_service.isInSwarm = Answer::Yes;
     }
 
-    /// Who names no profiles in the project may name them when it is started.
+    /// Applies COMPOSE_PROFILES. If it is not set, the service is assumed to run, because profiles can also be chosen
+    /// on the command line.
     void profiles()
     {
         const auto own = listOf(member("profiles"));

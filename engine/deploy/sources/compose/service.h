@@ -1,6 +1,6 @@
 #pragma once
 
-// One service of a compose project.
+// Parses one service of a compose project.
 
 #include "deploy/sources/container.h"
 #include "deploy/sources/variables.h"
@@ -14,50 +14,55 @@
 
 namespace halab::deploy::compose {
 
-/// What the files of a project say beside their services; a later file counts more.
+/// The top-level volumes, networks, configs and secrets of a project, by name. Later files override earlier ones.
 struct Shared {
+    /// A definition and the file that contains it.
     struct Entry {
         const yaml::Node* node = nullptr;
         std::string file;
     };
     std::map<std::string, Entry> volumes, networks, configs, secrets;
-    std::vector<Gap> gaps; ///< files that they include, and that were not read
+    std::vector<Gap> gaps; ///< Included files that could not be read.
 };
 
+/// A service after merging all its definitions and interpolating variables.
 struct Service {
     std::string name;
     Place place;
     Text image;
-    std::string buildContext, dockerfile; ///< of an image that is made here; otherwise empty
+    std::string buildContext, dockerfile; ///< Paths from `build`; empty if the image is not built.
     std::optional<std::vector<Text>> entrypoint, command;
     std::map<std::string, Text> environment;
     bool isEnvironmentKnown = true;
     std::vector<Volume> volumes;
     std::vector<Published> published;
-    std::map<std::string, std::vector<std::string>> networks; ///< with its other names there
+    /// Maps each network to the service's aliases and static address on it.
+    std::map<std::string, std::vector<std::string>> networks;
     std::string networkMode, containerName, hostName;
-    std::vector<std::pair<std::string, std::string>> hosts; ///< extra_hosts: name, address
+    /// (host name, address) pairs from `extra_hosts` and `links`. The address is empty if unknown.
+    std::vector<std::pair<std::string, std::string>> hosts;
     std::map<std::string, std::string> labels;
-    bool isLeftOut = false; ///< its profiles are none of those that .env chooses
+    bool isLeftOut = false; ///< True if COMPOSE_PROFILES selects none of its profiles.
     std::optional<int> replicas;
-    bool isOnEachNode = false; ///< of a Swarm
-    Answer isInSwarm = Answer::No; ///< Unknown: it says what both Swarm and compose take
+    bool isOnEachNode = false; ///< True for `deploy.mode: global`: one container on each Swarm node.
+    /// Yes if it uses Swarm-only keys; Unknown if its `deploy` section is also valid for Compose.
+    Answer isInSwarm = Answer::No;
     Place replicasPlace;
-    std::string nodes; ///< its constraints in one order: what a Swarm chooses nodes by
-    bool isOncePerNode = false; ///< never two of its replicas on one
+    std::string nodes; ///< Swarm placement constraints, sorted and each prefixed with "|".
+    bool isOncePerNode = false; ///< True for `max_replicas_per_node: 1`.
     std::vector<Gap> gaps;
 };
 
-/// What a service is read with.
+/// The project-wide state that is needed to parse a service.
 struct Context {
     Reading* reading = nullptr;
     const Shared* shared = nullptr;
     const Variables* variables = nullptr;
-    std::set<std::string>* used = nullptr; ///< the variables that were asked for
+    std::set<std::string>* used = nullptr; ///< Receives the names of interpolated variables; may be nullptr.
     std::string site;
 };
 
-/// Reads what `node` of `file` says over what is there, as compose puts files on top of each other.
+/// Merges the definition `node` from `file` into `service`, as Compose merges override files.
 void readService(const Context& context, const yaml::Node& node, const std::string& file, Service& service);
 
 } // namespace halab::deploy::compose

@@ -10,7 +10,7 @@ namespace halab::deploy::compose {
 
 namespace {
 
-/// A volume of Docker: its name beyond the project, and what is behind it.
+/// Sets the global name of a named volume, and whether it is on a network file system.
 void resolveNamed(const Context& context, Volume& volume)
 {
     const auto found = context.shared->volumes.find(volume.source.value);
@@ -81,7 +81,7 @@ Volume configOf(const Context& context, const yaml::Node& node, const std::strin
     const std::string name = source == nullptr ? "" : source->scalar;
     Volume out;
     out.place = placeOf(node, file);
-    out.isCopied = true; // a Swarm keeps it as it is
+    out.isCopied = true; // Swarm configs are immutable
     out.source = {.value = name, .place = out.place, .known = false};
     out.target = pathFrom(folder, target == nullptr ? name : target->scalar);
     const auto found = shared.find(name);

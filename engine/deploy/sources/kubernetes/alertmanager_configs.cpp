@@ -16,11 +16,13 @@ namespace alertmanager_configs {
 
 using yaml::Node;
 
+/// Maps a field of the custom resource to an alertmanager.yml setting.
 struct Word {
-    std::string_view within, field, setting; ///< `within`: the field above it; empty = any. No setting = left out
+    /// An empty `parentField` matches any parent. An empty `setting` drops the field.
+    std::string_view within, field, setting;
 };
 
-/// Where the setting is not the field in small letters.
+/// The fields whose setting is not simply their name in snake case.
 constexpr std::array words{Word{"", "sourceMatch", "source_matchers"}, Word{"", "targetMatch", "target_matchers"},
     Word{"", "urlSecret", "url"}, Word{"", "bearerTokenSecret", "bearer_token"}, Word{"", "keySecret", "key"},
     Word{"", "pagerDutyImageConfigs", "images"}, Word{"", "pagerDutyLinkConfigs", "links"},
@@ -35,7 +37,8 @@ bool isOneOf(std::string_view word, std::initializer_list<std::string_view> all)
     return std::ranges::find(all, word) != all.end();
 }
 
-/// "group_wait" for "groupWait", "chat_id" for "chatID".
+/// Returns the setting name for a field ("group_wait" for "groupWait", "chat_id" for "chatID"), or an empty string if
+/// it is dropped.
 std::string settingFor(std::string_view within, std::string_view field)
 {
     for (const Word& word : words)
@@ -65,7 +68,8 @@ std::string matcherOf(const Node& node)
     return memberText(&node, "name") + type + goQuote(memberText(&node, "value"));
 }
 
-/// The file for {name, key}, also below `secret` or `configMap`; empty for all else.
+/// Returns the mount path for a {name, key} reference, which may be nested under `secret` or `configMap`. Returns an
+/// empty string for other values.
 std::string fileOf(const Node& value)
 {
     const auto* map = memberOf(&value, "configMap");
@@ -79,6 +83,7 @@ std::string fileOf(const Node& value)
     return std::string("/etc/alertmanager/") + (map != nullptr ? "configmaps/" : "secrets/") + name + "/" + key;
 }
 
+/// Converts the keys and values under `node` to alertmanager.yml form, in place.
 void translate(Node& node, std::string_view within, const std::string& owner);
 
 void translateValue(Node& value, std::string_view within, const std::string& field, const std::string& owner)
@@ -102,7 +107,7 @@ void translateValue(Node& value, std::string_view within, const std::string& fie
             setQuoted(days, memberText(&days, "start") + ":" + memberText(&days, "end"));
     } else if (field == "smartHost") {
         setQuoted(value, memberText(&value, "host") + ":" + memberText(&value, "port"));
-    } else if (!isOneOf(field, {"attributes", "endpointParams"})) { // their keys are the user's
+    } else if (!isOneOf(field, {"attributes", "endpointParams"})) { // their keys are user-defined
         translate(value, field, owner);
     }
 }

@@ -1,9 +1,9 @@
 #pragma once
 
-// The fields of prometheus-operator's AlertmanagerConfig in the words of an alertmanager.yml.
+// Converts prometheus-operator's AlertmanagerConfig fields to alertmanager.yml settings.
 //
-// The operator puts the values of Secrets into the file. Here each becomes a `*_file` key below
-// /etc/alertmanager/secrets, so that no secret gets into a cluster or an export.
+// The operator inlines the values of Secrets. Here each becomes a `*_file` key under /etc/alertmanager/secrets, so that
+// no secret ends up in a cluster or an export.
 
 #include "base/yaml.h"
 
@@ -11,13 +11,14 @@
 
 namespace halab::deploy::kubernetes {
 
-/// Of its `spec`. `owner` stands before the names of its receivers and time intervals: "monitoring/team/".
+/// Converts the `spec` of an AlertmanagerConfig. `namePrefix`, such as "monitoring/team/", is prepended to the names of
+/// receivers and time intervals.
 yaml::Node asSettings(const yaml::Node& spec, const std::string& owner);
 
-/// Of `alertmanagerConfiguration.global` of an Alertmanager.
+/// Converts `alertmanagerConfiguration.global` of an Alertmanager resource to the `global` section.
 yaml::Node asGlobalSettings(const yaml::Node& global);
 
-/// Adds `namespace="NAME"` to a list of matchers, which is made if it is not there.
+/// Appends `namespace="NAME"` to the matcher list `map[key]`, creating the list if needed.
 void addNamespaceMatcher(yaml::Node& map, std::string_view key, const std::string& nameSpace);
 
 } // namespace halab::deploy::kubernetes

@@ -1,4 +1,4 @@
-// Asks the Kubernetes model what a drain does to the pods of each workload.
+// Uses the Kubernetes model to determine how node drains affect the pods of each workload.
 
 #include "deploy/sources/kubernetes/model.h"
 #include "deploy/yaml_values.h"
@@ -11,9 +11,10 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
+/// The PodDisruptionBudgets that cover the pods of one workload.
 struct WorkloadBudgets {
     std::vector<k8s::Budget> budgets;
-    Place place; ///< Of the last one.
+    Place place; ///< Location of the last budget.
     bool isComplete = true; ///< False if a budget that may cover the pods could not be read.
 };
 
@@ -45,6 +46,8 @@ WorkloadBudgets readBudgets(Site& site, const Pods& pods, const std::vector<k8s:
     return found;
 }
 
+/// Simulates evicting the workload's pods one by one, and records in `resource` whether the budgets allow none or all
+/// of the evictions.
 void judgeDrains(Site& site, const Pods& pods, Resource& resource)
 {
     auto all = modelPods(site, pods);
@@ -86,7 +89,7 @@ void judgeBudgets(Site& site)
         if (!pods.hasResource || pods.servers.empty())
             continue;
         Resource& resource = site.deployment.resources[pods.resource];
-        if (resource.name.starts_with("daemonset/")) // a drain leaves them where they are
+        if (resource.name.starts_with("daemonset/")) // a drain does not evict DaemonSet pods
             resource.mayBeDrainedTogether = Answer::No;
         else
             judgeDrains(site, pods, resource);

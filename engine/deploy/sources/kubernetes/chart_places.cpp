@@ -1,4 +1,4 @@
-// Values that stand where kube-prometheus-stack does not look for them.
+// Detects Helm values that kube-prometheus-stack ignores because they are misplaced or misspelled.
 
 #include "base/ascii.h"
 #include "deploy/sources/kubernetes/charts.h"
@@ -15,7 +15,7 @@ namespace {
 
 using yaml::Node;
 
-/// Gives keys the letters that the chart knows them by, so that only their places are complained about.
+/// Records keys with the wrong letter case in `ignored` and corrects them, so that they cause no follow-up findings.
 void spellRight(const std::string& file, Node& values, std::vector<Ignored>& ignored)
 {
     struct Known {
@@ -55,6 +55,7 @@ void spellRight(const std::string& file, Node& values, std::vector<Ignored>& ign
 void putRight(const std::string& file, Node& values, std::vector<Ignored>& ignored)
 {
     spellRight(file, values, ignored);
+    /// The top-level values key of a server and the key of its spec.
     struct Side {
         std::string_view server, spec;
     };

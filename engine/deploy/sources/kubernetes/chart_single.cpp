@@ -1,4 +1,4 @@
-// The charts prometheus and alertmanager, which make pods without an operator.
+// Emulates the prometheus and alertmanager Helm charts, which create pods without an operator.
 
 #include "base/words.h"
 #include "deploy/sources/kubernetes/charts.h"
@@ -60,6 +60,7 @@ template:
       volumeMounts: [{name: config, mountPath: /etc/config}, {name: storage, mountPath: /data}]
 )";
 
+/// Returns the base name of the chart's objects, like Helm's `fullname` template.
 std::string nameOf(const Release& release, const std::string& chart)
 {
     std::string given = memberText(&release.values, "fullnameOverride");
@@ -71,7 +72,7 @@ std::string nameOf(const Release& release, const std::string& chart)
 Node& podOf(Node& spec) { return memberFor(memberFor(spec, "template"), "spec"); }
 Node& containerOf(Node& spec) { return memberFor(podOf(spec), "containers").items.front(); }
 
-/// Labels of the pods, and what keeps them apart.
+/// Sets the pod labels and the anti-affinity that selects them.
 void setLabels(Node& spec, const std::string& name, const std::string& instance, const Node& values)
 {
     Node& labels = memberFor(memberFor(memberFor(spec, "template"), "metadata"), "labels");
@@ -101,12 +102,13 @@ void addArgument(Node& spec, const std::string& text, const Node& where)
     putAt(argument, where);
 }
 
+/// Adds a "--key=value" container argument for each entry of `map`.
 void addArguments(Node& spec, const Node* map)
 {
     if (map == nullptr || map->kind != Node::Kind::Map)
         return;
     for (const auto& [key, value] : map->members)
-        if (map->find(key.text()) == &value) // the last one of a name
+        if (map->find(key.text()) == &value) // the last duplicate key wins
             addArgument(spec, "--" + key.scalar + (value.scalar.empty() ? "" : "=" + value.scalar), key);
 }
 
@@ -169,7 +171,7 @@ void installAlertmanager(const Release& release, Cluster& cluster)
 {
     Node values = release.values;
     if (const Node* config = values.find("config"); config != nullptr && config->isNull())
-        memberFor(values, "config") = written("{enabled: false}", *config); // null takes the chart's own away
+        memberFor(values, "config") = written("{enabled: false}", *config); // null removes the chart's default
     if (release.areDefaultsKnown)
         addDefaults(values, written(alertmanagerDefaults, values));
     else
@@ -268,7 +270,7 @@ void installPrometheus(const Release& release, Cluster& cluster)
     Release part = release;
     part.chart = "alertmanager";
     part.values = *alertmanager;
-    // Before 2022 the chart had an Alertmanager of its own, and its file stood elsewhere.
+    // Before 2022 the chart had a built-in Alertmanager, configured under `alertmanagerFiles`.
     if (isGiven(memberOf(&values, "alertmanagerFiles")) && memberOf(alertmanager, "config") == nullptr)
         memberFor(part.values, "config") = written("{enabled: false}", *alertmanager);
     installAlertmanager(part, cluster);

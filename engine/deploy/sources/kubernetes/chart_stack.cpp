@@ -1,4 +1,5 @@
-// The chart kube-prometheus-stack makes resources of prometheus-operator. Its defaults are those of 88.5.3.
+// Emulates the kube-prometheus-stack chart, which creates prometheus-operator resources. The defaults are those of
+// version 88.5.3.
 
 #include "base/words.h"
 #include "deploy/sources/kubernetes/charts.h"
@@ -50,7 +51,7 @@ alertmanager:
     templates: ['/etc/alertmanager/config/*.tmpl']
 )";
 
-/// Where other values may stand beside these.
+/// Placeholders that replace the defaults when values that were not read may override them.
 constexpr std::string_view unknownDefaults = R"(
 prometheus:
   podDisruptionBudget: {enabled: true, minAvailable: "{{ }}"}
@@ -68,12 +69,13 @@ groups:
   - {alert: Watchdog, expr: vector(1), labels: {severity: none}}
 )";
 
-/// Until 65.5.1 the chart kept its pods apart only where it was told to.
+/// Returns true if this chart version enables pod anti-affinity by default, as it does since 65.5.1. An unknown version
+/// counts as recent.
 bool keepsPodsApart(std::string_view version)
 {
     constexpr Version since{.major = 65, .minor = 5, .patch = 1};
     version.remove_prefix(
-        std::min(version.find_first_not_of("v=~^ "), version.size())); // none of these leaves its major
+        std::min(version.find_first_not_of("v=~^ "), version.size())); // these prefixes keep the major version
     Version written;
     const auto* at = version.data();
     const auto* const end = at + version.size();
@@ -88,6 +90,7 @@ bool keepsPodsApart(std::string_view version)
     return count == 0 || (count < 3 && written.major == since.major) || written >= since;
 }
 
+/// Returns the base name of the chart's objects, like its `fullname` template.
 std::string fullName(const Release& release)
 {
     constexpr std::size_t lengthMax = 26;
@@ -103,7 +106,7 @@ std::string fullName(const Release& release)
     return out;
 }
 
-/// What the operator calls `image` and `version`, and leaves out where it is empty.
+/// Converts the chart's `image` map to the operator's `image` and `version`, and removes empty values.
 void tidySpec(Node& spec)
 {
     const std::string tag = memberText(memberOf(&spec, "image"), "tag");
@@ -112,11 +115,11 @@ void tidySpec(Node& spec)
         spec.members, [](const yaml::Member& one) { return one.key.text() == "image" || !isGiven(&one.value); });
     if (!repository.empty())
         setText(memberFor(spec, "image"), repository + (tag.empty() ? "" : ":" + tag));
-    if (!tag.empty() && memberOf(&spec, "version") == nullptr) // the tag of an own image may count otherwise
+    if (!tag.empty() && memberOf(&spec, "version") == nullptr) // a custom image's tag may not be the version
         setText(memberFor(spec, "version"), tag);
 }
 
-/// With the label by which the chart names itself.
+/// Adds an operator resource with the `chart` label that identifies the chart.
 void addChartResource(const Release& release, std::string_view kind, const std::string& name, const Node& where,
     Node spec, Cluster& cluster)
 {
@@ -138,14 +141,15 @@ void addBudget(const Release& release, const Node& server, const std::map<std::s
     cluster.objects.push_back(madeObject(release, "policy", "PodDisruptionBudget", name, *budget, std::move(spec)));
 }
 
-/// A finding about the number of servers points to the number, where somebody wrote one.
+/// Returns the node that findings about the replica count point to: the `replicas` value if set, otherwise the server's
+/// key.
 const Node& placeFor(const Release& release, const std::string& server, const std::string& spec)
 {
     const auto* replicas = memberAt(&release.values, server + "." + spec + ".replicas");
     return replicas != nullptr ? *replicas : keyIn(release.values, server);
 }
 
-/// With what the chart has where nobody says it.
+/// Returns the release's values merged with the chart's defaults.
 Node withDefaults(const Release& release)
 {
     Node values = release.values;
@@ -162,7 +166,7 @@ Node withDefaults(const Release& release)
     return values;
 }
 
-/// The Secret with alertmanager.yaml and its templates.
+/// Adds the Secret that holds alertmanager.yaml and its templates.
 void addChartConfiguration(const Release& all, const std::string& name, Cluster& cluster)
 {
     const auto countOf = [&](std::string_view path) {
@@ -177,15 +181,16 @@ void addChartConfiguration(const Release& all, const std::string& name, Cluster&
     if (isTrue(memberAt(&server, "alertmanagerSpec.useExistingSecret")) || !isGiven(config))
         return;
     Manifest secret = madeFile(release, "Secret", "alertmanager-" + name, "alertmanager.yaml", *config);
-    if (countOf("alertmanager.config") > 1) // no one file has all its lines
+    if (countOf("alertmanager.config") > 1) // merged from several files
         secret.files["alertmanager.yaml"].source.clear();
     for (const auto& [key, text] : mapIn(server, "templateFiles").members)
         secret.files[key.scalar] = embeddedDocument(release.document, text);
     cluster.objects.push_back(std::move(secret));
 }
 
-/// As in templates/alertmanager/networkpolicy.yaml. It lets peers in only if `service.clusterPort` is set, which has no
-/// default, and then only by TCP. Its rules for the web port say nothing about gossip.
+/// Adds the NetworkPolicy of templates/alertmanager/networkpolicy.yaml. It admits peers only if `service.clusterPort`
+/// is set, which has no default, and then only over TCP. The rules for the web port are omitted, because they do not
+/// affect gossip.
 void addChartPolicy(const Release& release, const std::string& name, Cluster& cluster)
 {
     const Node values = withDefaults(release);
@@ -221,7 +226,7 @@ void addChartAlertmanager(const Release& release, const std::string& name, Clust
     const std::string strength = memberText(&spec, "podAntiAffinity");
     const Node where = placeFor(release, "alertmanager", "alertmanagerSpec");
     tidySpec(spec);
-    std::erase_if(spec.members, [](const yaml::Member& one) { // the chart's word for none
+    std::erase_if(spec.members, [](const yaml::Member& one) { // the chart uses false for "not set"
         return one.key.text() == "clusterAdvertiseAddress" && one.value.scalar == "false";
     });
     setAntiAffinity(spec, strength, labels, memberText(&spec, "podAntiAffinityTopologyKey"));
@@ -257,7 +262,7 @@ void addChartRules(const Release& release, Cluster& cluster)
         .key = memberText(rules, "create") == "false" ? "" : "defaultRules"});
 }
 
-/// Lists of the values that the chart hands on as files.
+/// Moves the list `spec[field]` into a new Secret and replaces it with a reference, as the chart does.
 void setFile(const Release& release, Node& spec, std::string_view field, const std::string& name, Cluster& cluster)
 {
     const auto* value = memberOf(&spec, field);
@@ -270,6 +275,7 @@ void setFile(const Release& release, Node& spec, std::string_view field, const s
     setText(memberFor(reference, "name"), secret);
 }
 
+/// Fills in the chart's default selectors for rules, monitors, probes and scrape configs.
 void setSelectors(const Release& release, Node& spec)
 {
     for (const std::string what : {"rule", "serviceMonitor", "podMonitor", "probe", "scrapeConfig"}) {
@@ -352,7 +358,7 @@ void installStack(const Release& release, Cluster& cluster)
         addChartPrometheus(whole, nameFor("prometheus"), alertmanager, cluster);
     const bool hasMap = memberOf(&values, "additionalPrometheusRulesMap") != nullptr;
     addChartRules(placedAt(release, hasMap ? "additionalPrometheusRulesMap" : "additionalPrometheusRules"), cluster);
-    // The chart finds its own servers by looking them up.
+    // The chart scrapes its own servers through ServiceMonitors.
     for (const auto* server : {"prometheus", "alertmanager"})
         cluster.objects.push_back(madeObject(whole, operatorGroup, "ServiceMonitor", name + "-" + server,
             keyIn(values, server), written("{endpoints: [{}]}", values)));

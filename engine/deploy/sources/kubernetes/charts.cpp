@@ -1,4 +1,4 @@
-// Which chart a release is of, and what goes to it.
+// Identifies the chart of a release and passes its values to the matching emulation.
 
 #include "deploy/sources/kubernetes/charts.h"
 
@@ -15,11 +15,11 @@ namespace halab::deploy::kubernetes {
 namespace {
 
 constexpr std::array<std::string_view, 3> knownCharts{"kube-prometheus-stack", "alertmanager", "prometheus"};
-/// They run the same programs, and have other words for it.
+/// Charts that deploy the same servers, but with different values.
 constexpr std::array<std::string_view, 4> otherCharts{
     "kube-prometheus", "prometheus-operator", "rancher-monitoring", "victoria-metrics-k8s-stack"};
 
-/// Bitnami has charts of the same names. Their words for the same things are others.
+/// Returns true if the values are for one of Bitnami's charts, which have the same names but different keys.
 bool isOfBitnami(const yaml::Node* values)
 {
     constexpr std::array<std::string_view, 5> words{
@@ -33,7 +33,7 @@ bool isOfBitnami(const yaml::Node* values)
     });
 }
 
-/// A map holds a key once: of several peers in it only the last one reaches the command line.
+/// Records maps with several `cluster.peer` keys in `ignored`, because only the last one reaches the command line.
 void findRepeatedPeers(const yaml::Node& node, const std::string& file, std::vector<Ignored>& ignored)
 {
     constexpr std::string_view peer = "cluster.peer";
@@ -49,7 +49,7 @@ void findRepeatedPeers(const yaml::Node& node, const std::string& file, std::vec
         findRepeatedPeers(member.value, file, ignored);
 }
 
-/// By its name, or else by its values.
+/// Returns the supported chart of `release`, judging by its name or else its values, or an empty string.
 std::string chartOfRelease(Release& release)
 {
     if (auto known = knownChart(release.chart); !known.empty())
@@ -69,7 +69,7 @@ std::string chartOfRelease(Release& release)
     return {};
 }
 
-/// With only the values that are its own.
+/// Returns a release for `subchart` that has only the subchart's values.
 Release releaseOfPart(Release release, const Part& part)
 {
     release.chart = part.chart;
@@ -80,7 +80,7 @@ Release releaseOfPart(Release release, const Part& part)
     return release;
 }
 
-/// `extraManifests`: objects that the chart applies as they are.
+/// Adds the objects in `extraManifests`, which the chart applies unchanged.
 void addExtraObjects(const Release& release, Cluster& cluster)
 {
     const auto* all = memberOf(&release.values, "extraManifests");
@@ -98,7 +98,7 @@ void addExtraObjects(const Release& release, Cluster& cluster)
                 Words::tr("This manifest is a template, which HA Lab does not render."));
         for (Manifest& one : manifestsOf(document)) {
             one.files = filesOf(one);
-            one.document = nullptr; // it ends here
+            one.document = nullptr; // `document` is about to go out of scope
             if (one.nameSpace.empty())
                 one.nameSpace = release.nameSpace;
             cluster.objects.push_back(std::move(one));
@@ -106,6 +106,7 @@ void addExtraObjects(const Release& release, Cluster& cluster)
     }
 }
 
+/// Installs one chart without regard to `subcharts`, or records a gap if it is a known unsupported chart.
 void installOne(Release release, Cluster& cluster, std::vector<Ignored>& ignored)
 {
     const std::string given(fileNameOf(release.chart));
@@ -153,7 +154,7 @@ std::string chartOfValues(const yaml::Node* values)
         has("alertmanagerSpec") || has("alertmanager.alertManagerSpec") || has("additionalPrometheusRulesMap") ||
         has("alertmanager.stringConfig") || has("defaultRules") || has("prometheusOperator"))
         return "kube-prometheus-stack";
-    // VictoriaMetrics' charts have a server as well, with a source or a configuration of its own.
+    // VictoriaMetrics charts also have a `server` key, but with `datasource` or `scrape`.
     const bool isOfOthers = has("server.datasource") || has("server.scrape") || isOfBitnami(values);
     const bool isBesideAlertmanager =
         has("alertmanager.config") || has("alertmanager.replicaCount") || has("alertmanager.persistence");

@@ -1,6 +1,6 @@
 #pragma once
 
-// Values of charts, and the objects that three of them make: kube-prometheus-stack, prometheus and alertmanager.
+// Reads Helm values and emulates three charts: kube-prometheus-stack, prometheus and alertmanager.
 
 #include "deploy/sources/kubernetes/cluster.h"
 
@@ -9,90 +9,95 @@
 
 namespace halab::deploy::kubernetes {
 
-/// Values as one file or command has them.
+/// The Helm values from one file or command-line option.
 struct Layer {
     Document document;
-    yaml::Node values; ///< with places of `document`'s file
+    yaml::Node values; ///< Node positions refer to the file of `document`.
 };
 
-/// A chart that another one depends on.
+/// A dependency of a chart.
 struct Part {
-    std::string chart, key, version; ///< `key`: below which its values stand
+    std::string chart, key, version; ///< `valuesKey` is the key of the subchart's values in the parent's values.
 };
 
 /// A chart with the values that it is installed with.
 struct Release {
     std::string chart, name, nameSpace;
-    Place place; ///< of what installs it
-    std::vector<Layer> layers; ///< each lies over those before it
-    std::vector<Part> parts; ///< those that we know, of a chart of their own
+    Place place; ///< Location of the command or resource that installs it.
+    std::vector<Layer> layers; ///< Later layers override earlier ones.
+    std::vector<Part> parts; ///< The supported dependencies, if this is the user's own chart.
     std::vector<Gap> gaps;
-    // Filled in by placedAt().
-    yaml::Node values; ///< of all layers, with places of `document`'s file
+    // `values` and `document` are filled in by mergeLayers().
+    yaml::Node values; ///< All layers merged. Node positions refer to the file of `document`.
     Document document;
-    bool areDefaultsKnown = true; ///< false: other values may say what these do not
-    std::string version = {}; ///< of the chart, as it is written; empty = the newest
+    bool areDefaultsKnown = true; ///< False if values that were not read may override the chart's defaults.
+    std::string version = {}; ///< The chart version as written; empty means the latest.
 };
 
-/// Adds what HelmReleases, Applications of Argo CD and the like install. A chart that is installed in the same
-/// namespace again is meant for another cluster: these are returned.
+/// Adds the objects that HelmReleases, Argo CD Applications and similar resources install to `cluster`. A chart
+/// installed again in the same namespace must be meant for another cluster; returns these additional clusters.
 std::vector<Cluster> installCharts(Reading& reading, Cluster& cluster);
 
-/// What scripts and helmfiles install, and files of values that nobody names: each is a cluster of its own.
-/// `likelyName` is taken for a release whose name nobody says; empty = that of its chart.
+/// Returns a cluster for each release that a script or helmfile installs, and for each unreferenced values file.
+/// Unnamed releases get `defaultReleaseName`, or the chart's name if that is empty.
 std::vector<Cluster> clustersOfValues(Reading& reading, const std::string& likelyName);
 
-/// Adds the chart's objects, and notes what it does not read.
+/// Adds the release's objects to `cluster`, and the values that the chart does not read to `ignored`.
 void install(Release release, Cluster& cluster, std::vector<Ignored>& ignored);
 
-/// "kube-prometheus-stack" for "prometheus-community/kube-prometheus-stack"; empty for a chart that we do not know.
+/// Returns the chart name without its repository ("kube-prometheus-stack" for
+/// "prometheus-community/kube-prometheus-stack"), or an empty string if the chart is not supported.
 std::string knownChart(std::string_view name);
-/// Each chart has values that no other one has. Empty if these show none that we know.
+/// Returns the supported chart that `values` belong to, judging by keys unique to it, or an empty string.
 std::string chartOfValues(const yaml::Node* values);
 
-// Layers.
+// Values layers.
 
-/// A document that is not at hand or no YAML leaves all values open. `what` is its name for people.
+/// Adds `document` as the top layer. If it is unavailable or invalid, records a gap that mentions `displayName` and
+/// marks the defaults as unknown.
 void addLayer(Release& release, const Document& document, const std::string& what);
-/// A file of values, named as from `folder` or one above it.
+/// Adds a values file as the top layer. `path` is resolved against `folder` or one of its parents.
 void addValuesFile(Reading& reading, Release& release, const std::string& folder, const Text& path);
-/// "alertmanager.alertmanagerSpec.replicas" and its value, as `--set` has them.
+/// Adds a layer with one value, like `--set`. `path` is dotted: "alertmanager.alertmanagerSpec.replicas".
 void addSetting(Release& release, const std::string& path, const Text& value);
-/// Of a folder with a Chart.yaml: what it depends on.
+/// Returns the supported dependencies in the Chart.yaml of `folder`.
 std::vector<Part> partsOf(Reading& reading, const std::string& folder);
-/// The same into a release, with the folder's values.yaml as its lowest layer.
+/// Sets the release's subcharts from the chart in `folder`, and adds its values.yaml as the lowest layer.
 void takeOwnChart(Reading& reading, Release& release, const std::string& folder);
-/// The release with its layers joined. A node has a line but no file, so all stand in the uppermost layer that has
-/// `path`, or most of it. What other layers bring stands at the map that holds it.
+/// Returns a copy of `release` with its layers merged into `values`. Nodes store a line but no file, so all positions
+/// refer to the topmost layer that has `path`, or most of it. Values from other layers get the position of their parent
+/// map.
 Release placedAt(const Release& release, std::string_view path);
 
-// The charts. Each adds its objects.
+// The emulated charts. Each install function adds the chart's objects to the cluster.
 
-/// Notes what stands where the stack does not look, and moves it to where it does: then nothing else is said about it.
+/// Records values that kube-prometheus-stack does not read in `ignored`, and moves them to the intended key to avoid
+/// follow-up findings.
 void putRight(const std::string& file, yaml::Node& values, std::vector<Ignored>& ignored);
 void installStack(const Release& release, Cluster& cluster);
 void installAlertmanager(const Release& release, Cluster& cluster);
 void installPrometheus(const Release& release, Cluster& cluster);
 
-// What they share.
+// Helpers shared by the charts.
 
-/// Fills in what is missing, as Helm does: maps are joined, all else counts as a whole.
+/// Fills in missing values as Helm does: maps are merged, while lists and scalars are not.
 void addDefaults(yaml::Node& values, const yaml::Node& defaults);
-/// A text of ours as a node, all of it at the place of another one.
+/// Parses a built-in YAML snippet and gives all its nodes the position of `locationNode`.
 yaml::Node written(std::string_view text, const yaml::Node& where);
-/// An object that a chart makes. `where` is what a finding about it as a whole points to.
+/// Builds an object that a chart generates. Findings about the object as a whole point to `locationNode`.
 Manifest madeObject(const Release& release, std::string_view group, std::string_view kind, const std::string& name,
     const yaml::Node& where, yaml::Node spec);
-/// A ConfigMap or a Secret with one file, which is a value of the chart.
+/// Builds a ConfigMap or Secret with one file, named `key`, whose content is the chart value `value`.
 Manifest madeFile(const Release& release, std::string_view kind, const std::string& name, const std::string& key,
     const yaml::Node& value);
-/// A map that may be missing; an empty one then.
+/// Returns the map `values[key]`, or an empty node if it is missing.
 const yaml::Node& mapIn(const yaml::Node& values, std::string_view key);
-/// The place of a key, or of the map where it is not written.
+/// Returns the key node for `key`, or `values` itself if the key is missing. Used as a source location.
 const yaml::Node& keyIn(const yaml::Node& values, std::string_view key);
-/// Whether a value is there and says something: no "", {} or [].
+/// Returns true if `value` exists and is not "", {} or [].
 bool isGiven(const yaml::Node* value);
-/// `podAntiAffinity` of a chart ("soft", "hard" or "") as Kubernetes has it, beside what `affinity` says.
+/// Sets the pod's `affinity.podAntiAffinity` from a chart's `podAntiAffinity` value (`strength`: "soft", "hard" or "").
+/// Other kinds of affinity are retained.
 void setAntiAffinity(yaml::Node& pod, const std::string& strength, const std::map<std::string, std::string>& labels,
     const std::string& topologyKey);
 

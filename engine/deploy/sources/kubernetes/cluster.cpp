@@ -15,8 +15,8 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-/// Helm fills them in; what comes out cannot be known.
-/// The name of its Chart.yaml; empty for other files.
+/// Returns the path of the Chart.yaml if the file `name` is a chart template, whose output is unknown. Otherwise
+/// returns an empty string.
 std::string chartOfTemplate(const Reading& reading, std::string_view name)
 {
     for (auto at = name.find("templates/"); at != std::string_view::npos; at = name.find("templates/", at + 1))
@@ -25,7 +25,8 @@ std::string chartOfTemplate(const Reading& reading, std::string_view name)
     return {};
 }
 
-/// A server that cannot be there twice; empty for all that is none of ours.
+/// Returns "Kind/name" for an object that may define a server, to detect duplicates. Returns an empty string for other
+/// objects.
 std::string identityOf(const Manifest& one)
 {
     constexpr std::array<std::string_view, 5> named{
@@ -46,7 +47,7 @@ std::string folderInCommon(std::string_view a, std::string_view b)
     return std::string(a.substr(0, common));
 }
 
-/// Where servers are there twice, the folders that they stand in are deployments of their own.
+/// Appends `cluster` to `out`, split into one cluster per folder if several files define the same server.
 void splitFolders(Cluster cluster, std::vector<Cluster>& out)
 {
     std::map<std::string, std::string> files;
@@ -82,7 +83,8 @@ void splitFolders(Cluster cluster, std::vector<Cluster>& out)
         splitFolders(std::move(part), out);
 }
 
-/// The same for namespaces. What has none belongs to each.
+/// Appends `cluster` to `out`, split by namespace if the same server exists in several. Other objects without a
+/// namespace go into every part.
 void splitNamespaces(Cluster cluster, std::vector<Cluster>& out)
 {
     std::map<std::string, std::string> known;

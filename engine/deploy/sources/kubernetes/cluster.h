@@ -1,6 +1,6 @@
 #pragma once
 
-// What is applied together: loose manifests, or what a kustomization makes of them.
+// Groups manifests into sets that are applied to the same Kubernetes cluster.
 
 #include "deploy/sources/kubernetes/manifest.h"
 
@@ -11,24 +11,27 @@
 
 namespace halab::deploy::kubernetes {
 
+/// Objects that are applied together: plain manifests, or the output of a kustomization or chart.
 struct Cluster {
-    std::string site; ///< of `Server::site`
+    std::string site; ///< The `Server::site` of its servers.
     std::vector<Manifest> objects;
-    bool isWhole = true; ///< false: more belongs to it than can be read, so that nothing is missing for sure
-    std::string file = {}; ///< what a user knows it by; empty = that of its first server
-    std::vector<Gap> gaps = {}; ///< they hold for all its servers
+    bool isWhole = true; ///< False if some objects could not be read, so an absent object may still exist.
+    std::string file = {}; ///< The file that identifies it in messages. If empty, the file of its first server is used.
+    std::vector<Gap> gaps = {}; ///< Apply to all its servers.
 
-    /// Something belongs to it that was not read.
+    /// Records a gap for a part that was not read, and clears `isComplete`.
     void leaveOut(Gap::Why why, Place place, std::string text, Aspect aspect = Aspect::Other);
 
-    /// As another manifest of the namespace names it.
+    /// Resolves a reference from `nameSpace` by the object's original or final name. Returns nullptr if there is no
+    /// match.
     const Manifest* find(std::string_view kind, std::string_view nameSpace, std::string_view name) const;
 };
 
-/// Of all files. What a kustomization takes is no manifest of its own.
+/// Returns the clusters of all input files. Files used by a kustomization are not also read as plain manifests.
 std::vector<Cluster> clustersOf(Reading& reading);
 
-/// One for each kustomization that no other one takes. Adds the files that they name to `taken`.
+/// Returns one cluster for each kustomization that no other one includes. Adds the files that they refer to to
+/// `consumedFiles`.
 std::vector<Cluster> kustomizedClusters(Reading& reading, std::set<std::string>& taken);
 
 } // namespace halab::deploy::kubernetes

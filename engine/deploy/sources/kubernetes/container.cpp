@@ -30,7 +30,7 @@ Text fieldOf(const PodIdentity& pod, const std::string& path, const Place& place
     return {.value = {}, .place = place, .known = false};
 }
 
-/// An entry of a ConfigMap or a Secret.
+/// Returns the ConfigMap or Secret entry that `reference` selects, or an unknown value.
 Text entryOf(const Cluster& cluster, std::string_view kind, const PodIdentity& pod, const yaml::Node& reference,
     const Place& place)
 {
@@ -66,7 +66,7 @@ bool isShell(std::string_view program)
     return std::ranges::find(shells, fileNameOf(program)) != shells.end();
 }
 
-/// The words of a script that name flags and hold nothing that the shell would fill in.
+/// Appends the words of `script` that need no shell expansion to `out`, without quotes.
 void addPlainWords(const Text& script, std::vector<Text>& out)
 {
     std::string word;

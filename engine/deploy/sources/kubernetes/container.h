@@ -1,6 +1,6 @@
 #pragma once
 
-// What one container of one pod is started with.
+// Resolves the environment and command line of one container in one pod.
 
 #include "deploy/sources/kubernetes/cluster.h"
 
@@ -11,29 +11,31 @@
 
 namespace halab::deploy::kubernetes {
 
-/// What a pod knows about itself (`fieldRef`).
+/// The pod metadata that is available through `fieldRef`.
 struct PodIdentity {
     std::string name, nameSpace;
+    /// The ordinal of a StatefulSet pod.
     std::optional<int> index;
     std::map<std::string, std::string> labels;
 };
 
 struct Environment {
     std::map<std::string, Text> variables;
-    bool isKnown = true; ///< false: some come from what is not at hand
+    bool isKnown = true; ///< False if `envFrom` refers to an object that is not in the input.
 };
 
+/// Resolves the container's `envFrom` and `env`, and adds HOSTNAME.
 Environment environmentOf(
     const Cluster& cluster, const yaml::Node& container, const PodIdentity& pod, const std::string& file);
 
-/// With the variables that Kubernetes fills in: $(POD_IP).
+/// Expands references such as $(POD_IP) as Kubernetes does.
 Text filledIn(Text text, const Environment& environment);
 
 struct Command {
-    std::vector<Text> words; ///< with the program, if the manifest names it
-    bool isKnown = true; ///< false: a shell puts it together
-    bool isOfTheImage = false; ///< nothing is said, so that the image's own arguments hold
-    bool hasProgram = false; ///< the manifest says what is started; otherwise the image does
+    std::vector<Text> words; ///< `command` followed by `args`.
+    bool isKnown = true; ///< False if a shell script builds the command line.
+    bool isOfTheImage = false; ///< True if neither `command` nor `args` is set.
+    bool hasProgram = false; ///< True if `command` overrides the image's entrypoint.
 };
 
 Command commandOf(const yaml::Node& container, const Environment& environment, const std::string& file);

@@ -1,4 +1,4 @@
-// Services and Ingresses.
+// Converts Services and Ingresses to frontends of the deployment.
 
 #include "deploy/sources/kubernetes/site.h"
 #include "deploy/yaml_values.h"
@@ -11,7 +11,7 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-/// A port by its number or its name. 0 = not known.
+/// Resolves a port number or a named container port. Returns 0 if it is unknown.
 std::uint16_t portOf(const yaml::Node* port, const Pods& pods)
 {
     if (const auto number = numberOf(port))
@@ -19,7 +19,8 @@ std::uint16_t portOf(const yaml::Node* port, const Pods& pods)
     return pods.portNamed(port);
 }
 
-/// Peers that are told an address of the outside come in through the Service, for both of gossip's protocols.
+/// Records `port` as a gossip path if `server` is an Alertmanager with a fixed advertise address. Its peers then
+/// connect through the Service, for both TCP and UDP.
 void openToPeers(Server& server, const Published& port)
 {
     const Text* advertised = server.flag("cluster.advertise-address");
@@ -34,7 +35,7 @@ void openToPeers(Server& server, const Published& port)
     server.gossipWays.front().udp = server.gossipWays.front().udp || port.udp;
 }
 
-/// Nothing if that cannot be known: somebody else says where the Service leads.
+/// Returns the pod groups that `service` selects, or std::nullopt if it has no selector or the match is unknown.
 std::optional<std::vector<const Pods*>> podsBehind(const Site& site, const Manifest& service)
 {
     const auto* selector = memberAt(service.root.get(), "spec.selector");
@@ -54,7 +55,7 @@ std::optional<std::vector<const Pods*>> podsBehind(const Site& site, const Manif
     return out;
 }
 
-/// What a NodePort or a LoadBalancer lets in from outside of the cluster.
+/// Publishes a NodePort or LoadBalancer port on all servers of `pods`.
 void publish(Site& site, const Pods& pods, const Published& port)
 {
     for (const auto index : pods.servers) {
@@ -99,7 +100,7 @@ void addService(Site& site, const Manifest& manifest)
                         .place = placeOf(port, manifest.place.file)});
         }
     }
-    // Only numbered pods have names there: those of a Deployment do not.
+    // Only StatefulSet pods have DNS names under the Service; those of a Deployment do not.
     if (!front.servers.empty())
         for (const auto& name : front.names)
             site.deployment.domains.push_back({.name = name, .site = front.site, .isOfPods = true});
@@ -116,7 +117,8 @@ const Front* frontOf(const Site& site, const std::string& service, const std::st
     return found == site.deployment.fronts.end() ? nullptr : &*found;
 }
 
-/// A proxy asks the pods behind a Service itself, whatever affinity the Service has.
+/// Returns whether the Ingress annotations enable sticky sessions. The controller connects to the pods directly, so the
+/// Service's affinity does not apply.
 Answer keepsToOne(const Manifest& ingress)
 {
     for (const auto& [name, value] : textsOf(memberAt(ingress.root.get(), "metadata.annotations")))

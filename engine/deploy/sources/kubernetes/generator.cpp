@@ -18,6 +18,7 @@ Document fileFor(Reading& reading, const std::string& folder, const std::string&
     return documentOf(reading, path);
 }
 
+/// Adds the `files`, `envs` and `literals` of a generator entry to `out`.
 void addFiles(Reading& reading, const Document& outer, const yaml::Node& entry, const std::string& folder,
     std::map<std::string, Document>& out)
 {
@@ -42,6 +43,7 @@ void addFiles(Reading& reading, const Document& outer, const yaml::Node& entry, 
     }
 }
 
+/// Runs the entries under the key `generator`, which create, merge into or replace objects of `kind`.
 void addGenerated(Reading& reading, const Document& outer, const std::string& folder, std::string_view generator,
     std::string_view kind, std::vector<Manifest>& objects)
 {

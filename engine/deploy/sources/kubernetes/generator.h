@@ -1,6 +1,6 @@
 #pragma once
 
-// ConfigMaps, Secrets and charts that a kustomization makes from files.
+// Implements the kustomize generators for ConfigMaps, Secrets and Helm charts.
 
 #include "deploy/sources/kubernetes/manifest.h"
 
@@ -9,14 +9,15 @@
 
 namespace halab::deploy::kubernetes {
 
-/// Adds what `configMapGenerator` and `secretGenerator` of a kustomization make.
+/// Adds the output of the kustomization's `configMapGenerator` and `secretGenerator` to `objects`.
 void generate(
     Reading& reading, const Document& kustomization, const std::string& folder, std::vector<Manifest>& objects);
 
-/// The kind of `chartOf`. Its root is the entry, its files are the values, the last one over those before.
+/// The pseudo kind of the manifests that makeChartManifest() returns.
 inline constexpr std::string_view chartKind = "HelmChartOfAKustomization";
 
-/// An entry of `helmCharts`.
+/// Wraps an entry of `helmCharts` in a manifest. Its root is the entry, and its files are the values files, later ones
+/// overriding earlier ones.
 Manifest chartOf(Reading& reading, const Document& kustomization, const yaml::Node& entry, const std::string& folder);
 
 } // namespace halab::deploy::kubernetes

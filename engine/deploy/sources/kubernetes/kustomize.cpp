@@ -1,4 +1,4 @@
-// What `kubectl kustomize` would make of a folder, as far as high availability depends on it.
+// Emulates `kubectl kustomize`, as far as it matters for high availability.
 
 #include "base/regex.h"
 #include "base/words.h"
@@ -20,11 +20,11 @@ namespace halab::deploy::kubernetes {
 namespace {
 
 constexpr int depthMax = 16;
-// Kustomizations that take another one twice double all below it, each time.
+// These limits stop exponential growth: a kustomization that includes another twice doubles everything below it.
 constexpr std::size_t objectsMax = 100'000;
 constexpr int partsMax = 10'000;
 
-/// Makes a change to a copy: other kustomizations take the same manifest.
+/// Applies `edit` to a copy of the manifest's YAML tree, because other kustomizations share the original.
 template <class Change> void change(Manifest& manifest, const Change& make)
 {
     auto copy = std::make_shared<yaml::Node>(*manifest.root);
@@ -38,7 +38,8 @@ bool isRemote(std::string_view path)
         path.find("?ref=") != std::string_view::npos;
 }
 
-/// What may be other than it looks, where a change to an object was not made. Nothing for those that do not matter.
+/// Returns the aspect that becomes uncertain if a change to `manifest` cannot be applied, or std::nullopt if the object
+/// is irrelevant.
 std::optional<Aspect> aspectOf(const Manifest& one)
 {
     const std::string& kind = one.kind;
@@ -55,6 +56,7 @@ std::optional<Aspect> aspectOf(const Manifest& one)
     return isOurs ? std::optional(Aspect::All) : std::nullopt;
 }
 
+/// Builds one cluster for each top-level kustomization in the input.
 class Builder {
 public:
     Builder(Reading& reading, std::set<std::string>& taken)
@@ -93,7 +95,7 @@ public:
     }
 
 private:
-    /// Adds what a folder has to what is there, and changes it as its kustomization says.
+    /// Adds the resources of the kustomization in `folder` to `cluster`, then applies its patches and transformations.
     void apply(const std::string& folder, Cluster& cluster, int depth)
     {
         const auto file = m_files.find(folder);
@@ -128,7 +130,7 @@ private:
         notePassedOver(document, cluster);
     }
 
-    /// What kustomize can do, and HA Lab cannot.
+    /// Records gaps for the kustomize features that HA Lab does not support.
     static void notePassedOver(const Document& document, Cluster& cluster)
     {
         for (const std::string key : {"replacements", "vars", "transformers", "generators"})
@@ -164,7 +166,7 @@ private:
         }
         m_taken.insert(path);
         if (isRemote(name) || !m_reading.files.contains(path)) {
-            // An address may hold a token.
+            // Strip the query and user info, which may contain a token.
             const auto shown = name.substr(0, name.find('?')).substr(name.substr(0, name.find('?')).rfind('@') + 1);
             cluster.leaveOut(
                 Gap::Why::Unknown, written.place, filled(Words::tr("%1 is not among the files."), {shown}));
@@ -180,7 +182,7 @@ private:
     {
         for (const auto key : {"patches", "patchesJson6902", "patchesStrategicMerge"}) {
             for (const auto& item : itemsOf(memberOf(document.root.get(), key))) {
-                // A text is a path or the patch itself.
+                // A scalar is either a path or an inline patch.
                 const bool isText = item.kind == yaml::Node::Kind::Scalar;
                 const std::string path = pathFrom(folder, isText ? item.scalar : memberText(&item, "path"));
                 const auto* text = isText ? &item : memberOf(&item, "patch");
@@ -254,6 +256,7 @@ private:
             cluster.objects, [&](const Manifest& one) { return memberText(one.root.get(), "$patch") == "delete"; });
     }
 
+    /// Applies the kustomization's namespace, name prefix and suffix, labels, images and replicas.
     static void transform(const yaml::Node& root, Cluster& cluster)
     {
         const std::string nameSpace = memberText(&root, "namespace");
@@ -321,9 +324,10 @@ private:
 
     Reading& m_reading;
     std::set<std::string>& m_taken;
-    std::map<std::string, std::string> m_files; ///< by folder
+    std::map<std::string, std::string> m_files; ///< Path of the kustomization file, by folder.
+    /// Number of kustomizations applied so far.
     int m_applied = 0;
-    std::set<std::string> m_parts; ///< folders and files that another one takes
+    std::set<std::string> m_parts; ///< Folders and files that some kustomization includes.
 };
 
 } // namespace

@@ -1,4 +1,4 @@
-// Values of one release in several files, as Helm joins them: maps key by key, all else as a whole.
+// Merges the values files of a release as Helm does: maps key by key, while everything else is replaced.
 
 #include "base/words.h"
 #include "deploy/paths.h"
@@ -27,7 +27,8 @@ void layOver(Node& lower, const Node& upper)
         layOver(memberFor(lower, key.text()), value);
 }
 
-/// Gives a node the places that one layer has for it (`own`).
+/// Copies the source positions of `layerNode` to the merged `node`. Parts that the layer does not have get the position
+/// of their parent.
 void placeLike(Node& node, const Node* own, const Node& parent)
 {
     if (own == nullptr || own->kind != Node::Kind::Map || node.kind != Node::Kind::Map) {
@@ -45,6 +46,7 @@ void placeLike(Node& node, const Node* own, const Node& parent)
     }
 }
 
+/// Returns the topmost layer that has `path` or, failing that, its longest prefix. Falls back to the top layer.
 const Layer& homeOf(const std::vector<Layer>& layers, std::string_view path)
 {
     while (!path.empty()) {
@@ -81,7 +83,7 @@ void addValuesFile(Reading& reading, Release& release, const std::string& folder
 {
     const auto name = path.known ? fileNear(reading, folder, path.value) : std::string();
     const Document document = documentOf(reading, name);
-    if (document.root) // else it is still to be reported
+    if (document.root) // an invalid file still has to be reported
         reading.used.insert(name);
     addLayer(release, document, path.value);
 }

@@ -1,5 +1,5 @@
-// Values of charts that no object of a cluster names. A script or a helmfile may say how they are installed; otherwise
-// their names and what they say show it.
+// Reads Helm values that no Kubernetes object refers to. A script or helmfile may show how they are installed;
+// otherwise that is inferred from their file names and content.
 
 #include "base/words.h"
 #include "deploy/paths.h"
@@ -16,7 +16,7 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-/// What follows `helm` and is no option: the verb, the release, the chart.
+/// Returns the positional arguments of a `helm` command: verb, release and chart.
 std::vector<Text> argumentsOfHelm(const shell::Command& command)
 {
     static constexpr std::array<std::string_view, 15> withValue{"-f", "-n", "--history-max", "--kube-context",
@@ -30,7 +30,7 @@ std::vector<Text> argumentsOfHelm(const shell::Command& command)
     return out;
 }
 
-/// A chart's name, or the folder of a chart of their own.
+/// Sets the release's chart. `chart` is a chart name or the folder of a local chart.
 void setChart(Reading& reading, Release& release, const std::string& folder, const Text& chart)
 {
     const auto own = fileNear(reading, folder, chart.value + "/Chart.yaml");
@@ -47,7 +47,7 @@ void addReleasesOfScripts(Reading& reading, std::vector<Release>& out)
         if (arguments.size() < 3 || (arguments[0].value != "install" && arguments[0].value != "upgrade"))
             continue;
         const auto files = optionsOf(command, {"-f", "--values"});
-        if (!std::ranges::all_of(files, &Text::known)) // "values-$STAGE.yaml": the names of the files tell more
+        if (!std::ranges::all_of(files, &Text::known)) // for "values-$STAGE.yaml", infer from file names instead
             continue;
         const auto last = [&](std::initializer_list<std::string_view> names) {
             const auto all = optionsOf(command, names);
@@ -109,8 +109,8 @@ bool mayHoldValues(std::string_view text)
         std::ranges::any_of(words, [&](auto word) { return text.find(word) != std::string_view::npos; });
 }
 
-/// Values alone do not tell how the release will be called, and the pods' labels with it: a selector that names it is
-/// taken for one that nobody knows yet.
+/// Replaces the release-dependent labels in affinity and spread selectors with a placeholder. Values alone do not
+/// reveal the release name, so these pod labels are unknown.
 void leaveNameOpen(yaml::Node& node, bool isSelector = false)
 {
     static constexpr std::array<std::string_view, 4> named{
@@ -130,17 +130,18 @@ void leaveNameOpen(yaml::Node& node, bool isSelector = false)
     }
 }
 
-/// A chart that was copied as it is has values of its own, which nobody runs.
+/// Returns true if `folder` is a copy of a supported chart. Its values are then only defaults that nobody deploys.
 bool isTheChartItself(Reading& reading, const std::string& folder)
 {
     const auto& documents = documentsOf(reading, pathFrom(folder, "Chart.yaml"));
     const auto own = documents.empty() ? std::string() : knownChart(memberText(documents.front().root.get(), "name"));
-    // A chart around it is often called the same.
+    // A wrapper chart often has the same name as its dependency.
     return !own.empty() &&
         std::ranges::none_of(partsOf(reading, folder), [&](const Part& part) { return part.chart == own; });
 }
 
-/// A file of values by itself. Its chart is empty where it does not show one.
+/// Builds a release from a single values file. Its chart is empty if it cannot be detected, and it has no layers if the
+/// file holds no values.
 Release releaseOfFile(Reading& reading, const std::string& name)
 {
     const Document document = documentOf(reading, name);
@@ -162,8 +163,8 @@ Release releaseOfFile(Reading& reading, const std::string& name)
     return out;
 }
 
-/// Whether `base` is called as files are that hold what all stages share, and lies where those of `file` do: beside it,
-/// in a folder above it, or in a folder "base" beside its own.
+/// Returns true if `base` appears to hold the shared values that `file` overrides. Its name must suggest that, and it
+/// must be next to `file`, in a parent folder, or in a sibling folder such as "base".
 bool isBaseFor(const std::string& base, const std::string& file)
 {
     const auto isShared = [](std::string_view word) {
@@ -188,7 +189,7 @@ bool isBaseFor(const std::string& base, const std::string& file)
     return (own.empty() || isCalledShared) && !rest.empty() && std::ranges::count(rest, '/') <= 2;
 }
 
-/// Whether one file's values may lie over the other's: they are of one chart, and one of them shows which.
+/// Returns true if both may be values of the same chart, and at least one of them identifies that chart.
 bool fitTogether(const Release& base, const Release& upper)
 {
     const auto mayBeOfAny = [](const Release& one) {
@@ -202,6 +203,7 @@ bool fitTogether(const Release& base, const Release& upper)
     return (mayBeOfAny(base) || mayBeOfAny(upper)) && folderOf(base.place.file) == folderOf(upper.place.file);
 }
 
+/// Returns a release with the values of `upper` over those of `base`, and records that assumption as a gap.
 Release laidOver(const Release& base, const Release& upper)
 {
     Release out = base.chart.empty() ? upper : base;
@@ -273,8 +275,8 @@ std::vector<Cluster> clustersOfValues(Reading& reading, const std::string& likel
     addReleasesOfHelmfiles(reading, releases);
     addReleasesOfFiles(reading, releases);
     std::vector<Cluster> out;
-    std::map<std::string, int> counts; // of the sites, by their files
-    std::set<std::string> seen; // a script may install the same in two branches
+    std::map<std::string, int> counts; // number of sites per file
+    std::set<std::string> seen; // a script may install the same release in two branches
     for (Release& release : releases) {
         std::string all = release.chart;
         std::string file = release.place.file;

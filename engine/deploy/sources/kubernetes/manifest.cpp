@@ -42,7 +42,7 @@ void addManifests(
     out.push_back(std::move(one));
 }
 
-/// The next line that begins with a key, from `start` on.
+/// Returns the offset of the next line at or after `start` that begins with `key`, or npos.
 std::size_t findKey(std::string_view text, std::string_view key, std::size_t start = 0)
 {
     for (auto at = text.find(key, start); at != std::string_view::npos; at = text.find(key, at + 1))
@@ -105,7 +105,7 @@ std::map<std::string, Document> filesOf(const Manifest& manifest)
         if (all == nullptr || all->kind != yaml::Node::Kind::Map)
             return;
         for (const auto& [key, value] : all->members) {
-            // What sops encrypts stands in the place of the text.
+            // SOPS replaces the value with "ENC[...]".
             const bool isEncrypted =
                 value.scalar.starts_with("ENC[") || value.scalar.find("{{ .Values") != std::string::npos;
             if (isEncrypted)
@@ -160,7 +160,7 @@ bool isTrue(const yaml::Node* node)
 {
     yaml::Complaints ignored({});
     return node != nullptr &&
-        (node->scalar == "true" || yaml::toBool(*node, ignored) == true); // also in quotes, as Helm takes it
+        (node->scalar == "true" || yaml::toBool(*node, ignored) == true); // Helm also accepts a quoted "true"
 }
 
 std::string memberText(const yaml::Node* node, std::string_view key)

@@ -1,6 +1,6 @@
 #pragma once
 
-// Objects of Kubernetes, as files have them.
+// Kubernetes objects as read from the user's files, and helpers to inspect them.
 
 #include "deploy/sources/source.h"
 #include "kubernetes/selector.h"
@@ -13,46 +13,50 @@
 
 namespace halab::deploy::kubernetes {
 
+/// One Kubernetes object.
 struct Manifest {
-    std::string group, kind; ///< "apps", "StatefulSet"
-    std::string name; ///< as the cluster has it
-    std::string writtenName; ///< as other manifests name it: without what a kustomization puts before and behind it
-    std::string nameSpace; ///< empty = whoever applies it says it
+    std::string group, kind; ///< For example "apps" and "StatefulSet".
+    std::string name; ///< The final name in the cluster.
+    std::string writtenName; ///< The name that other manifests use, without a kustomization's prefix and suffix.
+    std::string nameSpace; ///< Empty if it is chosen when the manifest is applied.
     std::map<std::string, std::string> labels;
-    std::map<std::string, std::string> podLabels; ///< that its pods get beside their own
+    std::map<std::string, std::string> podLabels; ///< Additional pod labels from a kustomization.
     std::shared_ptr<const yaml::Node> root;
-    const Document* document = nullptr; ///< that it stands in
-    std::map<std::string, Document> files; ///< of a ConfigMap or Secret that was made from files
-    bool changesItsName = false; ///< with its content, so that its pods are replaced
+    const Document* document = nullptr; ///< The containing document, or nullptr for a generated object.
+    /// The data of a generated ConfigMap or Secret, by key. Use filesOf() to read it.
+    std::map<std::string, Document> files;
+    /// True if the name changes with the content, so that a change replaces the pods that mount it.
+    bool changesItsName = false;
     Place place;
 };
 
-/// The files of a ConfigMap or a Secret by their keys. What is encrypted is not known.
+/// Returns the data of a ConfigMap or Secret by key. Encrypted values are marked as unknown.
 std::map<std::string, Document> filesOf(const Manifest& manifest);
 
-/// All objects of a document, those of a List too. None if it is something else.
+/// Returns the objects in `document`, expanding Lists. The result is empty if it is not a manifest.
 std::vector<Manifest> manifestsOf(const Document& document);
 
-/// Whether a text is meant to be a manifest, even if it is no YAML.
+/// Returns true if `text` has `apiVersion` and `kind` keys, even if it is not valid YAML.
 bool looksLikeManifest(std::string_view text);
-/// What resources may say is long, and tells nothing about a deployment.
+/// Returns true if `text` contains only CustomResourceDefinitions, which are large and irrelevant to the deployment.
 bool holdsOnlyDefinitions(std::string_view text);
 
 using k8s::mayBeSameNamespace;
 
-/// Returns whether a selector matches the labels, or Answer::Unknown if that depends on a template.
+/// Returns whether a selector matches the labels, or Tristate::Unknown if that depends on a template.
 Answer selects(const k8s::Selector& selector, const k8s::Labels& labels);
-/// The same for a LabelSelector in a manifest. nullptr matches nothing, and an invalid selector is unknown.
+/// Returns whether a LabelSelector in a manifest matches. nullptr matches nothing, and an invalid selector gives
+/// Unknown.
 Answer selects(const yaml::Node* selector, const k8s::Labels& labels);
-/// The same of a plain map of labels, as a Service has it.
+/// Returns whether `labels` contain all of `required`, as for the selector of a Service.
 Answer selectsAll(const std::map<std::string, std::string>& wanted, const std::map<std::string, std::string>& labels);
 
-/// A number that is written down; nothing for a template.
+/// Returns the integer value of a scalar, or std::nullopt for anything else, such as a template.
 std::optional<int> numberOf(const yaml::Node* node);
 bool isTrue(const yaml::Node* node);
-/// The scalar of a member, empty if there is none.
+/// Returns the scalar value of `key`, or an empty string if there is none.
 std::string memberText(const yaml::Node* node, std::string_view key);
-/// A member of a member: `path` has dots between the keys.
+/// Returns the value at a dotted `path` such as "spec.template", or nullptr.
 const yaml::Node* memberAt(const yaml::Node* node, std::string_view path);
 
 } // namespace halab::deploy::kubernetes

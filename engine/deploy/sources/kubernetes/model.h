@@ -11,7 +11,7 @@
 
 namespace halab::deploy::kubernetes {
 
-/// Returns whether a value still contains a template that somebody has to fill in.
+/// Returns true if any value under `node` contains an unrendered template.
 bool containsTemplate(const yaml::Node* node);
 
 /// Returns one pod for each server of a workload, without scheduling rules.

@@ -1,4 +1,4 @@
-// What an Alertmanager of prometheus-operator is configured with: a Secret, and resources that are laid over it.
+// Builds the configuration of an operator-managed Alertmanager from its Secret and AlertmanagerConfig resources.
 
 #include "alertmanager/config/config.h"
 #include "base/text.h"
@@ -22,9 +22,10 @@ namespace {
 using yaml::Node;
 
 constexpr std::string_view operatedFile = "/etc/alertmanager/config_out/alertmanager.env.yaml";
-/// What the operator takes where there is no Secret.
+/// The configuration that the operator uses if there is no Secret.
 constexpr std::string_view operatorsOwn = "{route: {receiver: 'null'}, receivers: [{name: 'null'}]}";
 
+/// Returns true if the operator restricts the AlertmanagerConfig `configuration` to alerts from its own namespace.
 bool hasNamespaceMatcher(const Manifest& alertmanager, const Manifest& configuration)
 {
     const std::string strategy =
@@ -33,7 +34,8 @@ bool hasNamespaceMatcher(const Manifest& alertmanager, const Manifest& configura
     return strategy != "None" && !(strategy == "OnNamespaceExceptForAlertmanagerNamespace" && isItsOwn);
 }
 
-/// The one AlertmanagerConfig that is an Alertmanager's whole configuration. The operator adds no matcher to it.
+/// Returns true if `configuration` is the top-level AlertmanagerConfig named in `spec.alertmanagerConfiguration`. The
+/// operator adds no matcher to it.
 bool isBaseOf(const Manifest& alertmanager, const Manifest& configuration)
 {
     const std::string name = memberText(memberAt(alertmanager.root.get(), "spec.alertmanagerConfiguration"), "name");
@@ -41,7 +43,8 @@ bool isBaseOf(const Manifest& alertmanager, const Manifest& configuration)
         mayBeSameNamespace(alertmanager.nameSpace, configuration.nameSpace);
 }
 
-/// An AlertmanagerConfig as a part of alertmanager.yml. With a `nameSpace` it is only about alerts from there.
+/// Converts an AlertmanagerConfig to a fragment of alertmanager.yml. Unless `nameSpace` is empty, the fragment only
+/// matches alerts from that namespace.
 Node settingsOfConfig(const Manifest& configuration, const std::string& nameSpace)
 {
     Node out = asSettings(
@@ -57,7 +60,7 @@ Node settingsOfConfig(const Manifest& configuration, const std::string& nameSpac
     return out;
 }
 
-/// What its route does not say comes from the route `above` it.
+/// Parses a configuration fragment. Its route inherits missing settings from `parentRoute`, which may be nullptr.
 AlertmanagerSetup setupOf(Node settings, const Place& place, const Node* above)
 {
     Node& route = memberFor(settings, "route");
@@ -71,8 +74,8 @@ AlertmanagerSetup setupOf(Node settings, const Place& place, const Node* above)
         {.text = {}, .place = place, .root = std::make_shared<const Node>(std::move(settings))});
 }
 
-/// As AddAlertmanagerConfigs of the operator: its route becomes the one at `position`, and lets alerts go on. Without a
-/// route only its inhibitions count.
+/// Merges `fragment` into `config` like the operator's AddAlertmanagerConfigs: its route is inserted at `position` with
+/// `continue: true`. Without a route, only its inhibit rules are merged.
 void mergeConfig(Node& whole, Node part, std::size_t position)
 {
     const bool hasRoute = memberOf(&part, "route") != nullptr;
@@ -93,7 +96,8 @@ void mergeConfig(Node& whole, Node part, std::size_t position)
     routes.items.insert(routes.items.begin() + static_cast<std::ptrdiff_t>(position), std::move(route));
 }
 
-/// Why an Alertmanager would refuse the part; empty if it takes it, or if somebody still has to fill it in.
+/// Returns the error with which Alertmanager would reject `fragment`, or an empty string if it is valid or still has
+/// placeholders.
 std::string refusalOf(const Node& part, const Node* global)
 {
     Node whole = written(operatorsOwn, part);
@@ -109,7 +113,7 @@ std::string refusalOf(const Node& part, const Node* global)
     return out;
 }
 
-/// The configuration of one Alertmanager resource.
+/// Assembles the configuration of one Alertmanager resource and stores it in the server.
 class ConfigurationReader {
 public:
     ConfigurationReader(const Site& site, const Manifest& manifest, Server& server)
@@ -142,7 +146,7 @@ public:
         const Place place = m_server.alertmanager ? m_server.alertmanager->place : m_merged.front()->place;
         m_server.made.back().document = makeDocument("# As prometheus-operator merges it with the AlertmanagerConfig " +
                 joined(m_merged, ", ", &Manifest::name) + ".\n" + writtenYaml(m_whole),
-            {.file = place.file}); // its lines are those of no file
+            {.file = place.file}); // generated, so no line number
     }
 
 private:
@@ -174,7 +178,7 @@ private:
         m_server.alertmanager = readAlertmanagerSetup(document, m_server.alertmanagerRelease());
     }
 
-    /// The operator then does not look at the Secret.
+    /// Loads the top-level AlertmanagerConfig `name`. The operator then ignores the Secret.
     void takeBase(const Node& name)
     {
         const auto* base = m_cluster.find("AlertmanagerConfig", m_manifest.nameSpace, name.scalar);
@@ -194,7 +198,7 @@ private:
         m_merged.push_back(base);
     }
 
-    /// In the operator's order.
+    /// Returns the AlertmanagerConfigs that the selectors match, in the operator's order. Adds gaps for the others.
     std::vector<const Manifest*> picked()
     {
         std::vector<const Manifest*> out;
@@ -258,7 +262,7 @@ private:
     Server& m_server;
     Node m_whole;
     std::vector<const Manifest*> m_merged;
-    std::size_t m_routes = 0; ///< that were put before those of the base
+    std::size_t m_routes = 0; ///< Number of routes inserted before those of the base configuration.
 };
 
 bool hasSelector(const promql::Expr& expression)
@@ -269,7 +273,8 @@ bool hasSelector(const promql::Expr& expression)
     return std::ranges::any_of(children, [](const promql::ExprPtr* child) { return hasSelector(**child); });
 }
 
-/// Alerts that surely have no label `namespace`: nothing that is measured gives them one.
+/// Returns true if the alert certainly has no `namespace` label: none is configured, and its expression selects no
+/// series.
 bool hasNoNamespace(const AlertRule& alert, const PrometheusSetup& setup)
 {
     if (alert.labels.contains("namespace") || setup.externalLabels.contains("namespace"))
@@ -278,9 +283,11 @@ bool hasNoNamespace(const AlertRule& alert, const PrometheusSetup& setup)
     return expression && !hasSelector(*expression);
 }
 
+/// Records the routes of `configuration` that would match an alert of `prometheus`, but miss it because it has no
+/// namespace.
 void findIn(Site& site, const Manifest& configuration, const PrometheusSetup& prometheus)
 {
-    AlertmanagerSetup setup; // the uppermost route takes everything; this one hangs below it
+    AlertmanagerSetup setup; // a match-all root with this route as its child
     setup.route.routes.push_back(setupOf(settingsOfConfig(configuration, {}), configuration.place, nullptr).route);
     for (const AlertRule& alert : prometheus.alerts) {
         if (!hasNoNamespace(alert, prometheus))

@@ -1,5 +1,5 @@
-// The files that prometheus-operator would write for a Prometheus, for who takes it elsewhere: a prometheus.yml with
-// its rules and lists of targets. Rules keep the lines that their author wrote.
+// Generates the files that prometheus-operator would write for a Prometheus (prometheus.yml, rules and target lists),
+// for running it elsewhere. Rules retain their original formatting.
 
 #include "deploy/edited_yaml.h"
 #include "deploy/sources/kubernetes/operator.h"
@@ -19,7 +19,7 @@ using yaml::Node;
 
 constexpr std::string_view folder = "/etc/prometheus/config_out/";
 
-/// A part of a resource, as its author wrote it; otherwise in our own lines.
+/// Returns the original source lines of `node`, or serializes it if they are not available.
 std::string textOfPart(const Site& site, const Manifest& manifest, const Node& part)
 {
     const auto file = site.reading.files.find(manifest.place.file);
@@ -27,7 +27,7 @@ std::string textOfPart(const Site& site, const Manifest& manifest, const Node& p
     return block ? *block : writtenYaml(part);
 }
 
-/// With which an exported pair watches itself: each export writes them anew.
+/// Returns true for the self-monitoring rule group that every HA Lab export generates anew.
 bool isOfExport(const Node& group)
 {
     return memberText(&group, "name") == "high-availability" &&
@@ -35,7 +35,7 @@ bool isOfExport(const Node& group)
             [](const Node& rule) { return memberText(&rule, "alert") == "AlertmanagerConfigsDiffer"; });
 }
 
-/// The first lines of a list, as many as hold so many items.
+/// Returns the lines of the first `count` items of an unindented YAML list.
 std::string firstItems(const std::string& text, std::size_t count)
 {
     std::size_t at = 0, seen = 0;
@@ -47,6 +47,7 @@ std::string firstItems(const std::string& text, std::size_t count)
     return text.substr(0, at);
 }
 
+/// Removes empty and comment lines from the end of `text`.
 std::string withoutEnd(const std::string& text)
 {
     auto lines = linesOf(text);
@@ -55,12 +56,13 @@ std::string withoutEnd(const std::string& text)
     return edit::textOf(lines);
 }
 
+/// Returns a rule file with the groups of all selected PrometheusRules, or an empty string.
 std::string rulesOf(const Site& site, const Manifest& prometheus)
 {
     std::string out;
     for (const Manifest& one : site.cluster.objects) {
         const auto* groups = memberAt(one.root.get(), "spec.groups");
-        // The chart's own rules stand in no file.
+        // The chart's built-in rules have no source file.
         const bool isChartsOwn = one.name == "general.rules" && one.document == nullptr;
         if (one.kind != "PrometheusRule" || itemsOf(groups).empty() || isChartsOwn ||
             picks(site.cluster, prometheus, "rule", one) == Answer::No)
@@ -79,7 +81,7 @@ std::string rulesOf(const Site& site, const Manifest& prometheus)
     return out;
 }
 
-/// A ScrapeConfig as a job; empty where it says more than a few words, which nobody has translated.
+/// Converts a ScrapeConfig to a scrape job in YAML. Returns an empty string if it uses unsupported fields.
 std::string jobOf(const Manifest& manifest)
 {
     static constexpr std::array<std::pair<std::string_view, std::string_view>, 4> words{
@@ -110,7 +112,8 @@ std::string jobOf(const Manifest& manifest)
     return out;
 }
 
-/// Whether a ServiceMonitor finds the servers themselves. That of a chart selects nobody else.
+/// Returns true if a ServiceMonitor selects the deployment's own servers. Those of the emulated chart have no selector
+/// and always do.
 bool isOfServers(const Site& site, const Manifest& monitor)
 {
     const auto* selector = memberAt(monitor.root.get(), "spec.selector");
@@ -202,7 +205,7 @@ File made(const Manifest& manifest, std::string path, const std::string& text)
         .mount = manifest.place};
 }
 
-/// ConfigMaps that its jobs read their targets from.
+/// Adds the files of `spec.configMaps`, from which scrape jobs may read their targets.
 void addLists(const Site& site, const Manifest& prometheus, std::vector<File>& files)
 {
     for (const Node& name : itemsOf(memberAt(prometheus.root.get(), "spec.configMaps")))

@@ -1,4 +1,4 @@
-// The pods that prometheus-operator makes of its two resources.
+// Creates the servers that prometheus-operator runs for Prometheus and Alertmanager resources.
 
 #include "base/durations.h"
 #include "base/words.h"
@@ -16,12 +16,12 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-constexpr int operatedPodsMax = 50; ///< of one resource in the model
+constexpr int operatedPodsMax = 50; ///< Maximum number of pods modelled per resource.
 constexpr std::uint16_t webOfPrometheus = 9090;
 constexpr std::uint16_t webOfAlertmanager = 9093;
 constexpr std::uint16_t gossip = 9094;
 
-/// Writes the command line of a server.
+/// Appends flags to a server, from fixed values or from fields of the resource's spec.
 class Flags {
 public:
     Flags(const yaml::Node* spec, Place place, Server& server)
@@ -37,7 +37,7 @@ public:
             .value = {.value = std::move(value), .place = m_place, .known = known, .from = Origin::Default}});
     }
 
-    /// From a field of the resource, if it has one.
+    /// Adds a flag with the value of the spec's `field`, or else with `defaultValue` unless that is empty.
     void take(std::string name, std::string_view field, const std::string& otherwise = {})
     {
         const auto* value = memberOf(m_spec, field);
@@ -141,13 +141,14 @@ void setFlags(const Manifest& manifest, const std::string& service, Server& serv
     server.knowsItsAddress = Answer::Yes;
 }
 
-/// The headless Service of the operator for a resource.
+/// Returns the name of the headless Service that governs the resource's pods.
 std::string serviceFor(const Manifest& manifest, Kind kind)
 {
     const std::string own = memberText(memberOf(manifest.root.get(), "spec"), "serviceName");
     return !own.empty() ? own : kind == Kind::Prometheus ? "prometheus-operated" : "alertmanager-operated";
 }
 
+/// Adds `server` to the frontend of the headless `service`, creating the frontend if needed.
 void addToFront(Site& site, const Manifest& manifest, const std::string& service, const std::string& server)
 {
     const auto names = namesOfService(service, manifest.nameSpace);
@@ -169,7 +170,7 @@ void addToFront(Site& site, const Manifest& manifest, const std::string& service
     front->servers.push_back(server);
 }
 
-/// What the resource says that changes its pods, and is not read.
+/// Adds gaps for a missing namespace, and for fields that affect the pods but are not supported.
 void notePassedOver(const Manifest& manifest, const std::string& program, Server& server)
 {
     const auto* spec = memberOf(manifest.root.get(), "spec");
@@ -202,7 +203,8 @@ void notePassedOver(const Manifest& manifest, const std::string& program, Server
             note(memberOf(&entry, key), Aspect::Other, filled(Words::tr("HA Lab does not apply %1."), {key}));
 }
 
-/// Where nobody names it: that of kube-prometheus-stack 88.5.3, or of prometheus-operator 0.93.
+/// Sets the server's image and version. The defaults are those of kube-prometheus-stack 88.5.3 or prometheus-operator
+/// 0.93.
 void setOperatedRelease(const Manifest& manifest, const std::string& program, Server& server)
 {
     const auto* spec = memberOf(manifest.root.get(), "spec");
@@ -225,7 +227,8 @@ void setOperatedRelease(const Manifest& manifest, const std::string& program, Se
     server.version = versionOfImage(version.empty() ? server.image : ":" + version);
 }
 
-/// An opened cluster lists it.
+/// Returns a gap saying that the startup probe is not simulated. It is listed when the deployment is opened as a
+/// cluster.
 Gap startupProbeOf(const StartLimit& limit)
 {
     return {.why = Gap::Why::PassedOver,

@@ -1,5 +1,5 @@
-// What a Prometheus of prometheus-operator does. The operator writes its configuration from many resources; here they
-// become the same facts.
+// Builds the PrometheusSetup of an operator-managed Prometheus from the resources that the operator would turn into its
+// configuration.
 
 #include "deploy/sources/kubernetes/operator.h"
 #include "deploy/sources/kubernetes/patch.h"
@@ -14,7 +14,8 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-/// A file that a field names: {name: SECRET, key: KEY}. Null if it is not at hand.
+/// Returns the file that a {name: SECRET, key: KEY} reference selects, or std::nullopt if it is unavailable or not
+/// YAML.
 std::optional<Document> secretOf(const Site& site, const Manifest& owner, const yaml::Node* reference)
 {
     const auto* secret = site.cluster.find("Secret", owner.nameSpace, memberText(reference, "name"));
@@ -25,6 +26,7 @@ std::optional<Document> secretOf(const Site& site, const Manifest& owner, const 
     return file == files.end() || !file->second.root ? std::nullopt : std::optional(std::move(file->second));
 }
 
+/// Sets the external labels of `pod`, and the relabelling that drops the replica label from alerts.
 void setLabels(const Manifest& manifest, const yaml::Node* spec, const std::string& pod, PrometheusSetup& setup)
 {
     const std::string& file = manifest.place.file;
@@ -59,7 +61,8 @@ void setLabels(const Manifest& manifest, const yaml::Node* spec, const std::stri
         }
 }
 
-/// The members that an entry of `alerting.alertmanagers` finds behind its Service.
+/// Adds the pods behind the Service of an `alerting.alertmanagers` entry as static targets. Records service discovery
+/// instead if they cannot be determined.
 void addTargets(const Site& site, const Manifest& owner, const yaml::Node& entry, AlertmanagerTargets& out)
 {
     const std::string service = memberText(&entry, "name");
@@ -76,7 +79,7 @@ void addTargets(const Site& site, const Manifest& owner, const yaml::Node& entry
         unknown();
         return;
     }
-    // A port's name is that of the Service, which may call the pods' port differently.
+    // The name refers to a Service port, whose target port may have another name.
     const auto* port = memberOf(&entry, "port");
     const auto* manifest = site.cluster.find("Service", nameSpace, service);
     for (const auto& one : itemsOf(memberAt(manifest == nullptr ? nullptr : manifest->root.get(), "spec.ports")))
@@ -146,11 +149,11 @@ void setRules(const Site& site, const Manifest& manifest, PrometheusSetup& setup
         }
         setup.areRulesKnown = setup.areRulesKnown && isPicked != Answer::Unknown;
     }
-    // Without any rule at hand they are somewhere else.
+    // If the input has no rules at all, assume that they are defined elsewhere.
     setup.areRulesKnown = setup.areRulesKnown && isAnyKnown && site.cluster.isWhole;
 }
 
-/// A resource whose targets somebody looks up, or writes down.
+/// Converts a ServiceMonitor, PodMonitor, Probe or ScrapeConfig to a scrape job.
 ScrapeJob jobOf(const Manifest& manifest, const yaml::Node& spec)
 {
     const std::string& file = manifest.place.file;
@@ -178,6 +181,7 @@ ScrapeJob jobOf(const Manifest& manifest, const yaml::Node& spec)
 
 void setJobs(const Site& site, const Manifest& manifest, const yaml::Node* spec, PrometheusSetup& setup)
 {
+    /// A kind of scrape resource, and the prefix of its selector fields in the Prometheus spec.
     struct Known {
         std::string_view kind, what;
     };
@@ -208,6 +212,7 @@ void setJobs(const Site& site, const Manifest& manifest, const yaml::Node* spec,
     setup.areJobsKnown = setup.areJobsKnown && isAnyKnown && site.cluster.isWhole;
 }
 
+/// Returns the part of the setup that all replicas share: intervals, remote write, rules and jobs.
 PrometheusSetup setupOf(const Site& site, const Manifest& manifest)
 {
     const auto* spec = memberOf(manifest.root.get(), "spec");

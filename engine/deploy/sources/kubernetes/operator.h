@@ -1,6 +1,6 @@
 #pragma once
 
-// The resources of prometheus-operator, with all that the operator adds by itself.
+// Emulates prometheus-operator: turns its resources into servers, including everything that the operator adds.
 
 #include "deploy/sources/kubernetes/site.h"
 
@@ -9,25 +9,30 @@
 
 namespace halab::deploy::kubernetes {
 
+/// The API group of the operator's custom resources.
 inline constexpr std::string_view operatorGroup = "monitoring.coreos.com";
 
-/// The servers of `Alertmanager` and `Prometheus`, and the headless Services that the operator makes for them.
+/// Adds the servers of all `Alertmanager` and `Prometheus` resources, and the headless Services that the operator
+/// creates for them.
 void addOperatedServers(Site& site);
 
-/// What the Prometheus servers do: rules, jobs, and whom they tell. Needs all fronts.
+/// Fills in the rules, jobs and Alertmanager targets of the operator's Prometheus servers. Call it after
+/// addFrontends().
 void addOperatedSetups(Site& site);
 
-/// `Server::made` of the Prometheus servers.
+/// Generates the files that the operator would write for each Prometheus, and stores them in the server.
 void addOperatedFiles(Site& site);
 
-/// Whether a resource is picked: `what` is "rule", "serviceMonitor" and so on.
+/// Returns whether the label and namespace selectors of `owner` match `candidate`. `selectorPrefix` chooses the
+/// selector fields: "rule", "serviceMonitor" and so on.
 Answer picks(const Cluster& cluster, const Manifest& owner, std::string_view what, const Manifest& candidate);
 
-/// Fills in what an Alertmanager of the operator has for its configuration: the Secret as its file, and in
-/// `Server::made` what the operator makes of it and each AlertmanagerConfig.
+/// Sets the configuration of an operator-managed Alertmanager: the Secret as its mounted file, and the Secret merged
+/// with all AlertmanagerConfigs as its generated file.
 void addOperatedConfiguration(Site& site, const Manifest& manifest, Server& server);
 
-/// Routes of AlertmanagerConfigs that wait for alerts without a namespace.
+/// Records AlertmanagerConfig routes that are meant for alerts without a `namespace` label, which the operator's
+/// namespace matcher excludes.
 void findNamespaceMatchers(Site& site);
 
 } // namespace halab::deploy::kubernetes

@@ -22,7 +22,7 @@ void replace(Node& old, const Node& value)
     putAt(old, where);
 }
 
-/// By what the items of a list are told apart; empty for a list that a patch replaces.
+/// Returns the key that identifies the items of the field `list`, or an empty string if a patch replaces that list.
 std::string_view nameOfItems(std::string_view list)
 {
     struct Known {
@@ -78,6 +78,8 @@ std::string unescaped(std::string_view part)
     return out;
 }
 
+/// Parses a JSON Pointer token as an index into `list`; "-" means its end. Returns std::nullopt if it is invalid or
+/// beyond the end.
 std::optional<std::size_t> indexIn(const Node& list, std::string_view part)
 {
     std::size_t index = 0;
@@ -88,6 +90,7 @@ std::optional<std::size_t> indexIn(const Node& list, std::string_view part)
                                                                                                   : std::nullopt;
 }
 
+/// Applies one JSON Patch operation to the child of `parent` with the key or index `token`.
 bool applyTo(Node& parent, const std::string& last, std::string_view operation, const Node* value)
 {
     const bool removes = operation == "remove";

@@ -1,7 +1,7 @@
 #pragma once
 
-// Changes that a kustomization makes to a manifest. What a patch brings stands where the value stood that it replaces:
-// places are those of the patched file.
+// Applies kustomize patches and other edits to YAML nodes. A patched value takes the position of the value it replaces,
+// so positions always refer to the patched file.
 
 #include "base/yaml.h"
 
@@ -9,16 +9,18 @@
 
 namespace halab::deploy::kubernetes {
 
-/// A part of a manifest that is laid over it. Lists whose items have names are joined by these, others are replaced.
+/// Applies a strategic merge patch. Lists with a merge key, such as `name`, are merged by it; other lists are replaced.
 void mergePatch(yaml::Node& base, const yaml::Node& patch);
 
-/// JSON Patch (RFC 6902): `add`, `replace`, `remove`. False if one of them cannot be done, or is another.
+/// Applies the `add`, `replace` and `remove` operations of a JSON Patch (RFC 6902). Returns false at the first one that
+/// fails or is unsupported.
 bool applyOperations(yaml::Node& base, const yaml::Node& operations);
 
-/// The value of a key, which is made if it is not there.
+/// Returns the value of `key`, inserting a null value if it is missing.
 yaml::Node& memberFor(yaml::Node& map, std::string_view key);
+/// Turns `node` into a scalar with the value `text`.
 void setText(yaml::Node& node, std::string_view text);
-/// Gives a node and all below it the place of another one.
+/// Gives `node` and all its descendants the line and column of `locationNode`.
 void putAt(yaml::Node& node, const yaml::Node& where);
 
 } // namespace halab::deploy::kubernetes

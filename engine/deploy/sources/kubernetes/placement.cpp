@@ -1,4 +1,4 @@
-// Asks the Kubernetes model where the pods of each workload may run.
+// Uses the Kubernetes model to determine where the pods of each workload may run.
 
 #include "deploy/sources/kubernetes/model.h"
 #include "deploy/yaml_values.h"
@@ -14,10 +14,12 @@ namespace {
 
 using Apart = Resource::Apart;
 
+/// A pod group together with its resource and its pods in the scheduling model.
 struct Workload {
     const Pods* source;
     Resource* resource;
     std::vector<k8s::Pod> pods;
+    /// False if its scheduling rules depend on templates or unknown namespaces.
     bool isKnown = true;
 };
 
@@ -33,8 +35,7 @@ Workload readWorkload(Site& site, const Pods& pods)
     if (isTemplate(rules.nodeName))
         rules.nodeName.clear();
     rules.hostPorts = pods.hostPorts;
-    if (workload.resource->name.starts_with(
-            "daemonset/")) // one pod on each node, as if it had a port that nobody else has
+    if (workload.resource->name.starts_with("daemonset/")) // a unique fake host port enforces one pod per node
         rules.hostPorts.push_back(k8s::maxPort + 1 + static_cast<int>(pods.resource));
     workload.isKnown = !rules.hostPorts.empty() ||
         (!containsTemplate(memberOf(pods.spec, "affinity")) &&
@@ -48,6 +49,7 @@ Workload readWorkload(Site& site, const Pods& pods)
     return workload;
 }
 
+/// Returns whether the scheduling rules require or prefer that `pods` run on different nodes.
 Apart separationOf(std::vector<k8s::Pod> pods)
 {
     if (!k8s::canShareNode(pods))
@@ -59,7 +61,8 @@ Apart separationOf(std::vector<k8s::Pod> pods)
     return k8s::canShareNode(pods) ? Apart::No : Apart::Preferred;
 }
 
-/// A single pod is compared with the other workloads of its kind, which stand in for it.
+/// Returns how strictly the workload's pods are kept on different nodes. A single replica is compared with the other
+/// workloads of its kind, which provide its redundancy.
 Apart separationOf(const Workload& workload, const std::vector<Workload>& all)
 {
     auto pods = workload.pods;
@@ -73,7 +76,7 @@ Apart separationOf(const Workload& workload, const std::vector<Workload>& all)
     return best;
 }
 
-/// Gives each server the machine and zone of the worst case.
+/// Assigns each server a machine and zone, using the worst placement that the rules allow.
 void placeServers(Site& site, const std::vector<Workload>& workloads)
 {
     std::vector<k8s::Pod> pods;
@@ -110,7 +113,7 @@ void placeServers(Site& site, const std::vector<Workload>& workloads)
 
 void judgePlacement(Site& site)
 {
-    constexpr std::size_t maxPlacedServers = 200; // each is compared with all others; more get no machine
+    constexpr std::size_t maxPlacedServers = 200; // the cost is quadratic; above this, none are placed
     std::vector<Workload> workloads;
     std::size_t serverCount = 0;
     for (const Pods& pods : site.pods)
@@ -122,7 +125,8 @@ void judgePlacement(Site& site)
         if (!workload.isKnown || (!isSmall && resource.replicas == 1))
             continue;
         resource.areKeptApart = separationOf(workload, workloads);
-        // Without a limit to named nodes or zones, the cluster may always have another one.
+        // Pods can only stay pending if they are restricted to named nodes or zones; otherwise another node may always
+        // exist.
         const auto& rules = workload.pods.front().scheduling;
         if (resource.replicas && (!rules.nodeTerms.empty() || !rules.nodeName.empty()))
             resource.pendingPods = static_cast<int>(

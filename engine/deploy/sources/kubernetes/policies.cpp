@@ -1,4 +1,4 @@
-// Asks the Kubernetes model whether NetworkPolicies let Alertmanagers gossip over both TCP and UDP.
+// Uses the Kubernetes model to determine whether NetworkPolicies let Alertmanagers gossip over both TCP and UDP.
 
 #include "base/words.h"
 #include "deploy/sources/kubernetes/model.h"
@@ -11,22 +11,24 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
+/// Pointer to either the ingress or the egress rules of a policy.
 using Direction = k8s::NetworkPolicy::Rules k8s::NetworkPolicy::*;
 
-/// What the policies of one direction do to gossip.
+/// The combined effect of the ingress or egress policies on gossip.
 struct GossipFilter {
+    /// Whether any policy selects the pods, and whether the result is certain.
     bool isRestricted = false, isKnown = true;
     bool tcp = true, udp = true;
-    Place place; ///< Of the last port that covers gossip, or else of the first policy.
+    Place place; ///< Location of the last port entry that covers gossip, or else of the first policy.
 };
 
-/// Calico has a kind of the same name.
+/// Returns true for a standard NetworkPolicy, as opposed to Calico's kind of the same name.
 bool isPlainPolicy(const Manifest& manifest)
 {
     return manifest.kind == "NetworkPolicy" && manifest.group.find("calico") == std::string::npos;
 }
 
-/// Returns the policies as if every peer matched that the model cannot decide.
+/// Returns the policies, changed so that every peer that the model cannot decide counts as a match.
 std::vector<k8s::NetworkPolicy> assumeUnknownPeersMatch(
     std::vector<k8s::NetworkPolicy> policies, Direction direction, const k8s::Pod& pod)
 {

@@ -10,7 +10,8 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-/// Of a Prometheus that replays its log, this answers 503, and /-/healthy answers 200.
+/// Returns true if the probe requests /-/ready, which responds with 503 during WAL replay, while /-/healthy responds
+/// with 200.
 bool needsReadiness(const yaml::Node* probe)
 {
     const auto namesIt = [](const yaml::Node& word) { return word.scalar.find("/-/ready") != std::string::npos; };
@@ -47,7 +48,8 @@ std::optional<StartLimit> startLimitOf(const yaml::Node& container, const std::s
         .place = placeOf(*probe, file)};
 }
 
-/// prometheus-operator, pkg/prometheus/promcfg.go. The chart writes maximumStartupDurationSeconds only if it is not 0.
+/// Follows pkg/prometheus/promcfg.go of prometheus-operator. The chart writes maximumStartupDurationSeconds only if it
+/// is not 0.
 std::optional<StartLimit> operatedStartLimit(const yaml::Node* spec, const Place& resource)
 {
     constexpr int periodMax = 60, longest = 86'400 * 30;

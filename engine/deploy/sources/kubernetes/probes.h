@@ -1,6 +1,6 @@
 #pragma once
 
-// How long the probes of a container let a Prometheus replay its log.
+// Computes how long a container's probes let Prometheus replay its write-ahead log before they restart it.
 
 #include "deploy/deployment.h"
 
@@ -9,10 +9,12 @@
 
 namespace halab::deploy::kubernetes {
 
-/// Nothing where no probe that restarts it needs it to be ready, or where the numbers are not known.
+/// Returns the time within which the container must become ready. Returns std::nullopt if no startup or liveness probe
+/// checks readiness, or if the timing is unknown.
 std::optional<StartLimit> startLimitOf(const yaml::Node& container, const std::string& file);
 
-/// The same for `spec` of the operator's Prometheus: its own startup probe, with what `containers` lays over that.
+/// Like startLimitOf(), but for the `spec` of a Prometheus resource: uses the operator's startup probe with the
+/// overrides in `containers`.
 std::optional<StartLimit> operatedStartLimit(const yaml::Node* spec, const Place& resource);
 
 } // namespace halab::deploy::kubernetes

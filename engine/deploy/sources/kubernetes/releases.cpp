@@ -1,4 +1,4 @@
-// Objects that install a chart: HelmReleases of Flux, Applications of Argo CD, HelmCharts of k3s, and the `helmCharts`
+// Reads the objects that install a chart: Flux HelmReleases, Argo CD Applications, k3s HelmCharts, and the `helmCharts`
 // of a kustomization.
 
 #include "base/words.h"
@@ -16,7 +16,7 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-/// Values that stand in the manifest itself, as a map or as a text.
+/// Adds values that are written inline in the manifest, as a map or a string, as the top layer.
 void addOwnValues(Release& release, const Manifest& manifest, const yaml::Node* values)
 {
     if (values != nullptr && values->kind == yaml::Node::Kind::Scalar)
@@ -44,7 +44,7 @@ Release releaseOfFlux(const Cluster& cluster, const Manifest& manifest)
     Release out = releaseOf(manifest,
         chart != nullptr ? memberText(chart, "chart") : memberText(memberOf(spec, "chartRef"), "name"),
         memberText(chart, "version"), memberText(spec, "releaseName"), memberText(spec, "targetNamespace"));
-    std::vector<std::pair<std::string, Text>> settings; // they count most
+    std::vector<std::pair<std::string, Text>> settings; // these have the highest precedence
     for (const auto& item : itemsOf(memberOf(spec, "valuesFrom"))) {
         const std::string kind = memberText(&item, "kind"), name = memberText(&item, "name");
         const auto* source = cluster.find(kind, manifest.nameSpace, name);
@@ -79,7 +79,7 @@ Release releaseOfArgo(Reading& reading, const Manifest& manifest, const yaml::No
     const auto* helm = memberOf(&source, "helm");
     Release out = releaseOf(manifest, memberText(&source, "chart"), memberText(&source, "targetRevision"),
         memberText(helm, "releaseName"), memberText(memberAt(manifest.root.get(), "spec.destination"), "namespace"));
-    // Paths begin at the root of the repository, which lies somewhere above.
+    // Paths are relative to the repository root, which is some parent folder.
     const std::string folder = memberText(&source, "path");
     if (const auto own = fileNear(reading, folderOf(file), pathFrom(folder, "Chart.yaml"));
         !folder.empty() && !own.empty())

@@ -1,6 +1,6 @@
 #pragma once
 
-// A cluster on its way into the model: its servers, and what services, policies and budgets see of their pods.
+// The steps that convert the manifests of one cluster into servers of the deployment, and the state that they share.
 
 #include "deploy/sources/kubernetes/cluster.h"
 #include "kubernetes/pod.h"
@@ -13,21 +13,22 @@
 
 namespace halab::deploy::kubernetes {
 
-/// Those of one resource.
+/// The pods of one workload, as Services, policies and budgets see them.
 struct Pods {
     std::string nameSpace;
     std::map<std::string, std::string> labels;
     std::vector<k8s::ContainerPort> ports;
-    const yaml::Node* spec = nullptr; ///< with `affinity` and `topologySpreadConstraints`
+    const yaml::Node* spec = nullptr; ///< The spec that holds `affinity` and `topologySpreadConstraints`.
     std::vector<int> hostPorts = {};
-    std::vector<std::size_t> servers; ///< of `Deployment::servers`
-    std::size_t resource = 0; ///< of `Deployment::resources`; only where `hasResource`
+    std::vector<std::size_t> servers; ///< Indexes into `Deployment::serverIndexes`.
+    std::size_t resource = 0; ///< Index into `Deployment::resources`; valid only if `hasResource`.
     bool hasResource = false;
 
     /// Returns the number of a named port, or 0 if there is none.
     std::uint16_t portNamed(const yaml::Node* name) const;
 };
 
+/// The state while one cluster is read: its manifests, the deployment being built, and the pod groups found so far.
 struct Site {
     Site(Reading& itsReading, const Cluster& itsCluster)
         : reading(itsReading)
@@ -42,27 +43,27 @@ struct Site {
     std::vector<Pods> pods;
 };
 
-/// What a Service is called by: "alertmanager", "alertmanager.monitoring" and so on.
+/// Returns the DNS names of a Service, shortest first: "alertmanager", "alertmanager.monitoring" and so on.
 std::vector<std::string> namesOfService(const std::string& service, const std::string& nameSpace);
 
-/// A name that no server has yet: with more of where it is, if need be.
+/// Returns `name`, qualified with the namespace, site or a number if another server already has it.
 std::string freeServerName(const Site& site, const std::string& name, const std::string& nameSpace);
 
-/// 9094, unless the server is told another.
+/// Returns the port of --cluster.listen-address, or 9094 by default.
 std::uint16_t portForPeers(const Server& server);
 
-/// Where findings about an object as a whole point to: its name.
+/// Returns the location of `metadata.name`, which findings about the object as a whole point to.
 Place placeOfName(const Manifest& manifest);
 
-/// Where the model has another number of pods (`shown`) than is written, or that is no number. Else nothing.
+/// Returns a gap if `countNode` is not a number or exceeds the `modelledCount` of pods; otherwise an empty vector.
 std::vector<Gap> gapsOfCount(const yaml::Node* written, int shown, const std::string& file);
 
 /// Adds the servers of a Deployment, a StatefulSet, a DaemonSet or a Pod.
 void addWorkload(Site& site, const Manifest& manifest);
 
-/// Services and Ingresses: what stands in front of pods, and lets others in from outside.
+/// Adds a frontend for each Service and Ingress, and publishes NodePort and LoadBalancer ports.
 void addFronts(Site& site);
-/// NetworkPolicies: what gossip gets through.
+/// Records for each Alertmanager whether the NetworkPolicies allow gossip over TCP and UDP.
 void addPolicies(Site& site);
 /// Decides whether the pods of each resource may share a node, and gives each server a machine and a zone.
 void judgePlacement(Site& site);

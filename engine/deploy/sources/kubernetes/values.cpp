@@ -1,4 +1,4 @@
-// What the charts share.
+// Helpers shared by the chart emulations; declared in charts.h.
 
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/patch.h"

@@ -11,7 +11,8 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-/// "nfs" in "nfs-client", "cluster.local/nfs-subdir-external-provisioner" and "efs.csi.aws.com".
+/// Returns true if a storage class or driver name suggests a network file system: "nfs-client",
+/// "cluster.local/nfs-subdir-external-provisioner", "efs.csi.aws.com".
 bool namesNetworkFiles(std::string_view text)
 {
     constexpr std::array<std::string_view, 4> words{"nfs", "efs", "azurefile", "filestore"};
@@ -24,7 +25,7 @@ bool namesNetworkFiles(std::string_view text)
     return false;
 }
 
-/// Of a PersistentVolume, or of a volume of a pod, which has the same members.
+/// Returns whether a PersistentVolume spec or a pod volume, which have the same fields, is on a network file system.
 Answer isNetworkVolume(const yaml::Node* volume)
 {
     if (memberOf(volume, "nfs") != nullptr || memberOf(volume, "azureFile") != nullptr ||
@@ -117,7 +118,7 @@ void Volumes::addFiles(
         else if (name == part.value)
             server.files.push_back({.path = path,
                 .document = document,
-                .isMountedAlone = !volume.changesItsName, // a new name brings new pods
+                .isMountedAlone = !volume.changesItsName, // a new name replaces the pods
                 .mount = place});
         else if (covers(part.value, name))
             server.files.push_back(

@@ -1,3 +1,5 @@
+// Creates the servers of Deployments, StatefulSets, DaemonSets and Pods.
+
 #include "base/words.h"
 #include "deploy/paths.h"
 #include "deploy/sources/kubernetes/probes.h"
@@ -16,15 +18,15 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-constexpr int podsMax = 50; ///< of one resource in the model; more tell nothing new
+constexpr int podsMax = 50; ///< Pods modelled per workload; more would reveal nothing new.
 
 struct Count {
-    std::optional<int> replicas; ///< nothing = not known
-    int pods = 1; ///< in the model
+    std::optional<int> replicas; ///< The configured count, or std::nullopt if unknown.
+    int pods = 1; ///< The number of pods to model.
     std::vector<Gap> gaps = {};
 };
 
-/// An autoscaler decides over the number that the manifest says.
+/// Returns the spec of the autoscaler that targets `manifest` and overrides its replica count, or nullptr.
 const yaml::Node* autoscalerOf(const Cluster& cluster, const Manifest& manifest)
 {
     for (const Manifest& one : cluster.objects) {
@@ -59,7 +61,8 @@ Count countOf(const Cluster& cluster, const Manifest& manifest)
     return {.replicas = replicas, .pods = pods, .gaps = gapsOfCount(written, pods, manifest.place.file)};
 }
 
-/// Pods of a StatefulSet have numbers. The others' names are made up when they start; here they only tell them apart.
+/// Returns the identity of the pod at `index`. StatefulSet pods have ordinals. Other pods get random names at run time,
+/// so here they get made-up unique names.
 PodIdentity identityOf(const Manifest& manifest, int index, const std::map<std::string, std::string>& labels)
 {
     PodIdentity out{.name = manifest.name, .nameSpace = manifest.nameSpace, .index = std::nullopt, .labels = labels};
@@ -72,7 +75,8 @@ PodIdentity identityOf(const Manifest& manifest, int index, const std::map<std::
     return out;
 }
 
-/// Names below a Service. It should be headless, but CoreDNS knows them below any.
+/// Returns the pod's DNS names under its Service. The Service should be headless, but CoreDNS resolves them for any
+/// Service.
 std::vector<std::string> namesOfPod(
     const Site& site, const Manifest& manifest, const yaml::Node* pod, const PodIdentity& identity)
 {
@@ -91,7 +95,7 @@ std::vector<std::string> namesOfPod(
     return out;
 }
 
-/// Where a server keeps its data; empty = an image decides that we do not know.
+/// Returns the server's data directory, or an empty string if it depends on an unknown image or value.
 std::string dataPathOf(const Server& server, const Command& command)
 {
     const bool isPrometheus = server.kind == Kind::Prometheus;
@@ -141,7 +145,7 @@ Server serverOf(const Site& site, const Manifest& manifest, const yaml::Node& po
         return out;
     out.flags = readFlags(command.words);
     out.getsFlags = command.isKnown && startsProgram(command.words);
-    // The entrypoint of somebody's own image may bring flags.
+    // The entrypoint of a custom image may add flags.
     const bool isProgramAlone = out.getsFlags && (command.hasProgram || startsPlainly(image.value));
     out.areFlagsKnown = isProgramAlone && areAllKnown(command.words);
     noteStart(out, command.hasProgram);
@@ -158,6 +162,7 @@ Server serverOf(const Site& site, const Manifest& manifest, const yaml::Node& po
     return out;
 }
 
+/// Adds a uniquely named resource for the workload and returns its index.
 std::size_t addResource(Site& site, const Manifest& manifest, Kind kind, const Count& count)
 {
     std::string name = manifest.kind + "/" + manifest.name;

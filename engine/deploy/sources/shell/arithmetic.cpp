@@ -7,7 +7,8 @@ namespace halab::deploy::shell {
 
 namespace {
 
-constexpr long long numberMax = 1'000'000'000; ///< ports and counters; products of two fit
+/// Enough for ports and counters, and small enough that a product cannot overflow.
+constexpr long long numberMax = 1'000'000'000;
 constexpr int bracketsMax = 50;
 
 bool isNamePart(char c)
@@ -23,6 +24,7 @@ std::optional<long long> numberOf(std::string_view text)
     return isNumber ? std::optional(value) : std::nullopt;
 }
 
+/// A recursive-descent evaluator for evaluateArithmetic().
 class Calculator {
 public:
     Calculator(std::string_view text, const std::function<std::optional<std::string>(const std::string&)>& valueOf)
@@ -31,6 +33,7 @@ public:
     {
     }
 
+    /// Returns the value of the entire text, or std::nullopt on error.
     std::optional<long long> all()
     {
         const auto value = sum();
@@ -41,6 +44,7 @@ public:
 private:
     void skipBlanks() { m_text.remove_prefix(std::min(m_text.find_first_not_of(" \t\n"), m_text.size())); }
 
+    /// Consumes and returns the next non-space character if it is one of `characters`; otherwise returns 0.
     char takeOneOf(std::string_view letters)
     {
         skipBlanks();

@@ -1,5 +1,7 @@
 #pragma once
 
+// Evaluates shell arithmetic expansions.
+
 #include <functional>
 #include <optional>
 #include <string>
@@ -7,8 +9,8 @@
 
 namespace halab::deploy::shell {
 
-/// Whole numbers with + - * / % and brackets, as in $((9092 + n)). `valueOf` knows the variables; nothing if it does
-/// not, or if there is more than that.
+/// Evaluates an integer expression with + - * / % and parentheses, as in $((9092 + n)). `lookUpVariable` supplies
+/// variable values. Returns std::nullopt for unknown variables, other syntax, division by zero or very large numbers.
 std::optional<long long> calculate(
     std::string_view text, const std::function<std::optional<std::string>(const std::string&)>& valueOf);
 

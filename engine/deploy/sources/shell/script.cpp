@@ -15,13 +15,16 @@ namespace halab::deploy::shell {
 
 namespace {
 
-constexpr int commandsMax = 20'000; ///< run, loops included
-constexpr int blocksMax = 30; ///< functions, loops and branches within each other
+constexpr int commandsMax = 20'000; ///< Maximum number of commands interpreted, including loop iterations.
+constexpr int blocksMax = 30; ///< Maximum nesting of functions, loops and branches.
 
+/// A half-open range of token indexes.
 struct Range {
     std::size_t begin = 0, end = 0;
 };
 
+/// Implements readScript(). The functions that handle a construct take the index of its first token and return the
+/// index after it.
 class Runner {
 public:
     Runner(const std::map<std::string, std::string>& files, const std::string& file, const Use& use)
@@ -59,7 +62,7 @@ private:
         --m_depth;
     }
 
-    /// Runs what begins there, and says where the next one does.
+    /// Interprets the command at token `i` and returns the index of the next one.
     std::size_t command(std::size_t i, std::size_t end)
     {
         const Token& first = at(i);
@@ -90,12 +93,12 @@ private:
         return i;
     }
 
-    /// Where the word stands that ends what began with one of `opening`.
+    /// Returns the index of the `close` keyword that matches the `opening` keyword at `i`, or `end` if there is none.
     std::size_t closing(
         std::size_t i, std::size_t end, const std::vector<std::string_view>& opening, std::string_view close) const
     {
         int open = 0;
-        bool isFirst = true; // these words mean something at the start of a command only
+        bool isFirst = true; // keywords only count at the start of a command
         for (; i < end; ++i) {
             const Token& token = m_tokens[i];
             if (isFirst && std::ranges::find(opening, token.text) != opening.end())
@@ -134,7 +137,7 @@ private:
         std::size_t body = listEnd;
         while (body < done && !m_tokens[body].isWord("do"))
             ++body;
-        if (!at(i + 2).isWord("in")) { // over the script's arguments, or with numbers: for ((…))
+        if (!at(i + 2).isWord("in")) { // loops over the script's arguments, or is a C-style for ((…))
             guess({.begin = i, .end = body}, {.begin = body, .end = done}, {name});
             return done + 1;
         }
@@ -154,7 +157,8 @@ private:
         return done + 1;
     }
 
-    /// Runs what may run once, never or often: what it changes is not known before and after it.
+    /// Interprets a loop with an unknown number of iterations once. The variables that it assigns, and those in
+    /// `changed`, are unknown before and after it.
     void guess(Range head, Range range, std::vector<std::string> changed)
     {
         for (const Range part : {head, range})
@@ -172,14 +176,15 @@ private:
             m_values.variables[name] = {Text{.value = "${" + name + "}", .place = {.file = m_file}, .known = false}};
     }
 
+    /// Interprets all branches of an `if` or `case` and returns the index after it.
     std::size_t branches(std::size_t i, std::size_t end)
     {
         const bool isCase = at(i).text == "case";
         const auto last = closing(i, end, {at(i).text}, isCase ? "esac" : "fi");
         const auto before = m_values.variables;
-        m_left -= 1 + static_cast<int>(before.size() / 100); // many variables take their time
+        m_left -= 1 + static_cast<int>(before.size() / 100); // charge for copying many variables
         for (std::size_t from = i + 1; from < last;) {
-            // "elif" begins a condition, a pattern of "case" ends at its bracket.
+            // Skip "elif", and "case" patterns up to their closing parenthesis.
             if (isCase && (from == i + 1 || at(from - 1).is(";;")))
                 while (from < last && !m_tokens[from].is(")"))
                     ++from;
@@ -188,7 +193,7 @@ private:
             else
                 from = std::max(from + 1, command(from, last));
         }
-        // A default ("if [ -z $X ]; then X=1") is known; one of two values is not.
+        // A newly set default ("if [ -z $X ]; then X=1") stays known, but a variable with two possible values does not.
         std::vector<std::string> changed;
         for (const auto& [name, old] : before)
             if (const auto& now = m_values.variables[name]; !isEqual(old, now))
@@ -213,7 +218,7 @@ private:
         return last + 1;
     }
 
-    /// The variable that "NAME=…" and "NAME+=…" set.
+    /// Returns NAME if the token is "NAME=…" or "NAME+=…", otherwise an empty string.
     static std::string assigned(const Token& token)
     {
         const auto equals = token.text.find('=');
@@ -241,7 +246,7 @@ private:
                             {.file = m_file, .line = token.line + word.line - 1, .column = word.column}, m_values),
                         std::back_inserter(value));
         } else {
-            // Not split at blanks: as if it stood in quotes.
+            // Assignments do no word splitting, as if the value were quoted.
             Text whole{.value = {}, .place = place};
             for (const Text& part : expandWord(written, place, m_values)) {
                 whole.value += (whole.value.empty() ? "" : " ") + part.value;
@@ -294,6 +299,7 @@ private:
         return written.starts_with(here) ? withoutHere(written) : pathFrom(m_values.folder, written);
     }
 
+    /// Handles `source`: loads the variable assignments in the file `name`.
     void takeVariables(const std::string& name)
     {
         const auto found = m_files.find(name);

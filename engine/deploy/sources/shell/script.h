@@ -1,7 +1,7 @@
 #pragma once
 
-// Which commands a shell's script runs. Loops over known words are run as often as they would be; of branches that
-// depend on the machine all are, and what they change is not known afterwards.
+// Determines which commands a shell script would run, without executing it. Loops over known words are unrolled. All
+// branches of a conditional are followed, and the variables that they change become unknown.
 
 #include "deploy/gaps.h"
 
@@ -12,15 +12,16 @@
 
 namespace halab::deploy::shell {
 
+/// A simple command after expansion.
 struct Command {
     std::vector<Text> words;
-    std::string folder; ///< in which it runs, as files are named
+    std::string folder; ///< The working directory, as an input path.
 };
 
 using Use = std::function<void(const Command& command)>;
 
-/// Calls `use` with each command that the script `name` of `files` runs. It starts in its own folder. Returns the
-/// bounds at which it was cut off.
+/// Calls `onCommand` for each command that the script `files[name]` runs, starting in the script's folder. Returns a
+/// gap for each limit that was reached.
 std::vector<Gap> readScript(const std::map<std::string, std::string>& files, const std::string& name, const Use& use);
 
 } // namespace halab::deploy::shell

@@ -12,7 +12,7 @@ namespace halab::deploy::shell {
 
 namespace started_detail {
 
-/// "sh -c", "bash -ec": the text stands behind them.
+/// Returns true for a command such as "sh -c SCRIPT" or "bash -ec SCRIPT".
 bool isShell(const std::vector<Text>& command)
 {
     static constexpr std::array<std::string_view, 4> shells{"sh", "bash", "ash", "dash"};
@@ -33,7 +33,7 @@ std::vector<Text> startedBy(std::vector<Text> command)
             out = one.words;
     });
     for (Text& word : out)
-        word.place = script.place; // lines within a text are not those of its file
+        word.place = script.place; // script lines are not file lines
     return out.empty() ? std::move(command) : std::move(out);
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-// A container may start its program through a shell: `sh -c "exec alertmanager …"`.
+// Handles containers that start their program through a shell: `sh -c "exec alertmanager …"`.
 
 #include "deploy/place.h"
 
@@ -8,8 +8,8 @@
 
 namespace halab::deploy::shell {
 
-/// The words of the Prometheus or the Alertmanager that a command starts. A command that is no shell's, and one that
-/// starts neither, comes back as it is.
+/// Returns the Prometheus or Alertmanager command line inside an `sh -c` command. Returns `command` unchanged if it is
+/// not a shell invocation or starts neither server.
 std::vector<Text> startedBy(std::vector<Text> command);
 
 } // namespace halab::deploy::shell

@@ -39,6 +39,7 @@ private:
         m_at = std::min(m_at + count, m_script.size());
     }
 
+    /// Consumes `count` bytes and appends them to the current word.
     void take(std::size_t count)
     {
         if (!m_isInWord)
@@ -97,7 +98,7 @@ private:
         }
     }
 
-    /// Up to the quote that ends it, both included.
+    /// Returns the length of the quoted string that starts at `from`, including both quotes.
     std::size_t quotedSize(std::size_t from) const
     {
         const char quote = at(from);
@@ -112,7 +113,7 @@ private:
         return std::min(end + 1, m_script.size()) - from;
     }
 
-    /// Up to the bracket that belongs to the first one, both included.
+    /// Returns the length of the bracketed text that starts at `from`, including both brackets.
     std::size_t bracketSize(std::size_t from) const
     {
         const char open = at(from);
@@ -136,7 +137,7 @@ private:
         return m_script.size() - from;
     }
 
-    /// "2>&1", "> file", "<<EOF"
+    /// Skips a redirection such as "2>&1", "> file" or "<<EOF".
     void redirection()
     {
         if (m_isInWord && std::ranges::all_of(m_word.text, [](char c) { return c >= '0' && c <= '9'; }))
@@ -169,7 +170,7 @@ private:
             }
     }
 
-    static constexpr int quotesMax = 20; ///< "$("$("…
+    static constexpr int quotesMax = 20; ///< Limits recursion in nested quotes: "$("$("…
 
     std::string_view m_script;
     std::size_t m_at = 0;
@@ -177,7 +178,8 @@ private:
     std::vector<Token> m_tokens;
     Token m_word;
     bool m_isInWord = false;
-    bool m_isTargetNext = false; ///< the next word is a file that something is written to or read from
+    bool m_isTargetNext = false; ///< True if the next word is the target of a redirection and must be dropped.
+    /// Delimiters of the here-documents that start on the next line.
     std::vector<std::string> m_hereEnds;
     mutable int m_quoteDepth = 0;
 };

@@ -1,6 +1,6 @@
 #pragma once
 
-// The words and operators of a shell's script, as they are written.
+// Splits a shell script into unexpanded words and operators.
 
 #include <string>
 #include <string_view>
@@ -9,17 +9,18 @@
 namespace halab::deploy::shell {
 
 struct Token {
-    enum class Kind { Word, Operator }; ///< ";" also for the end of a line; "&&" "||" "|" "&" ";;" "(" ")"
+    /// The operators are ";" (also used for a newline), "&&", "||", "|", "&", ";;", "(" and ")".
+    enum class Kind { Word, Operator };
 
     Kind kind = Kind::Word;
-    std::string text; ///< of a word: with its quotes and expansions, without line continuations
+    std::string text; ///< A word retains its quotes and expansions, but not line continuations.
     int line = 0, column = 0;
 
     bool is(std::string_view op) const { return kind == Kind::Operator && text == op; }
     bool isWord(std::string_view word) const { return kind == Kind::Word && text == word; }
 };
 
-/// Comments, redirections and here-documents are left out.
+/// Tokenizes `script`, omitting comments, redirections and here-documents.
 std::vector<Token> readTokens(std::string_view script);
 
 } // namespace halab::deploy::shell

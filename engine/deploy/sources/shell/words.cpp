@@ -11,14 +11,16 @@ namespace halab::deploy::shell {
 
 namespace {
 
-constexpr std::size_t wordsMax = 1000; ///< that one may become
-constexpr int defaultsMax = 20; ///< ${A:-${B:-…}}
+constexpr std::size_t wordsMax = 1000; ///< Maximum number of words that one word may expand to.
+constexpr int defaultsMax = 20; ///< Maximum depth of nested expansions: ${A:-${B:-…}}.
 
+/// Prefixes a relative `folder` with workingDirectoryMarker.
 std::string hereFolder(const std::string& folder)
 {
     return folder.starts_with('/') ? folder : std::string(here) + (folder.empty() ? "." : folder);
 }
 
+/// Performs substitution, word splitting and quote removal on one shell word.
 class Expander {
 public:
     Expander(const Place& place, const Values& values, int depth)
@@ -53,7 +55,7 @@ private:
         m_isOpen = false;
     }
 
-    /// What a variable brings: without quotes it is split at blanks.
+    /// Appends the result of an expansion, splitting it at whitespace unless it is quoted.
     void addValue(const Text& value, bool isQuoted)
     {
         if (isQuoted || !value.known) {
@@ -113,6 +115,7 @@ private:
         }
     }
 
+    /// Returns the length of the double-quoted string at the start of `text`, including both quotes.
     static std::size_t closingQuote(std::string_view text)
     {
         for (std::size_t i = 1; i < text.size(); ++i) {
@@ -126,7 +129,7 @@ private:
         return text.size();
     }
 
-    /// Behind the bracket that belongs to the first letter.
+    /// Returns the length of the bracketed text at the start of `text`, including both brackets.
     static std::size_t closingBracket(std::string_view text)
     {
         const char close = text.front() == '(' ? ')' : '}';
@@ -140,6 +143,7 @@ private:
         return text.size();
     }
 
+    /// Expands the $-expression at the start of `text` and returns its length.
     std::size_t dollar(std::string_view text, bool isQuoted)
     {
         const char next = text.size() > 1 ? text[1] : '\0';
@@ -214,7 +218,7 @@ private:
         const char what = rest.empty() ? '\0' : rest.front();
         const bool isSet = values && !(countsEmpty && isEmpty);
         if (std::string_view("-=?+").find(what) == std::string_view::npos || name.empty() || m_depth >= defaultsMax)
-            addUnknown(name); // cut, replaced, counted
+            addUnknown(name); // unsupported: substring, replacement or length
         else if (what == '+' ? isSet : !isSet && what != '?')
             addAll(Expander(m_place, m_values, m_depth + 1).expand(rest.substr(1)), isQuoted);
         else if (what != '+')
@@ -231,7 +235,7 @@ private:
         add(value ? std::to_string(*value) : "${" + std::string(text) + "}", value.has_value());
     }
 
-    /// Of a command: the ways in which scripts find their own folder, and numbers in a row.
+    /// Expands a command substitution. Supports `pwd`, the `dirname $0` idioms and `seq`; any other output is unknown.
     void addOutput(std::string_view command, bool isQuoted)
     {
         const auto has = [&](std::string_view part) { return command.find(part) != std::string_view::npos; };
@@ -274,7 +278,7 @@ private:
     bool m_isOpen = false;
 };
 
-/// The first "{1..3}" or "{a,b}" of a word, written out.
+/// Expands the first "{1..3}" or "{a,b}" in `word`.
 std::vector<std::string> withoutBraces(const std::string& word)
 {
     const auto open = word.find('{');

@@ -1,6 +1,7 @@
 #pragma once
 
-// What a shell makes of a word: quotes go, variables come in. What only a run could tell is not `known`.
+// Shell word expansion: quote removal and substitution. Values that only running the script would reveal are marked as
+// unknown.
 
 #include "deploy/place.h"
 
@@ -12,26 +13,27 @@
 
 namespace halab::deploy::shell {
 
-/// Stands before paths that begin in the folder of the user, which has no name of its own: "$PWD/conf".
+/// Stands for the user's working directory, whose absolute path is unknown, in expanded paths such as "$PWD/conf".
 inline constexpr std::string_view here = "//here/";
 
-/// A path of a script as the user's files are named; others stay as they are.
+/// Converts a path that starts with workingDirectoryMarker to an input path. Returns other paths unchanged.
 std::string withoutHere(const std::string& path);
 
-/// Bytes of one word; a longer one is not known. A variable that holds itself twice grows fast.
+/// Longer words become unknown. This stops the exponential growth of a variable that contains itself twice.
 inline constexpr std::size_t textMax = 16 * 1024;
 
+/// The variables, arguments and folders that expansion depends on.
 struct Values {
-    std::map<std::string, std::vector<Text>, std::less<>> variables; ///< several words: an array
-    std::vector<Text> arguments; ///< of a function, "$1" first
-    bool hasArguments = false; ///< the script's own are not known
-    std::string folder, scriptFolder; ///< where it runs, and where it stands, as files are named
+    std::map<std::string, std::vector<Text>, std::less<>> variables; ///< Values by name; an array has several elements.
+    std::vector<Text> arguments; ///< The arguments of the current function, starting with "$1".
+    bool hasArguments = false; ///< False outside functions, because the script's own arguments are unknown.
+    std::string folder, scriptFolder; ///< The working directory and the script's folder, as input paths.
 };
 
-/// A word as it is written may become none, one or several.
+/// Expands one source word into zero or more words.
 std::vector<Text> expandWord(std::string_view word, const Place& place, const Values& values);
 
-/// Splits a text at blanks outside of quotes, and takes the quotes away. No variables.
+/// Splits `text` at unquoted whitespace and removes the quotes. Does not expand variables.
 std::vector<Text> splitWords(const Text& text);
 
 } // namespace halab::deploy::shell

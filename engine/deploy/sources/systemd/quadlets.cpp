@@ -16,7 +16,8 @@ namespace {
 
 constexpr std::string_view suffix = ".container";
 
-/// The folder that is, or becomes, the root of a machine: "m1" for "m1/etc/containers/systemd". Others as they are.
+/// Returns the folder that represents the machine's root: "m1" for "m1/etc/containers/systemd". Returns `folder` itself
+/// if it is not a standard Quadlet path.
 std::string rootOf(const std::string& folder)
 {
     const std::string whole = "/" + folder + "/";
@@ -27,14 +28,14 @@ std::string rootOf(const std::string& folder)
     return folder;
 }
 
-/// "prometheus" for "a/prometheus.container".
+/// Returns the unit name of a file: "prometheus" for "a/prometheus.container".
 std::string unitOf(const std::string& file)
 {
     const auto last = fileNameOf(file);
     return std::string(last.substr(0, last.rfind('.')));
 }
 
-/// %p, %i and the like; what only the machine knows becomes a variable without a value.
+/// Expands systemd specifiers such as %p and %i. Machine-dependent ones become unresolved variables.
 Text withSpecifiers(Text text, const std::string& unit)
 {
     const auto at = std::min(unit.find('@'), unit.size());
@@ -67,7 +68,7 @@ Text withSpecifiers(Text text, const std::string& unit)
     return text;
 }
 
-/// One file with its drop-ins.
+/// The entries of one Quadlet file and its drop-ins.
 class UnitFile {
 public:
     UnitFile(Reading& reading, const std::string& name)
@@ -83,7 +84,7 @@ public:
         }
     }
 
-    /// An empty value takes back what came before it.
+    /// Returns all values of `key`, with specifiers expanded. An empty assignment clears the earlier values.
     std::vector<Text> all(std::string_view section, std::string_view key) const
     {
         std::vector<Text> out;
@@ -110,7 +111,7 @@ public:
         return value.value.empty() ? other : value.value;
     }
 
-    /// Where the section begins to say something.
+    /// Returns the location of the first entry in `section`.
     Place placeOf(std::string_view section) const
     {
         const auto found = std::ranges::find(m_entries, section, &Entry::section);
@@ -129,7 +130,8 @@ private:
     std::vector<Entry> m_entries;
 };
 
-/// Writes the command line that Podman would write, and has it read as any other.
+/// Converts a .container unit to the `podman run` command that Podman would generate, and parses it with
+/// readDockerRun().
 class ContainerReader {
 public:
     ContainerReader(Reading& reading, const std::string& file)
@@ -179,7 +181,8 @@ private:
         m_words.push_back(std::move(value));
     }
 
-    /// What another file makes has the name that it gives, or one of Podman's: "data.volume:/prometheus".
+    /// Replaces a leading reference to another unit ("data.volume:/prometheus") with the name that the unit sets in
+    /// `key`, or with Podman's default name.
     Text named(Text written, std::string_view kind, std::string_view key) const
     {
         const auto end = std::min(written.value.find(':'), written.value.size());
@@ -221,7 +224,7 @@ private:
     std::vector<Text> m_words;
 };
 
-/// What a container mounts from its machine may be among the user's files.
+/// Rewrites the sources of bind mounts to input paths if the input contains them under `root`.
 void findMounts(const Reading& reading, const std::string& root, std::vector<Volume>& volumes)
 {
     for (Volume& volume : volumes) {
@@ -233,7 +236,7 @@ void findMounts(const Reading& reading, const std::string& root, std::vector<Vol
     }
 }
 
-/// A template whose instances are there starts nothing by itself.
+/// Returns true if `file` is a template unit whose instances are in the input. The template itself then starts nothing.
 bool hasInstances(const Reading& reading, const std::string& file)
 {
     if (!file.ends_with("@.container"))
@@ -244,7 +247,8 @@ bool hasInstances(const Reading& reading, const std::string& file)
     });
 }
 
-/// Folders of which two hold a file of one name are two machines; others only sort the files of one.
+/// Returns true if two files have the same name. Their folders then represent separate machines; otherwise folders only
+/// organize the files of one.
 bool areMachines(const std::vector<std::string>& files)
 {
     std::set<std::string_view> names;

@@ -1,6 +1,6 @@
 #pragma once
 
-// What Podman makes units of systemd from: .container files, and the networks, volumes and pods that they name.
+// Reads Podman Quadlet files: .container units and the networks, volumes and pods that they refer to.
 
 #include "deploy/sources/docker_run.h"
 
@@ -10,13 +10,15 @@
 
 namespace halab::deploy::systemd {
 
-/// The containers of one machine.
+/// The Quadlet containers and networks of one machine.
 struct Quadlets {
     std::string machine;
     std::map<std::string, DockerNetwork> networks;
+    /// The equivalent `podman run` command of each container.
     std::vector<DockerRun> runs;
 };
 
+/// Returns the Quadlet units in the input, grouped by machine.
 std::vector<Quadlets> readQuadlets(Reading& reading);
 
 } // namespace halab::deploy::systemd

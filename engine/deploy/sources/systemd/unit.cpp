@@ -11,7 +11,7 @@ namespace halab::deploy::systemd {
 
 namespace {
 
-/// Reads letter by letter, and remembers where each word begins.
+/// Parses an environment file character by character, recording the location of each word.
 class EnvironmentReader {
 public:
     EnvironmentReader(std::string_view text, const std::string& file)
@@ -90,7 +90,7 @@ private:
             m_value.words.push_back({.value = {}, .place = place});
         m_isInWord = !isBlank;
         if (m_wordQuote != '\0' ? c == m_wordQuote : c == '"' || c == '\'')
-            m_wordQuote = m_wordQuote == '\0' ? c : '\0'; // quotes within the value hold its words together
+            m_wordQuote = m_wordQuote == '\0' ? c : '\0'; // quotes inside the value prevent word splitting
         else if (!isBlank)
             m_value.words.back().value += c;
     }
@@ -102,6 +102,7 @@ private:
     Environment m_out;
     Value m_value;
     bool m_isInWord = false;
+    /// The open quote character inside the value, or 0.
     char m_wordQuote = '\0';
 };
 
@@ -177,7 +178,7 @@ std::vector<Text> readCommand(const Text& command, const Environment& environmen
         else if (!isOne || !isAll)
             out.push_back(withVariables(word.value, word.place, variables));
     }
-    if (!out.empty()) // "-" and the like before the program say how its end is taken
+    if (!out.empty()) // strip ExecStart prefixes such as "-" (ignore failure)
         out.front().value.erase(0, std::min(out.front().value.find_first_not_of("-@:+!"), out.front().value.size()));
     return out;
 }

@@ -1,6 +1,6 @@
 #pragma once
 
-// Units of systemd with their drop-ins, and the files with variables that they name.
+// Parses systemd units, drop-ins and environment files.
 
 #include "deploy/place.h"
 
@@ -11,7 +11,7 @@
 
 namespace halab::deploy::systemd {
 
-/// A variable, and the words that $NAME becomes in a command line.
+/// The value of a variable, and the words that $NAME expands to in a command line.
 struct Value {
     Text text;
     std::vector<Text> words;
@@ -19,10 +19,10 @@ struct Value {
 
 using Environment = std::map<std::string, Value, std::less<>>;
 
-/// NAME="value" with quotes, comments and lines that end in a backslash, as EnvironmentFile= takes them.
+/// Parses an EnvironmentFile=: NAME="value" lines with quotes, comments and backslash continuations.
 Environment readEnvironment(std::string_view text, const std::string& file);
 
-/// KEY=VALUE of a unit's file, below the last [Section].
+/// A KEY=VALUE line of a unit file, with the [Section] that it is in.
 struct Entry {
     std::string section, key;
     Text value;
@@ -30,17 +30,18 @@ struct Entry {
 
 std::vector<Entry> readEntries(std::string_view text, const std::string& file);
 
+/// The settings of a service unit that determine its command line.
 struct Unit {
-    Text command; ///< ExecStart; empty = in a file that is not here
-    std::vector<Text> environment; ///< "NAME=value"
+    Text command; ///< The ExecStart= value; empty if no available file sets it.
+    std::vector<Text> environment; ///< The Environment= values, such as "NAME=value".
     std::vector<Text> environmentFiles;
 };
 
-/// Reads a unit or a drop-in over what is there: an empty value takes back what came before it.
+/// Merges a unit file or drop-in into `unit`. An empty assignment clears the earlier values.
 void readUnit(std::string_view text, const std::string& file, Unit& unit);
 
-/// The words of a command line: $NAME becomes several, ${NAME} stays in its word. `isAll`: there are no other
-/// variables.
+/// Splits a command line into words and expands variables: $NAME may become several words, while ${NAME} stays within
+/// its word. If `isEnvironmentComplete`, an unset $NAME is dropped instead of becoming unknown.
 std::vector<Text> readCommand(const Text& command, const Environment& environment, bool isAll);
 
 } // namespace halab::deploy::systemd

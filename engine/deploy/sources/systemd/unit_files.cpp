@@ -15,7 +15,8 @@ constexpr std::array packages{
     Package{"prometheus-alertmanager", "/usr/bin/prometheus-alertmanager", "storage.path",
         "/var/lib/prometheus/alertmanager/"}};
 
-/// "machine-1/etc" for "machine-1/etc/default/prometheus" and the part "default/"; nothing if it has none.
+/// Returns the path before `part` ("machine-1/etc" for "machine-1/etc/default/prometheus" and "default/"), or
+/// std::nullopt if `part` does not occur.
 std::optional<std::string> before(const std::string& name, std::string_view part)
 {
     const auto at = name.rfind(part);
@@ -24,7 +25,8 @@ std::optional<std::string> before(const std::string& name, std::string_view part
     return at == 0 ? "" : at == 1 ? "/" : name.substr(0, at - 1);
 }
 
-/// The folder that is, or becomes, /etc of the machine that a unit is for: units stand below it, or below its lib.
+/// Returns the folder that represents /etc on the unit's machine, also for units under lib or run. Returns std::nullopt
+/// if the unit is not under systemd/system.
 std::optional<std::string> etcOf(const std::string& unit)
 {
     auto above = before(unit, "systemd/system/");
@@ -54,7 +56,7 @@ std::map<UnitKey, UnitFiles> findUnits(const Reading& reading)
         const auto folder = folderOf(name);
         if (last.ends_with(".service") && text.find("ExecStart") != std::string::npos) {
             auto& unit = out[keyOf(name, last.substr(0, last.size() - 8))].unit;
-            unit = unit.empty() ? name : unit; // that of /etc, which comes first, counts more than that of /usr/lib
+            unit = unit.empty() ? name : unit; // /etc sorts first and overrides /usr/lib
         } else if (last.ends_with(".conf") && folder.ends_with(".service.d")) {
             const auto unit = fileNameOf(folder);
             auto key = keyOf(name, unit.substr(0, unit.size() - 10));

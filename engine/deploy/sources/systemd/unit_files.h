@@ -1,7 +1,7 @@
 #pragma once
 
-// Which files belong to a unit of systemd, and to which machine: a folder may hold several, each with what will be
-// copied onto its /etc.
+// Groups input files by systemd unit and machine. The input may hold several machines, each as a folder with the
+// content of its /etc.
 
 #include "deploy/sources/source.h"
 
@@ -12,24 +12,25 @@
 
 namespace halab::deploy::systemd {
 
-/// What Debian's packages do without being told.
+/// The defaults of a Debian package: unit name, executable, the flag that sets the data directory, and its default
+/// value.
 struct Package {
     std::string_view unit, program, dataFlag, data;
 };
 
-/// By the name of the unit; null if it is none of Debian's.
+/// Returns the Debian package that provides `unit`, or nullptr.
 const Package* packageOf(std::string_view unit);
 
 /// The files of one unit on one machine.
 struct UnitFiles {
-    std::string unit; ///< its file, if it is here
+    std::string unit; ///< Path of the .service file; empty if it is not in the input.
     std::vector<std::string> dropIns;
-    std::string variables; ///< default/NAME
+    std::string variables; ///< Path of the /etc/default/NAME file; empty if it is not in the input.
 };
 
-/// One unit of one machine.
+/// Identifies one unit on one machine.
 struct UnitKey {
-    std::string etc; ///< the folder that is, or becomes, /etc; "-" = the unit stands by itself, in `folder`
+    std::string etc; ///< The input folder that represents /etc, or "-" for a standalone unit, which is in `folder`.
     std::string folder, name;
 
     auto operator<=>(const UnitKey&) const = default;
