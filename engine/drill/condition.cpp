@@ -12,7 +12,7 @@ namespace halab::lab::drill {
 
 namespace condition_detail {
 
-/// The expressions from the top down to the first selector; empty where there is none.
+/// Returns the expressions from `root` down to the first vector selector, or an empty vector if there is none.
 std::vector<const promql::Expr*> pathToSelector(const promql::Expr& top)
 {
     std::vector<const promql::Expr*> path;
@@ -31,6 +31,7 @@ std::vector<const promql::Expr*> pathToSelector(const promql::Expr& top)
     return {};
 }
 
+/// Returns true for aggregations that select series and leave their labels unchanged.
 bool picksSeries(promql::Token op)
 {
     using promql::Token;

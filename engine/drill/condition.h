@@ -1,6 +1,6 @@
 #pragma once
 
-// What a rule's expression says of its alerts, without any series: whom they are about, and which labels they keep.
+// Static analysis of an alert rule's expression, without any series data.
 
 #include "model/labels.h"
 #include "model/matcher.h"
@@ -10,23 +10,29 @@
 
 namespace halab::lab::drill {
 
+/// Predicts which targets an alert expression is about and which labels its alerts have, from its first vector selector
+/// and the aggregations around it.
 class Condition {
 public:
     explicit Condition(const std::string& expression);
 
+    /// Returns true if the expression is valid and contains a vector selector.
     bool selectsSeries() const { return m_selects; }
-    /// Of its first selector, from which its alerts have their labels.
+    /// Returns the metric name of the first selector, which gives the alerts their labels.
     const std::string& metric() const { return m_metric; }
-    /// Whether the selector asks for a job or an instance.
+    /// Returns true if the selector is for `up`, or has a `job` or `instance` matcher.
     bool namesTargets() const;
+    /// Returns true if the selector may match a series of a target with these labels.
     bool mayMean(const model::Labels& target) const;
 
-    /// A series of this target that the selector takes, with `more` labels.
+    /// Returns the labels of a sample series: those of `target`, completed by the selector's equality matchers and
+    /// `extraLabels`.
     model::Labels seriesOf(const model::Labels& target, const model::Labels& more) const;
-    /// What its aggregations leave of them.
+    /// Returns the labels of `series` that survive the expression's aggregations.
     model::Labels kept(const model::Labels& series) const;
 
 private:
+    /// The `by` or `without` clause of an aggregation around the selector.
     struct Grouping {
         std::vector<std::string> labels;
         bool without = false;
@@ -34,6 +40,7 @@ private:
 
     bool m_selects = false;
     std::string m_metric;
+    /// The matchers of the first selector, except for the metric name.
     std::vector<model::Matcher> m_matchers;
     std::vector<Grouping> m_groupings;
 };

@@ -13,7 +13,7 @@ namespace halab::lab::drill {
 namespace cues_detail {
 
 constexpr Duration firstSilence = std::chrono::seconds{20};
-constexpr Duration laterSilence = std::chrono::minutes{1}; ///< after the failures begin
+constexpr Duration laterSilence = std::chrono::minutes{1}; ///< Counted from the start of the failures.
 constexpr int refusal = 503;
 
 std::string silenceOf(std::size_t alert)
@@ -29,6 +29,7 @@ std::string silenceOf(std::size_t alert)
     return out.take();
 }
 
+/// Returns the lab commands that inject `failure`.
 std::vector<LabCommand> commandsOf(const Cluster& cluster, const Failure& failure)
 {
     using Kind = Failure::Kind;
@@ -71,7 +72,7 @@ std::vector<LabCommand> commandsOf(const Cluster& cluster, const Failure& failur
     return out;
 }
 
-/// Each goes to one Alertmanager, as a person's does.
+/// Schedules the silences of the test alerts. Each is posted to a single Alertmanager, as a user would do.
 void addSilences(const Scenario& scenario, const Run& run, std::vector<Cue>& out)
 {
     for (std::size_t i = 0; i < scenario.alerts.size(); ++i) {

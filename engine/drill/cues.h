@@ -1,6 +1,6 @@
 #pragma once
 
-// All that is done to the cluster in one run of a drill, with its times.
+// The timed actions that are applied to the cluster during one drill run.
 
 #include "drill/scenario.h"
 
@@ -10,16 +10,18 @@
 namespace halab::lab::drill {
 
 inline constexpr char silencesPath[] = "/api/v2/silences";
+/// How long a restarting node is down.
 inline constexpr Duration restartTakes = std::chrono::seconds{10};
 
-/// A fault, or a silence that is posted to `command.node`. The comment of a silence is the number of its test alert.
+/// A fault to inject, or a silence to post to `command.node`. The comment of a silence is the index of its test alert.
 struct Cue {
+    /// Time since the cluster started.
     Duration at{};
     LabCommand command;
-    std::string silence = {}; ///< as JSON; empty for a fault
+    std::string silence = {}; ///< The silence as JSON; empty for a fault.
 };
 
-/// In the order of time. Before Run::at they are the same for all runs.
+/// Returns the actions of `run` in chronological order. Those before the failures begin are the same for all runs.
 std::vector<Cue> cuesOf(const Scenario& scenario, const Run& run);
 
 } // namespace halab::lab::drill

@@ -63,7 +63,7 @@ Damage::Damage(const Cluster& cluster, const std::vector<Failure>& failures)
         case Kind::FailingReceiver:
             refusing.insert(names.front());
             break;
-        case Kind::RestartInTurn: // one is always there
+        case Kind::RestartInTurn: // one server is always up
         case Kind::BlockUdp:
         case Kind::SlowReceiver:
             break;

@@ -1,6 +1,6 @@
 #pragma once
 
-// What failures do to a cluster: which nodes are away, and which links are cut.
+// Computes the effects of failures on a cluster: which nodes are down and which links are cut.
 
 #include "drill/failure.h"
 
@@ -13,23 +13,25 @@ namespace halab::lab::drill {
 
 using Names = std::vector<std::string>;
 
-/// Of those that run, in the order of the cluster.
+/// Returns the names of the started nodes of this kind, in cluster order.
 Names nodesOf(const Cluster& cluster, NodeKind kind);
+/// Returns the names of the started nodes on a machine or, if `isZone`, in a zone.
 Names nodesAt(const Cluster& cluster, bool isZone, const std::string& place);
-/// Null where the cluster has none of that name.
+/// Returns the node with this name, or nullptr.
 const NodeSpec* nodeNamed(const Cluster& cluster, const std::string& name);
 
+/// The nodes and links that a set of simultaneous failures affects.
 struct Damage {
     Damage(const Cluster& cluster, const std::vector<Failure>& failures);
 
-    std::set<std::string> away; ///< for some time, or until the end
-    std::set<std::string> gone; ///< of these: until the end
-    std::set<std::string> killed; ///< of these: without saving
-    std::set<std::string> refusing; ///< receivers
-    std::set<std::pair<std::string, std::string>> cut; ///< the lesser name first
+    std::set<std::string> away; ///< Nodes that are down at any time, including those that only restart.
+    std::set<std::string> gone; ///< The subset of `interrupted` that stays down until the failures end.
+    std::set<std::string> killed; ///< The subset of `down` that had no chance to save its state.
+    std::set<std::string> refusing; ///< Receivers that respond with an error.
+    std::set<std::pair<std::string, std::string>> cut; ///< Pairs of node names, the smaller name first.
 
     bool isCut(const std::string& one, const std::string& other) const { return cut.contains(std::minmax(one, other)); }
-    /// Both are there all the time, and so is their link.
+    /// Returns true if both nodes and the link between them stay up throughout.
     bool joins(const std::string& one, const std::string& other) const
     {
         return !away.contains(one) && !away.contains(other) && !isCut(one, other);

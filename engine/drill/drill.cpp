@@ -18,18 +18,20 @@ namespace halab::lab::drill {
 
 namespace drill_detail {
 
-constexpr std::size_t pairsMax = 20'000; ///< of one shard
+constexpr std::size_t pairsMax = 20'000; ///< Maximum number of failure pairs that one shard tries.
 
 using Asked = std::bitset<promises.size()>;
 
+/// One row of the report: a combination of failures and the promises to evaluate for it.
 struct PlannedRow {
     std::vector<Failure> failures;
     Asked asked;
 };
 
-/// Plays the undisturbed cluster, from which the runs with failures leave.
+/// Plays the failure-free run, from which the runs with failures branch off.
 class DrillTrunk final : public Trunk {
 public:
+    // Plays a branch to its end and returns its serialized result.
     using Finish = std::function<std::string(Player& player, std::size_t branch)>;
 
     DrillTrunk(const Scenario& scenario, std::vector<Duration> moments, Finish finish)
@@ -48,11 +50,12 @@ public:
 
 private:
     Player m_player;
+    /// The time at which each branch leaves the trunk.
     std::vector<Duration> m_moments;
     Finish m_finish;
 };
 
-/// Whether the cluster has all that it names.
+/// Returns true if all nodes, machines and zones that `failure` names exist in the cluster.
 bool fits(const Cluster& cluster, const Failure& failure)
 {
     return !failure.names.empty() && std::ranges::all_of(failure.names, [&](const std::string& name) {
@@ -70,36 +73,47 @@ struct Drill::State {
     Options options;
     Phase phase = Phase::Prepare;
     bool isCalledOff = false;
-    Duration begun{}; ///< by the machine's clock
-    std::string error = {}; ///< why nothing can be judged
+    Duration begun{}; ///< Steady-clock time, not simulated time.
+    std::string error = {}; ///< Why the cluster cannot be drilled; empty if it can.
     std::shared_ptr<const Scenario> scenario = {};
+    /// Created from the result of the baseline run.
     std::optional<Judges> judges = {};
     std::vector<drill_detail::PlannedRow> rows = {};
     std::vector<Trial> trials = {};
-    std::size_t next = 0; ///< trials before it are over
+    std::size_t next = 0; ///< Index into `trials`; all earlier ones have finished.
     std::size_t done = 0;
-    std::size_t pairsToCome = 0; ///< at most, until they are planned
+    std::size_t pairsToCome = 0; ///< Upper estimate of the number of failure pairs; 0 once they are planned.
+    /// Failure pairs skipped because of pairsMax.
     std::size_t pairsLeftOut = 0;
-    std::vector<std::string> mishaps = {}; ///< runs that ended without a result
-    std::unique_ptr<Player> player = {}; ///< of the next trial
+    std::vector<std::string> mishaps = {}; ///< Descriptions of failures that could not be run or gave no result.
+    std::unique_ptr<Player> player = {}; ///< Plays the trial at `nextTrial`; nullptr between trials.
 
     Asked asked() const;
+    /// Returns true if the drill is done or cancelled. Cancels it if the time budget is used up.
     bool isOver();
     bool isInShard(std::size_t number) const
     {
         return options.shards < 2 || number % options.shards + 1 == options.shard;
     }
     bool wantsPairs() const { return options.failures > 1 && options.only.empty(); }
+    /// Builds the scenario and plans the baseline run.
     void prepare();
+    /// Plans a report row and its trials.
     void addRow(const std::vector<Failure>& failures, Asked its);
     void planSingles();
     std::vector<drill_detail::PlannedRow> pairs() const;
     void planPairs();
     void goOn();
+    /// Returns the callback that decides whether the trial's failures must last longer because a promise is still
+    /// undecided.
     Player::IsOpen isOpen(const Trial& trial) const;
+    /// Evaluates the promises for a finished trial and stores the result in it.
     void take(Trial& trial, const Seen& seen);
+    /// Does one short step of work on the calling thread.
     void playSome();
+    /// Plays all remaining trials of the current phase in parallel.
     void playAll(const std::function<void()>& progress, const std::function<bool()>& isEnded);
+    /// Lists in `report` what was not tried because of options, limits, errors or cancellation.
     void tellOfOptions(Report& report) const;
 };
 
@@ -162,7 +176,7 @@ void Drill::State::planSingles()
     pairsToCome = wantsPairs() ? std::min(pairs().size(), drill_detail::pairsMax) : 0;
 }
 
-/// A pair is not asked for a promise that fewer failures break already.
+/// Returns the failure pairs of this shard. A pair is not checked for promises that fewer failures already break.
 std::vector<drill_detail::PlannedRow> Drill::State::pairs() const
 {
     std::vector<Asked> open(rows.size(), asked());
@@ -180,7 +194,7 @@ std::vector<drill_detail::PlannedRow> Drill::State::pairs() const
                 isInShard(number++) && its.any())
                 out.push_back({.failures = {one, other}, .asked = its});
         }
-    // Those of servers first: they are the plainest, and a budget may end the drill.
+    // Server failures come first, because they are the simplest and the time budget may end the drill.
     std::ranges::stable_sort(out, {}, [](const auto& row) { return sectionOf({row.failures.back()}); });
     return out;
 }
@@ -195,7 +209,7 @@ void Drill::State::planPairs()
     pairsToCome = 0;
 }
 
-/// To the next phase that has something to do.
+/// Moves on to the next phase that has work, once all planned trials have finished.
 void Drill::State::goOn()
 {
     while (next == trials.size() && phase != Phase::Done) {

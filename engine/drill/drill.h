@@ -1,13 +1,14 @@
 #pragma once
 
-// A drill runs a cluster in the simulated world: once without a failure, then with each failure at each moment that
-// matters. The same cluster and options give the same report, by advance() or finish() and on any number of cores.
+// A drill runs a cluster in the simulated world: once without failures (the baseline), then with each failure at each
+// relevant moment. The same cluster and options give the same report, with advance() or finish() and on any number of
+// cores.
 //
 //     Drill drill(cluster, {});
 //     drill.finish();                        // on all cores; or: while (!drill.advance()) { … }
-//     const Report report = drill.report();
+//     const DrillReport report = drill.report();
 //
-// It belongs to one thread at a time.
+// A Drill must be used by only one thread at a time.
 
 #include "base/result.h"
 #include "drill/report.h"
@@ -23,39 +24,43 @@
 namespace halab::lab::drill {
 
 struct Options {
-    int failures = 1; ///< at once: 1 or 2. With 0 there is only the run without a failure
-    Duration within = std::chrono::seconds{60}; ///< of `in-time`
+    int failures = 1; ///< 1 or 2. With 0, only the baseline runs.
+    /// How much later than in the baseline a notification may arrive under the `in-time` promise.
+    Duration within = std::chrono::seconds{60};
     std::uint64_t seed = 1;
-    std::vector<Promise> promises = {}; ///< to judge; empty = all
-    std::vector<Failure::Kind> kinds = {}; ///< to try; empty = all
-    std::vector<std::string> names = {}; ///< only failures that name one of these; empty = all
-    /// Exactly these rows, in the place of the three above and of `failures`: to try a repair with Run::failures.
+    std::vector<Promise> promises = {}; ///< The promises to evaluate; empty means all.
+    std::vector<Failure::Kind> kinds = {}; ///< The failure kinds to try; empty means all.
+    std::vector<std::string> names = {}; ///< Tries only failures of these nodes, machines or zones; empty means all.
+    /// If not empty, exactly these failure combinations are tried, and `kinds`, `targetNames` and
+    /// `simultaneousFailures` are ignored. Used to verify a repair against the failures of a finding.
     std::vector<std::vector<Failure>> only = {};
-    bool isBrief = false; ///< one moment for each failure, and no look at what follows its end
-    /// This is part `shard` of `shards`, from 1. With pairs, each part tries all single failures.
+    bool isBrief = false; ///< Tries each failure at only one moment, and does not check the recovery from it.
+    /// Runs part `shard` (1-based) of `shards`. When pairs are tried, every shard also runs all single failures.
     std::size_t shard = 1, shards = 1;
-    Duration budget{}; ///< of the machine's time; 0 = none
-    std::size_t cores = 0; ///< of finish(); 0 = all
+    Duration budget{}; ///< Wall-clock limit; zero means unlimited.
+    std::size_t cores = 0; ///< Number of cores that finish() uses; 0 means all.
 };
 
+/// Plans and executes the runs of a drill, and builds its report.
 class Drill {
 public:
-    /// Computes nothing yet. What keeps a cluster from being drilled is told by the report: Outcome::NotJudged.
+    /// Does no work yet. If the cluster cannot be drilled, the report's outcome and headline say so.
     Drill(Cluster cluster, Options options);
     ~Drill();
     Drill(const Drill&) = delete;
     Drill& operator=(const Drill&) = delete;
 
-    /// Computes for some hundredths of a second, on this thread. True at the end.
+    /// Works for a few tens of milliseconds on the calling thread. Returns true when the drill has ended.
     bool advance();
-    /// The rest, on all cores. `progress` is called on this thread when a run is done, and may ask for report().
-    /// `isCalledOff` is asked often, on this thread; true ends the drill with what is known.
+    /// Executes the remaining runs in parallel. `progress` is called after each run and may call report().
+    /// `isCancelled` is polled often; true ends the drill with the results so far. Both are called on the calling
+    /// thread.
     void finish(const std::function<void()>& progress = {}, const std::function<bool()>& isCalledOff = {});
 
-    std::size_t runs() const; ///< as in the report, but cheap
+    std::size_t runs() const; ///< Returns the number of planned runs, without the cost of report().
     std::size_t runsDone() const;
     Report report() const;
-    /// Null until the first step is done, and where the cluster cannot be drilled.
+    /// Returns the scenario, or nullptr before the first step or if the cluster cannot be drilled.
     std::shared_ptr<const Scenario> scenario() const;
 
 private:
@@ -63,8 +68,8 @@ private:
     std::unique_ptr<State> m_state;
 };
 
-/// The run of a finding once more, exactly as it went. `listener` hears the whole trace, whose clock begins at
-/// SimulatedOptions::start. Without its failures, it is the run to compare with.
+/// Replays the run of a finding exactly. `listener` receives the entire trace, whose clock begins at
+/// SimulatedOptions::start. Replay it without its failures to get a baseline for comparison.
 Status repeat(const Scenario& scenario, const Run& run, const Trace::Subscriber& listener);
 
 } // namespace halab::lab::drill

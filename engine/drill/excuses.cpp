@@ -10,8 +10,9 @@ namespace halab::lab::drill {
 
 namespace excuses_detail {
 
-constexpr Duration gossipTakes = std::chrono::seconds{1}; ///< five of the usual rounds
-/// A link that is first used later may fail too late for a rule to tell within the judges' patience.
+constexpr Duration gossipTakes = std::chrono::seconds{1}; ///< Five default gossip intervals.
+/// A cut link counts as unused if nothing is sent over it within this time. A later send may fail too late for a rule
+/// to report it within deliveryDeadline.
 constexpr Duration firstUseMax = std::chrono::minutes{5};
 
 } // namespace excuses_detail
@@ -32,7 +33,7 @@ bool Excuses::has(Failure::Kind kind) const
     return std::ranges::find(m_run.failures, kind, &Failure::kind) != m_run.failures.end();
 }
 
-/// Not where a scheduler may have put them there: a rule for it keeps them apart.
+/// Ignores servers that a scheduler may have placed on one machine, because an anti-affinity rule would separate them.
 bool Excuses::isOnlyMachine() const
 {
     return std::ranges::any_of(m_run.failures, [&](const Failure& failure) {
@@ -51,7 +52,7 @@ bool Excuses::isFed(const std::string& alertmanager) const
         [&](const std::string& node) { return !m_damage.away.contains(node) && !m_damage.isCut(node, alertmanager); });
 }
 
-/// After one failure, a second Prometheus would have fed it.
+/// Applies only to pairs of failures: after a single failure, a second Prometheus would still deliver the alerts.
 bool Excuses::isOneStarved() const
 {
     return m_run.failures.size() > 1 &&
@@ -93,7 +94,8 @@ bool Excuses::isSenderLost(const Notification& first) const
     return (m_damage.away.contains(first.sender) || m_damage.isCut(first.sender, first.node)) && isClose(m_run.at);
 }
 
-/// One of the senders has its alerts later than usual: it has restarted, or misses a Prometheus.
+/// The peer waits of two senders can end together if one of them receives its alerts late, because it has restarted or
+/// is cut off from a Prometheus.
 bool Excuses::doTurnsMeet(const Harm& harm) const
 {
     const auto isFedLate = [&](const std::string& sender) {
@@ -112,7 +114,7 @@ Excuse Excuses::ofLoss(const Harm& harm) const
     return m_run.failures.size() > 1 && !hasWayTo(harm.wrong.node) ? Excuse::NoWayLeft : Excuse::None;
 }
 
-/// Each Alertmanager may send once. More copies come from retries, which settings cause.
+/// One copy per Alertmanager can be unavoidable. Further copies come from retries, which depend on the configuration.
 Excuse Excuses::ofCopies(const Harm& harm) const
 {
     const bool isFew = harm.copies <= std::max<std::ptrdiff_t>(std::ssize(m_alertmanagers), 2);
@@ -130,7 +132,8 @@ Excuse Excuses::ofCopies(const Harm& harm) const
     return isSlow && harm.wrong.sender != harm.earlier.sender ? Excuse::SlowReceiver : Excuse::None;
 }
 
-/// A server that starts again has to fit in. One that never stopped cannot know what it has missed.
+/// A restarted server is expected to rejoin cleanly. A server that never stopped cannot know what it has missed, so it
+/// is exempt.
 Excuse Excuses::ofEnd(Promise promise) const
 {
     const auto isKilled = [&](const std::string& node) { return m_damage.killed.contains(node); };
@@ -145,7 +148,7 @@ Excuse Excuses::ofSilence() const
 {
     const bool isWorking = std::ranges::any_of(
         m_alertmanagers, [&](const std::string& node) { return isFed(node) && !m_damage.gone.contains(node); });
-    if (!isWorking) // a heartbeat would stop
+    if (!isWorking) // a missing heartbeat would reveal the failure
         return Excuse::None;
     const auto canBeTold = [&](const std::string& node) { return !m_damage.refusing.contains(node) && hasWayTo(node); };
     if (std::ranges::none_of(m_listeners, canBeTold) && (m_run.failures.size() > 1 || !m_damage.refusing.empty()))

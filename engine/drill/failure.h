@@ -1,6 +1,6 @@
 #pragma once
 
-// One thing that goes wrong in a drill, as faults of cluster/nodes/faults.h.
+// The inputs of a drill run: the cluster and the failures to inject, which map to the faults in cluster/nodes/faults.h.
 
 #include "base/time.h"
 #include "exercise/exercise.h"
@@ -13,52 +13,54 @@
 
 namespace halab::lab::drill {
 
-/// What is drilled. Nodes that do not `start` take no part.
+/// The cluster under test. Nodes whose `start` is false are ignored.
 struct Cluster {
     std::vector<NodeSpec> nodes;
     Site site = {};
-    std::vector<std::string> notes = {}; ///< how it differs from what it stands for; they go into Report::assumed
+    std::vector<std::string> notes = {}; ///< Differences from the real deployment. Copied to DrillReport::assumptions.
 };
 
+/// A failure that a drill injects into the cluster.
 struct Failure {
     enum class Kind {
         Kill,
         Stop,
         Pause,
         Restart,
-        RestartInTurn, ///< all Prometheus servers, or all Alertmanagers
+        RestartInTurn, ///< Restarts all Prometheus servers, or all Alertmanagers, one after another.
         MachineOff,
         ZoneOff,
-        MachinesApart, ///< two lose contact, and both still reach everybody else
+        MachinesApart, ///< Two machines lose contact with each other, but still reach all others.
         ZonesApart,
-        Cut, ///< the link between two nodes
-        BlockUdp, ///< between all Alertmanagers
+        Cut, ///< Cuts the link between two nodes.
+        BlockUdp, ///< Blocks UDP between all Alertmanagers.
         SlowReceiver,
-        FailingReceiver, ///< it answers 503
+        FailingReceiver, ///< The receiver responds with HTTP 503.
     };
 
     Kind kind = Kind::Kill;
-    std::vector<std::string> names; ///< the node, machine or zone; both ends of a link; all nodes that it is done to
-    Duration span{}; ///< until a slow receiver answers; between two restarts in turn
-    std::string receivers = {}; ///< what alertmanager.yml calls the last node, where that is another name
+    std::vector<std::string> names; ///< The affected nodes, machines or zones. For a link, its two ends.
+    Duration span{}; ///< Response time for SlowReceiver, or time between restarts for RollingRestart.
+    /// Receiver names in alertmanager.yml for the last node in `names`, if they differ from the node name. For display.
+    std::string receivers = {};
 
     bool operator==(const Failure&) const = default;
 };
 
-std::string_view wordOf(Failure::Kind kind); ///< "kill", "machine-off"
+std::string_view wordOf(Failure::Kind kind); ///< Returns e.g. "kill" or "machine-off".
 std::optional<Failure::Kind> failureKindNamed(std::string_view word);
-std::string whatOf(const Failure& failure); ///< its names: "prometheus-1, alertmanager-2"
-/// In the reader's language: "prometheus-1 is killed".
+std::string whatOf(const Failure& failure); ///< Returns e.g. "prometheus-1, alertmanager-2".
+/// Returns a translated description, such as "prometheus-1 is killed".
 std::string textOf(const Failure& failure);
-/// "… and …"; "nothing" for none.
+/// Returns a translated description of up to two failures, or "nothing" if the list is empty.
 std::string textOf(const std::vector<Failure>& failures);
 
-/// One run of a drill. Times count from the start of the cluster.
+/// The failures and schedule of one simulation run. Times are relative to the start of the cluster.
 struct Run {
-    std::vector<Failure> failures; ///< none, one or two
-    Duration at{}; ///< when they begin
-    Duration until{}; ///< when they are taken back, or the run ends
-    Duration end{}; ///< later than `until` where they are taken back
+    std::vector<Failure> failures; ///< At most two. Empty for the baseline run.
+    Duration at{};
+    Duration until{}; ///< When the failures are reverted. Equals `end` if they never are.
+    Duration end{}; ///< When the run ends.
 
     bool operator==(const Run&) const = default;
 };

@@ -12,13 +12,13 @@ namespace halab::lab::drill {
 namespace findings_detail {
 
 using Verdict = Cell::Verdict;
-using Victims = std::set<std::pair<std::string, std::string>>; ///< alerts, and their receivers
+using Victims = std::set<std::pair<std::string, std::string>>; ///< Pairs of alert name and receiver.
 
-/// What tells one cause from another.
+/// The properties that decide whether two violations have the same cause.
 struct Marks {
     Victims victims;
-    std::set<std::pair<std::size_t, std::string>> tests; ///< the same, by the numbers of test alerts
-    std::set<NodeKind> kinds; ///< of the nodes that fail
+    std::set<std::pair<std::size_t, std::string>> tests; ///< Pairs of test alert index and receiver.
+    std::set<NodeKind> kinds;
 };
 
 Marks marksOf(const Scenario& scenario, const Run& run, const Judgement& judgement, Excuse excuse)
@@ -48,6 +48,7 @@ template <class Set> bool overlap(const Set& one, const Set& other)
     return std::ranges::any_of(one, [&](const auto& member) { return other.contains(member); });
 }
 
+/// Returns true if the violations in `run` belong to the existing finding `known`.
 bool explains(const Finding& known, const Marks& its, const Run& run, const Marks& marks, Excuse excuse)
 {
     if (known.run.failures.empty())
@@ -65,7 +66,8 @@ bool explains(const Finding& known, const Marks& its, const Run& run, const Mark
                                             : overlap(its.victims, marks.victims));
 }
 
-/// The avoidable before the unavoidable, then the large, then the one with the shortest story.
+/// Returns a sort key for choosing the violation to report; the greatest wins. Prefers avoidable violations, then
+/// severe ones, then the one with the shortest story.
 auto weightOf(const Scenario& scenario, Promise promise, const Run& run, const Harm& harm)
 {
     const Duration late = promise == Promise::InTime ? harm.wrong.at - harm.earlier.at : Duration{};
@@ -75,6 +77,7 @@ auto weightOf(const Scenario& scenario, Promise promise, const Run& run, const H
         std::chrono::round<std::chrono::seconds>(late), isPlain, -harm.wrong.at);
 }
 
+/// Fills the cells of a report, merging violations with the same cause into one finding.
 class Collector {
 public:
     Collector(const Scenario& scenario, Report& report)
@@ -86,11 +89,12 @@ public:
     void fill(std::size_t row, Promise promise, const std::vector<const Trial*>& trials);
 
 private:
+    /// Returns the index of the finding with the same cause as `violation`, adding one if necessary.
     std::size_t findingFor(Promise promise, const Trial& trial, const Harm& harm);
 
     const Scenario& m_scenario;
     Report& m_report;
-    std::vector<Marks> m_marks; ///< of each finding
+    std::vector<Marks> m_marks; ///< Parallel to m_report.findings.
 };
 
 std::size_t Collector::findingFor(Promise promise, const Trial& trial, const Harm& harm)
@@ -126,7 +130,8 @@ void Collector::fill(std::size_t row, Promise promise, const std::vector<const T
     cell = {.verdict = all.isJudged ? Verdict::Kept : Verdict::NotJudged,
         .text = cellTextOf(promise, all, worst),
         .span = all.span};
-    if (m_report.rows[row].failures.empty() && cell.text.starts_with('+')) // how long it takes, not how much longer
+    // the baseline shows latency, not added delay
+    if (m_report.rows[row].failures.empty() && cell.text.starts_with('+'))
         cell.text.erase(0, 1);
     if (worst == nullptr)
         return;

@@ -1,9 +1,9 @@
 #pragma once
 
-// From the judgements of runs to the cells of the table, and to one finding for each cause.
+// Aggregates the results of drill runs into the cells of the report table and one finding per cause.
 //
-// Breaches have one cause where the same excuse holds for them, where the run without a failure shows them, too, or
-// where failures that touch the same kind of server harm the same alerts at the same receivers.
+// Violations share a cause if the same exemption applies to them, if the baseline run shows them too, or if failures of
+// the same kind of server affect the same alerts at the same receivers.
 
 #include "drill/judges.h"
 #include "drill/report.h"
@@ -13,17 +13,19 @@
 
 namespace halab::lab::drill {
 
+/// A planned run and, once it has finished, its evaluation.
 struct Trial {
+    /// Index into DrillReport::rows.
     std::size_t row = 0;
     Run run;
-    std::optional<Judgements> judgements = {}; ///< none until it is done
+    std::optional<Judgements> judgements = {}; ///< std::nullopt until the run has finished.
 };
 
-/// The report has its rows, without cells. Trials are in the order of their rows, so that the plainest failure tells
-/// of a cause.
+/// Fills in the cells and findings of `report`, whose rows must already exist. `plannedRuns` must be sorted by row, so
+/// that the simplest failure illustrates each cause.
 void addFindings(const Scenario& scenario, const std::vector<Trial>& trials, Report& report);
 
-/// Whether a configuration could have prevented one of its harms.
+/// Returns true if a better configuration could have prevented at least one of the violations.
 bool isBroken(const Judgement& judgement);
 
 } // namespace halab::lab::drill

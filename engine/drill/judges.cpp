@@ -16,11 +16,11 @@ using Part = TestAlert::Part;
 
 bool isSilenced(const TestAlert& alert) { return alert.part == Part::Silenced || alert.part == Part::SilencedLater; }
 
-/// It is over before any rule could tell, or does no harm that a metric shows.
+/// Returns true if the failure ends before any rule could detect it, or has no effect that a metric shows.
 bool isPassing(const Cluster& cluster, const Failure& failure)
 {
     using Kind = Failure::Kind;
-    if (failure.kind == Kind::Cut) { // a third Alertmanager passes on the gossip of two
+    if (failure.kind == Kind::Cut) { // a third Alertmanager relays gossip between the two
         const Names members = nodesOf(cluster, NodeKind::Alertmanager);
         return members.size() > 2 && containsValue(members, failure.names.front()) &&
             containsValue(members, failure.names.back());
@@ -28,8 +28,9 @@ bool isPassing(const Cluster& cluster, const Failure& failure)
     return failure.kind == Kind::Restart || failure.kind == Kind::RestartInTurn || failure.kind == Kind::SlowReceiver;
 }
 
-/// The most copies that come closer together than reminders do, while the failures last or afterwards. A group of a
-/// test alert has more than one alert where replicas give it different labels.
+/// Looks in [from, to) for copies of an alert that arrive too close together to be reminders. Returns a violation with
+/// the highest copy count, or std::nullopt. One notification holds several copies if replicas label the alert
+/// differently.
 std::optional<Harm> repetition(std::vector<Notification> all, Duration repeatInterval, Duration from, Duration to)
 {
     const auto isDuplicate = [&](const Notification& later, const Notification& earlier) {
@@ -85,7 +86,7 @@ Judges::Judges(const Scenario& scenario, Seen usual, Duration within)
             beat->period = std::max(beat->period, one.at - std::exchange(before, one.at));
         }
     }
-    // One that came once, or only with its duplicates, is not missed within a run.
+    // Drop heartbeats that arrived only once, apart from duplicates: a run is too short to miss them.
     std::erase_if(m_beats, [&](const Beat& beat) {
         return std::ranges::none_of(m_usual.notifications,
                    [&](const Notification& one) {
@@ -104,7 +105,8 @@ std::vector<std::string> Judges::usedReceivers() const
     return out;
 }
 
-/// Relays of mail, and bridges on the servers' own machines, pass it on to the same people.
+/// Mail relays, and bridges on the servers' own machines, count as one destination because they forward to the same
+/// people.
 bool Judges::isSamePlace(const Notification& one, const Notification& other) const
 {
     const auto isRelay = [&](const Notification& it) {
@@ -174,7 +176,7 @@ Judgement Judges::once(const Run& run, const Seen& seen) const
     Judgement out{.isJudged = true};
     for (const Notification& due : m_due) {
         const TestAlert& test = m_scenario.alerts[*due.alert];
-        if (test.part == TestAlert::Part::Mixed) // its group is notified again for the others
+        if (test.part == TestAlert::Part::Mixed) // other alerts in its group cause further notifications
             continue;
         const auto all = arrivals(seen, *due.alert, &due);
         const Duration from = run.failures.empty() ? Duration{} : run.at;
@@ -187,7 +189,8 @@ Judgement Judges::once(const Run& run, const Seen& seen) const
     return out;
 }
 
-/// A test alert is true until the end. Where no receiver is told of "resolved", none can be false.
+/// A test alert stays active until the run ends, so every delivered "resolved" is false. The promise holds trivially if
+/// no receiver is sent resolved notifications.
 Judgement Judges::truthful(const Run& run, const Seen& seen) const
 {
     Judgement out{.isJudged = true};
@@ -203,7 +206,8 @@ Judgement Judges::truthful(const Run& run, const Seen& seen) const
 Judgement Judges::silenced(const Run& run, const Seen& seen) const
 {
     Judgement out;
-    // The silenced alerts are copies of the first. If that one notifies nobody, their silence shows nothing.
+    // The silenced alerts are copies of the first test alert. If that one reaches no receiver, their absence proves
+    // nothing.
     const bool isTelling = std::ranges::any_of(m_due, [](const Notification& due) { return due.alert == 0U; });
     for (std::size_t i = 0; i < m_scenario.alerts.size() && isTelling; ++i) {
         if (!judges_detail::isSilenced(m_scenario.alerts[i]) || !containsValue(seen.silences, std::to_string(i)))
@@ -216,7 +220,6 @@ Judgement Judges::silenced(const Run& run, const Seen& seen) const
     return out;
 }
 
-/// One of the user's own alerts that does not arrive without the failure.
 bool Judges::isNews(const Notification& one) const
 {
     const auto isUsualName = [&](const std::string& name) {
@@ -232,7 +235,7 @@ bool Judges::isNews(const Notification& one) const
 
 std::optional<Duration> Judges::missedAt(const Beat& beat, const Run& run, const Seen& seen) const
 {
-    if (Damage(m_scenario.cluster, run.failures).gone.contains(beat.first.node)) // whoever waits for it is gone, too
+    if (Damage(m_scenario.cluster, run.failures).gone.contains(beat.first.node)) // the heartbeat monitor is down too
         return std::nullopt;
     Duration alarm = beat.first.at + beat.period + heartbeatGrace;
     for (const Notification& one : seen.notifications)

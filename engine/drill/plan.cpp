@@ -16,11 +16,13 @@ namespace plan_detail {
 using std::chrono::milliseconds, std::chrono::minutes, std::chrono::seconds;
 using Kind = Failure::Kind;
 
-/// An alert expires within 4 minutes, and its group flushes within the usual 5.
+/// Long enough for an alert to expire (4 minutes) and for its group to flush (5 minutes by default).
 constexpr Duration lasting = minutes{11};
-constexpr Duration afterwards = seconds{150}; ///< all alerts are sent again, and their new groups flush
-constexpr Duration turnDistance = seconds{90}; ///< an Alertmanager has its alerts again by then
-constexpr Duration shortDelay = seconds{5}, longDelay = seconds{20}; ///< below and above the usual peer timeout
+/// How long a run continues after the failures end, so that all alerts are resent and their new groups flush.
+constexpr Duration afterwards = seconds{150};
+/// Long enough for a restarted Alertmanager to receive its alerts again.
+constexpr Duration turnDistance = seconds{90};
+constexpr Duration shortDelay = seconds{5}, longDelay = seconds{20}; ///< Below and above the default peer timeout.
 
 bool isServer(const Cluster& cluster, const std::string& name)
 {
@@ -35,7 +37,7 @@ void addPrograms(const Scenario& scenario, std::vector<Failure>& out)
         for (const std::string& node : nodes)
             for (const Kind what : {Kind::Kill, Kind::Stop, Kind::Pause, Kind::Restart})
                 out.push_back({.kind = what, .names = {node}});
-        // A restart begins `for` anew, so the next one waits until the alerts fire again.
+        // A restart resets the `for` timer, so the next restart waits until the alerts fire again.
         const Duration refiring = std::chrono::ceil<minutes>(scenario.refiring + restartTakes);
         if (nodes.size() > 1)
             out.push_back({.kind = Kind::RestartInTurn,
@@ -44,7 +46,8 @@ void addPrograms(const Scenario& scenario, std::vector<Failure>& out)
     }
 }
 
-/// Machines or zones with servers. A zone with the nodes of one machine is that machine.
+/// Adds outages and partitions of the machines, or zones, that host servers. Skips zone failures that are equivalent to
+/// machine failures.
 void addPlaces(const Cluster& cluster, bool isZone, std::vector<Failure>& offs, std::vector<Failure>& cuts)
 {
     Names places = isZone ? cluster.site.zones : Names();
@@ -89,7 +92,7 @@ void addLinks(const Cluster& cluster, const Names& receivers, std::vector<Failur
     addCuts(alertmanagers, receivers);
 }
 
-/// The first notification of the alert that is due when the failures begin.
+/// Returns when the baseline run first delivers the DueAtFailure test alert. Falls back to Scenario::failuresAt.
 Duration edgeOf(const Scenario& scenario, const Judges& judges)
 {
     for (const Notification& due : judges.due()) {
@@ -100,7 +103,8 @@ Duration edgeOf(const Scenario& scenario, const Judges& judges)
     return scenario.failuresAt;
 }
 
-/// Requests to it hang, so it matters where in its round of sending alerts again a Prometheus is.
+/// Returns true if the failure can make requests from Prometheus hang. Its effect then depends on the phase of the
+/// alert resend cycle.
 bool makesWait(const Cluster& cluster, const Failure& failure)
 {
     const auto is = [&](NodeKind kind) { return containsValue(nodesOf(cluster, kind), failure.names.front()); };
@@ -113,7 +117,7 @@ bool makesWait(const Cluster& cluster, const Failure& failure)
 
 Run usualRun(const Scenario& scenario)
 {
-    // The last test alert begins 3 minutes after the failures, and takes less than they were waited for.
+    // The last test alert starts 3 minutes after the failures, and takes less than `failuresAt` to be delivered.
     const Duration end = scenario.failuresAt + std::max(patience, scenario.failuresAt + std::chrono::minutes{3}) +
         std::chrono::minutes{2};
     return {.failures = {}, .at = scenario.failuresAt, .until = end, .end = end};
@@ -188,7 +192,7 @@ std::vector<Run> runsOf(
     std::vector<Duration> moments{before};
     const auto isKilled = [&](const std::string& node) { return damage.killed.contains(node); };
     if (isThorough && std::ranges::any_of(nodesOf(scenario.cluster, NodeKind::Alertmanager), isKilled))
-        moments.push_back(edge + milliseconds{10}); // before gossip carries the log entry
+        moments.push_back(edge + milliseconds{10}); // before the notification log entry is gossiped
     if (isThorough && (makesWait(scenario.cluster, failure) || failure.kind == Kind::Restart))
         moments.push_back(before + seconds{30});
     if (isThorough && makesWait(scenario.cluster, failure))

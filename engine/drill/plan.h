@@ -1,6 +1,6 @@
 #pragma once
 
-// Which failures a drill tries, and at which moments.
+// Plans a drill: selects the failures to inject and their start times.
 
 #include "drill/judges.h"
 #include "drill/report.h"
@@ -9,24 +9,25 @@
 
 namespace halab::lab::drill {
 
-/// The run without a failure.
+/// Returns the run without a failure, with which all other runs are compared.
 Run usualRun(const Scenario& scenario);
 
-/// In the order of the table. Of failures that do the same, only the first.
+/// Returns the failures to test one at a time, in table order. Equivalent failures are listed only once.
 std::vector<Failure> singleFailures(const Scenario& scenario, const Judges& judges);
 
-/// Whether it is tried together with others: not where another failure is much like it, or where it takes turns.
+/// Returns false for rolling restarts, and for failures so similar to another one that pairing them would add nothing.
 bool joinsPairs(const Failure& failure);
-/// Whether each of the two does something that the other does not.
+/// Returns true if each of the two failures has an effect that the other lacks.
 bool areDistinct(const Cluster& cluster, const Failure& one, const Failure& other);
 
 Row::Section sectionOf(const std::vector<Failure>& failures);
 
-/// One for each moment that matters to these failures. Their ends are the earliest.
+/// Returns one run for each start time that matters for these failures, or a single run if `isBrief`. The end times are
+/// minimums, which the simulation may extend.
 std::vector<Run> runsOf(
     const Scenario& scenario, const Judges& judges, const std::vector<Failure>& failures, bool isBrief);
 
-/// What the report says of all this.
+/// Adds the plan's assumptions, and the cases that it does not test, to `report`.
 void tellOfPlan(const Scenario& scenario, const Judges& judges, Report& report);
 
 } // namespace halab::lab::drill

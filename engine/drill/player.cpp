@@ -28,7 +28,7 @@ void Player::playTo(const Run& run, Duration time)
             continue;
         passTo(cue.at);
         if (cue.silence.empty())
-            (void)m_stage.perform(cue.command); // of two failures, the first may have done it already
+            (void)m_stage.perform(cue.command); // in a pair, the other failure may have done this already
         else
             m_stage.post(cue.command.node, silencesPath, cue.silence);
     }

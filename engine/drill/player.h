@@ -1,7 +1,7 @@
 #pragma once
 
-// One run of a drill in a simulated world of its own. What is seen depends on the scenario and the run alone, and not
-// on the steps in which it is played.
+// Executes one drill run in its own simulated world. The result depends only on the scenario and the run, not on the
+// size of the time steps.
 
 #include "cluster/nodes/stage.h"
 #include "drill/scenario.h"
@@ -13,24 +13,24 @@ namespace halab::lab::drill {
 
 class Player {
 public:
-    /// Whether something is still waited for when the failures should end. Then they last a minute longer.
+    /// Called when the failures are due to end. Return true to extend them by one minute.
     using IsOpen = std::function<bool(const Run& run, const Seen& seen)>;
 
-    /// The scenario has to outlive it. `listener` hears the whole trace.
+    /// `scenario` must outlive the simulator. `listener` receives every trace event.
     explicit Player(const Scenario& scenario, const Trace::Subscriber& listener = {});
 
-    /// The error of a node that does not start.
+    /// Returns an error if a node failed to start.
     const Status& started() const { return m_started; }
-    /// Does the cues before that time, and lets it come.
+    /// Advances the simulation to `time`, performing the actions scheduled before it.
     void playTo(const Run& run, Duration time);
-    /// A little more of the run, whose ends may move. True at its end.
+    /// Simulates up to 30 more seconds, and may postpone the end times in `run`. Returns true once the run has ended.
     bool advance(Run& run, const IsOpen& isOpen);
     const Seen& seen() { return m_witness.seen(); }
 
 private:
     const Scenario& m_scenario;
     Witness m_witness;
-    Stage m_stage; ///< after what its listeners write to
+    Stage m_stage; ///< The simulated cluster. Declared after m_recorder, which its listeners write to.
     Status m_started;
     Duration m_played{};
 };

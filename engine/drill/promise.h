@@ -1,6 +1,6 @@
 #pragma once
 
-// What a highly available pair promises, and why a promise may break although the configuration is right.
+// The promises of a highly available setup, and the reasons why one can break even with a correct configuration.
 
 #include <array>
 #include <cstddef>
@@ -11,12 +11,12 @@
 namespace halab::lab::drill {
 
 enum class Promise {
-    Notified, ///< each alert reaches each receiver that gets it without the failure
-    InTime, ///< it is at most Options::within later
-    Once, ///< it arrives once
-    Truthful, ///< no "resolved" arrives while the alert is true
-    Silenced, ///< silences go on holding
-    Noticed, ///< somebody learns of the failure itself, by an alert or a missing heartbeat
+    Notified, ///< Each alert reaches every receiver that gets it in the baseline run.
+    InTime, ///< No alert is delayed by more than the drill's limit.
+    Once, ///< Each alert is delivered only once.
+    Truthful, ///< No "resolved" notification arrives while the alert is still active.
+    Silenced, ///< Silences stay in effect.
+    Noticed, ///< The failure itself is reported, by an alert or a missing heartbeat.
 };
 
 inline constexpr std::array promises{
@@ -24,31 +24,31 @@ inline constexpr std::array promises{
 
 constexpr std::size_t indexOf(Promise promise) { return static_cast<std::size_t>(promise); }
 
-std::string_view wordOf(Promise promise); ///< "in-time"
+std::string_view wordOf(Promise promise); ///< Returns e.g. "in-time".
 std::optional<Promise> promiseNamed(std::string_view word);
-std::string titleOf(Promise promise); ///< of a column, in the reader's language: "In time"
-std::string meaningOf(Promise promise); ///< a sentence, likewise
+std::string titleOf(Promise promise); ///< Returns the translated column title, e.g. "In time".
+std::string meaningOf(Promise promise); ///< Returns one translated sentence.
 
-/// Why no configuration can keep a promise.
+/// The reason why no configuration could have prevented a violation.
 enum class Excuse {
-    None, ///< one can
-    OnlyMachine, ///< all servers run on the machine that is lost
-    NoWayLeft, ///< two failures leave no way from a Prometheus to the receiver
-    NoAlertsLeft, ///< two failures leave an Alertmanager without any Prometheus
+    None, ///< The violation is avoidable.
+    OnlyMachine, ///< All servers run on the machine that failed.
+    NoWayLeft, ///< Two failures leave no path from a Prometheus to the receiver.
+    NoAlertsLeft, ///< Two failures leave an Alertmanager without any Prometheus.
     ReceiverRefuses,
-    NoReceiverLeft, ///< that could be told of the failure
+    NoReceiverLeft, ///< No working receiver can be reached to report the failure.
     GossipCut,
-    SenderLost, ///< between its notification and the gossip about it
-    SlowReceiver, ///< slower than the usual peer timeout
-    NotSavedYet, ///< all Alertmanagers were killed
-    LinkUnused, ///< nothing was sent over the link that is cut
-    HiddenByTcp, ///< without UDP the members still reach each other
-    FailureEnds, ///< what was held back by a pause, a cut or a receiver goes on
-    TurnsMeet, ///< the Alertmanagers get an alert at different times, and their turns fall together
+    SenderLost, ///< The sender failed after notifying, but before gossiping the log entry.
+    SlowReceiver, ///< The receiver needs at least the default peer timeout to respond.
+    NotSavedYet, ///< All Alertmanagers were killed before they saved their state.
+    LinkUnused, ///< Nothing was sent over the cut link, so the cut could not be detected.
+    HiddenByTcp, ///< Blocked UDP goes unnoticed because the peers fall back to TCP.
+    FailureEnds, ///< Work held up by a pause, a cut or a failing receiver resumes with outdated state.
+    TurnsMeet, ///< The Alertmanagers got the alert at different times, so their peer waits ended together.
 };
 
-std::string_view wordOf(Excuse excuse); ///< "gossip-cut"; empty for None
-Excuse findExcuse(std::string_view word); ///< Returns Excuse::None for an unknown word.
-std::string reasonOf(Excuse excuse); ///< a sentence or two, in the reader's language; empty for None
+std::string_view wordOf(Excuse excuse); ///< Returns e.g. "gossip-cut", or an empty string for None.
+Excuse findExcuse(std::string_view word); ///< Returns Exemption::None for an unknown keyword.
+std::string reasonOf(Excuse excuse); ///< Returns a translated explanation, or an empty string for None.
 
 } // namespace halab::lab::drill

@@ -1,7 +1,7 @@
 #pragma once
 
-// What a drill knows, also while it runs: a table of failures and promises, and a finding for each cause. Plain values;
-// texts are in the reader's language, and names in them are the user's own text.
+// The partial or final result of a drill: a table of failures by promises, and one finding per cause. All types are
+// plain values. Texts are translated, and the names in them come from the user's files.
 
 #include "drill/failure.h"
 #include "drill/promise.h"
@@ -15,80 +15,88 @@
 
 namespace halab::lab::drill {
 
-/// The worst that the runs of a row have shown of one promise.
+/// The worst result for one promise over all runs of a table row.
 struct Cell {
-    /// The later, the worse.
+    /// In order of increasing severity.
     enum class Verdict {
-        Waiting, ///< no run of its row is done
-        NotJudged, ///< it was not asked for, or says nothing here
+        Waiting, ///< No run of this row has finished.
+        NotJudged, ///< The promise was not selected, or does not apply to this failure.
         Kept,
         Unavoidable,
         Broken,
     };
 
     Verdict verdict = Verdict::Waiting;
-    std::string text = {}; ///< "lost", "+15 s", "2 times", "nobody"; empty where a tick or a dash says all
-    /// Of `in-time`: how much later, and in the row without a failure how long after its cause an alert arrives. Of
-    /// `noticed`: after how long.
+    std::string text = {}; ///< E.g. "lost", "+15 s", "2 times" or "nobody". Empty if the verdict is enough.
+    /// For DrillPromise::InTime, the delay relative to the baseline; in the baseline row, the time from an alert's
+    /// cause to its delivery. For DrillPromise::Noticed, the time until the failure was noticed.
     Duration span{};
-    std::optional<std::size_t> finding = {}; ///< in Report::findings, where it is broken or unavoidable
+    std::optional<std::size_t> finding = {}; ///< Index into DrillReport::findings. Set if Broken or Unavoidable.
 };
 
+/// A row of the report table: the results for the baseline, one failure or a pair of failures.
 struct Row {
+    /// The table section, by what fails: nothing, a process, a machine or zone, a link or receiver, or two things at
+    /// once.
     enum class Section { Nothing, Programs, Machines, Network, Pairs };
 
     Section section = Section::Nothing;
     std::vector<Failure> failures = {};
     std::string title = {}; ///< "prometheus-1 is killed"
-    std::array<Cell, promises.size()> cells = {}; ///< by indexOf(Promise)
-    std::size_t runs = 0, runsDone = 0; ///< one for each moment
+    std::array<Cell, promises.size()> cells = {}; ///< Indexed by indexOf(DrillPromise).
+    std::size_t runs = 0, runsDone = 0; ///< Planned and finished runs. There is one run per failure start time.
 };
 
-std::string titleOf(Row::Section section); ///< "Network and receivers"; empty for Nothing
+std::string titleOf(Row::Section section); ///< Returns e.g. "Network and receivers". Empty for Baseline.
 
-/// A line of what happened.
+/// One event in the timeline of a finding.
 struct Happening {
-    Duration at{}; ///< whole seconds since Finding::storyBegins; the failures come at a full minute
+    Duration at{}; ///< Time since DrillFinding::storyStart, rounded to seconds. The failures start on a full minute.
     std::string text;
     bool isHarm = false;
 };
 
+/// One cause of violations of a promise, with an example run.
 struct Finding {
-    /// The same in each drill of these files: "notified:kill:prometheus-1", "once:nothing", "once:gossip-cut".
+    /// Stable across drills of the same files, e.g. "notified:kill:prometheus-1", "once:nothing" or "once:gossip-cut".
     std::string id = {};
     Promise promise = Promise::Notified;
     Excuse excuse = Excuse::None;
-    /// The run that shows it with the fewest and plainest failures. None: it is so without any.
+    /// The run that shows the violation with the fewest and simplest failures. May be the baseline run.
     Run run = {};
-    bool isAfterwards = false; ///< it happens when the failures are over
+    bool isAfterwards = false; ///< The violation happens after the failures were reverted.
     std::string headline = {}; ///< "The receiver pager does not get the alert DiskFull."
     std::vector<Happening> story = {};
-    Duration storyBegins{}; ///< in the run
-    Duration harmAt{}; ///< likewise: when the wrong notification came, or the missing one was due
-    /// The test alert of the story, in Scenario::alerts; none for `noticed`.
+    Duration storyBegins{}; ///< The zero point of the times in `story`, relative to the start of the run.
+    /// When the offending notification arrived or the missing one was due, relative to the start of the run.
+    Duration harmAt{};
+    /// Index of the story's test alert in Scenario::alerts. std::nullopt for DrillPromise::Noticed.
     std::optional<std::size_t> alert = {};
-    std::string receiver = {}; ///< of the story, as alertmanager.yml calls it
-    std::string sender = {}; ///< the Alertmanager of the wrong or late notification; empty where none came
-    /// All that are harmed in that run. Of `noticed`: the alerts that the failure made fire, and that reached nobody.
+    std::string receiver = {}; ///< The receiver in the story, as named in alertmanager.yml.
+    std::string sender = {}; ///< The Alertmanager that sent the offending notification. Empty if none arrived.
+    /// All alerts and receivers affected in `run`. For DrillPromise::Noticed, the alerts that fired because of the
+    /// failure but reached no receiver.
     std::vector<std::string> alerts = {}, receivers = {};
-    std::vector<std::size_t> rows = {}; ///< all that show it, in Report::rows
+    std::vector<std::size_t> rows = {}; ///< Indexes of all DrillReport::rows that show this finding.
 
     bool isUnavoidable() const { return excuse != Excuse::None; }
 };
 
 struct Report {
-    /// Exit codes 0, 1 and 2.
+    /// The overall result. The values correspond to exit codes 0, 1 and 2.
     enum class Outcome { NothingFound, Broken, NotJudged };
 
     Outcome outcome = Outcome::NotJudged;
     std::string headline = {}; ///< "One failure is enough to lose the alert DiskFull."
     std::string summary = {}; ///< "The worst delay found is 15 s."
-    std::vector<Row> rows = {}; ///< the first has no failure. Pairs are added when the single failures are done
-    std::vector<Finding> findings = {}; ///< avoidable ones first; their places change while the drill runs
-    std::vector<std::string> assumed = {}, notTried = {}; ///< sentences
-    std::size_t runs = 0, runsDone = 0; ///< with pairs, `runs` may shrink when the single failures are done
-    bool isComplete = false; ///< all runs are done
-    bool notifiesNobody = false; ///< without any failure: that is the first finding, and nothing else is tried
+    std::vector<Row> rows = {}; ///< The baseline comes first. Pairs are added once the single failures are done.
+    std::vector<Finding> findings = {}; ///< Avoidable findings come first. Indexes change while the drill runs.
+    std::vector<std::string> assumed = {}, notTried = {}; ///< Sentences about the limits of the drill, for display.
+    /// Planned and finished runs. If pairs are tested, `runs` may shrink once the single failures are done.
+    std::size_t runs = 0, runsDone = 0;
+    bool isComplete = false; ///< All runs have finished.
+    /// Even the baseline run notified no receiver. This is the first finding, and no failure is tested.
+    bool notifiesNobody = false;
 };
 
 } // namespace halab::lab::drill

@@ -17,15 +17,19 @@ using std::chrono::minutes, std::chrono::seconds;
 using Part = TestAlert::Part;
 
 constexpr std::size_t waysMax = 12;
-constexpr Duration holdMax = minutes{2}; ///< a longer `for` is shortened, on all servers by the same
-constexpr Duration leadMax = minutes{30}; ///< an alert that takes longer to its first notification is not waited for
-constexpr Duration firstBegin = seconds{30}; ///< the Alertmanagers have found each other, and have the first silence
-constexpr Duration standing = seconds{90}; ///< so long before the failures the first alerts have been notified
-constexpr Duration later = minutes{3}; ///< by then the failure has raised alerts of its own, which may inhibit
+constexpr Duration holdMax = minutes{2}; ///< A longer `for` is shortened, by the same amount on all servers.
+constexpr Duration leadMax = minutes{30}; ///< Alerts that take longer until their first notification are not tested.
+/// By this time the Alertmanagers have formed a cluster and have the first silence.
+constexpr Duration firstBegin = seconds{30};
+constexpr Duration standing = seconds{90}; ///< The first alerts are delivered this long before the failures start.
+/// The last test alerts start this long after the failures, which by then have raised their own, possibly inhibiting,
+/// alerts.
+constexpr Duration later = minutes{3};
 
+/// Returns by how much the rule's `for` exceeds holdDurationMax, or zero.
 Duration shortening(const Way& way) { return std::max(way.hold() - holdMax, Duration{}); }
 
-/// From the beginning of its condition until the quickest server fires, at the longest.
+/// Returns the worst-case time from the start of the condition until the fastest server fires.
 Duration firingOf(const Way& way)
 {
     Duration out = Duration::max();
@@ -34,7 +38,7 @@ Duration firingOf(const Way& way)
     return out;
 }
 
-/// Likewise until all its receivers are notified.
+/// Returns the worst-case time from the start of the condition until all receivers are notified.
 Duration leadOf(const Way& way)
 {
     Duration wait{};
@@ -51,7 +55,7 @@ bool losesLabels(const Way& way)
     });
 }
 
-/// Takes them out, and says so.
+/// Removes the matching paths and lists their alerts in Scenario::notTested. `sentence` takes the names as %1.
 void leaveOut(std::vector<Way>& ways, const std::function<bool(const Way&)>& isLeft, const std::string& sentence,
     Scenario& scenario)
 {
@@ -70,13 +74,14 @@ void leaveOut(std::vector<Way>& ways, const std::function<bool(const Way&)>& isL
         scenario.notTried.push_back(filled(sentence, {fewOf(names)}));
 }
 
+/// Removes the paths that cannot be tested, and those beyond alertPathsMax.
 void choose(std::vector<Way>& ways, Scenario& scenario)
 {
     leaveOut(ways, losesLabels, Words::tr("Alerts whose relabelling drops the labels of the drill: %1."), scenario);
     leaveOut(
         ways, [](const Way& way) { return leadOf(way) > leadMax; },
         Words::tr("Alerts whose intervals add up to more than 30 minutes: %1."), scenario);
-    std::size_t count = 0; // if none has a receiver, the first one is to show it
+    std::size_t count = 0; // always keep the first path, to show the problem if no path has a receiver
     leaveOut(
         ways, [&](const Way& way) { return ++count > 1 && way.routes.empty(); },
         Words::tr("Alerts that your configuration sends to nobody: %1."), scenario);
@@ -110,8 +115,8 @@ void addAlert(const Way& way, Part part, Duration begins, Scenario& scenario, st
     scenario.alerts.push_back(std::move(alert));
 }
 
-/// When the failures begin, one alert of each way stands, one is about to be notified, one is pending, one begins, and
-/// one is still to come.
+/// Schedules the test alerts and returns their rules. When the failures start, each path has one alert that is already
+/// delivered, one about to be delivered, one pending, one just starting and one still to come.
 std::vector<TestRule> addAlerts(const std::vector<Way>& ways, Scenario& scenario)
 {
     for (const Way& way : ways) {
@@ -190,7 +195,7 @@ void tellOf(const std::vector<Way>& ways, Scenario& scenario)
 Result<Scenario> scenarioOf(Cluster cluster, std::uint64_t seed)
 {
     using namespace scenario_detail;
-    for (NodeSpec& node : cluster.nodes) // a kill is to lose what it loses in the real program
+    for (NodeSpec& node : cluster.nodes) // a kill must lose the same state as in the real Alertmanager
         if (node.kind == NodeKind::Alertmanager)
             node.arguments = withFlags(node.arguments, {{"data.snapshots-only", {}}});
     cluster.site = cluster.site.completedBy(cluster.nodes);

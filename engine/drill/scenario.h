@@ -1,11 +1,11 @@
 #pragma once
 
-// What all runs of a drill have in common: the cluster, with test alerts that begin one after the other.
+// The setup shared by all runs of a drill: the cluster, plus test alerts with staggered start times.
 //
-// A test alert is a copy of one of the user's rules, with its name, labels and `for`. Its condition is true from the
-// first scrape of the rule's target after a set time. So a server that lacks the rule or the target stays quiet, and
-// relabelling, routes and intervals are the user's own. The rules themselves are not changed. One rule is copied for
-// each way that alerts take through the servers.
+// A test alert is a copy of one of the user's rules, with the same name, labels and `for`. Its condition becomes true
+// at the first scrape of the rule's target after a set time. A server without the rule or the target therefore does not
+// fire it, and the user's own relabelling, routes and intervals apply. The original rules are unchanged. One rule is
+// copied for each distinct AlertPath.
 
 #include "base/result.h"
 #include "drill/failure.h"
@@ -17,44 +17,50 @@
 
 namespace halab::lab::drill {
 
-/// All test alerts have it, and it keeps them from inhibiting.
+/// The label that marks test alerts. Alerts with it inhibit no others.
 inline constexpr char testLabel[] = "halab_drill";
-/// Its place in Scenario::alerts. Routes also group by it, so that no test alert waits for another.
+/// The label that holds a test alert's index in Scenario::alerts. Routes also group by it, so that no test alert waits
+/// for another.
 inline constexpr char numberLabel[] = "halab_drill_alert";
 
 struct TestAlert {
+    /// The situation that the alert tests.
     enum class Part {
+        /// An unsilenced alert in a group of its own.
         Plain,
-        Edge, ///< its notification is due when the failures begin
-        Mixed, ///< without numberLabel: its route puts it into one group with alerts of other names
-        Silenced, ///< from before the failures
-        SilencedLater, ///< while they last
+        Edge, ///< Its first notification is due just as the failures start.
+        Mixed, ///< Has no alertIndexLabel, so its route groups it with alerts of other names.
+        Silenced, ///< Silenced before the failures start.
+        SilencedLater, ///< Silenced during the failures.
     };
 
     std::string name;
     Part part = Part::Plain;
-    Duration begins{}; ///< from then on it is true
-    model::Labels labels = {}; ///< as the first of `servers` sends it
-    std::string job = {}, instance = {}; ///< of its target; empty = no server has one for the rule
+    Duration begins{}; ///< When its condition becomes true, relative to the start of the cluster.
+    model::Labels labels = {}; ///< As sent by the first of `servers` that does not drop the alert.
+    std::string job = {}, instance = {}; ///< Identify the target. Empty if no server has a target for the rule.
     std::vector<std::string> servers = {}; ///< the Prometheus nodes that have both the rule and the target
-    std::vector<std::string> alike = {}; ///< names of other rules whose alerts take the same way
-    Duration repeatInterval{}; ///< the shortest of its routes
+    std::vector<std::string> alike = {}; ///< Names of other rules whose alerts take the same path.
+    Duration repeatInterval{}; ///< The shortest repeat_interval of its routes.
 };
 
+/// The cluster and test alerts shared by all runs of a drill.
 struct Scenario {
-    Cluster cluster; ///< with the test alerts in its files
+    Cluster cluster; ///< Its configuration files include the test alerts.
     std::uint64_t seed = 1;
     std::vector<TestAlert> alerts = {};
     std::vector<std::string> heartbeats = {}; ///< names of alerts that always fire
-    Duration failuresAt{}; ///< about; the run without a failure gives the exact moments
-    Duration refiring{}; ///< until a restarted Prometheus fires the test alerts again
-    /// Service discovery finds nothing for these jobs, and some server is not scraped. They may be how it is watched.
+    Duration failuresAt{}; ///< Approximate start of the failures. The exact times are derived from the baseline run.
+    Duration refiring{}; ///< How long a restarted Prometheus needs to fire the test alerts again.
+    /// Jobs for which service discovery finds no target, and which might monitor the servers in production. Empty if
+    /// every server is scraped anyway.
     std::vector<std::string> blindJobs = {};
+    /// Sentences about the limits of the drill, for the report.
     std::vector<std::string> assumed = {}, notTried = {};
 };
 
-/// Starts the cluster for some seconds, to see its targets. The error is a sentence: a server does not start, or there
-/// is no alerting rule.
+/// Runs the cluster briefly to discover its targets, then adds the test alerts. Returns a user-facing error if, for
+/// example, a server fails to start or there is no usable alerting rule.
 Result<Scenario> scenarioOf(Cluster cluster, std::uint64_t seed);
 
 } // namespace halab::lab::drill

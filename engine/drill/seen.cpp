@@ -24,7 +24,7 @@ std::optional<std::size_t> testAlertIn(std::string_view group)
     return isRead ? std::optional(number) : std::nullopt;
 }
 
-/// Nanoseconds of some hours fit into a double.
+/// Reads a number of nanoseconds. A double is exact for durations of a few hours.
 Duration spanIn(const json::Value& value) { return Duration{static_cast<Duration::rep>(value.numberOr(0))}; }
 
 void writeTexts(json::Writer& out, const std::vector<std::string>& texts)

@@ -18,7 +18,7 @@ namespace halab::lab::drill {
 namespace servers_detail {
 
 constexpr Duration lookEvery = std::chrono::seconds{20};
-constexpr int looksMax = 4; ///< a target that is scraped later counts as healthy
+constexpr int looksMax = 4; ///< A target that is still unscraped after these polls counts as healthy.
 
 template <class Options> Result<Options> withArguments(Options options, const NodeSpec& node)
 {
@@ -61,7 +61,7 @@ Result<Servers::Alertmanager> readAlertmanager(const NodeSpec& node, Host& host)
     return Servers::Alertmanager{.name = node.name, .config = std::move(*config), .route = std::move(route)};
 }
 
-/// False while one of them was not scraped yet.
+/// Refreshes `server.targets` from its API. Returns false if a target has not been scraped yet.
 bool readTargets(Stage& stage, const std::vector<NodeSpec>& nodes, Servers::Prometheus& server)
 {
     const auto body = stage.ask(server.name, "/api/v1/targets?state=active");

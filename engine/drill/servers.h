@@ -1,6 +1,6 @@
 #pragma once
 
-// What the servers of a cluster have loaded, and which targets they have found.
+// Collects the loaded configuration and the discovered targets of the servers in a drill's cluster.
 
 #include "alertmanager/config/config.h"
 #include "alertmanager/dispatch/route.h"
@@ -14,13 +14,15 @@
 
 namespace halab::lab::drill {
 
+/// The configuration and scrape targets of a cluster's Prometheus servers and Alertmanagers.
 struct Servers {
     struct Target {
         model::Labels labels;
-        std::string pool; ///< its job_name
+        std::string pool; ///< The job_name of its scrape config.
         Duration interval{};
         bool isDown = false;
-        std::string server; ///< the Prometheus or Alertmanager of the cluster that it is; empty = none
+        /// The node name if the target is a Prometheus or Alertmanager of the cluster, otherwise empty.
+        std::string server;
     };
     struct Prometheus {
         std::string name, configFile;
@@ -28,7 +30,7 @@ struct Servers {
         const prometheus::Traits* release = nullptr;
         std::vector<prometheus::RuleGroupConfig> groups = {};
         std::vector<Target> targets = {};
-        bool isAstray = false; ///< it looks for Alertmanagers by service discovery, and finds none
+        bool isAstray = false; ///< It uses service discovery for Alertmanagers and finds none.
     };
     struct Alertmanager {
         std::string name;
@@ -40,7 +42,7 @@ struct Servers {
     std::vector<Alertmanager> alertmanagers;
 };
 
-/// Runs the cluster until its targets were scraped. The error is that of a node that does not start.
+/// Runs the cluster until its targets have been scraped. Returns an error if a node fails to start.
 Result<Servers> serversOf(const Cluster& cluster, std::uint64_t seed);
 
 } // namespace halab::lab::drill

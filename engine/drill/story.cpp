@@ -14,7 +14,8 @@ namespace story_detail {
 
 using Verdict = Cell::Verdict;
 
-/// Says the headline, and adds what happened at the receiver. Times are those of the run.
+/// Appends the events at the receiver to `story` and returns the finding's headline. Times are relative to the start of
+/// the run.
 std::string tellHarm(const Scenario& scenario, const Finding& finding, const Harm& harm, std::vector<Happening>& story)
 {
     const std::string alert = harm.alert ? scenario.alerts[*harm.alert].name : fewOf(finding.alerts);
@@ -62,6 +63,7 @@ std::string tellHarm(const Scenario& scenario, const Finding& finding, const Har
     return filled(Words::tr("Nobody is notified when %1."), {textOf(finding.run.failures)});
 }
 
+/// Adds the events that lead up to the violation: the failures, the start of the alert and its silence.
 void tellCauses(const Scenario& scenario, Finding& finding)
 {
     const Run& run = finding.run;
@@ -81,7 +83,7 @@ void tellCauses(const Scenario& scenario, Finding& finding)
                 {.at = cue.at, .text = filled(Words::tr("%1 is silenced at %2"), {alert.name, cue.command.node})});
 }
 
-/// Its clock is set so that the failures come at a full minute.
+/// Sorts the story and shifts its times so that the failures start on a full minute.
 void setTimes(Finding& finding)
 {
     std::ranges::stable_sort(finding.story, {}, &Happening::at);

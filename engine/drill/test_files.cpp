@@ -29,7 +29,7 @@ yaml::Node textNode(std::string text)
     return out;
 }
 
-/// The list under a key of a map; a missing one is made.
+/// Returns the list under `key`, creating it if it is missing.
 std::vector<yaml::Node>& listAt(yaml::Node& map, const std::string& key)
 {
     map.kind = Kind::Map;
@@ -50,7 +50,8 @@ std::string scalarText(const yaml::Node& node)
     return isPlain ? node.scalar : yaml::quoteScalar(node.scalar);
 }
 
-/// The tree has no anchors any more, so a change at one place changes no other. `lead` begins the first line.
+/// Appends `node` to `out` as YAML, starting the first line with `prefix`. Anchors are already expanded, so an edit in
+/// one location affects no other.
 void write(const yaml::Node& node, std::string lead, std::size_t indent, std::string& out)
 {
     const std::string blanks(indent, ' ');
@@ -59,7 +60,7 @@ void write(const yaml::Node& node, std::string lead, std::size_t indent, std::st
     for (const yaml::Node& item : node.items)
         write(item, std::exchange(lead, blanks) + "- ", indent + 2, out);
     for (const auto& [key, value] : node.members) {
-        if (node.find(key.text()) != &value) // merged, and given again
+        if (node.find(key.text()) != &value) // a merged key that is overridden
             continue;
         const bool isBlock = !value.items.empty() || !value.members.empty();
         write(value, std::exchange(lead, blanks) + scalarText(key) + (isBlock ? ":\n  " + blanks : ": "), indent + 2,
@@ -81,7 +82,8 @@ Status change(NodeSpec& node, const std::string& file, const std::function<void(
     return {};
 }
 
-/// It gives 1 with the labels of Source::series, from the first scrape at or after `begins`.
+/// Returns PromQL that yields 1, with the labels of AlertSource::series, from the first scrape at or after
+/// `rule.startsAt`.
 std::string expressionOf(const TestRule& rule)
 {
     const Source& source = *rule.source;
@@ -118,6 +120,7 @@ std::string ruleText(const TestRule& rule)
     return out;
 }
 
+/// Adds alertIndexLabel to the `group_by` of the route and of its descendants.
 void groupApart(yaml::Node& route, const alertmanager::RouteConfig& config, bool isRoot)
 {
     const bool hasOwn = isRoot || !config.groupBy.empty() || config.groupsAllTogether;

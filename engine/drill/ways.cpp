@@ -16,13 +16,14 @@ namespace halab::lab::drill {
 
 namespace ways_detail {
 
-constexpr std::size_t labelSetsMax = 16; ///< that routes ask for
-constexpr std::size_t triedMax = 20'000; ///< combinations of rule, target and labels
-constexpr Duration lookBack = std::chrono::minutes{5}; ///< a sample that is older is not found
+constexpr std::size_t labelSetsMax = 16; ///< Limit on the label sets derived from route matchers.
+constexpr std::size_t triedMax = 20'000; ///< Limit on the combinations of rule, target and labels to try.
+constexpr Duration lookBack = std::chrono::minutes{5}; ///< Queries do not find samples older than this.
 
 using Sources = std::vector<Source>;
 
-/// The alerting rules, each with the servers that have it. A name that a server has twice is not enough to tell.
+/// Returns one list per alerting rule, with a source for each server that has it. Rules are matched by name, and also
+/// by expression and severity if a server uses the name twice.
 std::vector<Sources> rulesOf(const Servers& servers)
 {
     Sources all;
@@ -58,7 +59,7 @@ bool records(const Servers::Prometheus& server, const std::string& metric)
     });
 }
 
-/// Whether the server would store that metric of the target.
+/// Returns true if the server would ingest the condition's metric from `target`.
 bool stores(const Servers::Prometheus& server, const Servers::Target& target, const Condition& condition)
 {
     if (condition.metric() == "up")
@@ -69,7 +70,7 @@ bool stores(const Servers::Prometheus& server, const Servers::Target& target, co
     return !target.isDown && (job == jobs.end() || prometheus::relabel(series, job->metricRelabelConfigs));
 }
 
-/// For each instance that the rule may be about, the servers that have it.
+/// Returns one list per instance that the rule may apply to, with a source for each server that scrapes it.
 std::vector<Sources> instancesOf(const Sources& rule, const std::function<bool(const Servers::Target&)>& isMeant)
 {
     std::map<std::string_view, Sources> found;
@@ -92,12 +93,14 @@ std::vector<Sources> instancesOf(const Sources& rule, const std::function<bool(c
     return out;
 }
 
+/// The instances that a rule monitors, each with one source per server.
 struct Subjects {
     std::vector<Sources> instances;
-    bool areServers = false; ///< the rule is about the monitoring itself
+    bool areServers = false; ///< The rule monitors Prometheus or Alertmanager.
 };
 
-/// Where the rule does not say which targets it means, none is taken that could make a flaw up.
+/// Selects the instances to test a rule with. If the rule does not identify its targets, avoids guesses that could
+/// produce a false finding.
 Subjects subjectsOf(Sources rule, const Servers& servers)
 {
     const Condition condition(rule.front().rule->expr);
@@ -120,7 +123,7 @@ Subjects subjectsOf(Sources rule, const Servers& servers)
     return {.instances = std::vector<Sources>(1, *std::ranges::max_element(own, {}, sizeOf)), .areServers = true};
 }
 
-/// As the rule and the notifier of its server make it.
+/// Sets `source.series` and `source.sentLabels` as the server's rule evaluation and notifier would.
 void send(Source& source, const Condition& condition, const model::Labels& more)
 {
     const prometheus::Config& config = source.server->config;
@@ -148,7 +151,7 @@ void send(Source& source, const Condition& condition, const model::Labels& more)
             source.sent.push_back(std::move(own));
 }
 
-/// Finds the way's routes. Returns what they and the inhibitions make of it.
+/// Adds the matching routes of `server` to `path`. Returns a key that encodes which routes and inhibit rules match.
 std::string route(Way& way, const model::Labels& labels, const Servers::Alertmanager& server)
 {
     std::string out;
@@ -166,7 +169,7 @@ std::string route(Way& way, const model::Labels& labels, const Servers::Alertman
     return out + ";";
 }
 
-/// Completes it. Returns a text that is the same for all that go the same way.
+/// Fills in the labels and routes of `path`. Returns a key that is equal for equivalent paths.
 std::string follow(Way& way, const Servers& servers)
 {
     std::string out;
@@ -185,6 +188,7 @@ std::string follow(Way& way, const Servers& servers)
     return out;
 }
 
+/// Adds the label sets that the equality matchers of the route and its descendants require, omitting `knownNames`.
 void addAskedLabels(const alertmanager::Route& route, model::Labels labels, const std::set<std::string_view>& given,
     std::vector<model::Labels>& out)
 {
@@ -197,7 +201,7 @@ void addAskedLabels(const alertmanager::Route& route, model::Labels labels, cons
         addAskedLabels(*child, labels, given, out);
 }
 
-/// What routes ask for, and only the real series can bring. The first set is empty.
+/// Returns the label sets that routes match on but only real series could supply. The first set is empty.
 std::vector<model::Labels> askedLabelsOf(const Servers& servers)
 {
     std::set<std::string_view> given{model::alertNameLabel, "severity", "job", "instance"};
@@ -219,7 +223,7 @@ std::vector<model::Labels> askedLabelsOf(const Servers& servers)
     return out;
 }
 
-/// Of those that go the same way, one stays that has a target and fires soon.
+/// Returns one representative of each set of equivalent paths, preferring one that has a target and fires early.
 std::vector<Way> distinct(const std::vector<Sources>& instances, const Servers& servers)
 {
     const auto rankOf = [](const Way& way) {

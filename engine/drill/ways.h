@@ -1,7 +1,7 @@
 #pragma once
 
-// The ways that alerts take through a cluster: which servers raise them, what their relabelling leaves, and which
-// routes and inhibitions they meet. One rule stands for each way.
+// Finds the distinct paths that alerts take through a cluster: which servers fire them, which labels survive
+// relabelling, and which routes and inhibit rules match. One rule represents each path.
 
 #include "drill/servers.h"
 
@@ -11,38 +11,43 @@
 
 namespace halab::lab::drill {
 
-/// A rule and one of its targets, as one Prometheus has them.
+/// An alerting rule and one of its targets on one Prometheus.
 struct Source {
     const Servers::Prometheus* server = nullptr;
     const prometheus::RuleGroupConfig* group = nullptr;
     const prometheus::RuleConfig* rule = nullptr;
-    const Servers::Target* target = nullptr; ///< null: no server has one for the rule
-    model::Labels series = {}; ///< what the expression gives
-    std::vector<model::Labels> sent = {}; ///< to each entry of `alertmanagers` that does not drop it
+    const Servers::Target* target = nullptr; ///< nullptr if no server has a target for the rule.
+    model::Labels series = {}; ///< Labels of the series that the expression returns.
+    /// The alert's final labels, for each `alertmanagers` entry that does not drop it.
+    std::vector<model::Labels> sent = {};
 
     Duration evaluation() const;
-    /// Until an evaluation sees a change, at the longest.
+    /// Returns the worst-case time until a rule evaluation sees a change at the target.
     Duration seen() const;
 };
 
-/// Points into the Servers that it was found in.
+/// The path of an alert from its rule to its receivers. Holds pointers into the ServerInventory that it was built from.
 struct Way {
-    std::string name; ///< of the alert
+    std::string name;
     std::vector<Source> sources;
-    model::Labels assumedLabels = {}; ///< that only routes ask for
-    std::vector<const alertmanager::Route*> routes = {}; ///< of all Alertmanagers; only those that notify somebody
-    std::vector<std::string> mixedGroups = {}; ///< keys of its groups that alerts of other names join, too
+    model::Labels assumedLabels = {}; ///< Labels assumed to be on the series because routes match on them.
+    /// The matching routes of all Alertmanagers whose receiver has an integration.
+    std::vector<const alertmanager::Route*> routes = {};
+    std::vector<std::string> mixedGroups = {}; ///< Keys of the alert's groups that alerts of other names can join.
+    /// Names of other rules whose alerts take the same path.
     std::vector<std::string> alike = {};
 
-    Duration hold() const; ///< the shortest `for`
+    Duration hold() const; ///< Returns the shortest `for` among the sources.
 };
 
 struct Ways {
-    std::vector<Way> ways; ///< those of most servers first; those that notify nobody last
+    std::vector<Way> ways; ///< Paths with the most servers come first, and those without a receiver last.
+    /// Names of the alerts that always fire.
     std::vector<std::string> heartbeats;
 };
 
-/// Rules about the servers themselves are taken only where no other rule notifies somebody.
+/// Returns the distinct alert paths. Rules that monitor the servers themselves are used only if no other rule reaches a
+/// receiver.
 Ways waysOf(const Servers& servers);
 
 } // namespace halab::lab::drill

@@ -1,4 +1,4 @@
-// The words of promises, excuses and failures.
+// Keywords and translatable descriptions of promises, exemptions and failures.
 
 #include "drill/words.h"
 
@@ -19,7 +19,7 @@ struct Entry {
     const char* text;
 };
 
-// In the order of their enums.
+// Each table is indexed by its enum.
 
 constexpr auto promiseWords = std::to_array<Entry>({
     {"notified", Words::marked("Each alert reaches each receiver that gets it without the failure.")},
@@ -127,7 +127,7 @@ std::string textOf(const Failure& failure)
         return std::string(wordOf(failure.kind));
     const std::string last = failure.names.back() + (failure.receivers.empty() ? "" : " (" + failure.receivers + ")");
     const char* text = words_detail::failureWords.at(static_cast<std::size_t>(failure.kind)).text;
-    if (failure.kind == Failure::Kind::MachineOff && last.starts_with("machine")) // its name says what it is
+    if (failure.kind == Failure::Kind::MachineOff && last.starts_with("machine")) // avoid "the machine machine-1"
         text = Words::marked("%1 goes down");
     return filled(Words::tr(text),
         {failure.names.size() == 1 ? last : failure.names.front(), last,

@@ -1,6 +1,6 @@
 #pragma once
 
-// How a drill writes spans and lists.
+// Helpers for the lists of names in drill reports.
 
 #include "base/time.h"
 
@@ -9,9 +9,9 @@
 
 namespace halab::lab::drill {
 
-/// The first few, each once: "a, b, c, d, …".
+/// Joins the first six distinct names with commas, adding "…" if there are more.
 std::string fewOf(const std::vector<std::string>& names);
-/// Adds it unless it is there.
+/// Appends `name` unless `names` already contains it.
 void addOnce(std::vector<std::string>& names, const std::string& name);
 
 } // namespace halab::lab::drill
