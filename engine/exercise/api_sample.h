@@ -12,15 +12,16 @@
 
 namespace halab::lab {
 
-/// One answer of a node.
+/// One HTTP response from a node.
 struct Sample {
-    Time askedAt = zeroTime; ///< the answer tells of this moment or later
+    Time askedAt = zeroTime; ///< The response reflects the node's state at this time or later.
     int status = 0;
-    json::Value json; ///< of a JSON answer
+    json::Value json; ///< The parsed body, if it is JSON.
+    /// The response body.
     std::string text;
-    std::uint64_t version = 0; ///< of a poller's answer: no other text has had it
-    /// Cache for the `metric` predicate, by series selector: it is evaluated more often than the page changes.
-    /// Replace the whole Sample to change `text`.
+    std::uint64_t version = 0; ///< Assigned by the poller. Different bodies never share a version.
+    /// Cache for the `metric` predicate, by series selector: it is evaluated more often than the page changes. Replace
+    /// the whole ApiResponse to change `text`.
     mutable std::map<std::string, std::optional<double>> metricSums = {};
 };
 

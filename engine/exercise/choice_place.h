@@ -1,6 +1,6 @@
 #pragma once
 
-// Where a choice of a question stands among what the nodes are given.
+// Locates the setting in a node's files or flags that a question's choice refers to.
 
 #include <string>
 
@@ -8,13 +8,14 @@ namespace halab::lab {
 
 struct Exercise;
 
+/// The setting of a node that a question's choice refers to.
 struct ChoicePlace {
     std::string node;
-    std::string file; ///< empty: its flags
-    std::string path; ///< of the value in the file: "alerting.alertmanagers.0"
+    std::string file; ///< Empty if the choice refers to the node's flags.
+    std::string path; ///< YAML path of the value, e.g. "alerting.alertmanagers.0".
 };
 
-/// From 1, in the file as it is written now; 0 = nothing stands there.
+/// Returns the 1-based line of the value in the file's current text, or 0 if it is not found.
 int lineOf(const ChoicePlace& place, const Exercise& exercise);
 
 } // namespace halab::lab

@@ -13,48 +13,50 @@
 
 namespace halab::lab {
 
+/// The displayed state of one node.
 struct NodeView {
-    static constexpr int unknown = -1; ///< a count that a watched server did not tell
+    static constexpr int unknown = -1; ///< Value of a count that a watched server did not report.
 
     std::string name;
     NodeKind kind = NodeKind::Target;
     NodeState state = NodeState::Stopped;
-    bool isGuest = false; ///< no node of the lab: a real program that has joined from outside
+    bool isGuest = false; ///< A real program that joined from outside, not a node of the lab.
     std::string stateText; ///< e.g. "ready, 2 of 2 peers", "stopped by you, 01:48", "3 of 4 targets up"
     Time stateSince = zeroTime;
-    std::string address; ///< where its HTTP API is reached from this machine, "127.0.0.1:9093"
+    std::string address; ///< Address of its HTTP API from this machine, e.g. "127.0.0.1:9093".
     std::string ownAddress; ///< the node's own IP address, without a port
-    std::string addressNote; ///< why it is not where the chapter has it; empty if it is
-    int position = -1; ///< of an Alertmanager in its cluster; -1 = unknown
-    int members = 0; ///< that it sees
+    /// Explains why the address differs from the one in the workshop chapter. Empty if it does not.
+    std::string addressNote;
+    int position = -1; ///< An Alertmanager's position in its cluster, or -1 if unknown.
+    int members = 0; ///< Number of cluster members that this Alertmanager sees.
     int membersExpected = 0;
     bool clusterReady = false;
-    double turn = -1; ///< seconds that an Alertmanager waits for those before it, until it sends; -1 = unknown
-    int targetsUp = 0, targetsTotal = 0; ///< Prometheus
-    int alertsPending = 0, alertsFiring = 0; ///< Prometheus' rules, or alerts an Alertmanager holds (firing)
-    int silencesActive = 0, silencesExpired = 0; ///< Alertmanager
-    int notificationsSent = 0; ///< in the whole run. Alertmanager: by it; receiver: received
-    int notificationsFiring = 0; ///< receiver: firing ones
-    std::string badge; ///< what it does about the newest alert, e.g. "sent 1 notification", "waits 15 s, 9.1 left"; may
-                       ///< be empty
+    double turn = -1; ///< How long an Alertmanager waits for earlier peers before sending, or -1 if unknown.
+    int targetsUp = 0, targetsTotal = 0; ///< Prometheus only.
+    int alertsPending = 0, alertsFiring = 0; ///< Alerts of a Prometheus. An Alertmanager's alerts count as firing.
+    int silencesActive = 0, silencesExpired = 0; ///< Alertmanager only.
+    int notificationsSent = 0; ///< Total for the run: sent by an Alertmanager, or received by a receiver.
+    int notificationsFiring = 0; ///< Number of firing notifications that a receiver got.
+    /// Short status for the newest alert, e.g. "sent 1 notification" or "waits 15 s, 9.1 left". May be empty.
+    std::string badge;
     std::string badgeKind; ///< "notification" | "pending" | "alert" | "gossip" | ""
-    double waitFraction = -1; ///< of a wait that runs: 0–1; -1 = none
+    double waitFraction = -1; ///< Progress of the current wait, from 0 to 1, or -1 if not waiting.
     Duration skew{};
-    std::string plays = {}; ///< of a stand-in: whom it plays, "hooks.slack.com"; empty = it is what it is
-    std::string machine = {}; ///< that it runs on, where the lab says it
-    bool hasVolume = true; ///< its data outlast a restart
-    bool mayShareMachine = false; ///< its place is not known: it may run on one machine with another such node
-    std::string trouble = {}; ///< of a receiver that was made slow or faulty: "answers 503"; also in stateText
+    std::string plays = {}; ///< The host that a stand-in replaces, e.g. "hooks.slack.com". Empty for other nodes.
+    std::string machine = {}; ///< The machine that it runs on. Empty if the lab does not specify one.
+    bool hasVolume = true; ///< Its data survives a restart.
+    bool mayShareMachine = false; ///< Its placement is unknown, so it may share a machine with another such node.
+    std::string trouble = {}; ///< The fault injected into a receiver, e.g. "answers 503". Also part of stateText.
 
     bool operator==(const NodeView&) const = default;
 };
 
-/// Its nodes are those that name it; it may have none.
+/// The displayed state of a machine. Its nodes, if any, refer to it through NodeView::machine.
 struct MachineView {
     std::string name;
-    std::string zone = {}; ///< empty = not said
+    std::string zone = {}; ///< Empty if unspecified.
     bool isOff = false;
-    bool isCutOff = false; ///< by itself, not with its zone
+    bool isCutOff = false; ///< The machine itself is isolated from the network, regardless of its zone.
     bool isCordoned = false; ///< Kubernetes places no pod on it
 
     bool operator==(const MachineView&) const = default;
@@ -62,13 +64,13 @@ struct MachineView {
 
 struct ZoneView {
     std::string name;
-    bool isOff = false; ///< it has machines, and all of them are
+    bool isOff = false; ///< The zone has machines, and all of them are off.
     bool isCutOff = false;
 
     bool operator==(const ZoneView&) const = default;
 };
 
-/// What fails together, in the order of the lab. It has every machine that a node names, and every zone of a machine.
+/// The failure domains, in the lab's order. Includes every machine and zone that a node or machine refers to.
 struct SiteView {
     std::vector<MachineView> machines = {};
     std::vector<ZoneView> zones = {};
@@ -76,41 +78,42 @@ struct SiteView {
     bool operator==(const SiteView&) const = default;
 };
 
+/// The kind of traffic on a link. `Write` is remote write.
 enum class LinkLayer { Scrape, Alert, Gossip, Notification, Write };
 
-/// A line of the picture; message glyphs travel along it.
+/// An edge of the topology view, along which messages are animated.
 struct LinkView {
     std::string from, to;
     LinkLayer layer = LinkLayer::Scrape;
-    bool cut = false; ///< this direction; where answers come back on it, either
-    bool degraded = false; ///< delay, loss …
-    double perSecond = 0; ///< messages over the last seconds
-    std::string fault = {}; ///< of one that is cut or bad: "cut by you, 00:24"
-    bool isOneWay = false; ///< cut for what one end sends, and so for the answers or the requests of the other
-    bool areStrangers = false; ///< of gossip: neither end has the other among its peers
+    bool cut = false; ///< This direction is cut. For request-response traffic, either direction is.
+    bool degraded = false; ///< The link has a fault such as delay or packet loss.
+    double perSecond = 0; ///< Averaged over the last few seconds.
+    std::string fault = {}; ///< Describes a cut or degraded link, e.g. "cut by you, 00:24".
+    bool isOneWay = false; ///< The cut drops only what one end sends, whether requests or responses.
+    bool areStrangers = false; ///< For gossip links: neither end lists the other as a peer.
     /// What a firewall drops between the two nodes: "UDP", "port 9094", "UDP, port 9093". The link is then `cut` if it
     /// needs that port, `degraded` if it is gossip without UDP, and else neither.
     std::string blocked = {};
-    std::string job = {}; ///< of a scrape; empty = not known, or there are several
-    int addresses = 1; ///< at which the other end is scraped: a stand-in has those of many targets
+    std::string job = {}; ///< The job of a scrape link. Empty if it is unknown or there are several.
+    int addresses = 1; ///< Number of addresses at which `to` is scraped. A stand-in can serve many targets.
     static constexpr int addressesMax = 1000;
 
     bool operator==(const LinkView&) const = default;
 };
 
-/// What a node last said to GET `path`; the same text stays the same object.
+/// A node's latest response to GET `path`. The `body` pointer stays the same while the text is unchanged.
 struct AnswerView {
     std::string node, path;
     std::shared_ptr<const std::string> body;
 };
 
-/// An alert that somebody fires by hand, and that has not ended yet.
+/// A manually fired alert that is still active.
 struct FiredAlert {
     std::uint64_t id = 0;
     std::map<std::string, std::string> labels;
-    std::vector<std::string> nodes; ///< the Alertmanagers that are told
+    std::vector<std::string> nodes; ///< The Alertmanagers that the alert is sent to.
     Time since = zeroTime;
-    Time until = zeroTime; ///< when it ends by itself; zeroTime = when somebody resolves it
+    Time until = zeroTime; ///< When it ends automatically, or zeroTime if it must be resolved manually.
 };
 
 } // namespace halab::lab

@@ -8,7 +8,7 @@ namespace halab::lab {
 
 namespace code_blocks_detail {
 
-/// "```" or "```yaml". With more backticks behind it, it is code within a line.
+/// Returns true for a line such as "```" or "```yaml". Further backticks on the line make it inline code.
 bool isFence(std::string_view line)
 {
     const auto text = trimmed(line, lineSpace);

@@ -1,7 +1,7 @@
 #pragma once
 
-// The blocks of code in a lab's text: lines between two fences of backticks, as in Markdown. They are shown line by
-// line, and they are not counted or judged as words.
+// Finds fenced Markdown code blocks in a lab's text. They are displayed line by line and excluded from word counts and
+// prose checks.
 
 #include <cstddef>
 #include <string>
@@ -11,15 +11,15 @@
 namespace halab::lab {
 
 struct CodeBlock {
-    std::size_t begin = 0; ///< of the first fence's line
-    std::size_t end = 0; ///< of the last fence's line, before its line break
-    std::vector<std::string> lines; ///< without the indentation of the fence
+    std::size_t begin = 0; ///< Offset of the start of the opening fence's line.
+    std::size_t end = 0; ///< Offset of the end of the closing fence's line, before the line break.
+    std::vector<std::string> lines; ///< The content, with the fence's indentation removed.
 };
 
-/// In their order. A block without a last fence goes to the end of the text.
+/// Returns the code blocks in order. An unclosed block extends to the end of the text.
 std::vector<CodeBlock> codeBlocksIn(std::string_view text);
 
-/// The text with blanks in the place of its blocks. All words stay at their offsets.
+/// Returns `text` with its code blocks overwritten by spaces, so that all offsets stay valid.
 std::string withoutCodeBlocks(std::string_view text);
 
 } // namespace halab::lab

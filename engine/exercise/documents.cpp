@@ -8,8 +8,8 @@ namespace halab::lab {
 
 namespace documents_detail {
 
-constexpr std::size_t knownMax = 32; ///< more files than a lab's nodes have
-constexpr std::size_t knownBytesMax = 64 * 1024; ///< of each: longer ones are read anew
+constexpr std::size_t knownMax = 32; ///< More than the number of files in a lab.
+constexpr std::size_t knownBytesMax = 64 * 1024; ///< Longer texts are evicted at the next cache miss.
 
 struct Known {
     std::string text;
@@ -27,7 +27,7 @@ std::optional<yaml::Node> read(const std::string& text)
 const yaml::Node* documentOf(const std::string& text)
 {
     namespace detail = documents_detail;
-    thread_local std::vector<detail::Known> known; // each lab lives on a thread of its own
+    thread_local std::vector<detail::Known> known; // each lab runs on its own thread
     auto found = std::ranges::find(known, text, &detail::Known::text);
     if (found == known.end()) {
         std::erase_if(known, [](const auto& one) { return one.text.size() > detail::knownBytesMax; });

@@ -1,6 +1,6 @@
 #pragma once
 
-// The files of the nodes as documents. Checks and the guide read them all the time, and they hardly ever change.
+// A cache of the nodes' parsed YAML files, which the checks and the guide read often and which rarely change.
 
 #include "base/yaml.h"
 
@@ -8,8 +8,8 @@
 
 namespace halab::lab {
 
-/// The first document of a file, as the two servers read it; null where it is none. It lives until the next call: the
-/// newest texts are remembered with what was read in them.
+/// Returns the first YAML document in `text`, parsed as Prometheus and Alertmanager do, or nullptr if it is invalid.
+/// The pointer is valid until the next call on this thread.
 const yaml::Node* documentOf(const std::string& text);
 
 } // namespace halab::lab

@@ -5,12 +5,13 @@
 
 namespace halab::lab {
 
-/// An event of the trace. Empty members are not asked for.
+/// A pattern that matches trace events. Empty members match anything.
 struct EventPattern {
-    std::string kind; ///< a word of host/vocabulary.h
-    std::string at; ///< the node where it happened; a role is allowed
+    std::string kind; ///< An event kind from host/vocabulary.h.
+    std::string at; ///< The name or role of the node on which the event happened.
     std::string reason;
-    /// from, to, by, node_kind, … equal to the event's; "matchers" and "labels" by containing
+    /// Required event fields, such as from, to, by or node_kind. "matchers" and "labels" must contain the value; other
+    /// fields must equal it.
     std::map<std::string, std::string> fields;
 };
 

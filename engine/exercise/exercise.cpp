@@ -101,7 +101,7 @@ std::string Exercise::variable(const std::string& name, std::uint64_t seed) cons
     if (variable == variables.end() || variable->pool.empty())
         return {};
     auto leader = variable;
-    while (!leader->like.empty()) // it stands above
+    while (!leader->like.empty()) // always refers to an earlier variable, so the loop ends
         leader = named(leader->like);
     const auto index = leader->bySeed ? fnv1a(leader->name + std::to_string(seed)) % leader->pool.size() : 0;
     return variable->pool[index];

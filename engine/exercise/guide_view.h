@@ -16,41 +16,43 @@
 
 namespace halab::lab {
 
-/// A part of a measured time, and what took it.
+/// One phase in the breakdown of a measured time.
 struct SumPart {
-    std::string text; ///< "the rule holds"
-    std::string meaning; ///< its colour's: scrape | pending | alert | notification | gossip
-    Duration took{}; ///< in tenths of a second; the parts make exactly the whole
-    EventId from = 0, to = 0; ///< the events between which it lies
-    std::string between; ///< the same in words
+    std::string text; ///< Names the phase, e.g. "the rule holds".
+    std::string meaning; ///< One of scrape, pending, alert, notification or gossip.
+    Duration took{}; ///< Rounded to tenths of a second, so that the parts add up exactly to the total.
+    EventId from = 0, to = 0; ///< The events that start and end the phase.
+    std::string between; ///< Describes the events `from` and `to`.
 };
 
-/// Where a choice stands among what a node is given.
+/// The location in a node's configuration that a question's choice refers to.
 struct PlaceView {
     std::string node;
-    std::string file; ///< empty: its flags
-    int line = 0; ///< from 1; 0 = not there any more
+    std::string file; ///< Empty if the choice refers to the node's flags.
+    int line = 0; ///< 1-based, or 0 if the setting no longer exists.
 };
 
 struct QuestionView {
     std::string id;
     std::string ask;
-    std::vector<std::string>
-        choices; ///< in the order of the lab's seed, or of their places; empty: a number in [min, max]
+    /// Shuffled by the lab's seed, or sorted by location. Empty if the answer is a number in [min, max].
+    std::vector<std::string> choices;
     double min = 0, max = 0;
     std::string answer; ///< given by the student; empty if none
-    std::string name = {}; ///< what it asks for in a few words
-    std::string told = {}; ///< what the answer was told, if it is a wrong one
-    std::string truth = {}; ///< what really came; empty: not known yet, or nothing measures it
+    std::string name = {}; ///< A short label for what is asked.
+    std::string told = {}; ///< The feedback on `answer`, if it is wrong.
+    std::string truth = {}; ///< The measured outcome of a prediction. Empty if not known yet or not measured.
     bool isTime = false; ///< the numbers are seconds
-    std::vector<SumPart> sum = {}; ///< what the true time is made of, where the trace tells
-    std::string because = {}; ///< why the truth is as it is, where no sum says that
-    bool wantsAll = false; ///< several choices are right, and each is given by itself
-    std::vector<std::string> found = {}, missed = {}; ///< of those: the right and the wrong ones that were given
-    std::map<std::string, PlaceView> places = {}; ///< by choice
-    std::map<std::string, std::string> shownTexts = {}; ///< of choices with an id, or in the reader's language
+    std::vector<SumPart> sum = {}; ///< Breakdown of the measured time, if the trace provides one.
+    std::string because = {}; ///< Explains `actualAnswer` when there are no `latencyParts`.
+    bool wantsAll = false; ///< Several choices are correct, and each must be submitted separately.
+    std::vector<std::string> found = {}, missed = {}; ///< The choices submitted so far, if `requiresAllCorrect`.
+    std::map<std::string, PlaceView> places = {}; ///< Keyed by choice.
+    /// Keyed by choice, for choices that have an id or a translation.
+    std::map<std::string, std::string> shownTexts = {};
 
-    /// What a reader sees of a choice, an answer or the truth. The answer that is given stays the choice.
+    /// Returns the text to display for a choice, `answer` or `actualAnswer`. Answers are submitted as the choice, not
+    /// as this text.
     const std::string& shown(const std::string& choice) const
     {
         const auto found = shownTexts.find(choice);
@@ -62,77 +64,78 @@ struct CheckView {
     std::string id;
     std::string title; ///< short, e.g. "Alert firing"
     Verdict verdict = Verdict::Unknown;
-    std::string text; ///< what it says now: pass text, or feedback of why not (yet)
+    std::string text; ///< The pass message, or feedback on why the check has not passed.
     int points = 0;
-    Duration elapsed{}; ///< since the step's anchor; of a passed check when it passed
-    Duration windowFrom{}; ///< expected window after the anchor
-    Duration windowTo{}; ///< 0 = none
-    double progress = 0; ///< 0–1 of the window
-    bool running = false; ///< its clock runs
+    Duration elapsed{}; ///< Time since the step's anchor event. Frozen once the check passes.
+    Duration windowFrom{}; ///< Start of the expected time window, relative to the step's anchor event.
+    Duration windowTo{}; ///< End of the expected time window, or 0 if there is none.
+    double progress = 0; ///< Elapsed fraction of the window, from 0 to 1.
+    bool running = false; ///< The check's timer is running.
     std::vector<QuestionView> questions;
-    int earned = 0; ///< of its points
-    int wrongAnswers = 0; ///< before the right one
-    bool isLasting = false; ///< it has to hold for the whole window, not once within it
-    Duration left{}; ///< while it runs and only time can decide it: until then
-    std::string round = {}; ///< the one that it judges, of a step with rounds
-    std::optional<LintWish> lintWish = {}; ///< if it asks the linter
-    std::vector<LintFinding> findings = {}; ///< those that keep it from passing
-    std::vector<SumPart> sum = {}; ///< what the time until the notification is made of, as soon as it has come
+    int earned = 0; ///< Points earned, out of `points`.
+    int wrongAnswers = 0; ///< Number of wrong answers before the correct one.
+    bool isLasting = false; ///< The condition must hold for the entire window, not just once.
+    Duration left{}; ///< Time until the verdict, while the check is only waiting for time to pass.
+    std::string round = {}; ///< The round that the check belongs to, if the step has rounds.
+    std::optional<LintWish> lintWish = {}; ///< Set if the check uses the linter.
+    std::vector<LintFinding> findings = {}; ///< The lint findings that prevent the check from passing.
+    std::vector<SumPart> sum = {}; ///< Breakdown of the time until the notification, once it has arrived.
 };
 
-/// One of several times that the same is tried, with something else missing each time.
+/// One round of a step that repeats an experiment with a different failure each time.
 struct RoundView {
     std::string name;
     std::string title; ///< "prometheus-1 stopped"
-    Verdict verdict = Verdict::Unknown; ///< of all its checks together
+    Verdict verdict = Verdict::Unknown; ///< The combined verdict of the round's checks.
     bool running = false;
-    int told = -1; ///< how often somebody was told; -1 = it has not begun
-    Duration after{}; ///< until the first time
-    std::string text = {}; ///< what is wrong with it
+    int told = -1; ///< -1 if the round has not started.
+    Duration after{};
+    std::string text = {}; ///< Describes what went wrong in the round.
     int earned = 0, points = 0;
 };
 
 struct HintView {
     std::string text;
     int cost = 0;
-    bool available = false; ///< it can be had now
+    bool available = false; ///< The student can request it now.
     bool shown = false;
-    bool due = false; ///< its time or attempts have come: the guide offers it
+    bool due = false; ///< Its time or attempt threshold is reached, so the guide offers it.
 };
 
-/// What a step said when something went wrong in it.
+/// The feedback that a step gave on a student's mistake.
 struct WrongWay {
-    std::string answer; ///< where it was a wrong answer: "You answered “3”."
+    std::string answer; ///< Quotes the wrong answer, if there was one: "You answered “3”."
     std::string said;
 };
 
-/// What stands in the way: a node that is away although it is needed, a link that nobody was asked to cut.
+/// A problem that blocks progress, such as a required node that is down or a link that was cut unexpectedly.
 struct Obstacle {
     std::string text; ///< "prometheus-2 is stopped."
     std::string node;
-    std::string cure; ///< the fault that helps (nodes/faults.h), such as start or heal; empty: the step says what to do
+    /// The command from nodes/faults.h that fixes it, such as start or heal. Empty if the step explains what to do.
+    std::string cure;
     std::string other = {}; ///< the other end of a link
-    std::string place = {}; ///< the machine or zone to which the cure is done
+    std::string place = {}; ///< The target of `repairAction`, if it is not a node.
 };
 
-/// Something else that can be tried in another run, once the exercise is finished.
+/// A variation that the student can try in a new run after finishing the exercise.
 struct ForkView {
     std::string title, say;
-    std::string from; ///< the id of the step in which it is done
+    std::string from; ///< The step at which the new run diverges.
 };
 
-/// A setting that can be tried with other values, in runs of their own.
+/// A setting for which the student can try other values, each in a separate run.
 struct SliderView {
     std::string title, say, setting;
     std::vector<std::string> values;
     int start = 0;
 };
 
-/// What somebody has done in a challenge.
+/// A summary of the student's actions in a challenge.
 struct MovesView {
     int count = 0;
     std::string text; ///< "Actions: 2. Fewest known: 1."
-    std::string names; ///< of the newest actions: "Stop (alertmanager-1), Cut (prometheus-1 – app)"
+    std::string names; ///< The latest actions, e.g. "Stop (alertmanager-1), Cut (prometheus-1 – app)".
 };
 
 enum class StepState { Waiting, Current, Passed, Skipped };
@@ -142,76 +145,78 @@ struct StepView {
     std::string title;
     std::string text; ///< Markdown
     std::string kind; ///< do | observe | predict | quiz | explain
-    std::string production; ///< the same step on a real cluster, a command line; may be empty
-    std::string play = {}; ///< a button that plays something (Session::play); empty = none
+    std::string production; ///< The equivalent command line on a real cluster. May be empty.
+    std::string play = {}; ///< Label of the button that runs the step's scripted actions. Empty if there is no button.
     StepState state = StepState::Waiting;
-    bool solved = false; ///< by "Solve this step"
+    bool solved = false; ///< The step was completed with "Solve this step".
     std::vector<CheckView> checks;
-    std::vector<RoundView> rounds = {}; ///< in their order; each of the checks then belongs to one
+    std::vector<RoundView> rounds = {}; ///< In order. If there are rounds, each check belongs to one.
     std::vector<HintView> hints;
     std::vector<WrongWay> wrongWays = {};
-    std::vector<std::string> commands = {}; ///< of the lab, where it solved the step: "Stopped prometheus-2."
+    std::vector<std::string> commands = {}; ///< What the lab did to solve the step, e.g. "Stopped prometheus-2."
     int earned = 0, points = 0;
-    std::string again = {}; ///< after a failure: what to do for another try
+    std::string again = {}; ///< Tells the student how to try again after a failed check.
     PictureParts picture = {};
-    std::vector<QuestionView> predictions = {}; ///< of the student in earlier steps, whose truth this one has shown
-    bool isReplayed = false; ///< for a student who came back: its times and names are not those of the student's run
+    std::vector<QuestionView> predictions = {}; ///< The student's earlier predictions whose outcome this step revealed.
+    /// The step was replayed to resume a session, so its times and names are not from the student's own run.
+    bool isReplayed = false;
     std::optional<SliderView> slider = {};
-    std::optional<MovesView> moves = {}; ///< of a challenge
+    std::optional<MovesView> moves = {}; ///< Set only in a challenge.
     std::vector<StepChart> charts = {};
 };
 
-/// A line or a flag of a node that a step is about.
+/// A configuration line or flag of a node that a step refers to.
 struct SettingView {
     std::string node;
-    std::string file = {}; ///< empty: a flag
-    int line = 0; ///< from 1; 0 = not known
-    std::string flag = {}; ///< without dashes; the node may not have it yet
+    std::string file = {}; ///< Empty if the setting is a flag.
+    int line = 0; ///< 1-based, or 0 if unknown.
+    std::string flag = {}; ///< The flag name without dashes. The node may not have this flag yet.
 };
 
-/// What the window's forms propose.
+/// Initial values for the configuration editor and the silence form.
 struct FormsView {
-    std::vector<SettingView> settings; ///< of the current step: where the editor opens
-    std::string silence; ///< matchers: of the last step so far that creates one, else of the first that will
+    std::vector<SettingView> settings; ///< The current step's settings, at which the editor opens.
+    /// Taken from the latest step so far that creates a silence, otherwise from the next one that does.
+    std::string silence;
 };
 
-/// Who drives the lab (pilot/pilot.h).
+/// Whether the student or the LessonController is driving the lab.
 enum class LabMode {
     Student,
-    Solving, ///< the lab does the current step
-    Resuming, ///< it plays the finished steps of a student who comes back
-    Repeating, ///< it plays a simulated run up to a moment, at once
-    Rehearsing, ///< it tries the current step in a run that nobody sees
+    Solving, ///< The lab is solving the current step.
+    Resuming, ///< The lab is replaying the finished steps of a returning student.
+    Repeating, ///< The lab is fast-forwarding a simulated run to a given moment.
+    Rehearsing, ///< The lab is trying the current step in a hidden run.
 };
 
 struct GuideView {
     std::string labId;
     std::string title;
     std::vector<StepView> steps;
-    int currentStep = -1; ///< -1: not ready yet or finished
-    bool isCluster = false; ///< no exercise, but a cluster to play with: no steps, no score, no end
-    std::string waitingFor; ///< before step 1: what must hold yet
+    int currentStep = -1; ///< Index into `steps`, or -1 if the lab is not ready yet or has finished.
+    bool isCluster = false; ///< The lab is a sandbox cluster without steps, score or end.
+    std::string waitingFor; ///< The precondition that is still unmet before the first step.
     int score = 0;
     int scoreMax = 100;
-    int passPoints = 70; ///< of 100
+    int passPoints = 70; ///< Points needed to pass, out of 100.
     bool ready = false;
     bool finished = false;
     Verdict verdict = Verdict::Unknown;
     std::string finishText;
-    std::vector<ForkView> forks; ///< in a finished exercise
+    std::vector<ForkView> forks; ///< Variations offered once the exercise is finished.
     FormsView forms = {};
     std::vector<std::string> warnings; ///< invariants that do not hold
-    std::vector<Obstacle> obstacles; ///< why the lab does not go on, with the cure
-    int hintCost = 0; ///< points that hints have taken
+    std::vector<Obstacle> obstacles; ///< Problems that block progress, and how to repair them.
+    int hintCost = 0; ///< Total points deducted for hints.
     LabMode mode = LabMode::Student;
-    int stepsToResume = 0; ///< while it is Resuming
-    bool playing = false; ///< what the current step's button plays is under way
-    std::string solveError; ///< why it gave up; empty if it did not
-    std::string narration; ///< last sentence spoken
-    std::uint64_t narrationNumber = 0; ///< another one for each sentence, also where it is said again
-    std::string translation; ///< who has translated the texts, or why they are not; empty = nothing to say
+    int stepsToResume = 0; ///< Number of steps to replay in LabMode::Resuming.
+    bool playing = false; ///< The actions started by the current step's play button are running.
+    std::string solveError; ///< Why automatic solving failed. Empty if it did not.
+    std::string narration; ///< The latest sentence of narration.
+    std::uint64_t narrationNumber = 0; ///< Changes with each narrated sentence, even a repeated one.
+    std::string translation; ///< Says who translated the texts, or why they are untranslated. May be empty.
 
-    /// The lab is still on its way to where the student goes on: nothing that it shows is new.
+    /// Returns true while the lab replays earlier progress, which the student has already seen.
     bool isCatchingUp() const { return mode == LabMode::Resuming || mode == LabMode::Repeating; }
 };
 

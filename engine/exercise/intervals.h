@@ -5,17 +5,17 @@
 
 namespace halab::lab {
 
-/// What decides when something happens, by the nodes' configurations and flags; the originals' defaults where they say
-/// nothing.
+/// The intervals that determine alert timing, read from the nodes' configuration and flags. Unset values have the
+/// upstream defaults.
 struct Intervals {
     Duration scrape = std::chrono::minutes{1};
     Duration evaluation = std::chrono::minutes{1};
-    Duration hold{}; ///< `for` of the first alert
+    Duration hold{}; ///< The `for` of the first alerting rule.
     Duration groupWait = std::chrono::seconds{30};
     Duration groupInterval = std::chrono::minutes{5};
     Duration peerTimeout = alertmanager::defaultPeerTimeout;
 
-    /// Until a scrape fails and an evaluation sees it, at the longest.
+    /// Returns the worst-case time until a rule evaluation sees that a target is down.
     Duration seen() const { return scrape + evaluation; }
 };
 

@@ -1,6 +1,6 @@
 #pragma once
 
-// Something that is done to a lab, and who does it. What there is to do is in cluster/nodes/faults.h.
+// A command to a running lab, and who issues it. The available commands are in cluster/nodes/faults.h.
 
 #include "base/time.h"
 #include "host/links.h"
@@ -11,31 +11,33 @@
 
 namespace halab::lab {
 
-/// Who asks; it is written into the trace, and some checks ask for it.
+/// The issuer of a command. It is recorded in the trace, and some checks require a particular one.
 enum class Actor {
     Student,
+    /// The automatic solution of a step.
     Solve,
+    /// The lab itself.
     Lab,
-    Setup, ///< the lab, for the student to find out
-    Kubernetes, ///< the model of it, by its own decision
+    Setup, ///< The lab's hidden setup, which the student has to diagnose.
+    Kubernetes, ///< The simulated Kubernetes, acting on its own.
 };
 
-/// A program's flags, each with all its values; none = it is not given any more.
+/// Maps each flag name to all its values. An empty list removes the flag.
 using FlagValues = std::map<std::string, std::vector<std::string>>;
 
-/// One thing that is done, as somebody asks for it.
+/// A request to inject or repair a fault, with its arguments.
 struct LabCommand {
-    std::string fault; ///< its word
-    std::string node; ///< to which node; of a link: from which
-    std::string other; ///< of a link: to which
-    LinkFaults link{}; ///< of "link"
-    Duration by{}; ///< of a fault whose value is a span of time: "skew", "restart.slow"
-    std::string file{}; ///< of "config.set": a file that the node is given
-    std::string path{}; ///< one value in it ("route.group_wait"); empty = all of it
-    std::string text{}; ///< what is there from now on
-    FlagValues flags{}; ///< of "args.set"
-    std::string place{}; ///< to which machine or zone
-    int number = 0; ///< of a fault whose value is one: a port, an HTTP status
+    std::string fault; ///< The command's keyword, e.g. "kill".
+    std::string node; ///< The target node, or the source of a link.
+    std::string other; ///< The destination of a link.
+    LinkFaults link{}; ///< The argument of the "link" command.
+    Duration by{}; ///< The argument of commands such as "skew" and "restart.slow".
+    std::string file{}; ///< For "config.set": the node's file to change.
+    std::string path{}; ///< For "config.set": a YAML path such as "route.group_wait", or empty for the entire file.
+    std::string text{}; ///< For "config.set": the new value or file content.
+    FlagValues flags{}; ///< For "args.set": the flags to change.
+    std::string place{}; ///< The target of a machine or zone command.
+    int number = 0; ///< A numeric argument, such as a port or an HTTP status.
 };
 
 } // namespace halab::lab

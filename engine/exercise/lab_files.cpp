@@ -20,8 +20,8 @@ LabFiles::LabFiles(const Disk& disk, std::string folder)
 {
     if (const auto real = m_disk.follow(m_folder))
         allow(real->path);
-    // Where an installation made the files one by one as links, the lab is where they lead: to a folder of the same
-    // name in another "labs". Any other link could open whatever folder it leads to.
+    // Some installations symlink each file separately. Allow the folder that lab.yaml links to only if it has the same
+    // name and is in another "labs" folder. Otherwise a symlink could expose any folder.
     const auto folderPath = m_allowed.empty() ? std::string() : m_allowed.front();
     const auto name = std::string(fileNameOf(folderPath));
     const auto real = m_disk.follow(m_folder + "/lab.yaml");
@@ -35,7 +35,7 @@ void LabFiles::allow(const std::string& folder)
     const auto labs = folderOf(folder);
     if (!labs.ends_with("/labs"))
         return;
-    // A conf that is itself a link would open whatever it leads to.
+    // Reject a `conf` that is a symlink, because it could expose any folder.
     const auto beside = joinPath(folderOf(labs), "conf");
     if (const auto conf = m_disk.follow(beside); conf && conf->path == beside)
         m_allowed.push_back(beside);

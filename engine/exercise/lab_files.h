@@ -1,7 +1,7 @@
 #pragma once
 
-// What a lab may read of the disk that it lies on. Exercises are files that people pass on, and their nodes can send
-// away what they read.
+// Restricts which files a lab can read. Exercises are shared between people, and their nodes could leak whatever they
+// read.
 
 #include "host/disk.h"
 
@@ -11,25 +11,26 @@
 
 namespace halab::lab {
 
+/// Reads a lab's files, enforcing the allowed folders and size limits.
 class LabFiles {
 public:
-    /// `folder` holds lab.yaml. The lab reads what lies in it, and in the folder `conf` beside the folder `labs` that
-    /// it lies in. Links are followed, and judged by where they lead.
+    /// `folder` contains lab.yaml. The lab may read files in it, and in the `conf` folder next to its parent `labs`
+    /// folder. Symlinks are resolved before the check.
     LabFiles(const Disk& disk, std::string folder);
 
-    /// A text that is no lab's but ours: a plain file of a size that texts have.
+    /// Reads a path chosen by the program, not by a lab. Checks the file's type and size, but not its folder.
     static Result<std::string> readPlain(const Disk& disk, const std::string& path);
 
-    /// lab.yaml itself.
+    /// Reads lab.yaml.
     Result<std::string> readExercise() const;
-    /// A file as lab.yaml names it. The error is a sentence that goes on after the file's name.
+    /// Reads a file that lab.yaml refers to. Error messages are worded to follow the file name.
     Result<std::string> read(const std::string& source);
-    /// All that was read so, by its name.
+    /// Returns the contents of all files loaded by read(), keyed by `source`.
     const std::map<std::string, std::string>& taken() const { return m_taken; }
 
 private:
     static constexpr std::uint64_t fileBytesMax = 4ULL * 1024 * 1024;
-    static constexpr std::uint64_t allBytesMax = 64ULL * 1024 * 1024; ///< of all that the nodes are given
+    static constexpr std::uint64_t allBytesMax = 64ULL * 1024 * 1024; ///< Limit for the files of all nodes together.
 
     void allow(const std::string& folder);
     bool isInside(const std::string& path) const;
@@ -37,7 +38,7 @@ private:
 
     const Disk& m_disk;
     std::string m_folder;
-    std::vector<std::string> m_allowed; ///< real folders
+    std::vector<std::string> m_allowed; ///< With symlinks resolved.
     std::uint64_t m_bytes = 0;
     std::map<std::string, std::string> m_taken;
 };

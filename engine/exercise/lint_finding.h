@@ -7,26 +7,26 @@
 
 namespace halab::lab {
 
-/// Something that the linter has against the nodes.
+/// A problem that the linter found in the nodes' configuration.
 struct LintFinding {
     enum class Weight { Error, Warning, Hint };
 
-    std::string rule; ///< as `halab check` calls it
+    std::string rule; ///< The rule name, as in `halab check`.
     Weight weight = Weight::Warning;
     std::string message, fix;
-    std::string node = {}; ///< where it stands
-    std::string file = {}; ///< empty: its flags
-    int line = 0; ///< from 1; 0 = the whole of it
+    std::string node = {}; ///< The node whose configuration has the problem.
+    std::string file = {}; ///< Empty if the problem is in the node's flags.
+    int line = 0; ///< 1-based, or 0 for the entire file.
 
-    /// In the place of a rule, for a file that somebody is writing: the linter knows nothing of what it cannot read.
+    /// The value of `rule` for a file that cannot be parsed, and so cannot be linted, e.g. while it is being edited.
     static constexpr char unreadable[] = "unreadable";
 
     bool operator==(const LintFinding&) const = default;
 };
 
-/// Which findings somebody wants to hear of.
+/// Selects lint findings by rule and severity.
 struct LintWish {
-    std::vector<std::string> rules; ///< these alone; empty = all
+    std::vector<std::string> rules; ///< The rules to include. Empty means all.
     std::vector<std::string> except;
     LintFinding::Weight atLeast = LintFinding::Weight::Warning;
 

@@ -1,8 +1,8 @@
 #pragma once
 
-// What an exercise can ask of a lab: what happened in it, and how things are. Each kind is a file in this folder, with
-// its word in lab.yaml, its fields, what it needs, how it is judged and when it has to come true; table.cpp has them
-// all.
+// The interface for conditions that an exercise checks, on past events or on current state. Each kind of predicate has
+// its own file, which defines its lab.yaml keyword, fields, required nodes, evaluation and expected timing. table.cpp
+// lists all kinds.
 
 #include "base/time.h"
 #include "host/trace.h"
@@ -23,17 +23,20 @@ struct Question;
 
 enum class Truth { Unknown, False, True };
 
+/// The result of evaluating a Predicate.
 struct Finding {
     Truth truth = Truth::Unknown;
-    Time at = zeroTime; ///< when it became true, as far as the trace tells; else when it was seen
-    std::map<std::string, std::string> facts; ///< for {{texts}}: from, count …
-    // Of something that takes a while and then has a result. Only a check without a clock goes by these.
-    std::string words = {}; ///< what it has to say itself
+    Time at = zeroTime; ///< When it became true according to the trace, otherwise when it was observed.
+    /// Values for {{placeholders}} in the lab's texts, such as `from` and `count`.
+    std::map<std::string, std::string> facts;
+    // The next fields are for long-running predicates. Only checks without a timer use them.
+    std::string words = {}; ///< The predicate's own status text.
     double progress = 0; ///< 0–1
-    bool isFinal = false; ///< it is false, and waiting does not change that
+    bool isFinal = false; ///< The result is false and will stay false.
 
     static Finding unknown() { return {}; }
     static Finding no() { return {.truth = Truth::False, .facts = {}}; }
+    /// Returns a false result that waiting cannot change.
     static Finding never(const std::string& why)
     {
         return {.truth = Truth::False, .facts = {}, .words = why, .isFinal = true};
@@ -41,25 +44,26 @@ struct Finding {
     static Finding yes(Time at) { return {.truth = Truth::True, .at = at, .facts = {}}; }
 };
 
-/// From where on the evidence counts.
+/// Limits an evaluation to recent events and API responses.
 struct Scope {
-    EventId since = 0; ///< events from this one on
-    Time notBefore = zeroTime; ///< answers that were asked for then or later
+    EventId since = 0; ///< The first event that counts.
+    Time notBefore = zeroTime; ///< Only responses requested at or after this time count.
 };
 
-/// What starts a step's clock, as far as times can be told from it.
+/// The kinds of event that start a step's timer and from which expected times can be calculated.
 enum class Moment {
-    TargetEnds, ///< something that is scraped
+    TargetEnds, ///< A scrape target goes down.
     TargetStarts,
-    MemberStops, ///< one of two Alertmanagers, with a goodbye
-    MemberDies, ///< and without one: the other does not know yet when it is to tell
+    MemberStops, ///< One of two Alertmanagers leaves the cluster gracefully.
+    MemberDies, ///< One of two Alertmanagers dies, and the other has not noticed by the time it must notify.
 };
 
-/// Between when and when something comes true.
+/// The earliest and latest time at which a predicate should become true, relative to the step's anchor event.
 struct Span {
     Duration from{}, to{};
 };
 
+/// A condition on a running lab that a check evaluates.
 class Predicate {
 public:
     Predicate() = default;
@@ -67,32 +71,35 @@ public:
     Predicate(const Predicate&) = delete;
     Predicate& operator=(const Predicate&) = delete;
 
-    /// How things are now. For occurrences: whether one happened in the scope.
+    /// Evaluates the current state. For an Occurrence, tests whether the event happened within `scope`.
     virtual Finding judge(const Scope& scope, Evidence& evidence) const = 0;
 
-    /// Whether the nodes of this run say what it asks for, true or not.
+    /// Returns true if the nodes of this run report the data needed to evaluate the predicate.
     virtual bool canBeTold(const Evidence& /*evidence*/) const { return true; }
 
-    /// The names of nodes in it, and the words that stand for some.
+    /// Returns the node names and roles that the predicate mentions.
     virtual std::vector<std::string> names() const { return {}; }
-    /// Those of them without whose answer or message it cannot come true.
+    /// Returns the nodes that must respond or send a message for the predicate to become true.
     virtual std::vector<std::string> needs() const { return {}; }
-    /// Those without which it stays untrue whatever happens. So where it never comes true, that proves nothing.
+    /// Returns the nodes without which the predicate stays false whatever happens. While they are down, a false result
+    /// proves nothing.
     virtual std::vector<std::string> silentWithout() const { return needs(); }
-    /// Those that have to run where it holds for a whole exercise. In a step, to start them may be what is asked for.
+    /// Returns the nodes that must be running if the predicate has to hold for the entire exercise. In a step, starting
+    /// them may be the student's task.
     virtual std::vector<std::string> wantsUp() const { return needs(); }
-    /// Whether it waits for what a Prometheus has scraped.
+    /// Returns true if the predicate depends on data that a Prometheus has scraped.
     virtual bool needsScrape() const { return false; }
-    /// When it comes true after that moment; nothing where the theory does not know.
+    /// Returns when the predicate should become true after `anchor`, or std::nullopt if that cannot be calculated.
     virtual std::optional<Span> expected(Moment moment, const Intervals& intervals) const;
 
-    /// Itself, if it asks for things that happen and can be counted, not for how things are.
+    /// Returns this predicate if it tests countable events, or nullptr if it tests state.
     virtual const Occurrence* occurrence() const { return nullptr; }
-    /// What it asks the student, if that is all it does.
+    /// Returns the question if the predicate consists only of a question to the student, otherwise nullptr.
     virtual const Question* question() const { return nullptr; }
-    /// The same, with what its parts ask.
+    /// Returns all questions, including those of nested predicates.
     virtual std::vector<const Question*> questions() const;
-    /// What it wants to hear from the linter, if it asks that; what is found then stands below the check.
+    /// Returns the filter for the lint findings to list below the check, or nullptr if the predicate does not use the
+    /// linter.
     virtual const LintWish* lintWish() const { return nullptr; }
 };
 

@@ -1,6 +1,6 @@
 #pragma once
 
-// What an exercise asks the student.
+// The definition of a quiz or prediction question in an exercise.
 
 #include "exercise/choice_place.h"
 
@@ -10,35 +10,37 @@
 
 namespace halab::lab {
 
-/// Where the truth about a prediction comes from, once it is known.
+/// Specifies how later checks determine the actual answer to a prediction.
 struct LaterTruth {
     enum class Kind {
         None,
-        Time, ///< how many seconds after its step's anchor the check found what it asks for
-        Count, ///< how often what the checks ask for has happened
-        Apart, ///< how many seconds lie between the first and the last that the check has counted
-        Choice, ///< the choice that is true if the check passes
+        Time, ///< Seconds from the step's anchor event until the check's condition was met.
+        Count, ///< The number of events that the checks matched.
+        Apart, ///< Seconds between the first and the last event that the check counted.
+        Choice, ///< The answer is `choice` if the check passes.
     };
     Kind kind = Kind::None;
+    /// Ids of the checks that measure the outcome.
     std::vector<std::string> checks;
+    /// For Kind::Choice: the choice that is correct if the check passes.
     std::string choice;
 };
 
 struct Question {
     std::string id, ask;
-    std::vector<std::string> choices; ///< their ids, or their texts where they have none; empty: a number
-    std::vector<std::string> right; ///< accepted choices
-    double min = 0, max = 0; ///< of a number
-    std::map<std::string, std::string> wrong; ///< choice → what to say to it
+    std::vector<std::string> choices; ///< Each choice's id, or its text if it has no id. Empty for a numeric question.
+    std::vector<std::string> right;
+    double min = 0, max = 0; ///< The range of a numeric answer.
+    std::map<std::string, std::string> wrong; ///< Keyed by choice.
     LaterTruth truth = {};
-    bool wantsAll = false; ///< every right choice has to be given, each by itself
-    std::map<std::string, ChoicePlace> places = {}; ///< by choice
-    std::map<std::string, std::string> texts = {}; ///< of the choices with an id
-    std::map<std::string, std::string> was = {}; ///< texts by which older runs name a choice → its id
+    bool wantsAll = false; ///< Every correct choice must be submitted, each separately.
+    std::map<std::string, ChoicePlace> places = {}; ///< Keyed by choice.
+    std::map<std::string, std::string> texts = {}; ///< Display texts of the choices that have an id, keyed by id.
+    std::map<std::string, std::string> was = {}; ///< Maps the choice texts stored by older runs to current ids.
 
-    /// What a reader sees of a choice, in the exercise's own language.
+    /// Returns the untranslated display text of a choice.
     const std::string& textOf(const std::string& choice) const;
-    /// The choice that somebody means who gives its id, its text, or the text of an older release.
+    /// Returns the choice whose id, text or legacy text is `answer`, or `answer` itself if there is none.
     std::string choiceFor(const std::string& said) const;
 };
 

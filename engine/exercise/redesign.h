@@ -1,19 +1,23 @@
 #pragma once
 
-// A change of the machines and zones of a cluster, as somebody asks for it.
+// Edits to the layout of a cluster's machines and zones.
 
 #include <string>
 
 namespace halab::lab {
 
+/// A request to change the machines or zones of a cluster.
 struct Redesign {
-    /// `name`, a node or a machine, goes to the machine or zone `to`; empty = to none.
+    /// Moves the node or machine `name` to the machine or zone `to`. An empty `to` unassigns it.
     static constexpr char move[] = "move";
-    static constexpr char addMachine[] = "add-machine"; ///< in the zone `to`; empty = in the one with the fewest
+    /// Adds a machine to the zone `to` or, if `to` is empty, to the zone with the fewest machines.
+    static constexpr char addMachine[] = "add-machine";
     static constexpr char addZone[] = "add-zone";
-    static constexpr char remove[] = "remove"; ///< `name`: a machine without nodes, or a zone, whose machines stay
-    static constexpr char undo[] = "undo"; ///< the last of these changes
+    /// Removes `name`, which is a machine without nodes or a zone. A zone's machines remain.
+    static constexpr char remove[] = "remove";
+    static constexpr char undo[] = "undo"; ///< Reverts the latest edit.
 
+    /// The operation: one of the constants above.
     std::string verb;
     std::string name = {}, to = {};
 };

@@ -1,8 +1,7 @@
 #pragma once
 
-// What the window (and `halab run`) shows of a running lab: immutable values, made on the
-// engine thread up to 25 times a second, folded from the trace and the nodes' own HTTP
-// answers. Nothing here points into the engine.
+// The immutable state of a running lab that the window and `halab run` display. The engine thread builds it up to 25
+// times a second from the trace and the nodes' HTTP responses. It holds no pointers into the engine.
 
 #include "base/time.h"
 #include "exercise/cluster_view.h"
@@ -16,37 +15,39 @@
 
 namespace halab::lab {
 
-/// The last time that the lab stood still by itself.
+/// The most recent automatic pause of the lab.
 struct PauseView {
-    std::uint64_t number = 0; ///< 0 = it never did
-    EventId event = 0; ///< the one at which it did
-    std::string text; ///< what happened, or what the exercise says about it
-    std::string asWritten = {}; ///< the same as the exercise has it, without this run's names; empty: it says nothing
-    bool byLab = false; ///< the exercise has placed it; else somebody asked for it
-    std::string question = {}; ///< its id, where the lab's solution answers it next
-    int beforeStep = -1; ///< time waits until this step is shown, from 0; -1 = it waits for something else
+    std::uint64_t number = 0; ///< Sequence number of the pause, or 0 if there has been none.
+    EventId event = 0; ///< The event that triggered the pause.
+    std::string text; ///< Describes the event, or gives the exercise's comment on it.
+    std::string asWritten = {}; ///< The exercise's comment before names are substituted. Empty if it has none.
+    bool byLab = false; ///< True if the exercise defines this pause, false if the user requested it.
+    std::string question = {}; ///< The question that the automatic solution answers next, if any.
+    /// Index of the step that must be shown before time resumes, or -1 if the pause has another reason.
+    int beforeStep = -1;
 };
 
+/// The displayed state of a running lab at one moment.
 struct Snapshot {
     std::uint64_t serial = 0;
     std::string runtime; ///< "loopback" | "simulated"
     std::string timing; ///< "workshop" | "classroom"
     std::uint64_t seed = 0;
     double speed = 1; ///< 0 = paused
-    double speedReached = 1; ///< less than `speed` where this machine is too slow for it
-    Duration clockBehind{}; ///< how far this machine's date is ahead of the lab's; negative = the lab is ahead
+    double speedReached = 1; ///< Less than `speed` if this machine cannot keep up.
+    Duration clockBehind{}; ///< How far the lab's clock is behind the system clock. Negative if it is ahead.
     Time startedAt = zeroTime;
     Time now = zeroTime; ///< the world's time
     std::vector<NodeView> nodes;
     std::vector<LinkView> links;
     SiteView site;
-    std::vector<AnswerView> answers; ///< of the nodes' public APIs, as far as the lab itself asks for them
-    std::vector<FiredAlert> fired; ///< in the order in which they began
+    std::vector<AnswerView> answers; ///< The latest responses of the public API paths that the lab polls.
+    std::vector<FiredAlert> fired; ///< Oldest first.
     GuideView guide;
     PauseView pause;
-    bool hasSecrets = false; ///< a link may be worse than it looks: the student has to find out
+    bool hasSecrets = false; ///< Links may have faults that are not displayed, for the student to diagnose.
     std::uint64_t eventsDropped = 0;
-    std::string error; ///< the lab cannot go on: why
+    std::string error; ///< A fatal error that stops the lab, or empty.
 };
 
 using SnapshotPtr = std::shared_ptr<const Snapshot>;

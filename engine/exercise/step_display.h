@@ -8,20 +8,20 @@
 
 namespace halab::lab {
 
-/// Which state of the nodes the picture shows during a step: the key “picture” of lab.yaml.
+/// Selects the node details that the topology view shows during a step. Parsed from the `picture` key of lab.yaml.
 struct PictureParts {
-    bool samples = false; ///< of each Prometheus, and who scrapes a target
-    bool log = false; ///< the notification log of each Alertmanager
+    bool samples = false; ///< Show the samples of each Prometheus, and which servers scrape a target.
+    bool log = false; ///< Show the notification log of each Alertmanager.
     bool silences = false;
-    bool phone = false; ///< a receiver is one
+    bool phone = false; ///< Draw a receiver as a phone.
     bool heartbeat = false; ///< the phone expects its notifications at regular intervals
 
     bool operator==(const PictureParts&) const = default;
 };
 
-/// An expression that a step offers to draw over the run so far.
+/// A PromQL expression that a step offers to plot over the run so far.
 struct StepChart {
-    static constexpr std::size_t countMax = 4; ///< of a step
+    static constexpr std::size_t countMax = 4; ///< Maximum number of charts per step.
     static constexpr std::chrono::seconds reach{3600}, step{1};
 
     std::string title, node, expression;

@@ -12,6 +12,7 @@ namespace halab::lab {
 
 namespace substitute_detail {
 
+/// Returns the map value or list item that the path segment `name` selects, or nullptr.
 const yaml::Node* childOf(const yaml::Node& node, const std::string& name)
 {
     if (node.kind == yaml::Node::Kind::Map)

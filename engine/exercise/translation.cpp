@@ -9,9 +9,9 @@ namespace halab::lab {
 
 namespace translation_detail {
 
-constexpr std::size_t pairsMax = 20'000; ///< of a file: a long lab has 150
+constexpr std::size_t pairsMax = 20'000; ///< Per file. A long lab has about 150.
 
-/// Its words, with one blank between them.
+/// Trims `text` and collapses each run of whitespace into one space.
 std::string keyOf(std::string_view text)
 {
     std::string out;

@@ -1,8 +1,8 @@
 #pragma once
 
-// The texts of a lab in another language: lab.de.yaml beside lab.yaml, and course.de.yaml beside course.yaml. They are
-// pairs of the original and its translation. The original is the key, so that a text that was changed counts as not
-// translated until somebody has looked at it; whoever has no translation reads the original.
+// Translations of a lab's texts: lab.de.yaml next to lab.yaml, and course.de.yaml next to course.yaml. Entries are
+// keyed by the original text, so a changed text counts as untranslated until it is reviewed. Untranslated texts fall
+// back to the original.
 
 #include "base/result.h"
 #include "host/disk.h"
@@ -15,42 +15,44 @@
 
 namespace halab::lab {
 
-/// A text that a reader sees, where the lab's file has it.
+/// A translatable text and its line in the lab's file.
 struct SourceText {
     std::string text;
     int line = 0;
 };
 
+/// The contents of one translation file.
 class Translation {
 public:
+    /// An original text (`source`) and its translation (`text`).
     struct Pair {
         std::string source, text;
-        int line = 0; ///< of the file
+        int line = 0; ///< Line in the translation file.
     };
 
     std::string file, language;
-    bool isByModel = false; ///< and no person has said it so
+    bool isByModel = false; ///< Translated by a model and not confirmed by a person.
 
-    /// False where the text is translated already; an empty translation is none. Blanks and new lines count alike:
-    /// files fold long texts where they like.
+    /// Adds a pair, or returns false if its source already has one. An empty translation counts as missing. Spaces and
+    /// line breaks compare equal, because files may wrap long texts anywhere.
     bool add(Pair pair);
-    /// Nothing where it is not translated yet.
+    /// Returns the pair for `source`, or nullptr if it is untranslated.
     const Pair* find(std::string_view source) const;
-    /// The text in this language, or as it is.
+    /// Returns the translation of `source`, or `source` itself if there is none.
     const std::string& of(const std::string& source) const;
-    std::vector<const Pair*> pairs() const; ///< in the order of the file
+    std::vector<const Pair*> pairs() const; ///< Returns all pairs in file order.
 
 private:
-    std::map<std::string, Pair, std::less<>> m_pairs; ///< by the source's words
+    std::map<std::string, Pair, std::less<>> m_pairs; ///< Keyed by the source text with normalized whitespace.
 };
 
 using TranslationPtr = std::shared_ptr<const Translation>;
 
-/// "de", "pt_BR": what may stand in a file's name.
+/// Returns true for a code such as "de" or "pt_BR", which is safe to use in a file name.
 bool isLanguage(std::string_view name);
-/// Of "labs/ghost/lab.yaml" in German: "labs/ghost/lab.de.yaml".
+/// Returns the path of the translation, e.g. "labs/ghost/lab.de.yaml" for "labs/ghost/lab.yaml" and "de".
 std::string translationFile(std::string_view file, std::string_view language);
-/// Null where there is none. Errors have file, line and column.
+/// Loads a translation, or returns nullptr if there is none. Errors include the file, line and column.
 Result<TranslationPtr> loadTranslation(const Disk& disk, const std::string& file, const std::string& language);
 
 } // namespace halab::lab
