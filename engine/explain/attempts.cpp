@@ -24,7 +24,7 @@ bool hasOne(std::string_view text, const Phrases& phrases)
         phrases, [&](std::string_view phrase) { return text.find(phrase) != std::string_view::npos; });
 }
 
-/// What an error says about the notification that it ended.
+/// How far a failed attempt got, judging by its error.
 enum class Reach { Never, Perhaps, Answered };
 
 Reach reachOf(const Fact& failure)
@@ -32,14 +32,14 @@ Reach reachOf(const Fact& failure)
     static const Phrases neverLeft{"connection refused", "no such host", "no route to host", "network is unreachable",
         "dial tcp", "dial udp", "x509:", "tls:", "proxyconnect", "unsupported protocol", "template:"};
     static const Phrases answered{"status code", "status:", "unexpected status", "response code", "Bad Request"};
-    if (failure.source.event != 0) // nodes that run here tell what has arrived, and that is a message of its own
+    if (failure.source.event != 0) // a trace records actual deliveries as separate notifications
         return Reach::Never;
     if (hasOne(failure.text, answered))
         return Reach::Answered;
     return hasOne(failure.text, neverLeft) ? Reach::Never : Reach::Perhaps;
 }
 
-/// An error without what Alertmanager puts before it.
+/// Removes Alertmanager's "… after N attempts: " prefix from an error.
 std::string errorIn(const std::string& text)
 {
     static constexpr std::string_view before = " attempts: ";
@@ -47,7 +47,7 @@ std::string errorIn(const std::string& text)
     return at == std::string::npos ? text : text.substr(at + before.size());
 }
 
-/// Logs name an attempt only where its error differs from that of the one before.
+/// Collects the failed attempts of one notification. Logs omit an attempt whose error equals the previous one.
 class Failures {
 public:
     void add(const Fact& failure)
@@ -55,7 +55,8 @@ public:
         m_failures.emplace_back(
             std::max(failure.number, m_failures.empty() ? 1 : m_failures.back().first + 1), &failure);
     }
-    /// The last attempt was on its way when the time was over: it has an error of its own.
+    /// Records the event with which the sender gave up. An attempt that was in flight at the deadline has its own
+    /// error.
     void end(const Fact& end, int attempts)
     {
         if (m_failures.empty())
@@ -67,7 +68,8 @@ public:
     const Fact& last() const { return *m_failures.back().second; }
     int attempts() const { return isEmpty() ? 0 : m_failures.back().first; }
 
-    /// Of this many that failed.
+    /// Classifies `failedCount` attempts as unanswered or rejected, and stores the counts and the last error in
+    /// `outcome`.
     void count(int failed, Sending& sending) const
     {
         if (isEmpty())
@@ -83,7 +85,7 @@ public:
     }
 
 private:
-    std::vector<std::pair<int, const Fact*>> m_failures; ///< each with its attempt
+    std::vector<std::pair<int, const Fact*>> m_failures; ///< Pairs of attempt number and failure.
 };
 
 Sending ended(const Fact& end, const Failures& failures, int attempts, bool isAccepted)
@@ -101,7 +103,7 @@ int sum(const std::vector<Sending>& sendings, int (*of)(const Sending& sending))
     return out;
 }
 
-/// "6 attempts by alertmanager-1, 3 attempts by alertmanager-2"
+/// Returns e.g. "6 attempts by alertmanager-1, 3 attempts by alertmanager-2".
 std::string whoTried(const std::vector<Sending>& sendings)
 {
     std::map<std::string, int> attempts;
@@ -120,7 +122,7 @@ std::string whoTried(const std::vector<Sending>& sendings)
     return out;
 }
 
-/// That of a member that was stopped says the least.
+/// Returns the last error, preferring sends that were not interrupted because their errors are more informative.
 std::string lastError(const std::vector<Sending>& sendings)
 {
     std::string out;
@@ -170,7 +172,7 @@ std::vector<Sending> sendingsOf(const Record& record, const Cluster& cluster, co
             failures = {};
         }
     }
-    for (const auto& [member, failures] : open) // that go on, or whose log ends
+    for (const auto& [member, failures] : open) // still retrying, or the log ends
         if (!failures.isEmpty()) {
             out.push_back(ended(failures.last(), failures, failures.attempts(), false));
             out.back().mayHaveMore = failures.last().source.event == 0;

@@ -1,7 +1,7 @@
 #pragma once
 
-// Notifications that needed more than one attempt, or were given up. An attempt that failed may have arrived all the
-// same: a receiver that is slow, or answers with an error, has often done its work.
+// Analyzes notifications that were retried or given up. A failed attempt may still have been delivered: a receiver that
+// is slow or returns an error has often processed the notification.
 
 #include "explain/causes.h"
 
@@ -10,34 +10,36 @@
 
 namespace halab::explain {
 
-/// What one member tried for one notification.
+/// The outcome of all attempts by one Alertmanager to send one notification.
 struct Sending {
     std::string member = {};
-    Time at = zeroTime; ///< of its end
+    Time at = zeroTime; ///< When the last attempt ended.
     int attempts = 0;
-    bool isAccepted = false; ///< at last
-    // Of the attempts that failed:
-    int unanswered = 0; ///< that may have arrived
-    int refused = 0; ///< that were answered with an error
-    std::string error = {}; ///< the last one; empty = not known
-    std::string interruption = {}; ///< why its last attempt has no outcome; empty = it has one
+    bool isAccepted = false; ///< The receiver accepted the last attempt.
+    int unanswered = 0; ///< Attempts that got no response, but may have been delivered.
+    int refused = 0; ///< Attempts that got an error response.
+    std::string error = {}; ///< The last error. Empty if unknown.
+    std::string interruption = {}; ///< Why the last attempt was interrupted. Empty if it was not.
 
-    bool mayHaveMore = false; ///< attempts: the log has no line of its end, and names only those with a new error
+    /// `attempts` is a lower bound: the final outcome is not logged, and retries are logged only if their error
+    /// changes.
+    bool mayHaveMore = false;
 
+    /// Returns the number of failed attempts that may have been delivered.
     int uncertain() const { return unanswered + refused; }
 };
 
-/// Whether the notification of a failed attempt may be at its receiver: a server that answers with an error has got it.
+/// Returns true if a failed attempt may have reached the receiver, which includes an error response.
 bool mayHaveArrived(const Fact& failure);
-/// The sender's error, without what Alertmanager puts before it.
+/// Returns the error of a failed attempt without Alertmanager's retry prefix.
 std::string errorOf(const Fact& failure);
 
-/// Those with an attempt that failed or was interrupted, in order of time.
+/// Returns the group's sends that had a failed or interrupted attempt, sorted by time.
 std::vector<Sending> sendingsOf(const Record& record, const Cluster& cluster, const GroupHistory& history);
 
-/// Why more notifications may have arrived than were accepted, or why it took so long: nothing without sendings.
+/// Explains extra or late notifications caused by retries and interruptions. The result is empty if `outcomes` is.
 std::vector<Explanation> explainSendings(const GroupHistory& history, const std::vector<Sending>& sendings);
-/// The same where none was accepted.
+/// Diagnoses a group for which every attempt failed.
 Ruling rulingOfFailures(const GroupHistory& history, const std::vector<Sending>& sendings);
 
 } // namespace halab::explain

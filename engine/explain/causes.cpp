@@ -19,7 +19,7 @@ struct Cause {
     Ruling (*rule)(const Repeat& repeat);
 };
 
-/// Of two messages about one group.
+/// The causes to test, in order, if both notifications belong to one group history.
 constexpr std::array withinGroup{
     Cause{"servers-disagree", rulings::serversDisagree},
     Cause{"ran-out", rulings::ranOut},
@@ -54,7 +54,7 @@ std::span<const Cause> causesOf(const Repeat& repeat)
     return acrossGroups;
 }
 
-/// Of nodes that run here no log can be added.
+/// Returns the fallback diagnosis for a trace, for which there are no further logs to ask for.
 Ruling whatIsSeen(const Repeat& repeat)
 {
     return {.answer = filled(Words::tr("%1 came from %2, %3 after one from %4. HA Lab does not know why."),
@@ -63,6 +63,7 @@ Ruling whatIsSeen(const Repeat& repeat)
         .because = Words::tr("None of the causes that it knows fits the events below.")};
 }
 
+/// Returns the fallback diagnosis, which names the logs that would help.
 Ruling whatIsMissing(const Repeat& repeat)
 {
     if (repeat.again.source.event != 0)

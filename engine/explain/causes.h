@@ -1,7 +1,7 @@
 #pragma once
 
-// Why a message came again: the causes, in the order in which they are excluded. A cause more is an entry in the table
-// of causes.cpp.
+// Diagnoses why a notification was repeated, by testing the known causes in order. To add a cause, extend a table in
+// causes.cpp.
 
 #include "explain/cluster.h"
 #include "explain/group_history.h"
@@ -15,58 +15,63 @@
 
 namespace halab::explain {
 
-/// A message, and the one before it at the same receiver.
+/// The input of a diagnosis: a notification, the previous one at the same receiver, and their context.
 struct Repeat {
     const Record& record;
     const Cluster& cluster;
     const Reports& reports;
-    const GroupHistory& history; ///< of `again`
-    const GroupHistory& earlier; ///< of `before`: the same, unless another group was told of
+    const GroupHistory& history; ///< The history that contains `current`.
+    const GroupHistory& earlier; ///< The history that contains `previous`. May be the same as `history`.
     const Message& before;
     const Message& again;
-    std::size_t number = 2; ///< which message of its story came again
+    std::size_t number = 2; ///< 1-based position of `current` in its story.
 };
 
-/// When a member looked into its notification log. It follows from other lines, and stands in no log itself.
+/// A timeline event that is deduced from other log lines, such as the moment when a member checked its notification
+/// log.
 struct Conclusion {
     Time at = zeroTime;
     std::string member = {}, what = {}, how = {};
-    bool isObserved = false; ///< after all: nodes that run here tell it
+    bool isObserved = false; ///< True if a trace confirms the event directly.
 };
 
-/// What has to be the same, to see it happen again.
+/// The settings needed to reproduce a duplicate notification in a lab.
 struct Replay {
     std::size_t members = 2;
-    Duration turn{}; ///< that each member waits for the one before it
-    Duration better{}; ///< with which the message comes once
-    Duration answer{}; ///< that the receiver takes
-    std::string alert = {}; ///< its name; empty = not known
+    Duration turn{}; ///< The --cluster.peer-timeout that caused the duplicate.
+    Duration better{}; ///< A peer timeout that avoids the duplicate.
+    Duration answer{}; ///< How long the receiver takes to respond.
+    std::string alert = {}; ///< Empty if unknown.
 };
 
+/// The result of testing one possible cause.
 struct Ruling {
     Answer is = Answer::Unknown;
-    std::string text = {}; ///< of No: what excludes it; of Unknown: what is not known
-    // Of Yes:
-    std::string answer = {}, because = {}; ///< one sentence that names the cause, and what it means
+    std::string text = {}; ///< If `applies` is No, what rules the cause out. If Unknown, what information is missing.
+    // The remaining fields describe a cause that applies.
+    std::string answer = {}, because = {}; ///< One sentence that names the cause, and a further explanation.
     std::string brief = {}; ///< One short sentence for the guide on why the sender had no log entry. May be empty.
-    std::string advice = {}; ///< so that it comes once
-    bool isExpected = false; ///< nothing is wrong: it had news, or was a reminder
+    std::string advice = {}; ///< How to prevent the problem.
+    bool isExpected = false; ///< The behavior is normal, as for an update or a reminder.
     std::vector<Conclusion> conclusions = {};
     std::optional<Replay> replay = {};
-    std::vector<const Fact*> facts = {}; ///< that it rests on, besides the flushes of its messages
+    std::vector<const Fact*> facts = {}; ///< Supporting evidence, in addition to the notifications' flushes.
 };
 
+/// The diagnosed cause of a repeated, failed or missing notification.
 struct Explanation {
-    std::string cause = {}; ///< "short-turn"; "unknown" if none fits
-    std::size_t message = 0; ///< which one of its story it is about; 0 for a story without messages
-    std::vector<Place> about = {}; ///< that message, after the one that it is compared with, if any
+    std::string cause = {}; ///< A name or alias from the cause catalogue, e.g. "short-turn" or "unknown".
+    std::size_t message = 0; ///< Index of the explained notification in its story, or 0 if the story has none.
+    /// The notification that it is compared with, if any, followed by the explained one.
+    std::vector<Place> about = {};
     Ruling ruling = {};
+    /// Notes on the causes that were excluded, and on those that could not be checked.
     std::vector<std::string> excluded = {}, missing = {};
 };
 
 Explanation explainRepeat(const Repeat& repeat);
 
-/// Members whose log would say more at the level debug: "am-1, am-2".
+/// Lists the members that did not log at debug level, e.g. "am-1, am-2".
 std::string quietMembers(const Record& record);
 
 } // namespace halab::explain

@@ -37,7 +37,7 @@ void Cluster::take(const Fact& fact, bool tellsAll)
         next.counted = fact.number;
     if (fact.what == What::Started && fact.source.line > 0) {
         next = {.since = fact.at, .own = {}, .isWhole = tellsAll, .names = {}, .counted = 0, .position = {}};
-    } else if (fact.what == What::Started) { // a node that runs here: it is called what others call it
+    } else if (fact.what == What::Started) { // in a trace, the peer name is the node name
         next = {.since = fact.at,
             .own = fact.member,
             .isWhole = true,
@@ -186,7 +186,7 @@ std::optional<Time> Cluster::lostSince(const std::string& member, const std::str
     const auto* its = state(other, at);
     if (now == nullptr || its == nullptr || its->own.empty() || now->names.contains(its->own))
         return std::nullopt;
-    // Back to the last change that took it away; a start forgets all.
+    // Search backwards for the change that removed the peer. A restart clears all peers and does not count.
     const auto& states = m_states.at(member);
     for (const auto* since = now; since != states.data(); --since)
         if (std::prev(since)->names.contains(its->own))

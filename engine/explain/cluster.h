@@ -1,7 +1,7 @@
 #pragma once
 
-// Whom each Alertmanager saw at a time, and which place it had: the names in the cluster, sorted, are the order in
-// which members take their turns.
+// Reconstructs each Alertmanager's peers, position and lifecycle over time. The sorted peer names determine the order
+// in which members notify.
 
 #include "explain/record.h"
 
@@ -14,53 +14,60 @@
 
 namespace halab::explain {
 
+/// Answers queries about the state of an Alertmanager cluster at a given time.
 class Cluster {
 public:
-    /// `record` must live as long as this.
+    /// `clusterHistory` must outlive this object.
     explicit Cluster(const Record& record);
 
-    /// From 0; nothing where the log does not tell.
+    /// Returns the member's 0-based position in the cluster, or std::nullopt if the log does not show it.
     std::optional<int> position(const std::string& member, Time at) const;
-    /// Whether `member` knew of `other`; of a member without a log (an empty name) whether it knew of any.
+    /// Returns whether `member` had `other` as a peer. If `other` is empty because its log is missing, any peer counts.
     Answer saw(const std::string& member, const std::string& other, Time at) const;
-    /// Since when `member` has missed `other`, which it had seen before; nothing where it sees it, or never has.
+    /// Returns when `member` lost its peer `other`, or std::nullopt if it still sees it or has not seen it since
+    /// starting.
     std::optional<Time> lostSince(const std::string& member, const std::string& other, Time at) const;
-    /// With itself; nothing where the log does not tell.
+    /// Returns the cluster size that `member` saw, including itself, or std::nullopt if the log does not show it.
     std::optional<std::size_t> size(const std::string& member, Time at) const;
-    /// How often others missed signs of life of `member` in this time, or it was paused.
+    /// Counts how often `member` was suspected by a peer or paused in the interval.
     std::ptrdiff_t timesMissed(const std::string& member, Time from, Time until) const;
     bool slept(const std::string& member, Time from, Time until) const { return timesMissed(member, from, until) > 0; }
-    /// Whether one of two members got no answer over UDP from the other between these times, and one over TCP.
+    /// Returns true if, in the interval, either member reached the other over TCP but not over UDP.
     bool wasUdpBlocked(const std::string& member, const std::string& other, Time after, Time before) const;
-    /// Whether `member` was started between these times.
+    /// Returns true if `member` started strictly between the two times.
     bool wasStarted(const std::string& member, Time after, Time before) const;
-    /// The first time between these that something of its life happened to `member`; null for never.
+    /// Returns the member's first lifecycle event of this kind strictly between the two times, or nullptr.
     const Fact* first(What what, const std::string& member, Time after, Time before) const;
-    /// Its last start or reload until then; null for none.
+    /// Returns the member's last start or reload up to `at`, or nullptr.
     const Fact* lastLoad(const std::string& member, Time at) const;
-    /// What `member` logged about a failed join within a minute of this time, rather a refused label; null for nothing.
+    /// Returns a join failure that `member` logged within a minute of `at`, or nullptr. Prefers a rejected cluster
+    /// label.
     const Fact* joinFailure(const std::string& member, Time at) const;
-    /// Whether it had been stopped or killed, and not started again.
+    /// Returns true if `member` had been stopped or killed and not yet restarted.
     bool wasDown(const std::string& member, Time at) const;
-    /// A pause of a node that runs here, which lasts into these times; null for none.
+    /// Returns a pause of `member` that overlaps the interval, or nullptr. Only traces record pauses.
     const Fact* pause(const std::string& member, Time from, Time until) const;
-    /// What was wrong with the link from one node that runs here to another between these times; null for nothing.
+    /// Returns a fault of the link from `member` to `other` in the interval, or nullptr. Only traces record link
+    /// faults.
     const Link* badLink(const std::string& member, const std::string& other, Time from, Time until) const;
 
 private:
+    /// One member's view of the cluster, valid from `since`.
     struct State {
         Time since = zeroTime;
-        std::string own; ///< name in the cluster; empty = the log begins later
-        bool isWhole = false; ///< all is told since the start: without a name it runs alone
+        std::string own; ///< Its own peer name. Empty if the log does not show it.
+        /// Everything since the start is logged, so an empty `ownName` means that clustering is off.
+        bool isWhole = false;
         std::set<std::string> names;
-        int counted = 0; ///< members, as the log counts them once at the start, also at the level info
+        int counted = 0; ///< The member count logged at startup, even at info level.
         std::optional<int> position;
     };
     struct Silence {
-        std::string name; ///< in the cluster, or the member's
+        std::string name; ///< The peer name or member name.
         Time from = zeroTime, until = zeroTime;
     };
 
+    /// A warning by `member` that `peer` responds over TCP but not UDP.
     struct Block {
         std::string member, peer;
         Time at = zeroTime;
@@ -72,9 +79,9 @@ private:
 
     std::map<std::string, std::vector<State>> m_states;
     std::vector<Silence> m_silences;
-    std::vector<Block> m_blocks; ///< of UDP
-    std::map<std::string, std::vector<const Fact*>> m_lives; ///< by member, in order
-    std::map<std::string, std::vector<const Fact*>> m_joinFailures; ///< likewise
+    std::vector<Block> m_blocks;
+    std::map<std::string, std::vector<const Fact*>> m_lives; ///< By member, sorted by time.
+    std::map<std::string, std::vector<const Fact*>> m_joinFailures; ///< By member, sorted by time.
     const std::vector<Link>& m_links;
 };
 

@@ -7,10 +7,10 @@ namespace halab::explain {
 
 namespace colours_detail {
 
-/// As it is, and as rsyslog writes it.
+/// The start of an escape sequence, raw and as encoded by rsyslog.
 constexpr std::array<std::string_view, 2> escapes{"\x1b", "#033["};
 
-/// How long the sequence is that begins here: ESC [ … and a letter; 0 for none.
+/// Returns the length of the escape sequence (ESC, "[", parameters, a letter) at the start of `text`, or 0.
 std::size_t sequenceAt(std::string_view text)
 {
     std::size_t begin = 0;

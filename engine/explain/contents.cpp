@@ -17,7 +17,7 @@ std::vector<std::string> keys(const std::vector<double>& hashes)
     return out;
 }
 
-/// By the marks of its flush, of versions that write fingerprints.
+/// Builds the content from the flushed alerts. Empty for releases that log no fingerprints.
 Content markedContent(const Message& message)
 {
     Content out;
@@ -42,7 +42,8 @@ std::pair<Content, Content> contentsOf(const Repeat& repeat)
     return {markedContent(before), markedContent(again)};
 }
 
-/// Of a message that only a log entry tells of, that all its alerts were resolved may be known.
+/// If the previous notification is known only from its log entry, the entry can still show that all alerts were
+/// resolved.
 std::vector<AlertMark> firingAgain(const Repeat& repeat)
 {
     const auto& before = repeat.before;

@@ -1,6 +1,6 @@
 #pragma once
 
-// What two messages say, in terms in which they can be compared.
+// Extracts the alerts of two notifications in a comparable form.
 
 #include "explain/causes.h"
 
@@ -10,7 +10,7 @@
 
 namespace halab::explain {
 
-/// The alerts of a message, each as something that tells it from the others; in order.
+/// The sorted identifiers (hashes or fingerprints) of a notification's alerts.
 struct Content {
     std::vector<std::string> firing, resolved;
 
@@ -18,11 +18,12 @@ struct Content {
     bool operator==(const Content&) const = default;
 };
 
-/// Of the earlier message and the later one: by their log entries, or else by fingerprints. Empty where it is not
-/// known.
+/// Returns the contents of the previous and the current notification, from their notification log entries or else from
+/// fingerprints. A content is empty if it is unknown.
 std::pair<Content, Content> contentsOf(const Repeat& repeat);
 
-/// The alerts that the later message calls firing and the earlier one resolved, as far as their fingerprints are known.
+/// Returns the alerts that are resolved in the previous notification and firing in the current one. Omits alerts
+/// without a fingerprint.
 std::vector<AlertMark> firingAgain(const Repeat& repeat);
 
 } // namespace halab::explain

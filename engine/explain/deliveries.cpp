@@ -16,7 +16,7 @@ constexpr std::size_t receivedKept = 500, inFlightKept = 5000;
 
 std::string keyOf(const Event& event) { return event.fieldText("group") + "\n" + event.fieldText("receiver"); }
 
-/// A notification names its receiver as a regular expression: web\.hook for web.hook.
+/// Removes the regex escaping of a receiver name in a notification: web\.hook becomes web.hook.
 std::string unquoted(std::string_view name)
 {
     std::string out;
@@ -25,7 +25,7 @@ std::string unquoted(std::string_view name)
     return out;
 }
 
-/// These tell of a group's way, in the order of that way.
+/// Returns true for the event kinds of a group's notification pipeline, from creation to decision.
 bool isOnTheWay(std::string_view kind)
 {
     static constexpr std::array<std::string_view, 8> kinds{kind::groupCreated, kind::groupFlush, kind::notifyWait,
@@ -60,7 +60,7 @@ void beginFlush(GroupState& group, const Event& event)
     group.deliveries.clear();
 }
 
-/// Null for an answer whose attempt is not known.
+/// Adds `event` to the pending attempt, or starts a new one. Returns nullptr for the outcome of an unknown attempt.
 AttemptPtr noteAttempt(MemberState& member, Delivery& delivery, const Event& event)
 {
     const bool isRequest = event.kind == kind::notificationRequest;
@@ -121,7 +121,7 @@ Deliveries::Place Deliveries::take(const Event& event)
 void Deliveries::noteMember(const Event& event)
 {
     if (event.kind == kind::nodeStarted) {
-        auto saved = std::move(m_members[event.node].savedLog); // all else is forgotten
+        auto saved = std::move(m_members[event.node].savedLog); // all other state is lost
         m_members[event.node] = {};
         m_members[event.node].log = m_members[event.node].savedLog = std::move(saved);
     } else if (deliveries_detail::savesLog(event)) {
@@ -140,7 +140,8 @@ void Deliveries::noteMember(const Event& event)
     }
 }
 
-/// The alert that an event of its group follows from; the last one where the event does not say it.
+/// Returns the alert.received event that caused `event`, or the node's latest one if no cause is recorded. May return
+/// nullptr.
 const Event* Deliveries::cause(const Event& event) const
 {
     const auto found = std::find_if(m_received.rbegin(), m_received.rend(), [&](const Event& received) {
@@ -196,7 +197,7 @@ Deliveries::Place Deliveries::noteArrival(const Event& event)
     if (member == m_members.end())
         return {};
     auto& groups = member->second.groups;
-    auto group = groups.find(deliveries_detail::keyOf(event)); // an arrival that was concluded has the plain name
+    auto group = groups.find(deliveries_detail::keyOf(event)); // an inferred arrival has the unescaped name
     if (group == groups.end())
         group = groups.find(event.fieldText("group") + "\n" + deliveries_detail::unquoted(event.fieldText("receiver")));
     if (group == groups.end())

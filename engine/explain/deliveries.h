@@ -1,8 +1,7 @@
 #pragma once
 
-// What the trace tells of notifications, an event at a time: for each Alertmanager its groups of alerts with their last
-// flush, and on the way to each integration the wait, the attempts and the decision. The inspector's cards, the lanes
-// and the facts of trace.h are views of it.
+// Tracks each Alertmanager's notification pipeline from trace events: its groups and their last flush, and for each
+// integration the peer wait, attempts and decision. Used by the inspector's cards, the lanes and trace.h.
 
 #include "host/trace.h"
 
@@ -15,10 +14,10 @@
 
 namespace halab::explain {
 
-/// One try to reach a receiver.
+/// The trace events of one attempt to notify a receiver.
 struct Attempt {
-    Event begin; ///< notification.send; notification.request where the trace begins later
-    std::optional<Event> request = {}; ///< what went out, rendered
+    Event begin; ///< The notification.send event, or notification.request if the trace starts after it.
+    std::optional<Event> request = {}; ///< The notification.request event, with the rendered payload.
     std::optional<Event> arrival = {}; ///< notification.received, at the receiver
     std::optional<Event> answer = {}; ///< notification.sent or notification.failed
 
@@ -27,49 +26,54 @@ struct Attempt {
 };
 using AttemptPtr = std::shared_ptr<const Attempt>;
 
-/// The way of a flush through one integration.
+/// The progress of one flush through one integration.
 struct Delivery {
+    /// The events for the peer wait and for the final decision (sent, skipped or failed).
     std::optional<Event> wait, decision;
-    std::deque<std::shared_ptr<Attempt>> attempts; ///< the last ones, in order
+    std::deque<std::shared_ptr<Attempt>> attempts; ///< The most recent attempts, oldest first.
 };
 
-/// A group of alerts on its way to one receiver.
+/// The delivery state of one alert group for one receiver.
 struct GroupState {
     std::string group, receiver;
-    std::optional<Event> received; ///< the alert that led to the last step
+    std::optional<Event> received; ///< The alert.received event that caused the group's creation or latest flush.
+    /// The events for the group's creation and its latest flush.
     std::optional<Event> created, flush;
     std::map<std::string, Delivery> deliveries; ///< by integration, "webhook[0]"
-    std::shared_ptr<const GroupState> before; ///< as it was when the flush before had ended, with its decisions
+    /// The state at the end of the last earlier flush that reached a decision.
+    std::shared_ptr<const GroupState> before;
 };
 
-/// One Alertmanager.
+/// The delivery state of one Alertmanager.
 struct MemberState {
     std::map<std::string, GroupState> groups; ///< by group key and receiver
-    std::map<std::string, Event> log; ///< the youngest entry of its notification log, likewise
-    std::map<std::string, Event> savedLog; ///< the same on its disk: what a kill leaves
-    std::optional<Event> settled; ///< cluster.settled
-    std::deque<AttemptPtr> requests; ///< the last ones that went out, in order
+    std::map<std::string, Event> log; ///< The latest entry for each group key and receiver.
+    std::map<std::string, Event> savedLog; ///< The entries on disk, which survive a kill.
+    std::optional<Event> settled; ///< The cluster.settled event, once gossip has settled.
+    std::deque<AttemptPtr> requests; ///< The most recent attempts that sent a request, oldest first.
 
-    /// The entry that a peer has sent since the group's flush began: what the member finds when its wait is over.
+    /// Returns the log entry received from a peer since the group's flush began, or nullptr. The member will find it
+    /// when its peer wait ends.
     const Event* peerEntry(const GroupState& group) const;
 };
 
+/// Maintains the delivery state of all Alertmanagers from a stream of trace events.
 class Deliveries {
 public:
-    static constexpr std::size_t attemptsKept = 50; ///< of a delivery, and of a member
+    static constexpr std::size_t attemptsKept = 50; ///< Per delivery and per member.
 
-    /// What an event belongs to; nothing for one that is about no notification.
+    /// The group, delivery and attempt that an event belongs to. Each is null if it does not apply.
     struct Place {
         const GroupState* group = nullptr;
         const Delivery* delivery = nullptr;
         AttemptPtr attempt = {};
     };
 
-    /// The place holds until the next event is taken.
+    /// Updates the state. The returned pointers are valid until the next call.
     Place take(const Event& event);
     void clear();
 
-    /// Null for one that nothing was told of.
+    /// Returns the state of an Alertmanager, or nullptr if no event has mentioned it.
     const MemberState* member(const std::string& name) const;
 
 private:
@@ -80,7 +84,7 @@ private:
 
     std::map<std::string, MemberState> m_members;
     std::map<EventId, std::weak_ptr<Attempt>> m_inFlight; ///< Recent attempts that have not arrived, by first event.
-    std::deque<Event> m_received; ///< recent arrivals of alerts, for the causes of flushes
+    std::deque<Event> m_received; ///< Recent alert.received events, for finding the cause of a flush.
 };
 
 } // namespace halab::explain

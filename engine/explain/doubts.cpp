@@ -13,7 +13,7 @@ namespace halab::explain {
 
 namespace doubts_detail {
 
-/// "{job="a"}, {job="b"}": the others, a few of them.
+/// Lists up to three other groups that the failures may belong to, e.g. `{job="a"}, {job="b"}`.
 std::string otherGroups(const GroupHistory& history)
 {
     static constexpr std::size_t shownMax = 3;
@@ -31,7 +31,7 @@ std::string otherGroups(const GroupHistory& history)
 
 } // namespace doubts_detail
 
-/// The line that gives up counts all attempts; without one the log ends before.
+/// A GaveUp event counts all attempts. If the log ends before it, the AttemptFailed events are used.
 int doubtfulAttempts(const GroupHistory& history)
 {
     const auto sum = [&](What what) {

@@ -1,7 +1,6 @@
 #pragma once
 
-// Failures whose lines do not name their group, where several groups were flushed: the log does not tell which one it
-// was.
+// Diagnoses failures that could belong to any of several flushed groups, because their log lines name no group.
 
 #include "explain/causes.h"
 
@@ -11,10 +10,10 @@ namespace halab::explain {
 
 inline constexpr std::string_view doubtful = "group-not-named";
 
-/// Notifications that may have arrived.
+/// Counts the attempts among the group's ambiguous failures that may have been delivered.
 int doubtfulAttempts(const GroupHistory& history);
 
-/// Of a group with doubts.
+/// Builds the diagnosis for a group with at least one ambiguous failure.
 Ruling rulingOfDoubts(const GroupHistory& history);
 
 } // namespace halab::explain

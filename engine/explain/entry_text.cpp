@@ -14,7 +14,7 @@ namespace halab::explain {
 
 namespace entry_text_detail {
 
-/// Walks over the text's values, each with the names that lead to it: "entry.receiver.group_name".
+/// Parses the Protocol Buffers text format and reports each value with its path, such as "entry.receiver.group_name".
 class ProtoText {
 public:
     using Take = std::function<void(std::string_view path, const std::string& value)>;
@@ -24,7 +24,7 @@ public:
     {
     }
 
-    /// False where the text is none.
+    /// Calls `onValue` for each scalar. Returns false on a syntax error.
     bool walk(const Take& take, const std::string& path = {}, int depth = 0)
     {
         static constexpr int depthMax = 8;
@@ -54,7 +54,7 @@ public:
 private:
     void skipBlanks() { m_rest.remove_prefix(std::min(m_rest.find_first_not_of(' '), m_rest.size())); }
 
-    /// With C's escapes: bytes that are no ASCII have three octal digits.
+    /// Consumes a quoted string with C escapes. Non-ASCII bytes are written as three octal digits.
     std::string quoted()
     {
         std::string out;
@@ -96,7 +96,7 @@ double hash(const std::string& text)
     return value;
 }
 
-/// Seconds and nanoseconds come one after the other, either may be left out.
+/// A Protocol Buffers timestamp. Its fields are parsed separately, and either may be absent.
 struct Instant {
     std::int64_t seconds = 0, nanoseconds = 0;
 
@@ -109,7 +109,7 @@ struct Instant {
 
 std::string bytesOf(const json::Value& value) { return base64Decode(value.text()).value_or(value.text()); }
 
-/// "2026-12-20T12:40:25Z", or since 0.33 its seconds and nanoseconds.
+/// Parses "2026-12-20T12:40:25Z" or, since 0.33, an object with seconds and nanoseconds.
 Time timeOf(const json::Value& value)
 {
     if (value.object() != nullptr)

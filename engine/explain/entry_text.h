@@ -1,6 +1,6 @@
 #pragma once
 
-// An entry of a notification log as Alertmanagers write it into their own logs ("gossiping new entry").
+// Parses the notification log entries that Alertmanager prints in its "gossiping new entry" log lines.
 
 #include "base/json.h"
 #include "explain/record.h"
@@ -10,13 +10,15 @@
 
 namespace halab::explain {
 
-/// Protocol Buffers' text form, with <> up to 0.27 and {} since. Nothing for a text that is none.
+/// Parses the Protocol Buffers text format, which nests with <> up to 0.27 and with {} later. Returns std::nullopt if
+/// `text` is not an entry.
 std::optional<Entry> readEntryText(std::string_view text);
 
-/// As an object, which 0.28 writes into JSON logs: bytes are base64.
+/// Parses the object that 0.28 writes to JSON logs, with bytes in base64. Returns std::nullopt if `value` is not an
+/// entry.
 std::optional<Entry> readEntryJson(const json::Value& value);
 
-/// "webhook[0]"
+/// Returns e.g. "webhook[0]".
 std::string integrationName(std::string_view integration, std::uint32_t index);
 
 } // namespace halab::explain

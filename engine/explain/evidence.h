@@ -1,6 +1,6 @@
 #pragma once
 
-// Events that were read from real servers say where they were observed, and what of them is only concluded.
+// Provenance of events from real servers: where they were observed, and which parts were inferred.
 
 #include "host/trace.h"
 
@@ -8,14 +8,15 @@
 
 namespace halab::explain {
 
-inline constexpr char sourceField[] = "source"; ///< "log", "/api/v2/alerts", "/metrics"
-/// What nobody saw, but follows from what was observed: "all", "from" (who has sent it) or "group" (what it is about).
-/// Missing where all was observed.
+/// The event field that names the data source: "log", "/api/v2/alerts" or "/metrics".
+inline constexpr char sourceField[] = "source";
+/// The event field that names the inferred part: "all", "from" (the sender) or "group". Absent if everything was
+/// observed.
 inline constexpr char concludedField[] = "concluded";
 
-/// Whether nobody saw the event itself.
+/// Returns true if the event or its sender was inferred. An inferred group alone does not count.
 bool isConcluded(const Event& event);
-/// What of it was concluded, for people: "concluded", "its group is concluded"; empty where all was observed.
+/// Returns display text such as "its group is concluded", or an empty string if everything was observed.
 std::string concludedWords(const Event& event);
 
 } // namespace halab::explain

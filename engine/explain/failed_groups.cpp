@@ -20,10 +20,11 @@ namespace failed_groups_detail {
 
 using std::chrono::milliseconds;
 
-/// Facts lie in one vector, in order of time: so their places say which came first.
+/// A flush event and its successor. Events are stored in one vector sorted by time, so pointers compare
+/// chronologically.
 struct Flush {
     const Fact* fact = nullptr;
-    const Fact* next = nullptr; ///< that of the same group by the same member; null = none
+    const Fact* next = nullptr; ///< The member's next flush of the same group, or nullptr.
 };
 using Flushes = std::vector<const Flush*>;
 
@@ -32,7 +33,7 @@ bool isOutcome(const Fact& fact)
     return fact.what == What::Sent || fact.what == What::AttemptFailed || fact.what == What::GaveUp;
 }
 
-/// What the record says about flushes and what became of them.
+/// An index of the flushes in a history and their outcomes.
 class Known {
 public:
     explicit Known(const Record& record)
@@ -62,7 +63,7 @@ public:
             m_outcomes[keyOf(fact, fact.target.group)].insert(&fact);
     }
 
-    /// Flushes that a failure may belong to, the last one first.
+    /// Returns the flushes that `failure` may belong to, newest first.
     Flushes possible(const Fact& failure) const
     {
         static constexpr std::ptrdiff_t most = 300;
@@ -82,7 +83,8 @@ public:
         return out[Answer::Yes].empty() ? out[Answer::Unknown] : out[Answer::Yes];
     }
 
-    /// Whether a flush had further attempts for the same integration, before a failure or after it.
+    /// Returns true if the flush had another attempt for the same integration before `failure` (if `isBefore`) or after
+    /// it.
     bool wasTried(const Flush& flush, const Fact& failure, bool isBefore) const
     {
         return std::ranges::any_of(outcomes(flush, failure), [&](const Fact* outcome) {
@@ -90,6 +92,7 @@ public:
         });
     }
 
+    /// Returns true if the failure coincides with a shutdown or reload of its member.
     bool wasStopped(const Fact& failure) const
     {
         static constexpr Duration farewell = std::chrono::seconds{10};
@@ -107,7 +110,8 @@ private:
         return {fact.member, fact.target.receiver, fact.target.integration, group};
     }
 
-    /// A group is flushed again when its notifications are over; after a reload before they are told of.
+    /// Returns true if the flush could still be running at `failure`. A group flushes again only after its
+    /// notifications end, but after a reload the next flush can be logged before the cancellation.
     static bool isOpen(const Flush& flush, const Fact& failure)
     {
         static constexpr Duration late = std::chrono::seconds{1};
@@ -115,7 +119,8 @@ private:
         return flush.next == nullptr || flush.next > &failure || (isCanceled && flush.next->at + late > failure.at);
     }
 
-    /// All of its alerts, which are not counted where a time interval mutes the route.
+    /// Returns true if all alerts of the flush were muted. Muting by a time interval lists no alerts and covers them
+    /// all.
     bool isMuted(const Flush& flush) const
     {
         const auto all = m_muted.find({flush.fact->member, flush.fact->target.group});
@@ -126,7 +131,7 @@ private:
             ((*muted)->alerts.empty() || std::cmp_greater_equal((*muted)->alerts.size(), flush.fact->number));
     }
 
-    /// Of one flush, at the integration of a failure.
+    /// Returns the outcomes of `flush` for the integration of `failure`.
     std::vector<const Fact*> outcomes(const Flush& flush, const Fact& failure) const
     {
         const auto all = m_outcomes.find(keyOf(failure, flush.fact->target.group));
@@ -136,7 +141,8 @@ private:
         return {begin, flush.next == nullptr ? all->second.end() : all->second.lower_bound(flush.next)};
     }
 
-    /// It was accepted, or given up before: a notification that is accepted at the first attempt has no failure at all.
+    /// Returns true if the flush has a final outcome that is inconsistent with `failure`, such as an earlier end or a
+    /// success on the first attempt.
     bool isOver(const Flush& flush, const Fact& failure) const
     {
         return std::ranges::any_of(outcomes(flush, failure), [&](const Fact* outcome) {
@@ -147,21 +153,21 @@ private:
     }
 
     std::map<std::string, std::vector<Flush>> m_flushes; ///< by member, in order
-    std::map<std::string, std::vector<Time>> m_stops; ///< likewise; reloads, too
+    std::map<std::string, std::vector<Time>> m_stops; ///< Shutdowns and reloads by member, sorted.
     std::map<Key, std::set<const Fact*>> m_outcomes;
     std::map<std::pair<std::string, std::string>, std::set<const Fact*>> m_muted; ///< by member and group
     ReceiverRoutes m_routes;
 };
 
-/// Those for which `holds`, unless there are none.
+/// Keeps only the flushes that match `predicate`, unless none does.
 template <class Holds> void prefer(Flushes& flushes, Holds holds)
 {
     if (std::ranges::any_of(flushes, holds))
         std::erase_if(flushes, [&](const Flush* flush) { return !holds(flush); });
 }
 
-/// An Alertmanager gives up when the time of a flush is over, which is ten seconds at the least. Then the next flush of
-/// the group is due.
+/// Prefers flushes that timed out at `failure`. The timeout is at least ten seconds, and the group's next flush follows
+/// immediately.
 void preferEnded(Flushes& flushes, const Fact& failure)
 {
     static constexpr Duration least = milliseconds{9500}, atOnce = milliseconds{250};
@@ -170,7 +176,8 @@ void preferEnded(Flushes& flushes, const Fact& failure)
         flushes, [&](const Flush* flush) { return flush->next != nullptr && flush->next->at - failure.at < atOnce; });
 }
 
-/// How long a member has waited for its turn is not known: so the time of an attempt says nothing about its flush.
+/// Returns the most likely flushes for `failure`. The peer wait is unknown, so the time of an attempt does not identify
+/// its flush.
 Flushes candidates(const Known& known, const Fact& failure)
 {
     auto out = known.possible(failure);
@@ -182,7 +189,7 @@ Flushes candidates(const Known& known, const Fact& failure)
     return out;
 }
 
-/// Failures at one integration that are about the same flushes, in an order that nobody knows.
+/// Failures of one integration whose candidate flushes overlap, and which cannot be matched to them individually.
 struct Batch {
     std::vector<std::pair<Fact*, Flushes>> failures;
     std::set<const Flush*> flushes;
@@ -196,7 +203,7 @@ struct Batch {
         flushes.insert(its.begin(), its.end());
         failures.emplace_back(&failure, std::move(its));
     }
-    /// Then each of them failed, and it does not matter which line tells of which.
+    /// Returns true if there are enough failures for every flush to have failed, so that any assignment is valid.
     bool haveAllFailed() const
     {
         const auto first = std::ranges::count_if(
@@ -227,7 +234,8 @@ void leaveOpen(const Batch& batch)
     }
 }
 
-/// Failures of one kind. What is named helps to name others, so that only the last round leaves some open.
+/// Runs one inference pass over the failures of `kind`. Each assignment helps with others, so only the last pass marks
+/// failures as ambiguous.
 void name(Record& record, Known& known, What what, bool isLastRound)
 {
     std::map<std::tuple<std::string, std::string, std::string>, std::vector<Batch>> batches;
@@ -253,8 +261,8 @@ void name(Record& record, Known& known, What what, bool isLastRound)
                 leaveOpen(batch);
 }
 
-/// At the level info no flush is logged. 0.28 names the group of a failed attempt, and not that of the line which gives
-/// up: so that belongs to the attempts before it, if they were about one group only.
+/// Gives a final failure the group of the preceding failed attempts, if they all have the same one. This covers 0.28 at
+/// info level, which logs no flushes and names the group only for attempts.
 void nameByAttempts(Record& record)
 {
     std::map<std::tuple<std::string, std::string, std::string>, std::set<std::string>> tried;

@@ -1,14 +1,14 @@
 #pragma once
 
-// Up to 0.27 a log does not say which group a failed notification was about, and up to 0.28 not which one was given up.
-// The receiver's routes, other outcomes and the times of flushes mostly tell it.
+// Infers the groups of failed notifications. Logs omit the group of a failed attempt up to Alertmanager 0.27, and of
+// the final failure up to 0.28. The receiver's routes, other outcomes and flush times usually identify it.
 
 #include "explain/record.h"
 
 namespace halab::explain {
 
-/// Gives each failure without a group its group, or the ones that it may be about. All else about groups must name
-/// them.
+/// Sets the group, or else the candidate groups, of each failure that has none. All other events must already have
+/// their groups.
 void nameFailedGroups(Record& record);
 
 } // namespace halab::explain

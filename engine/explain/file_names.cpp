@@ -16,10 +16,10 @@ constexpr std::array<std::string_view, 3> packers{"gz", "zst", "zstd"};
 constexpr std::array<std::string_view, 10> forms{
     "log", "json", "jsonl", "ndjson", "csv", "txt", "nflog", "silences", "stderr", "stdout"};
 
-/// The "2" or "20261220" that logrotate puts behind a name.
+/// Returns true for a logrotate suffix such as "2" or "20261220".
 bool isNumber(std::string_view text) { return text.find_first_not_of("0123456789-") == std::string_view::npos; }
 
-/// "am-1" for "am-1.log.2.gz" and "am-1.log-20261220"
+/// Returns "am-1" for "am-1.log.2.gz" or "am-1.log-20261220".
 std::string_view withoutEndings(std::string_view name)
 {
     while (true) {
@@ -34,7 +34,7 @@ std::string_view withoutEndings(std::string_view name)
     }
 }
 
-/// "am-1.log" for "am-1.log.2.gz"
+/// Returns "am-1.log" for "am-1.log.2.gz".
 std::string_view unrotated(std::string_view name)
 {
     for (auto dot = name.rfind('.'); dot != std::string_view::npos && dot > 0; dot = name.rfind('.')) {
@@ -49,7 +49,7 @@ std::string_view unrotated(std::string_view name)
         : name;
 }
 
-/// "am-0" for "monitoring_am-0_0f3c9a4e-…", the folder of a pod on its node.
+/// Returns "am-0" for the pod log folder "monitoring_am-0_0f3c9a4e-…". Other names are returned unchanged.
 std::string_view podIn(std::string_view name)
 {
     static constexpr std::size_t idLength = 36;

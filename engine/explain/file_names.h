@@ -1,20 +1,21 @@
 #pragma once
 
-// What the names of files say: which of them are an Alertmanager's, and whose.
+// Uses file names to recognize Alertmanager logs and snapshots, and to derive the member that wrote them.
 
 #include <string>
 #include <string_view>
 
 namespace halab::explain {
 
-/// What is looked for in a folder: `*.log`, `nflog`, `silences`, also rotated and compressed, and Grafana's downloads.
+/// Returns true for the files to read from a folder: logs, `nflog` and `silences`, even if rotated or compressed, and
+/// Grafana downloads.
 bool isNamedLikeALog(std::string_view path);
 
-/// "alertmanager-1" for "logs/alertmanager-1.log.2.gz" and for "alertmanager-1/data/nflog"; "alertmanager" where the
-/// path says nothing.
+/// Returns "alertmanager-1" for "logs/alertmanager-1.log.2.gz" or "alertmanager-1/data/nflog". Falls back to
+/// "alertmanager".
 std::string memberNamed(const std::string& path);
 
-/// Names that every Alertmanager has, or its container: "alertmanager", "stdout".
+/// Returns true for names that identify no particular server, such as "alertmanager" or "stdout".
 bool saysNothing(std::string_view name);
 
 } // namespace halab::explain

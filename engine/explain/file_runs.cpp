@@ -11,10 +11,10 @@ namespace halab::explain {
 
 namespace file_runs_detail {
 
-/// Lines of one process are in order, but for a moment.
+/// How far the lines of one process may be out of chronological order.
 constexpr Duration disorder = std::chrono::seconds{1};
 
-/// The same for a line that was saved in two forms.
+/// Returns a hash that does not depend on the format in which the line was saved.
 std::uint64_t hashOf(const LogLine& line)
 {
     static constexpr std::array<const char*, 14> keys{"msg", "received", "memberlist", "aggrGroup", "receiver",
@@ -37,7 +37,7 @@ void FileRuns::add(const SavedLine& saved, std::optional<Fact> fact, bool dropsR
         .fact = {}});
     if (!fact)
         return;
-    // Others are told to stop, read a configuration and gossip, too.
+    // Other programs also log shutdowns, configuration loads and gossip connections.
     const bool isCommon =
         fact->what == What::Stopping || fact->what == What::ConfigLoaded || fact->what == What::Visited;
     row.isAlertmanagers = row.isAlertmanagers || (!isCommon && !row.isOfPrometheus);

@@ -1,7 +1,7 @@
 #pragma once
 
-// Cuts the lines of one file into runs. Loki and Grafana save the newest line first; `kubectl logs -l` and `cat` put
-// one log behind the other.
+// Splits the lines of one file into chronological segments, each from one process. Loki and Grafana save the newest
+// line first, while `kubectl logs -l` and `cat` concatenate several logs.
 
 #include "explain/routine.h"
 #include "explain/runs.h"
@@ -19,18 +19,17 @@ namespace halab::explain {
 
 class FileRuns {
 public:
-    /// `common`: what all runs of the file have in common.
+    /// `prototype` holds the fields that all segments of the file share.
     explicit FileRuns(Run common)
         : m_common(std::move(common))
     {
     }
 
-    /// `fact`: what the line says about notifications, if anything. `dropsRoutine`: earlier facts that only repeat
-    /// others go (routine.h).
+    /// Adds a line and the event parsed from it, if any. If `dropsRepetitions`, discards earlier events that
+    /// RepetitionFilter finds redundant.
     void add(const SavedLine& saved, std::optional<Fact> fact, bool dropsRoutine);
-    /// How many it holds.
     std::size_t facts() const { return m_facts.size() - m_free.size(); }
-    /// Adds the runs.
+    /// Appends the file's segments to `segments`. Call once, after the last line.
     void finish(std::vector<Run>& runs);
 
 private:
@@ -42,7 +41,7 @@ private:
     };
     struct Held {
         PackedFact fact;
-        std::uint64_t line = 0; ///< its hash
+        std::uint64_t line = 0;
     };
 
     bool isNewestFirst() const;
@@ -50,10 +49,10 @@ private:
 
     Run m_common;
     std::map<Origin, std::uint32_t> m_origins;
-    std::map<std::uint32_t, Routine> m_routines; ///< by origin
+    std::map<std::uint32_t, Routine> m_routines; ///< By origin id.
     std::deque<Row> m_rows;
     std::deque<Held> m_facts;
-    std::vector<std::uint32_t> m_free; ///< places in m_facts
+    std::vector<std::uint32_t> m_free; ///< Reusable indexes in m_events.
 };
 
 } // namespace halab::explain

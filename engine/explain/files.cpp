@@ -18,15 +18,16 @@ namespace halab::explain {
 namespace files_detail {
 
 constexpr std::size_t mebibyte = std::size_t{1024} * 1024;
-constexpr int foldersMax = 6; ///< below the one that was named
+constexpr int foldersMax = 6; ///< How many levels of subfolders are searched.
 
 struct Given {
-    std::string member; ///< empty = as it turns out
+    std::string member; ///< The member name given by the user, or empty to detect it.
     std::string path;
-    bool wasNamed = true; ///< by the user, who wants to hear what is wrong with it
+    bool wasNamed = true; ///< The user named this file, so an unknown format is an error instead of being skipped.
 };
 
-/// It may be empty. A pipe is a file: `halab explain <(docker logs alertmanager-1)`.
+/// Returns true for a folder, even an empty one. A pipe counts as a file: `halab explain <(docker logs
+/// alertmanager-1)`.
 bool isFolder(const Disk& disk, const std::string& path)
 {
     const auto real = disk.follow(path);
@@ -46,7 +47,7 @@ void search(const Disk& disk, const Given& folder, int depth, std::size_t most, 
     }
 }
 
-/// "NAME=PATH", unless a file is called so.
+/// Splits a "NAME=PATH" argument, unless a file with that literal name exists.
 Given given(const Disk& disk, const std::string& word)
 {
     const auto equals = word.find('=');
@@ -58,7 +59,7 @@ Given given(const Disk& disk, const std::string& word)
     return out;
 }
 
-/// Reads one file after the other into the record.
+/// Accumulates the contents of log and snapshot files into PackedLogs.
 class Reader {
 public:
     Reader(const Disk& disk, const FileLimits& limits, const TimeRange& range)
@@ -101,7 +102,7 @@ public:
                 "no line lies in this time range: the logs go from " + formatRfc3339Milli(m_seen.since) + " to " +
                     formatRfc3339Milli(m_seen.until));
         PackedLogs out{.frame = std::move(m_record), .facts = {}, .owners = {{}}};
-        for (Fact& kept : std::exchange(out.frame.facts, {})) // of snapshots
+        for (Fact& kept : std::exchange(out.frame.facts, {})) // events from snapshots
             if (isInRange(kept.at))
                 out.facts.emplace_back(std::move(kept));
         addRuns(std::move(m_runs), out);
@@ -137,7 +138,8 @@ private:
 
     bool isInRange(Time at) const { return at >= m_range.since && at <= m_range.until; }
 
-    /// Whether a line is read. `fact`: what it says.
+    /// Records a line's timestamp and returns true if the line should be kept. `event` is the event parsed from it, if
+    /// any.
     bool takes(Time at, const std::optional<Fact>& fact)
     {
         m_seen = {.since = std::min(m_seen.since, at), .until = std::max(m_seen.until, at)};
@@ -154,7 +156,7 @@ private:
         return file.member.empty() ? memberNamed(file.path) : file.member;
     }
 
-    /// The content of a log is used up.
+    /// Reads `content` as a log and frees its bytes. Returns false, leaving it intact, if it is not a log.
     bool readLog(const Given& file, Unpacked& content)
     {
         FileRuns runs({.name = memberOf(file),
@@ -184,7 +186,7 @@ private:
         return true;
     }
 
-    /// An empty one is whole: nothing was told, nothing is silenced.
+    /// Reads a snapshot or silence list, or returns false if `bytes` is neither. An empty snapshot is valid.
     bool readSnapshot(const Given& file, std::string_view bytes)
     {
         const auto name = fileNameOf(file.path);
@@ -205,7 +207,7 @@ private:
     const Disk& m_disk;
     const FileLimits& m_limits;
     TimeRange m_range;
-    TimeRange m_seen{.since = Time::max(), .until = Time::min()}; ///< of all lines
+    TimeRange m_seen{.since = Time::max(), .until = Time::min()}; ///< The range of all lines, including skipped ones.
     bool m_hasLineInRange = false;
     std::size_t m_bytes = 0, m_facts = 0;
     std::vector<Run> m_runs;

@@ -1,6 +1,6 @@
 #pragma once
 
-// Reads what Alertmanagers left behind: logs, and the snapshots `nflog` and `silences` of their storage.
+// Reads Alertmanager logs and the storage snapshots `nflog` and `silences` into a ClusterHistory.
 
 #include "base/result.h"
 #include "explain/parts.h"
@@ -14,24 +14,26 @@ namespace halab::explain {
 
 struct FileLimits {
     std::size_t files = 200;
-    std::size_t bytes = std::size_t{256} * 1024 * 1024; ///< of all together, unpacked
-    std::size_t facts = 500'000; ///< that are kept
-    std::size_t routineKept = 5'000; ///< after so many facts, those that only repeat others are not (routine.h)
-    std::size_t lineKept = 1500; ///< bytes of the line of a fact, where its file does not hold it as it is
+    std::size_t bytes = std::size_t{256} * 1024 * 1024; ///< Total for all files, after decompression.
+    std::size_t facts = 500'000; ///< Limit on the retained events.
+    /// Once this many events are retained, repetitive ones are dropped (see RepetitionFilter).
+    std::size_t routineKept = 5'000;
+    std::size_t lineKept = 1500; ///< How much of an event's line is copied if the file is compressed or transcoded.
 };
 
-/// Which lines are read, by the times that they have. Of earlier ones, those stay that tell who is in the cluster.
+/// Selects log lines by timestamp. Earlier lines about lifecycle and membership are read too.
 struct TimeRange {
     Time since = Time::min(), until = Time::max();
 };
 
-/// `paths` are files, folders that are searched for them, or `NAME=PATH`, which says whose they are. Otherwise the name
-/// is the one beside each line (see saved_lines.h), or that of the file or its folder.
-/// Errors name the file: it cannot be read, is none of these, or there is more than the limits allow. Logs
-/// of Prometheus servers are read, too, and silences as the API lists them.
+/// Reads Alertmanager logs and snapshots, Prometheus logs, and silence lists from the API. Each path is a file, a
+/// folder to search, or `NAME=PATH` to set the member name. By default the name comes from each line's metadata (see
+/// saved_lines.h), or from the file or its folder.
+///
+/// Returns an error that names the file if it is unreadable, has an unknown format or exceeds `limits`.
 Result<Record> readFiles(const Disk& disk, const std::vector<std::string>& paths, const FileLimits& limits = {},
     const TimeRange& range = {});
-/// The same, for who explains it in parts.
+/// Works like readFiles(), but leaves the events packed for explainInParts().
 Result<PackedLogs> readPacked(const Disk& disk, const std::vector<std::string>& paths, const FileLimits& limits = {},
     const TimeRange& range = {});
 

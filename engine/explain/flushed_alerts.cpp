@@ -9,7 +9,8 @@ namespace halab::explain {
 
 namespace flushed_alerts_detail {
 
-/// An alert may run out without a report. So the flush decides the states, and the reports only where it has both.
+/// Sets the alerts' states from the flush's counts, because an alert can expire without an update. Uses the received
+/// states only for a mixed flush. Returns an empty list if the counts do not match.
 std::vector<AlertMark> withStates(std::vector<AlertMark> alerts, const Event& flush)
 {
     const auto firing = flush.fieldInteger("firing"), resolved = flush.fieldInteger("resolved");

@@ -1,7 +1,7 @@
 #pragma once
 
-// The event of a flush only counts its alerts. Which ones they are follows from what the Alertmanager has received:
-// an alert is in the group whose labels it has.
+// Infers which alerts a flush contained, since its trace event only counts them. A received alert belongs to the groups
+// whose labels it has.
 
 #include "explain/record.h"
 #include "host/trace.h"
@@ -12,17 +12,18 @@
 
 namespace halab::explain {
 
-/// Of one Alertmanager, since its start.
+/// Tracks the alerts of one Alertmanager since its start.
 class FlushedAlerts {
 public:
-    /// Takes an event alert.received, and returns its alert.
+    /// Records an alert.received event and returns its alert.
     AlertMark received(const Event& event);
-    /// Takes an event group.flush, and returns its alerts in order; none where the numbers do not prove which they are.
+    /// Records a group.flush event and returns its alerts, sorted. The result is empty if the event's counts do not
+    /// match.
     std::vector<AlertMark> flushed(const Event& event);
 
 private:
     struct Alert {
-        AlertMark mark; ///< as it was received last
+        AlertMark mark; ///< With the most recently received state.
         std::map<std::string, std::string> labels;
         EventId received = 0;
     };
@@ -32,7 +33,7 @@ private:
     };
 
     std::map<std::string, Alert> m_alerts; ///< by fingerprint
-    std::map<std::string, Flush> m_flushes; ///< the last one of each group
+    std::map<std::string, Flush> m_flushes; ///< The last flush of each group, by group key.
 };
 
 } // namespace halab::explain

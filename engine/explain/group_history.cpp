@@ -11,14 +11,15 @@ namespace halab::explain {
 
 namespace group_history_detail {
 
+/// The maximum time between a notification and its notification log entry.
 constexpr Duration sameMoment = std::chrono::seconds{1};
 
-/// The facts of each receiver's integration and group. A flush belongs to all integrations of its group.
+/// Distributes the events over one history per group and integration. A flush belongs to all integrations of its group.
 std::vector<GroupHistory> sortFacts(const Record& record)
 {
     std::map<Target, GroupHistory> histories;
-    std::map<std::string, std::vector<const Fact*>> shared; // by group: flushes, and what names no receiver
-    std::map<std::string, std::vector<const Fact*>> doubts; // likewise
+    std::map<std::string, std::vector<const Fact*>> shared; // by group: flushes, and events without a receiver
+    std::map<std::string, std::vector<const Fact*>> doubts; // by group
     for (const auto& fact : record.facts) {
         for (const auto& group : fact.perhaps)
             doubts[group].push_back(&fact);
@@ -39,7 +40,7 @@ std::vector<GroupHistory> sortFacts(const Record& record)
         history.target = target;
         const auto& more = shared[target.group];
         history.facts.insert(history.facts.end(), more.begin(), more.end());
-        // Facts lie in one vector, in order.
+        // Events are stored in one sorted vector, so pointer order is time order.
         std::sort(history.facts.begin(), history.facts.end(), std::less<>());
         for (const Fact* doubt : doubts[target.group]) {
             if (target.receiver.empty() ||
@@ -51,16 +52,16 @@ std::vector<GroupHistory> sortFacts(const Record& record)
     return out;
 }
 
-/// What a member did before it sends: the flush, and the wait for its turn.
+/// A member's latest flush and the peer wait that followed it.
 struct Turn {
     const Fact* flush = nullptr;
     std::optional<Duration> waited;
 };
 
-/// Messages by their time, so that entries find theirs.
+/// Keyed by time, for matching notification log entries.
 using Messages = std::multimap<Time, Message>;
 
-/// Alerts without fingerprints do not say their state.
+/// Returns std::nullopt if there are no alerts or they lack fingerprints, because their state is then unknown.
 std::optional<bool> areAllResolved(const std::vector<AlertMark>& alerts)
 {
     if (alerts.empty() || alerts.front().id.empty())
@@ -96,13 +97,13 @@ void takeSent(const Fact& sent, const Turn& turn, Messages& messages)
     messages.emplace(at, std::move(message));
 }
 
-/// Entries tell more about messages that are known, and of messages whose log is not at hand. The same entry stands in
-/// several logs; two with different times are of two messages.
+/// Attaches a notification log entry to the nearest matching notification, or adds a notification if the sender's log
+/// is missing. An entry can appear in several logs and is identified by its timestamp.
 void takeEntry(const Fact& fact, Messages& messages)
 {
     const auto& entry = *fact.entry;
     const auto isOwn = [&](const Message& message) {
-        return (fact.what != What::EntryCame || message.member != fact.member) && // its own entry does not come back
+        return (fact.what != What::EntryCame || message.member != fact.member) && // own entries are not gossiped back
             (entry.writer.empty() || message.member.empty() || entry.writer == message.member);
     };
     Message* nearest = nullptr;
@@ -118,12 +119,13 @@ void takeEntry(const Fact& fact, Messages& messages)
     }
     if (nearest != nullptr)
         nearest->entry = entry;
-    else if (fact.source.event == 0) // a trace tells of each message itself
+    else if (fact.source.event == 0) // a trace already has every notification
         messages.emplace(
             entry.at, Message{.member = entry.writer, .at = entry.at, .entry = entry, .source = fact.source});
 }
 
-/// Two intervals pass until an entry expires; at most the log's retention, which is 120 hours.
+/// Derives repeat_interval from an entry's lifetime, which is twice the interval, capped at the retention (120 hours by
+/// default).
 std::optional<Duration> repeatInterval(const std::vector<Message>& messages)
 {
     for (const auto& message : messages)

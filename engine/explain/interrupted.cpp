@@ -26,7 +26,8 @@ bool isOutcome(const Fact& fact)
         fact.what == What::KeptSilent;
 }
 
-/// The notification that came instead, if this flush had news of its own.
+/// Returns the later notification that delivered the alerts of `flush`, or nullptr if there is none or the flush had
+/// nothing new.
 const Message* replacement(const GroupHistory& history, const Fact& flush)
 {
     const auto& messages = history.messages;
@@ -49,7 +50,7 @@ public:
 
     std::vector<Sending> run()
     {
-        std::map<std::string, const Fact*> open; // by member: the last flush that nothing is known to have come of
+        std::map<std::string, const Fact*> open; // by member: the last flush without a known outcome
         for (const auto* fact : m_history.facts) {
             auto& flush = open[fact->member];
             if (flush != nullptr && m_cluster.wasStarted(fact->member, flush->at, fact->at))
@@ -66,7 +67,8 @@ public:
     }
 
 private:
-    /// Only the first one of a cluster sends for sure.
+    /// Records an interrupted send for a flush without an outcome. Only the member at position 0 is certain to have
+    /// sent.
     void judge(const Fact& flush, bool hasRestarted)
     {
         const auto member = m_record.members.find(flush.member);
@@ -74,7 +76,7 @@ private:
         const bool isFromLog = flush.source.event == 0 && member != m_record.members.end();
         if (!isFromLog || next == nullptr || m_cluster.position(flush.member, flush.at) != 0)
             return;
-        if (!hasRestarted && next->at <= member->second.until) // its log goes on, and would tell of an attempt
+        if (!hasRestarted && next->at <= member->second.until) // the log continues and would show an attempt
             return;
         m_out.push_back({.member = flush.member,
             .at = flush.at,

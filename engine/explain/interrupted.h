@@ -1,7 +1,7 @@
 #pragma once
 
-// Notifications that were on their way when their Alertmanager stopped, ended or read a new configuration. The receiver
-// may have got them, and nobody has noted it: so they are sent again.
+// Detects notifications that were in flight when their Alertmanager stopped, crashed or reloaded. They may have been
+// delivered, but have no notification log entry and are therefore sent again.
 
 #include "explain/attempts.h"
 
@@ -10,11 +10,12 @@
 
 namespace halab::explain {
 
-/// What happened to the member just before it gave up: "a was stopped before the answer came". Empty for a failure of
-/// another kind.
+/// Returns why a send was cancelled, e.g. "a was stopped before the answer came", or an empty string for other
+/// failures.
 std::string interruptionOf(const Record& record, const Fact& gaveUp);
 
-/// Of members that had to notify first, and whose logs say nothing more about it: they were killed, or have crashed.
+/// Returns the presumed sends of members at position 0 that flushed but logged no outcome, because they were killed or
+/// crashed.
 std::vector<Sending> sendingsCutShort(const Record& record, const Cluster& cluster, const GroupHistory& history);
 
 } // namespace halab::explain

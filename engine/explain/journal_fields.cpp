@@ -12,7 +12,7 @@ namespace journal_fields_detail {
 
 constexpr std::string_view messageKey = "MESSAGE";
 
-/// "_HOSTNAME=mon1"; nothing for another line.
+/// Splits a line such as "_HOSTNAME=mon1" into key and value. Returns std::nullopt for other lines.
 std::optional<std::pair<std::string_view, std::string_view>> fieldIn(std::string_view line)
 {
     static constexpr std::string_view letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
@@ -49,7 +49,7 @@ std::optional<JournalEntry> JournalFields::next()
         if (isEnd && !out.message.empty())
             return out;
         if (!field)
-            out = {}; // a time, or an empty line
+            out = {}; // a timestamp header or an empty line
         else if (field->first == journal_fields_detail::messageKey)
             std::tie(out.message, out.offset) = std::pair(field->second, m_offset);
         else

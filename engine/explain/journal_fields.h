@@ -1,6 +1,6 @@
 #pragma once
 
-// Entries as `journalctl -o export` and `-o verbose` write them: a field a line, in any order.
+// Parses the output of `journalctl -o export` and `-o verbose`, which has one field per line in any order.
 
 #include "explain/origin.h"
 
@@ -11,16 +11,16 @@
 namespace halab::explain {
 
 struct JournalEntry {
-    std::size_t offset = 0; ///< of its message
+    std::size_t offset = 0; ///< Byte offset of the MESSAGE line in the text.
     std::string_view message = {};
     OriginLabels labels = {};
 };
 
 class JournalFields {
 public:
-    /// Nothing for a text in another form.
+    /// Returns a reader, or std::nullopt if `text` has another format.
     static std::optional<JournalFields> begin(std::string_view text);
-    /// Nothing at the end. An entry without a message is left out.
+    /// Returns the next entry that has a message, or std::nullopt at the end.
     std::optional<JournalEntry> next();
 
 private:

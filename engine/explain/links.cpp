@@ -20,10 +20,10 @@ namespace links_detail {
 
 using std::chrono::milliseconds;
 
-/// Gossip takes a part of this; less is no difference between clocks.
+/// Smaller clock offsets are ignored, because gossip latency could explain them.
 constexpr Duration clocksDiffer = milliseconds{500};
 
-/// The 0.28 that writes JSON leaves the group out of "flushing"; the message that followed names it.
+/// Takes a flush's group from a notification with the same alerts. The JSON logs of 0.28 omit it from "flushing".
 void nameFlushes(Record& record)
 {
     std::map<std::vector<AlertMark>, std::string> groups;
@@ -36,8 +36,8 @@ void nameFlushes(Record& record)
             fact.target.group = found->second;
 }
 
-/// 0.33 counts the alerts of a flush by their names. What its member was told before says which ones they are, and
-/// whether they are over; where the numbers do not fit, nothing does.
+/// Recovers the fingerprints and states of flushed alerts from the alerts that the member received, because 0.33 logs
+/// only counts by name. Leaves a flush unchanged if the counts do not match.
 void nameAlerts(Record& record)
 {
     struct Told {
@@ -63,7 +63,8 @@ void nameAlerts(Record& record)
     }
 }
 
-/// By the time in the entry, which is that of the message. Of two members the other one is left.
+/// Finds each entry's writer by matching its timestamp to a notification. With two members, falls back to the other
+/// one.
 void nameWriters(Record& record)
 {
     Timetable<Target, Fact> sent;
@@ -74,7 +75,7 @@ void nameWriters(Record& record)
         if (!fact.entry || !fact.entry->writer.empty())
             continue;
         const auto* message = sent.nearest(fact.entry->target, fact.entry->at, [&](const Fact& one) {
-            return fact.what != What::EntryCame || one.member != fact.member; // its own entry does not come back
+            return fact.what != What::EntryCame || one.member != fact.member; // own entries are not gossiped back
         });
         if (message != nullptr)
             fact.entry->writer = message->member;
@@ -84,7 +85,7 @@ void nameWriters(Record& record)
     }
 }
 
-/// How far one clock is ahead of another one, by what was gossiped between the two.
+/// Estimates the clock offsets between members from the timestamps of gossiped entries.
 class Clocks {
 public:
     explicit Clocks(const Record& record)
@@ -95,8 +96,8 @@ public:
         }
     }
 
-    /// Nothing without gossip between them. An entry travels for a moment, or for long to a member that stands still:
-    /// only one that arrives before it was written proves that a clock is wrong.
+    /// Returns how far the clock of `member` is ahead of `other`, or std::nullopt if they exchanged no entries. Transit
+    /// can take long if a member is paused, so only an entry that arrives before it was written proves an offset.
     std::optional<Duration> ahead(const std::string& member, const std::string& other) const
     {
         const auto there = m_least.find({member, other});
@@ -110,7 +111,8 @@ public:
     }
 
 private:
-    /// In the middle, as both ways take the same time, unless one of them took too long for that.
+    /// Picks an offset between the bounds: zero if possible, otherwise the midpoint, which assumes equal transit times.
+    /// Uses the bound nearest to zero if one direction was too slow for that assumption.
     static Duration between(Duration least, Duration most)
     {
         static constexpr Duration usual = std::chrono::seconds{1};
@@ -130,7 +132,8 @@ private:
             known->second = std::min(known->second, span);
     }
 
-    std::map<std::pair<std::string, std::string>, Duration> m_least; ///< by who got it and who wrote it
+    /// By recipient and writer, including their clock offset.
+    std::map<std::pair<std::string, std::string>, Duration> m_least;
 };
 
 void alignClocks(Record& record)
@@ -142,7 +145,7 @@ void alignClocks(Record& record)
     for (const auto& [name, member] : record.members)
         waiting.push_back(name);
     while (!waiting.empty()) {
-        // The next one that is tied to a clock that is known; without one it stays as it is.
+        // Pick a member with a known offset to an aligned one. If there is none, the next member keeps its clock.
         auto next = waiting.begin();
         for (auto it = waiting.begin(); it != waiting.end() && !aligned.empty(); ++it) {
             const auto tie = std::find_if(aligned.begin(), aligned.end(),

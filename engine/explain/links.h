@@ -1,13 +1,13 @@
 #pragma once
 
-// What one line of a log leaves out, others know: which group a message was about, who wrote an entry of the
-// notification log, and how far clocks are apart.
+// Correlates log lines to recover what single lines omit: the group of a notification, the writer of a notification log
+// entry, and clock offsets.
 
 #include "explain/record.h"
 
 namespace halab::explain {
 
-/// Fills in groups and writers, and puts all clocks to the first member's.
+/// Fills in missing groups and entry writers, and converts all times to the first member's clock.
 void joinFacts(Record& record);
 
 } // namespace halab::explain

@@ -12,7 +12,7 @@ namespace halab::explain {
 namespace log_events_detail {
 
 constexpr char resolved[] = "resolved", firing[] = "firing";
-constexpr std::size_t knownMax = 10'000; ///< groups and peers; then it begins anew
+constexpr std::size_t knownMax = 10'000; ///< The maps of flushes and peers are cleared at this size.
 
 Event eventOf(const Fact& fact, std::string_view kind, Fields fields)
 {
@@ -30,13 +30,13 @@ std::int64_t firingOf(const std::vector<AlertMark>& alerts)
     return std::ranges::count(alerts, true, &AlertMark::isFiring);
 }
 
-/// 0.33 counts alerts by their names, and does not say how many of them are over.
+/// Returns false if there are no alerts or they lack fingerprints: 0.33 logs only counts by name, without states.
 bool areStatesKnown(const std::vector<AlertMark>& alerts)
 {
     return !alerts.empty() && std::ranges::none_of(alerts, [](const AlertMark& alert) { return alert.id.empty(); });
 }
 
-/// The fact has the reason in words for people.
+/// Maps the display text stored in a history event back to its reason keyword. Returns an empty string if unknown.
 std::string reasonOf(const std::string& cause)
 {
     for (const auto& [reason, words] : reasonWords())
@@ -69,7 +69,7 @@ std::vector<Event> LogEvents::take(const Fact& fact, const model::Labels& labels
 {
     using namespace log_events_detail;
     if (isOutcome(fact) && fact.target.group.empty()) {
-        const auto isIt = [&](const auto& one) { // the line of a flush may not name its group either
+        const auto isIt = [&](const auto& one) { // a flush may lack its group too
             return one.first.first == fact.member && !one.first.second.empty() && one.second.isOpen;
         };
         if (const auto open = std::ranges::find_if(m_flushes, isIt); open != m_flushes.end()) {
@@ -93,7 +93,7 @@ std::vector<Event> LogEvents::take(const Fact& fact, const model::Labels& labels
         addEnd(fact, out);
     else if (fact.what == What::EntryCame)
         addEntry(fact, out);
-    return out; // others are concluded by the story, or known from the log's own line
+    return out; // other kinds are inferred by the story, or shown as plain log lines
 }
 
 void LogEvents::addLife(const Fact& fact, std::vector<Event>& out)
@@ -111,13 +111,13 @@ void LogEvents::addLife(const Fact& fact, std::vector<Event>& out)
     }
 }
 
-/// Two lines tell that a peer has left, and two that it is back.
+/// Alertmanager logs each join and leave twice, so only state changes produce an event.
 void LogEvents::addPeer(const Fact& fact, std::vector<Event>& out)
 {
     using namespace log_events_detail;
     const auto name = m_others.peer(fact.peer);
     const bool isFirst = fact.what == What::PeerSeen && m_alone.erase(fact.member) > 0;
-    if (isFirst || name == fact.member) // it sees itself first
+    if (isFirst || name == fact.member) // a member's first join is its own
         return;
     if (m_peers.size() >= knownMax)
         m_peers.clear();
@@ -164,7 +164,7 @@ LogEvents::Flush& LogEvents::flushOf(const Fact& fact)
     return m_flushes[key];
 }
 
-/// The line that names it, or one about the same group before.
+/// Takes the receiver from the event, from an earlier event of the group, or from the lookup.
 std::string LogEvents::receiverOf(const Fact& fact)
 {
     auto& known = flushOf(fact).receiver;
@@ -202,7 +202,7 @@ void LogEvents::addFlush(const Fact& fact, std::vector<Event>& out)
 LogEvents::Delivery LogEvents::deliveryOf(const Fact& fact)
 {
     using namespace log_events_detail;
-    if (m_others.delivery) { // of one that failed nobody knows more than its way
+    if (m_others.delivery) { // for a failed attempt, only the destination is known
         auto last = m_others.delivery(fact.target.group);
         return fact.what == What::Sent ? last : Delivery{.to = std::move(last.to), .status = {}, .reason = {}};
     }
@@ -217,7 +217,7 @@ LogEvents::Delivery LogEvents::deliveryOf(const Fact& fact)
         .resolved = std::int64_t(alerts.size()) - fired};
 }
 
-/// A log tells of an attempt when it is over; the arrow begins before.
+/// An attempt is logged when it ends, so the send event is backdated by its duration.
 void LogEvents::addAttempt(const Fact& fact, std::vector<Event>& out)
 {
     using namespace log_events_detail;

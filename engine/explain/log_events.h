@@ -1,8 +1,7 @@
 #pragma once
 
-// What an Alertmanager's log says, as the events that HA Lab's own nodes write: so the picture, the lanes and the
-// checks know a real server as they know one of HA Lab's. Clusters that are watched (running/) and labs with real
-// programs (cluster/nodes/) read their logs by it.
+// Converts Alertmanager logs to the trace events that HA Lab's own nodes emit, so that the topology view, lanes and
+// checks also work for real servers. Used for watched clusters (running/) and labs with real programs (cluster/nodes/).
 
 #include "explain/record.h"
 #include "host/trace.h"
@@ -18,22 +17,23 @@
 
 namespace halab::explain {
 
-/// Turns facts into events, in order of time. A fact without its group is about the last flush that nothing came of.
+/// Converts history events, given in time order, to trace events. An outcome without a group is attributed to one of
+/// the member's pending flushes.
 class LogEvents {
 public:
-    /// What a receiver got last about a group.
+    /// The last notification that a receiver got for a group.
     struct Delivery {
         std::string to, status, reason;
         std::int64_t firing = 0, resolved = 0;
     };
 
-    /// What a log leaves out, and others tell.
+    /// Callbacks that supply information missing from the log.
     struct Others {
-        /// What people call a member of the cluster, by the name that it has in gossip.
+        /// Maps a gossip peer name to the member's display name.
         std::function<std::string(const std::string& peer)> peer;
-        /// Of a group, by its key; empty where nobody knows it yet.
+        /// Maps a group key to its receiver, or to an empty string if that is not known yet.
         std::function<std::string(const std::string& group)> receiver;
-        /// Where the receivers are seen, too. Without it their part is concluded.
+        /// Returns a group's last delivery. Set only if receivers are observed; otherwise deliveries are inferred.
         std::function<Delivery(const std::string& group)> delivery = {};
     };
 
@@ -42,22 +42,24 @@ public:
     {
     }
 
-    /// None for a fact that no view shows. `labels`: of the alert that came, where the log has them.
+    /// Returns the trace events for `historyEvent`, which may be none. `labels` are those of a received alert, if
+    /// logged.
     std::vector<Event> take(const Fact& fact, const model::Labels& labels = {});
-    /// Nothing comes of a member's last flush of this group any more. Nothing where something came of it.
+    /// Ends the member's pending flush of `group` and returns an inferred "skipped" decision, or std::nullopt if no
+    /// flush is pending.
     std::optional<Event> conclude(const std::string& member, const std::string& group, Time at);
-    /// Whether nothing has come of it yet.
+    /// Returns true if the member's last flush of `group` has no outcome yet.
     bool isOpen(const std::string& member, const std::string& group) const;
 
 private:
-    /// A group at one Alertmanager, until something came of its flush.
+    /// The latest flush of one group on one Alertmanager.
     struct Flush {
         std::vector<AlertMark> alerts;
-        std::string receiver; ///< as far as the log has named it
+        std::string receiver; ///< Empty until known.
         std::string writer; ///< the peer that wrote the newest entry of the notification log, if it is known
-        int count = 0; ///< of alerts
+        int count = 0;
         bool isOpen = false;
-        bool isPeers = false; ///< the newest entry is a peer's
+        bool isPeers = false;
     };
     struct Peer {
         bool isThere = false, isSuspected = false;
@@ -81,13 +83,14 @@ private:
     std::map<Key, Flush> m_flushes;
     std::map<Key, Peer> m_peers;
     std::set<std::string> m_starting; ///< members that have not loaded their configuration yet
-    std::set<std::string> m_alone; ///< those that have not even seen themselves in the cluster
+    std::set<std::string> m_alone; ///< Started members that have not yet logged their own join.
 };
 
-/// Of a notification that was accepted: its receiver has it, though nobody asks the receiver. `attempt`: the sender's.
+/// Builds the fields of the notification.received event implied by a successful attempt. `attempt` holds the fields of
+/// the sender's event.
 Fields arrivalOf(const std::string& sender, const Fields& attempt);
 
-/// "webhook[0]" → "webhook": all that metrics tell of a receiver.
+/// Returns "webhook" for "webhook[0]". Metrics identify a receiver only by this type.
 std::string integrationKind(const std::string& integration);
 
 } // namespace halab::explain

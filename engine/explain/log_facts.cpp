@@ -16,7 +16,7 @@ namespace log_facts_detail {
 
 constexpr std::size_t idLength = 7;
 
-/// Both versions of a member's name: a text, or in JSON an object.
+/// Returns the peer name under `key`, which is a string or, in JSON logs, may be an object.
 std::string peerOf(const LogLine& line, std::string_view key)
 {
     const auto name = line.text(key);
@@ -28,8 +28,8 @@ bool isId(std::string_view text)
     return text.size() == idLength && text.find_first_not_of("0123456789abcdef") == std::string_view::npos;
 }
 
-/// "[InstanceDown[a79d30d][active] DiskFull[0123456][resolved]]", or one of them. Names may hold anything, so that the
-/// fingerprints are looked for.
+/// Parses "[InstanceDown[a79d30d][active] DiskFull[0123456][resolved]]" or a single alert. Names can contain any
+/// character, so it searches for the fingerprints.
 std::vector<AlertMark> marksWithIds(std::string_view text)
 {
     static constexpr std::array states{std::string_view("][active]"), std::string_view("][resolved]")};
@@ -45,12 +45,12 @@ std::vector<AlertMark> marksWithIds(std::string_view text)
         out.push_back({.name = std::string(text.substr(begin, at - begin)),
             .id = std::string(id),
             .isFiring = state == states.begin()});
-        begin = at + 1 + idLength + state->size() + 1; // and a blank
+        begin = at + 1 + idLength + state->size() + 1; // also skip the space
     }
     return out;
 }
 
-/// "InstanceDown: 1, DiskFull: 2" of 0.33: how many of each name, without their states.
+/// Parses the alert names from the 0.33 format "InstanceDown: 1, DiskFull: 2", which has no states.
 std::vector<AlertMark> marksByName(std::string_view text)
 {
     std::vector<AlertMark> out;
@@ -72,7 +72,7 @@ std::vector<AlertMark> marksOf(const LogLine& line)
     return marks.empty() ? marksByName(text) : marks;
 }
 
-/// The alert of "Received alert": a text, or in JSON since 0.28 an object with its labels.
+/// Parses the alert of a "Received alert" line: a string or, in JSON since 0.28, an object with labels.
 std::vector<AlertMark> receivedAlert(const LogLine& line)
 {
     const auto labels = alertLabels(line);
@@ -120,8 +120,8 @@ void readFailedAttempt(const LogLine& line, Fact& fact)
 
 constexpr std::string_view retryCanceled = ": notify retry canceled";
 
-/// "… notify retry canceled after 7 attempts: …". Up to 0.28, whose lines do not name the group, the attempt that was
-/// not made any more counts, too.
+/// Returns the count in "… notify retry canceled after 7 attempts: …". Corrects it for releases up to 0.28,
+/// recognizable by the missing group, which count one attempt that was never made.
 int attemptsIn(const Fact& failure)
 {
     static constexpr std::string_view before = "after ", inVain = "retry canceled after ";
@@ -136,7 +136,8 @@ int attemptsIn(const Fact& failure)
     return countsOneMore ? out - 1 : out;
 }
 
-/// "team/webhook[0]: notify retry canceled after 7 attempts: …"
+/// Sets the receiver, integration and attempt count from an error such as "team/webhook[0]: notify retry canceled after
+/// 7 attempts: …".
 void readError(Fact& failure)
 {
     failure.number = attemptsIn(failure);
@@ -154,7 +155,7 @@ void readGivenUp(const LogLine& line, Fact& fact)
     readError(fact);
 }
 
-/// Where the error of the next integration begins; npos for none.
+/// Returns the offset of the separator before the second integration's error, or npos.
 std::size_t nextError(const std::string& text)
 {
     const auto first = text.find(retryCanceled);
@@ -192,8 +193,9 @@ void readSaveError(const LogLine& line, Fact& fact) { fact.text = line.text("err
 
 void readNothing(const LogLine&, Fact&) { }
 
+/// Maps a log message to an event kind and the function that reads its fields.
 struct Sentence {
-    std::string_view begin; ///< of the message
+    std::string_view begin; ///< The start of the log message.
     What what;
     void (*read)(const LogLine& line, Fact& fact);
 };
@@ -225,9 +227,9 @@ constexpr std::array sentences{
     Sentence{"Draining remaining notifications on shutdown is disabled", What::AlertsDropped, readNotSent},
 };
 
-/// memberlist's own lines: "… [INFO] memberlist: Suspect 01MA8F… has failed, no acks received".
+/// Matches a memberlist log line, such as "… [INFO] memberlist: Suspect 01MA8F… has failed, no acks received".
 struct GossipSentence {
-    std::string_view begin, end; ///< around a peer's name
+    std::string_view begin, end; ///< The text around the peer name or cluster label.
     What what;
     std::string_view words;
 };
@@ -260,15 +262,15 @@ std::optional<Fact> readGossip(std::string_view text)
     return std::nullopt;
 }
 
-/// "… * Failed to join 10.0.0.2:9094: dial tcp …", at the start and at each later attempt. The releases have other
-/// messages for it, and the same error.
+/// Parses "… * Failed to join 10.0.0.2:9094: dial tcp …", logged at startup and on each retry. Matches the error field,
+/// because the message differs between releases.
 std::optional<Fact> readJoinFailure(const LogLine& line, std::string_view message)
 {
     const auto error = line.text("err");
     for (const std::string_view begin : {"Failed to join ", "Failed to resolve "}) {
         const auto at = error.find(begin);
         const auto colon = error.find(": ", at);
-        if (colon == std::string::npos || message == "failed to join cluster") // the next line says it again
+        if (colon == std::string::npos || message == "failed to join cluster") // the next line repeats the error
             continue;
         Fact fact;
         fact.what = What::JoinFailed;
@@ -314,7 +316,7 @@ std::optional<Fact> readFact(const LogLine& line)
     using namespace log_facts_detail;
     auto message = line.text("msg");
     if (message.empty())
-        message = line.text("received"); // of 0.25
+        message = line.text("received"); // the key used by 0.25
     const auto gossip = line.text("memberlist");
     const auto found = std::find_if(sentences.begin(), sentences.end(),
         [&](const Sentence& sentence) { return std::string_view(message).starts_with(sentence.begin); });

@@ -1,5 +1,7 @@
 #pragma once
 
+// Parses Alertmanager and Prometheus log lines into history events.
+
 #include "explain/log_line.h"
 #include "explain/record.h"
 #include "model/labels.h"
@@ -9,15 +11,15 @@
 
 namespace halab::explain {
 
-/// What a line of an Alertmanager's log says about notifications; nothing for most lines. Member and place of the line
-/// are the caller's to fill in.
+/// Returns the event that `line` reports, or std::nullopt if it is irrelevant, as most lines are. The caller sets the
+/// member and source location.
 std::optional<Fact> readFact(const LogLine& line);
 
-/// One line tells of all integrations of a receiver that were given up: each gets a fact of its own. `facts`: in order
-/// of time.
+/// Splits each GaveUp event that covers several integrations into one event per integration. `events` must be sorted by
+/// time.
 void separateFailures(std::vector<Fact>& facts);
 
-/// Of the alert that a line "Received alert" is about; empty in releases that write its name alone.
+/// Returns the labels in a "Received alert" line. Empty for releases that log only the alert name.
 model::Labels alertLabels(const LogLine& line);
 
 } // namespace halab::explain

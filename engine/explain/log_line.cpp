@@ -16,7 +16,8 @@ namespace log_line_detail {
 
 using Texts = std::vector<std::pair<std::string, std::string>>;
 
-/// A quoted value: both encoders write JSON's escapes, or Go's, which differ in what logs do not hold.
+/// Consumes a quoted value, or returns std::nullopt if it is unterminated. Decodes JSON escapes; Go's differ only for
+/// characters that logs do not contain.
 std::optional<std::string> takeQuoted(std::string_view& rest)
 {
     std::size_t end = 1;
@@ -25,7 +26,7 @@ std::optional<std::string> takeQuoted(std::string_view& rest)
     if (end >= rest.size())
         return std::nullopt;
     const auto plain = rest.substr(1, end - 1);
-    if (plain.find('\\') == std::string_view::npos) { // as most are
+    if (plain.find('\\') == std::string_view::npos) { // fast path: no escapes
         rest.remove_prefix(end + 1);
         return std::string(plain);
     }
@@ -34,7 +35,7 @@ std::optional<std::string> takeQuoted(std::string_view& rest)
     return value && value->string() != nullptr ? *value->string() : std::string(plain);
 }
 
-/// Nothing for a line that ends within a value.
+/// Parses key=value pairs. Returns std::nullopt if the line ends inside a quoted value.
 std::optional<Texts> readLogfmt(std::string_view rest)
 {
     Texts out;

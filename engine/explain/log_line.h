@@ -1,6 +1,6 @@
 #pragma once
 
-// One line as an Alertmanager writes it: logfmt or JSON, of 0.25 or of later versions.
+// A parsed Alertmanager log line in logfmt or JSON, for release 0.25 and later.
 
 #include "base/json.h"
 #include "base/time.h"
@@ -15,27 +15,30 @@ namespace halab::explain {
 
 class LogLine {
 public:
-    /// Nothing for a line that is none: without a time, or cut.
+    /// Parses a line. Returns std::nullopt if it has no timestamp or is truncated.
     static std::optional<LogLine> parse(std::string_view line);
+    /// Converts a JSON log record. Returns std::nullopt if it has no message or timestamp.
     static std::optional<LogLine> from(const json::Value& value);
 
     Time at = zeroTime;
 
-    /// The value as text; empty where there is none, or where JSON has more than a text or a number there.
+    /// Returns a field as text, or an empty string if it is missing or is neither a string nor a number.
     std::string text(std::string_view key) const;
-    /// In JSON a value may have parts; null in logfmt.
+    /// Returns a field of a JSON line, which may be structured. Returns a JSON null for logfmt.
     const json::Value& parts(std::string_view key) const { return m_json[key]; }
-    /// "4.003s" in logfmt, "4.003s" or nanoseconds in JSON.
+    /// Parses a field such as "4.003s" or, in JSON, a number of nanoseconds. Returns std::nullopt if missing or
+    /// invalid.
     std::optional<Duration> span(std::string_view key) const;
     bool isDebug() const;
-    /// Whether a part of an Alertmanager says this, and not another program that logs in the same form.
+    /// Returns true if the line is recognizably from Alertmanager, not from another program with the same log format.
     bool isAlertmanagers() const;
     bool isOfPrometheus() const;
 
 private:
+    /// Sets `at` from the "ts" or "time" field. Returns false if there is no valid timestamp.
     bool readTime();
 
-    std::vector<std::pair<std::string, std::string>> m_texts; ///< of logfmt
+    std::vector<std::pair<std::string, std::string>> m_texts;
     json::Value m_json;
 };
 

@@ -16,14 +16,14 @@ namespace halab::explain {
 
 namespace log_silences_detail {
 
-/// {"seconds": …, "nanos": …}
+/// Parses {"seconds": …, "nanos": …}.
 Time timeOf(const json::Value& stamp)
 {
     return Time{std::chrono::seconds{static_cast<std::int64_t>(stamp["seconds"].numberOr(0))} +
         std::chrono::nanoseconds{static_cast<std::int64_t>(stamp["nanos"].numberOr(0))}};
 }
 
-/// Of a silence as it is gossiped: `{alertname="AppDown"}`.
+/// Formats the matchers of a gossiped silence, e.g. `{alertname="AppDown"}`.
 std::string matchersOf(const json::Value& silence)
 {
     const auto& sets = silence["matcher_sets"];
@@ -40,7 +40,7 @@ std::string matchersOf(const json::Value& silence)
     return alertmanager::silencerules::matchersText(record);
 }
 
-/// The same of "alertname=AppDown,job=app".
+/// Converts `alertname=AppDown,job=app` to `{alertname="AppDown", job="app"}`.
 std::string quotedMatchers(std::string_view text)
 {
     std::string out;

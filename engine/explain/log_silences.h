@@ -1,6 +1,6 @@
 #pragma once
 
-// Silences in an Alertmanager's log. Stories know them from elsewhere; who shows what happens has them as events.
+// Converts log lines about silences to trace events for the live views. Stories get silences from other sources.
 
 #include "explain/log_line.h"
 #include "host/trace.h"
@@ -9,8 +9,8 @@
 
 namespace halab::explain {
 
-/// That a silence was made, changed or expired by the API, or came by gossip: without its node, and with the line's
-/// time. Nothing for other lines, and for gossip of releases that write it as text.
+/// Returns the event for a silence that was created, updated or expired through the API, or received by gossip. The
+/// caller sets its node. Returns std::nullopt for other lines, and for gossiped silences logged as text.
 std::optional<Event> readSilence(const LogLine& line);
 
 } // namespace halab::explain

@@ -10,19 +10,19 @@ namespace halab::explain {
 
 namespace matters_detail {
 
-/// Two messages are one matter to a person if they came within this time.
+/// Notifications of different groups count as duplicates only within this time.
 constexpr Duration oneMatter = std::chrono::minutes{5};
-/// How many messages before one are looked at.
+/// Each notification is compared with at most this many earlier ones.
 constexpr std::size_t earlierMax = 50;
 
-/// The alerts of a message are in order.
+/// Returns true if both notifications have an alert with the same `key`. Relies on their alerts being sorted.
 template <class Key> bool share(const Message& one, const Message& other, Key key)
 {
     return std::ranges::any_of(one.alerts,
         [&](const AlertMark& alert) { return std::ranges::binary_search(other.alerts, key(alert), {}, key); });
 }
 
-/// One alert cannot have two values of a label.
+/// Returns true if the groups have different values for a label, so that no alert can be in both.
 bool contradict(const GroupKey& one, const GroupKey& other)
 {
     return std::ranges::any_of(one.values, [&](const auto& label) {
@@ -46,16 +46,16 @@ Matters::Matters(const std::vector<GroupHistory>& histories)
         findOriginals(arrivalsOf(its));
 }
 
-/// A message and its copies are a round, to which each history gives one message at most.
+/// A notification and its duplicates form a round, to which each history contributes at most one notification.
 void Matters::findOriginals(const std::vector<Place>& arrivals)
 {
     using namespace matters_detail;
-    std::vector<std::size_t> rounds(arrivals.size()); // of each message: the first one of its round
+    std::vector<std::size_t> rounds(arrivals.size()); // for each notification, the first index of its round
     std::set<std::pair<std::size_t, const GroupHistory*>> given;
     for (std::size_t i = 0; i < arrivals.size(); ++i) {
         const auto& again = arrivals[i];
         rounds[i] = i;
-        std::set<const GroupHistory*> seen; // only the last message of each counts
+        std::set<const GroupHistory*> seen; // only each history's latest notification counts
         for (auto earlier = i; earlier-- > 0 && i - earlier <= earlierMax && rounds[i] == i;) {
             const auto& before = arrivals[earlier];
             if (before.history == again.history || again.message->cameAt() - before.message->cameAt() > oneMatter)
@@ -90,7 +90,7 @@ bool Matters::repeats(const Place& again, const Place& before) const
     const auto& then = m_keys[indexOf(before.history)];
     if (areNamesakes(again, before) && std::ranges::all_of(differingLabels(then, now), namesItsSender))
         return true;
-    // Where a log has no fingerprints, alerts of one name may be one alert only on two routes.
+    // Without fingerprints, alerts with the same name count as identical only if they took different routes.
     const bool isProven = shareAnAlert(*again.message, *before.message);
     return isProven ||
         (now.route != then.route && !contradict(now, then) &&

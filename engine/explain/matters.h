@@ -1,7 +1,7 @@
 #pragma once
 
-// One alert may reach a receiver through several groups or integrations. For Alertmanager these have nothing to do with
-// each other. For the person who is notified twice they are one matter.
+// Links the group histories through which one alert reached the same receiver. Alertmanager treats different groups and
+// integrations as independent, but the recipient sees their notifications as duplicates.
 
 #include "explain/group_history.h"
 
@@ -12,16 +12,18 @@
 
 namespace halab::explain {
 
+/// Partitions group histories into sets that notified a receiver about the same alerts.
 class Matters {
 public:
-    /// `histories` must live as long as this.
+    /// `histories` must outlive this object.
     explicit Matters(const std::vector<GroupHistory>& histories);
 
-    /// Each history is in one of them, most of them alone.
+    /// Returns the sets of related histories. Each history is in exactly one set, usually alone.
     std::vector<std::vector<const GroupHistory*>> all() const;
-    /// The message of another history that this one repeats; null for none.
+    /// Returns the notification of another history that this one duplicates, or nullptr.
     const Place* original(const Message& message) const;
-    /// Of the first message of a history: one just before it, by the same route, about another alert of the same name.
+    /// Returns a notification sent shortly before the history's first one, on the same route, for a different alert
+    /// with the same name. Returns nullptr if there is none.
     const Place* namesake(const GroupHistory& history) const;
 
 private:
@@ -29,11 +31,13 @@ private:
     bool repeats(const Place& again, const Place& before) const;
     bool areNamesakes(const Place& one, const Place& other) const;
     std::size_t indexOf(const GroupHistory* history) const;
+    /// Returns the index of the first history in the set that contains `history`.
     std::size_t leaderOf(std::size_t history) const;
 
     const std::vector<GroupHistory>& m_histories;
-    std::vector<GroupKey> m_keys; ///< of each history
-    std::vector<std::size_t> m_leaders; ///< likewise: an earlier one of its matter, or itself
+    std::vector<GroupKey> m_keys; ///< Parallel to m_histories.
+    std::vector<std::size_t> m_leaders; ///< Union-find links: for each history, an earlier one in its set, or itself.
+    /// The results of findOriginal() and findSameNameNotification().
     std::map<const Message*, Place> m_originals, m_namesakes;
 };
 

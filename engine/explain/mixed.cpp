@@ -17,33 +17,35 @@ namespace mixed_detail {
 
 using std::chrono::milliseconds;
 
-constexpr std::size_t membersMax = 9; ///< of one stream: more lines at once have another reason
-/// Members flush a group nearly at once; one alone waits for group_interval in between.
+constexpr std::size_t membersMax = 9; ///< More simultaneous lines than this must have another cause.
+/// Flushes of a group within this time come from different members, since one member waits group_interval between
+/// flushes.
 constexpr Duration atOnce = milliseconds{900};
-/// An entry is written right after its notification: one of another member lies further away.
+/// An entry written within this time of a notification belongs to it. Entries of other members are further away.
 constexpr Duration writtenWithin = milliseconds{50};
-/// Less than any turn.
+/// Delays up to this are too short to be a peer wait.
 constexpr Duration noTurn = milliseconds{300};
 
 using SentTimes = std::map<Target, Time>;
 
-/// Between a notification and an entry; the longest time where there is no such notification.
+/// Returns the time between a notification log entry and the last send to its target, or Duration::max() if there was
+/// none.
 Duration apart(const Fact& entry, const SentTimes& sent)
 {
     const auto found = sent.find(entry.target);
     return found == sent.end() || !entry.entry ? Duration::max() : std::chrono::abs(entry.entry->at - found->second);
 }
 
-/// How many members wrote a stream, by what one alone never writes.
+/// Estimates how many members wrote a stream, from patterns that a single member cannot produce.
 class Evidence {
 public:
-    /// `others`: when members with logs of their own have sent the same.
+    /// Adds the next event. `otherSendTimes` holds when members with separate logs sent to the same target.
     void take(const Fact& fact, const SentTimes& others)
     {
         if (!fact.target.group.empty() && !fact.target.receiver.empty())
             m_receivers[fact.target.group].insert(fact.target.receiver);
         if (fact.what == What::Started || fact.what == What::ConfigLoaded) {
-            m_sent.clear(); // it may be told of its own entries again, and of all others
+            m_sent.clear(); // the member may now receive all entries again, including its own
             m_entries.clear();
             for (auto& [group, rounds] : m_rounds) // and flushes its groups once more
                 if (!rounds.empty())
@@ -51,7 +53,7 @@ public:
         } else if (fact.what == What::Sent) {
             m_sent[fact.target] = fact.at;
         } else if (fact.what == What::EntryCame && fact.entry) {
-            // Its own entry does not come back, and those of others come once.
+            // A member never receives its own entry, and receives each other entry once.
             const bool isOwn = apart(fact, m_sent) < std::min(writtenWithin, apart(fact, others));
             const auto times = ++m_entries[{fact.target, fact.entry->at}];
             m_byEntries = std::max(m_byEntries, isOwn ? times + 1 : times);
@@ -72,7 +74,8 @@ private:
         std::size_t flushes;
     };
 
-    /// What most rounds say. Routes with equal matchers have a group of one name each, for each receiver.
+    /// Returns the member count that most flush rounds suggest. Routes with equal matchers share a group key, so
+    /// flushes are divided by the number of receivers.
     std::size_t byFlushes() const
     {
         std::map<std::size_t, int> votes;
@@ -89,12 +92,12 @@ private:
 
     SentTimes m_sent;
     std::map<std::string, std::vector<Round>> m_rounds; ///< by group
-    std::map<std::string, std::set<std::string>> m_receivers; ///< likewise
-    std::map<std::pair<Target, Time>, std::size_t> m_entries; ///< how often each came
+    std::map<std::string, std::set<std::string>> m_receivers; ///< by group
+    std::map<std::pair<Target, Time>, std::size_t> m_entries; ///< How often each entry was received.
     std::size_t m_byEntries = 1;
 };
 
-/// Those that share a stream, about one group. Which of them is first turns out at the end.
+/// Distributes one group's events among the members that share a stream. Their order is determined at the end.
 class Sharers {
 public:
     explicit Sharers(std::size_t number)
@@ -124,10 +127,10 @@ public:
         slot.facts.push_back(&fact);
     }
 
-    /// Failures, and reasons to send nothing.
+    /// Assigns a failed or skipped notification to its likely sender.
     void tried(Fact& fact) { senderOf(fact).facts.push_back(&fact); }
 
-    /// An entry comes once to each one that has not written it.
+    /// Assigns a gossiped entry to the next member that has neither written nor received it.
     void entryCame(Fact& fact)
     {
         const auto writer =
@@ -142,7 +145,8 @@ public:
         ++times;
     }
 
-    /// The names in the order in which they notify. Those that all notify at once do not see each other.
+    /// Sets the member and position of every event. `names` is in notification order. Members that notify without
+    /// waiting do not see each other, and all get position 0.
     void give(const std::vector<std::string>& names)
     {
         std::vector<const Slot*> order;
@@ -168,7 +172,7 @@ private:
 
     static Time beginOf(const Fact& fact) { return fact.at - fact.took.value_or(Duration{}); }
 
-    /// The one that has flushed last, and has not sent this yet.
+    /// Returns the member that flushed most recently and has not yet sent to the event's target.
     Slot& senderOf(const Fact& fact)
     {
         static constexpr Duration inaccuracy = milliseconds{5};
@@ -181,11 +185,11 @@ private:
 
     std::vector<Slot> m_slots;
     std::size_t m_last;
-    bool m_isNear = false; ///< they flush nearly at once
-    std::map<std::pair<Target, Time>, std::size_t> m_entries; ///< how often each came
+    bool m_isNear = false; ///< The members flush almost simultaneously.
+    std::map<std::pair<Target, Time>, std::size_t> m_entries; ///< How often each entry was received.
 };
 
-/// Alerts come to each of them.
+/// Assigns the receipts of each alert to the members in rotation, because every member receives every alert.
 class Arrivals {
 public:
     std::size_t next(const Fact& fact, std::size_t members)
@@ -219,13 +223,13 @@ void split(const std::string& stream, std::size_t members, Record& record)
         else if (fact.what == What::AlertCame)
             fact.member = names[arrivals.next(fact, members)];
         else if (fact.what == What::UdpBlocked || fact.what == What::PeerSuspected)
-            fact.member = names.front(); // it is about both
+            fact.member = names.front(); // it concerns both members
         else if (isDoubtful || !fact.target.group.empty())
             group.tried(fact);
     }
     for (auto& [name, group] : groups)
         group.give(names);
-    // Nobody knows who has started, or has seen whom.
+    // The remaining events, such as starts and joins, cannot be attributed to a member.
     std::erase_if(
         record.facts, [&](const Fact& fact) { return fact.member == stream && fact.what != What::EntryKept; });
     auto member = record.members.extract(stream).mapped();
@@ -234,7 +238,7 @@ void split(const std::string& stream, std::size_t members, Record& record)
         record.members[name] = member;
 }
 
-/// What each stream holds. Entries that another log explains prove nothing.
+/// Returns an estimator for each unnamed stream. Entries that another member's log explains are not evidence.
 std::map<std::string, Evidence> evidenceOf(const Record& record)
 {
     std::map<std::string, Evidence> out;

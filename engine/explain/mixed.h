@@ -1,13 +1,14 @@
 #pragma once
 
-// Several Alertmanagers in one stream that does not say whose a line is, as `kubectl logs -f -l app=alertmanager`
-// writes it. What they do tells them apart: the one at position 0 notifies at once, the next one later.
+// Separates the unlabelled, interleaved lines of several Alertmanagers, as written by `kubectl logs -f -l
+// app=alertmanager`. Members are identified by timing: position 0 notifies immediately, and the others later.
 
 #include "explain/record.h"
 
 namespace halab::explain {
 
-/// Gives such lines to members of their own: "all (1)" notifies first. Facts about groups must name them.
+/// Replaces each interleaved stream with numbered members, of which "all (1)" notifies first. Events must already have
+/// their groups.
 void tellApart(Record& record);
 
 } // namespace halab::explain

@@ -14,8 +14,8 @@ namespace halab::explain {
 
 namespace moments_detail {
 
-constexpr std::size_t momentsMax = 60; ///< of one story
-constexpr Duration shortAnswer = std::chrono::milliseconds{100}; ///< below it there is nothing to say about
+constexpr std::size_t momentsMax = 60; ///< Per story.
+constexpr Duration shortAnswer = std::chrono::milliseconds{100}; ///< Shorter response times are not mentioned.
 
 std::string alertWords(const std::vector<AlertMark>& alerts)
 {
@@ -42,7 +42,7 @@ std::string flushWords(const Fact& fact)
             (resolved > 0 ? filled(Words::tr(", %1 resolved"), {std::to_string(resolved)}) : "")});
 }
 
-/// What a fact says in a row; empty for what is no part of the story.
+/// Returns the timeline text for an event, or an empty string if its kind is not shown.
 std::string momentWords(const Fact& fact)
 {
     const auto receiver = fact.target.receiver.empty() ? Words::tr("the receiver") : fact.target.receiver;
@@ -104,7 +104,7 @@ std::string place(const Source& source)
     return source.file + (source.line > 0 ? ":" + std::to_string(source.line) : "") + " “" + source.words + "”";
 }
 
-/// Without words for what is no part of the story.
+/// Converts an event to a timeline entry, whose description is empty if the event is not shown.
 Moment momentOf(const Fact& fact)
 {
     Moment out{.at = fact.at, .member = fact.member, .what = momentWords(fact)};
@@ -132,7 +132,7 @@ Moment momentOf(const Fact& fact)
     return out;
 }
 
-/// What tells a fact from the same one of another history: the integration, the route or the labels.
+/// Returns the integration, route or labels that distinguish the event's target from that of `other`.
 std::string wayWords(const Fact& fact, const GroupHistory& other)
 {
     const auto& own = fact.target;
@@ -144,11 +144,12 @@ std::string wayWords(const Fact& fact, const GroupHistory& other)
 
 } // namespace moments_detail
 
-/// Which facts are shown: those of some messages' rounds, and between them what is more than the routine.
+/// Selects the events for a timeline: those in the rounds (from flush to delivery) of the chosen notifications, and
+/// non-routine events between the rounds.
 class Moments::Choice {
 public:
     std::set<const GroupHistory*> histories;
-    std::set<const Fact*> evidence; ///< shown in any case
+    std::set<const Fact*> evidence; ///< Events that are always included.
     Time from = Time::max(), until = Time::min();
 
     void add(const Place& place)
@@ -172,7 +173,7 @@ public:
             addRound(conclusion.at, conclusion.at);
     }
 
-    /// Where nobody was notified, each flush repeats the first one.
+    /// Selects the first round of a group that never notified. Later flushes only repeat it.
     void addFirstRound(const GroupHistory& history)
     {
         histories.insert(&history);
@@ -185,7 +186,8 @@ public:
         }
     }
 
-    /// A flush counts if it led to a message. Of what a notification log keeps, that counts which nothing else tells.
+    /// Returns true if the event belongs in the timeline. A flush must have led to a notification, and a snapshot entry
+    /// must be the only record of one.
     bool shows(const Fact& fact) const
     {
         if (evidence.contains(&fact))
@@ -200,7 +202,7 @@ public:
     }
 
 private:
-    /// Rounds that overlap become one.
+    /// Adds a time interval, merging it with overlapping ones.
     void addRound(Time begin, Time end)
     {
         for (auto it = m_rounds.lower_bound(begin); it != m_rounds.end() && it->second <= end;
@@ -213,7 +215,8 @@ private:
         until = std::max(until, end);
     }
 
-    std::map<Time, Time> m_rounds; ///< the begin of each, by its end
+    std::map<Time, Time> m_rounds; ///< Maps the end of each round to its start.
+    /// File and time of the notifications known only from a snapshot.
     std::set<std::pair<std::string, Time>> m_kept;
 };
 
@@ -244,7 +247,7 @@ const Fact* Moments::newsOf(const Fact& flush, const Fact* before) const
 void Moments::write(const Choice& choice, Story& story) const
 {
     using namespace moments_detail;
-    std::map<const Fact*, Moment> moments; // in the order of the record
+    std::map<const Fact*, Moment> moments; // in chronological order
     std::set<std::string> members;
     const auto add = [&](const Fact& fact) -> Moment& {
         members.insert(fact.member);
@@ -256,7 +259,7 @@ void Moments::write(const Choice& choice, Story& story) const
         const auto* other =
             history == *choice.histories.begin() ? *choice.histories.rbegin() : *choice.histories.begin();
         std::map<std::string, const Fact*> flushes; // the last one of each member
-        std::set<std::string> waiting; // whose wait is shown, and so its end, too
+        std::set<std::string> waiting; // members whose peer wait is shown, so its end must be too
         for (const auto* fact : history->facts) {
             const auto* before = fact->what == What::Flushed ? std::exchange(flushes[fact->member], fact) : nullptr;
             const bool endsWait = fact->what != What::EntryCame && waiting.erase(fact->member) > 0;
@@ -273,7 +276,7 @@ void Moments::write(const Choice& choice, Story& story) const
             }
         }
     }
-    std::set<std::string> warned; // once is enough
+    std::set<std::string> warned; // show one UDP warning per member
     for (const auto* fact : m_lives)
         if (choice.shows(*fact) && members.contains(fact->member) &&
             (fact->what != What::UdpBlocked || warned.insert(fact->member).second))
@@ -325,7 +328,7 @@ void Moments::tellOf(const Explanation& explanation, Story& story) const
     Choice choice;
     choice.add(explanation);
     write(choice, story);
-    // The messages stand at the two ends, and their flushes stay in any case.
+    // Trim from the middle, because the notifications are at both ends. Flushes are always kept.
     std::vector<Moment> kept;
     auto surplus = story.leftOut;
     for (auto& moment : story.moments) {

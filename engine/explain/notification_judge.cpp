@@ -22,7 +22,7 @@ std::size_t hashOf(const Event& event, std::initializer_list<const char*> fields
     return std::hash<std::string>{}(text);
 }
 
-/// Of "a, b, c".
+/// Returns true if `item` is in a list of the form "a, b, c".
 bool isListed(const std::string& list, const std::string& item)
 {
     return (", " + list + ", ").find(", " + item + ", ") != std::string::npos;
@@ -81,7 +81,7 @@ std::optional<JudgedNotification> NotificationJudge::arrive(const Event& event)
     entry.facts = {.saysResolved = entry.judged.saysResolved,
         .isAlertStillActive = entry.judged.saysResolved && isStillActive(event),
         .isHeartbeat = model::isHeartbeatName(name)};
-    if (!name.empty()) // else its service does not say what it is about
+    if (!name.empty()) // some services' payloads do not name the alert
         compare(entry, entries);
     entry.judged.kind = classify(entry.facts);
     if (const auto told = event.fieldText("reason_told"); !told.empty())
@@ -92,7 +92,7 @@ std::optional<JudgedNotification> NotificationJudge::arrive(const Event& event)
     return entries.back().judged;
 }
 
-/// With the last one of its group, or about its alerts: they may take two routes.
+/// Compares with the last notification of the same group or the same alerts, since alerts can take two routes.
 void NotificationJudge::compare(Entry& entry, const Entries& earlier) const
 {
     auto& judged = entry.judged;
@@ -186,7 +186,7 @@ void NotificationJudge::noteAlert(const Event& event)
         alert.isUnresolved = event.kind == kind::alertFiring;
 }
 
-/// A notification names alerts only by name and instance. So this has to hold for all that it may be about.
+/// A notification identifies alerts only by name and instance, so every matching alert must still be active.
 bool NotificationJudge::isStillActive(const Event& notification) const
 {
     using notification_judge_detail::isListed;

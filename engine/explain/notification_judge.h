@@ -1,7 +1,7 @@
 #pragma once
 
-// What a notification is to the person who gets it. The cards, the phone, the story of a step and the page “Why?” all
-// ask here, so that they agree. It reads the trace, and names only what that shows.
+// Classifies the notifications in a trace from the recipient's point of view, using only what the trace shows. The
+// cards, the phone, a step's story and the “Why?” page all use it, so that they agree.
 
 #include "explain/notification_kind.h"
 #include "host/trace.h"
@@ -18,42 +18,46 @@ namespace halab::explain {
 
 struct JudgedNotification {
     NotificationKind kind = NotificationKind::Firing;
-    EventId event = 0; ///< its arrival, or its failure
+    EventId event = 0; ///< The arrival or failure event.
     Time at = zeroTime;
-    std::string receiver = {}, sender = {}; ///< nodes
-    int number = 0; ///< among those that arrived there, from 1; 0 for a failure
+    std::string receiver = {}, sender = {}; ///< Node names.
+    int number = 0; ///< 1-based sequence number at the receiver, or 0 for a failure.
     bool saysResolved = false;
-    Time original = zeroTime; ///< of the one that it repeats or contradicts
+    Time original = zeroTime; ///< Arrival time of the notification that this one repeats or contradicts, if any.
 };
 
 class NotificationJudge {
 public:
-    static constexpr std::size_t arrivalsKept = 200; ///< of a receiver
+    static constexpr std::size_t arrivalsKept = 200; ///< Per receiver.
+    /// Limits on the tracked state.
     static constexpr std::size_t receiversMax = 64, alertsMax = 500, groupsMax = 2000;
 
-    /// The notification that this event is, or that it tells more about: before release 0.32 only the sender knows its
-    /// reason, and tells it when the receiver has answered.
+    /// Returns the notification that `event` adds or reclassifies, or std::nullopt. Before release 0.32 the reason is
+    /// not in the payload, and is known only once the sender has a response.
     std::optional<JudgedNotification> take(const Event& event);
-    /// The last one that arrived at a node; null for none.
+    /// Returns the last notification that arrived at the node `receiver`, or nullptr.
     const JudgedNotification* last(const std::string& receiver) const;
 
 private:
+    /// A received notification and the data needed to compare it with later ones.
     struct Entry {
         JudgedNotification judged;
-        std::size_t group = 0, alerts = 0, content = 0; ///< hashes, to compare it with others
-        Time flushed = zeroTime; ///< by its sender, if the trace shows it
+        std::size_t group = 0, alerts = 0, content = 0;
+        Time flushed = zeroTime; ///< When the sender flushed the group, or zeroTime if unknown.
         NotificationFacts facts = {};
+        /// The sender's reason has been applied to the classification.
         bool hasReason = false;
         bool hasEnded = false; ///< its alerts are resolved, perhaps without a notification
     };
     using Entries = std::deque<Entry>;
-    /// As the Prometheus servers see it.
+    /// The state of an alert across the Prometheus servers.
     struct Alert {
         std::string name, instance;
         bool isUnresolved = false; ///< it has fired, and no server has resolved it since
+        /// The servers on which it is pending or firing.
         std::set<std::string> activeOn = {};
     };
-    /// Of one Alertmanager.
+    /// The state of a group on one Alertmanager.
     struct Group {
         Time flushed = zeroTime;
         Time heard = zeroTime; ///< when the last log entry came from a peer
@@ -65,6 +69,7 @@ private:
     void noteGroup(const Event& event);
     void noteAlert(const Event& event);
     Group groupOf(const std::string& sender, std::size_t group) const;
+    /// Returns true if the alerts of a "resolved" notification are in fact still active on a Prometheus.
     bool isStillActive(const Event& notification) const;
     static void weighReason(Entry& entry, bool isReminder);
 

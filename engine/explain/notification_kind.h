@@ -1,7 +1,7 @@
 #pragma once
 
-// The one classifier of notifications. The live views, the diagnosis of traces and logs, and the drill each collect
-// what their source shows about a notification, and classify() decides what it is to the person who receives it.
+// The shared rules for classifying notifications. The live views, the diagnosis of traces and logs, and the drill each
+// collect NotificationFacts from their source and call classify().
 
 #include "base/time.h"
 
@@ -11,19 +11,19 @@
 namespace halab::explain {
 
 enum class NotificationKind {
-    Firing, ///< it has news, or nothing shows that it has none
+    Firing, ///< A firing notification that is not known to be a repeat.
     Resolved,
-    Reminder, ///< its sender says that repeat_interval has passed
-    Heartbeat, ///< of an alert with one of the names that are usual for that, such as Watchdog
-    Duplicate, ///< it says the same as the one before it, and is no reminder that was due
-    Outdated, ///< it says the opposite of the one before it, but was flushed earlier
-    FalseResolved, ///< no Prometheus has resolved its alert, and one still has it pending or firing
-    Failed, ///< an attempt that its sender saw fail
+    Reminder, ///< A repeat sent because repeat_interval has passed.
+    Heartbeat, ///< Its alert has a conventional heartbeat name, such as Watchdog.
+    Duplicate, ///< Has the same content as the previous notification, and no reminder was due.
+    Outdated, ///< Contradicts the previous notification, but was flushed earlier.
+    FalseResolved, ///< Says "resolved", but no Prometheus resolved the alert and one still has it pending or firing.
+    Failed, ///< An attempt that the sender recorded as failed.
 };
 
-/// "duplicate", "out of date".
+/// Returns a translated label such as "duplicate" or "out of date".
 std::string wordOf(NotificationKind kind);
-/// It arrived, and should not have.
+/// Returns true for notifications that should not have arrived: duplicate, outdated or falsely resolved ones.
 bool isUnwanted(NotificationKind kind);
 
 /// What is known about a notification that has arrived. "Previous" is the last one about its alerts at that receiver.

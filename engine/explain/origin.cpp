@@ -14,7 +14,7 @@ namespace origin_detail {
 
 constexpr std::string_view digits = "0123456789";
 
-/// "kubernetespodname" for "kubernetes.pod_name"
+/// Returns "kubernetespodname" for "kubernetes.pod_name".
 std::string lettersOf(std::string_view key)
 {
     std::string out;
@@ -37,7 +37,8 @@ std::vector<std::string_view> wordsOf(std::string_view text)
 
 Origin named(std::string_view name) { return name.empty() ? Origin() : Origin{std::string(name)}; }
 
-/// "pod/am-0/alertmanager" of kubectl, "am-0 alertmanager" of kubetail, "123.456" of a clock.
+/// Parses "pod/am-0/alertmanager" (kubectl) or "am-0 alertmanager" (kubetail). A timestamp such as "123.456" gives an
+/// empty origin.
 Origin inBrackets(std::string_view inside)
 {
     if (inside.starts_with("pod/"))
@@ -46,7 +47,7 @@ Origin inBrackets(std::string_view inside)
     return name.find_first_not_of("0123456789.:") == std::string_view::npos ? Origin() : named(name);
 }
 
-/// "host alertmanager[12]:" of journalctl, "monitoring/am-0[alertmanager]:" of kail, "am-1.log:12:" of grep.
+/// Parses "host alertmanager[12]:" (journalctl), "monitoring/am-0[alertmanager]:" (kail) or "am-1.log:12:" (grep).
 Origin beforeColon(const std::vector<std::string_view>& words)
 {
     const auto last = trimmed(words.back(), ":");
@@ -65,7 +66,7 @@ Origin beforeColon(const std::vector<std::string_view>& words)
     return isNumber || file == "data" ? Origin() : named(memberNamed(std::string(file)));
 }
 
-/// As pods and containers are called, and no time: "am-0".
+/// Returns true for a name such as "am-0", but not for a timestamp or stream name.
 bool isName(std::string_view word)
 {
     static constexpr std::string_view allowed = "abcdefghijklmnopqrstuvwxyz0123456789.-";
@@ -73,7 +74,7 @@ bool isName(std::string_view word)
         word.find_first_not_of("0123456789.-") != std::string_view::npos && word != "stdout" && word != "stderr";
 }
 
-/// "am-0 alertmanager" of stern, "monitoring am-0 alertmanager" where it reads all namespaces.
+/// Parses "am-0 alertmanager", or "monitoring am-0 alertmanager" if stern reads all namespaces.
 Origin inWords(const std::vector<std::string_view>& words)
 {
     std::vector<std::string_view> names;
@@ -107,7 +108,7 @@ void OriginLabels::add(std::string_view key, std::string_view value)
         return;
     value = trimmed(value, asciiSpace);
     while (value.starts_with('/') && kind != File)
-        value.remove_prefix(1); // docker's containers
+        value.remove_prefix(1); // Docker container names start with a slash
     if (value.ends_with(".service"))
         value.remove_suffix(std::string_view(".service").size());
     m_values.at(kind) = kind == File ? memberNamed(std::string(value)) : std::string(value);
@@ -129,7 +130,7 @@ void OriginLabels::fill(const OriginLabels& outer)
             m_values.at(kind) = outer.m_values.at(kind);
 }
 
-/// A pod says all: its node and its files change.
+/// A pod is identified by name and namespace alone, because its node and log files can change.
 Origin OriginLabels::origin() const
 {
     Origin out;

@@ -1,6 +1,6 @@
 #pragma once
 
-// What tools write beside the lines that they save, as far as it says whose lines they are: a pod, a container, a host.
+// Identifies the pod, container or host of a log line from the metadata that log tools add to it.
 
 #include <array>
 #include <cstddef>
@@ -10,31 +10,35 @@
 
 namespace halab::explain {
 
-/// From the most telling to the least: {"alertmanager-main-0", "monitoring"}. Empty = nothing is said.
+/// Names that identify the source of a line, most specific first, e.g. {"alertmanager-main-0", "monitoring"}. Empty if
+/// unknown.
 using Origin = std::vector<std::string>;
 
-/// Labels, columns or fields beside a line.
+/// Collects the labels, columns or fields attached to a log line and derives its LogOrigin.
 class OriginLabels {
 public:
-    /// `key` as any tool spells it: pod, podName, kubernetes.pod_name, _HOSTNAME …
+    /// Adds a label. Accepts the key spellings of various tools, such as pod, podName, kubernetes.pod_name and
+    /// _HOSTNAME.
     void add(std::string_view key, std::string_view value);
-    /// The same for labels among which a parser has put the fields of the line itself, such as `node` of a peer.
+    /// Works like add(), but skips fields of the log line itself, such as a peer's `node`, that a parser has mixed into
+    /// the labels.
     void addBesideFields(std::string_view key, std::string_view value);
-    /// What is missing here and known there.
+    /// Copies from `outer` the values that are not set here.
     void fill(const OriginLabels& outer);
     Origin origin() const;
 
 private:
+    /// What a label identifies. `kindCount` also stands for an unrecognized key.
     enum Kind : std::size_t { Pod, Namespace, Container, Host, Unit, Program, Instance, File, Job, kinds };
     static Kind kindOf(std::string_view key);
 
     std::array<std::string, kinds> m_values;
 };
 
-/// Of labels as Loki writes them: {app="alertmanager", pod="alertmanager-main-0"}
+/// Parses labels such as {app="alertmanager", pod="alertmanager-main-0"}.
 Origin originOfLabels(std::string_view labels);
 
-/// Of what stands before a line: docker compose, kubectl, kubetail, stern, kail, journalctl, logcli and grep.
+/// Parses the line prefix added by docker compose, kubectl, kubetail, stern, kail, journalctl, logcli or grep.
 Origin originBefore(std::string_view before);
 
 } // namespace halab::explain

@@ -8,9 +8,9 @@ namespace halab::explain {
 
 namespace own_names_detail {
 
-/// From a member's first line until it has read its configuration.
+/// The joins that a member logs between starting and loading its configuration.
 struct Start {
-    Fact* visit = nullptr; ///< before any join
+    Fact* visit = nullptr; ///< An incoming peer connection before the first join, if any.
     std::vector<const Fact*> joins;
     std::map<std::string, int> timesTold;
 
@@ -22,6 +22,7 @@ struct Start {
             joins.push_back(&fact);
     }
 
+    /// Overwrites `earlyConnection` with the member's own join, keeping its time.
     void end() const
     {
         const auto own = std::ranges::find_if(joins, [&](const Fact* join) { return timesTold.at(join->peer) == 1; });

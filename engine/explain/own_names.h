@@ -1,7 +1,8 @@
 #pragma once
 
-// No line says what a member is called in its cluster. It joins itself first, so the first name in its log is its own.
-// But it listens a moment earlier, and a peer that starts at the same time can get in before it.
+// Identifies each member's own peer name, which no log line states. A member joins itself first, so the first name in
+// its log is normally its own. But it starts listening slightly earlier, and a peer that starts at the same time can
+// join before that.
 
 #include "explain/record.h"
 
@@ -9,9 +10,9 @@
 
 namespace halab::explain {
 
-/// Takes out all visits. Where one came before a member's first join, the member's own name takes its place: the first
-/// one during the start that is told once. A peer from `--cluster.peer` is told twice, as joined and as "rejoined".
-/// `facts`: in order of time.
+/// Removes all PeerConnected events. If one precedes a member's first join, replaces it with the member's own join: the
+/// first peer logged only once during startup. (A peer from `--cluster.peer` is logged twice, as joined and
+/// "rejoined".) `events` must be sorted by time.
 void putOwnNamesFirst(std::vector<Fact>& facts);
 
 } // namespace halab::explain

@@ -8,7 +8,8 @@ namespace halab::explain {
 
 namespace packed_fact_detail {
 
-/// Writes values to its bytes, or reads them in the same order: one description serves both ways.
+/// Serializes values to `written` or, if `isReading`, deserializes them from `unread`. One field list serves both
+/// directions.
 template <bool isReading> class Packing {
 public:
     std::string written;
@@ -16,7 +17,7 @@ public:
 
     void pass(Fact& fact)
     {
-        // A new member of Fact does not compile here.
+        // The structured binding stops compiling if a member is added to HistoryEvent.
         auto& [at, member, what, target, perhaps, alerts, isOver, peer, text, number, position, took, arrived, began,
             entry, source] = fact;
         each(
@@ -56,7 +57,7 @@ private:
             bytes(&value, sizeof value);
     }
 
-    /// Seven bits a byte. Gives what was read, or else the number itself.
+    /// Reads or writes a varint with seven bits per byte. Returns the value read, or `number` when writing.
     std::uint64_t count(std::uint64_t number)
     {
         std::uint64_t out = 0;
@@ -99,7 +100,7 @@ Fact PackedFact::unpacked() const
     return out;
 }
 
-/// An estimate for the fact itself, its message, and its moments in a story.
+/// The estimate covers the event, its notification and its timeline entries.
 std::size_t PackedFact::weight() const { return 1600 + 10 * m_bytes.size(); }
 
 } // namespace halab::explain

@@ -1,6 +1,6 @@
 #pragma once
 
-// A fact in about a sixth of its memory, for as long as nobody asks it.
+// A HistoryEvent serialized to about a sixth of its memory, for storage until it is analyzed.
 
 #include "explain/record.h"
 
@@ -16,12 +16,12 @@ public:
     explicit PackedFact(Fact fact);
 
     Fact unpacked() const;
-    /// About how many bytes it takes to explain it.
+    /// Returns the approximate number of bytes needed to unpack and analyze the event.
     std::size_t weight() const;
 
     Time at = zeroTime;
     What what = What::Started;
-    std::uint32_t owner = 0; ///< for its holder, who keeps what many facts have in common
+    std::uint32_t owner = 0; ///< Index into PackedLogs::owners, which holds the member and file that many events share.
 
 private:
     std::vector<char> m_bytes;

@@ -12,7 +12,7 @@ namespace halab::explain {
 
 namespace parts_detail {
 
-/// Where each part begins, and where the last one ends.
+/// Returns the index of each part's first event, followed by the total event count.
 std::vector<std::size_t> bordersOf(const PackedLogs& logs, std::size_t weightMax)
 {
     std::size_t all = 0, sum = 0;
@@ -27,7 +27,7 @@ std::vector<std::size_t> bordersOf(const PackedLogs& logs, std::size_t weightMax
     return out;
 }
 
-/// Unpacks one part after the other.
+/// Unpacks and analyzes consecutive parts of a log.
 class Parts {
 public:
     Parts(const PackedLogs& logs, std::size_t margin)
@@ -45,7 +45,7 @@ public:
         for (std::size_t sum = 0; until < facts.size() && sum < m_margin;)
             sum += facts[until++].weight();
         Record record = recordBefore(from, until - from);
-        std::set<std::string> groups{{}}; // of its own facts
+        std::set<std::string> groups{{}}; // the part's own groups, without the overlap
         for (std::size_t i = from; i < until; ++i) {
             const bool isOwn = i >= first && i < end;
             if (isOwn || !isOfPrometheus(facts[i].what))
@@ -70,6 +70,7 @@ public:
     }
 
 private:
+    /// Returns a history with the metadata and the membership events before index `from`.
     Record recordBefore(std::size_t from, std::size_t more)
     {
         for (; m_passed < from; ++m_passed)
@@ -86,9 +87,9 @@ private:
 
     const PackedLogs& m_logs;
     std::size_t m_margin;
-    std::size_t m_passed = 0; ///< facts before all that are still to be unpacked
-    std::unordered_set<std::uint64_t> m_flushed; ///< the groups of these
-    std::vector<const PackedFact*> m_lives; ///< of these, what later parts have to know
+    std::size_t m_passed = 0; ///< Number of events before the current part and its overlap.
+    std::unordered_set<std::uint64_t> m_flushed; ///< The groups flushed before the current part.
+    std::vector<const PackedFact*> m_lives; ///< Lifecycle and membership events before the current part.
 };
 
 } // namespace parts_detail

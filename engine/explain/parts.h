@@ -1,7 +1,6 @@
 #pragma once
 
-// Logs as they were read, with their facts still packed. Long ones are explained part by part, so that the memory does
-// not grow with their news.
+// Holds logs as packed events, and analyzes long logs in parts to limit memory use.
 
 #include "explain/packed_fact.h"
 
@@ -15,29 +14,33 @@ namespace halab::explain {
 
 struct Account;
 
+/// A ClusterHistory whose events are still packed.
 struct PackedLogs {
+    /// The member and file that a set of events came from.
     struct Owner {
         std::string member, file;
     };
 
-    Record frame; ///< all but the facts
-    std::deque<PackedFact> facts; ///< in order of time; those of senders, too
-    std::vector<Owner> owners; ///< by `PackedFact::owner`
+    Record frame; ///< Everything except the events.
+    std::deque<PackedFact> facts; ///< Alertmanager and Prometheus events, sorted by time.
+    std::vector<Owner> owners; ///< Indexed by PackedEvent::ownerIndex.
 
-    /// Gives `record` a fact, as a member's or a sender's.
+    /// Unpacks an event and appends it to the Alertmanager or Prometheus events of `clusterHistory`.
     void unpack(const PackedFact& packed, Record& record) const;
     Record whole() const;
 };
 
+/// One time slice of a long log: part `number` of `count`.
 struct Part {
     std::size_t number = 1, count = 1;
-    Time from = zeroTime, until = zeroTime; ///< its first fact and its last one
+    Time from = zeroTime, until = zeroTime; ///< The times of its first and last event.
 };
 
-inline constexpr std::size_t partWeightMax = std::size_t{48} * 1024 * 1024; ///< see PackedFact::weight()
+/// In bytes. See PackedEvent::estimatedMemory().
+inline constexpr std::size_t partWeightMax = std::size_t{48} * 1024 * 1024;
 
-/// Calls `take` once, or for each part in order of time. A part also sees an eighth of its weight on either side, and
-/// what happened to the members before. So a group that is busy at a border has a story in both parts.
+/// Calls `onPart` with the report for each part, in time order. Each part includes earlier membership events and
+/// overlaps its neighbors by an eighth of `memoryMax`, so a group that is active at a boundary has a story in both.
 void explainInParts(const PackedLogs& logs, const std::function<void(const Account&, const Part&)>& take,
     std::size_t weightMax = partWeightMax);
 

@@ -24,13 +24,13 @@ std::optional<Piece> pieceOf(const json::Value& value)
 {
     const auto* log = value["log"].string();
     const bool isDockers = log != nullptr && value["stream"].string() != nullptr && value["time"].string() != nullptr &&
-        value.object()->size() <= 4; // and its attributes
+        value.object()->size() <= 4; // the fourth key is for attributes
     return isDockers ? std::optional(Piece{.text = *log, .goesOn = !log->ends_with('\n')}) : std::nullopt;
 }
 
 std::optional<std::string> Pieces::add(const Piece& piece)
 {
-    static constexpr std::size_t longest = std::size_t{1024} * 1024; // then it has no end
+    static constexpr std::size_t longest = std::size_t{1024} * 1024; // give up on a line that never ends
     m_line += piece.text;
     if (piece.goesOn && m_line.size() < longest)
         return std::nullopt;

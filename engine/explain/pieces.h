@@ -1,6 +1,6 @@
 #pragma once
 
-// Long lines that a container's runtime has cut into pieces: docker after 16 KiB, containerd and CRI-O likewise.
+// Reassembles long log lines that Docker, containerd or CRI-O has split into fragments (at 16 KiB for Docker).
 
 #include "base/json.h"
 
@@ -12,18 +12,21 @@ namespace halab::explain {
 
 struct Piece {
     std::string_view text;
+    /// More fragments of the line follow.
     bool goesOn = false;
 };
 
-/// Of containerd and CRI-O, "2026-12-20T01:02:31.13Z stderr P ts=…"; nothing for another line.
+/// Parses a containerd or CRI-O line such as "2026-12-20T01:02:31.13Z stderr P ts=…". Returns std::nullopt for other
+/// formats.
 std::optional<Piece> pieceOf(std::string_view line);
-/// Of docker's files, {"log":"ts=…","stream":"stderr","time":"…"}: the last piece ends its line.
+/// Parses a Docker record such as {"log":"ts=…","stream":"stderr","time":"…"}, in which the last fragment ends with a
+/// newline. Returns std::nullopt for other values.
 std::optional<Piece> pieceOf(const json::Value& value);
 
 class Pieces {
 public:
     bool isOpen() const { return !m_line.empty(); }
-    /// The whole line, with its last piece.
+    /// Appends a fragment. Returns the complete line after its last fragment, otherwise std::nullopt.
     std::optional<std::string> add(const Piece& piece);
 
 private:

@@ -1,6 +1,7 @@
 #pragma once
 
-// Which receivers a route leads to, by the lines and entries that name both: a group belongs to one route.
+// Learns which receivers each route leads to, from events that name both a group and a receiver. A group belongs to one
+// route.
 
 #include "explain/record.h"
 
@@ -13,7 +14,7 @@ namespace halab::explain {
 class ReceiverRoutes {
 public:
     void learn(const Target& target);
-    /// Whether the route of `group` leads to `receiver`; unknown where no receiver of that route is.
+    /// Returns whether the route of `group` leads to `receiver`, or Unknown if no receiver of that route is known.
     Answer leads(const std::string& group, const std::string& receiver) const;
 
 private:

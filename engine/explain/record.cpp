@@ -6,7 +6,7 @@
 
 namespace halab::explain {
 
-/// Facts are large: their places are sorted, and each fact moves once.
+/// Events are large, so this sorts their indexes and then moves each event only once.
 void Record::sort()
 {
     if (std::is_sorted(facts.begin(), facts.end(), [](const Fact& a, const Fact& b) { return a.at < b.at; }))

@@ -1,8 +1,8 @@
 #pragma once
 
-// What one or several Alertmanagers did about notifications, as facts on one line of time. Two readers write a record:
-// `files.h` from logs and snapshots, `trace.h` from the events of nodes that run here. Stories (`story.h`) know nothing
-// else, so that both are explained in the same words.
+// The notification-related events of one or more Alertmanagers on a single timeline. files.h builds it from logs and
+// snapshots, and trace.h from a lab's trace. It is the only input of story.h, so both sources get the same
+// explanations.
 
 #include "alertmanager/silence/silence.h"
 #include "base/result.h"
@@ -18,129 +18,141 @@
 
 namespace halab::explain {
 
-/// What is known of something. Logs do not tell everything.
+/// A three-valued result, for questions that the logs may not answer.
 enum class Answer { Unknown, No, Yes };
 
-/// One integration of one receiver, and the group that it is told of.
+/// Identifies an alert group and the receiver integration that it notifies.
 struct Target {
-    std::string group; ///< {}:{job="app"}; empty = the line does not say it
+    std::string group; ///< The group key, e.g. {}:{job="app"}. Empty if not logged.
     std::string receiver, integration; ///< "team", "webhook[0]"
 
     auto operator<=>(const Target&) const = default;
 };
 
+/// The identity and state of an alert, as logs show them.
 struct AlertMark {
     std::string name = {};
-    std::string id = {}; ///< the first 7 digits of its fingerprint; empty = only the name is known
+    std::string id = {}; ///< The first 7 hex digits. Empty if only the name is known.
     bool isFiring = true;
 
     auto operator<=>(const AlertMark&) const = default;
 };
 
-/// Of a notification log: who was told what, by whoever wrote it, at a time of the writer's clock.
+/// A notification log entry: which alerts were last sent to a target, and when by the writer's clock.
 struct Entry {
     Target target = {};
     Time at = zeroTime;
-    Time expires = zeroTime; ///< after two repeat intervals
-    std::vector<double> firing = {}, resolved = {}; ///< hashes of alerts, as exactly as JSON tells them
-    std::string writer = {}; ///< the member that has told the receiver; empty = not known
+    Time expires = zeroTime; ///< Normally two repeat intervals after `at`.
+    std::vector<double> firing = {}, resolved = {}; ///< Alert hashes, rounded to the precision of JSON numbers.
+    std::string writer = {}; ///< The member that sent the notification. Empty if unknown.
 
     bool operator==(const Entry&) const = default;
 };
 
+/// The kinds of HistoryEvent. The comments name the fields that each kind uses.
 enum class What {
     Started,
     Stopping,
-    Killed, ///< no log says it
-    Wiped, ///< its disk; likewise
+    Killed, ///< Only in traces.
+    Wiped, ///< The member's disk was erased. Only in traces.
     ConfigLoaded,
-    JoinFailed, ///< peer: its address; text: why
-    LabelRefused, ///< gossip came with another cluster label: text
-    MembersCounted, ///< number
-    Visited, ///< by a peer, over TCP; only until facts are joined (own_names.h)
-    PeerSeen, ///< peer; the first one after a start is the member itself
-    PeerGone, ///< peer
-    PeerSuspected, ///< peer
-    UdpBlocked, ///< peer: it answers over TCP, and not over UDP
-    Slept, ///< nothing ran there: took
-    AlertCame, ///< alerts; where they are told: peer, began, and took (until it ended on that peer)
-    Flushed, ///< target.group, alerts, their number
-    Waited, ///< for its turn: took
-    Looked, ///< into its notification log, when its turn had come: concluded, no log says it
-    KeptSilent, ///< text says why
-    Sent, ///< number of attempts, 0 while it is not answered; took (the last one), and text (the sender's reason),
-          ///< where they are told
-    Unconfirmed, ///< an attempt began that arrived and was never confirmed, as no log can know: number, arrived, and
-                 ///< text (its error; empty where its sender was killed)
-    AttemptFailed, ///< text
-    GaveUp, ///< text
-    EntryCame, ///< by gossip: entry
-    EntryKept, ///< in a snapshot: entry
+    JoinFailed, ///< Joining the address `peer` failed with the error `text`.
+    LabelRefused, ///< Gossip arrived with a different cluster label, `text`.
+    MembersCounted, ///< The member counted `number` cluster members while gossip was settling.
+    Visited, ///< A peer opened a TCP connection. Removed by moveSelfJoinsFirst().
+    PeerSeen, ///< `peer` joined. The first join after a start is the member's own.
+    PeerGone, ///< `peer` left or failed.
+    PeerSuspected, ///< `peer` did not respond to a probe.
+    UdpBlocked, ///< `peer` responds over TCP but not over UDP.
+    Slept, ///< The process was suspended for `duration`, ending at `at`.
+    /// The member received `alerts`. If known, `peer`, `startedAt` and `duration` (until the alert ended on that peer)
+    /// are set.
+    AlertCame,
+    Flushed, ///< `target.group` was flushed with `number` alerts, listed in `alerts`.
+    Waited, ///< The member began to wait `duration` for earlier peers.
+    Looked, ///< The member checked its notification log after the peer wait. Inferred, never logged.
+    KeptSilent, ///< No notification was sent, for the reason `text`.
+    /// A notification was sent in `number` attempts (0 while awaiting the response). If known, `duration` is that of
+    /// the last attempt and `text` is the sender's reason.
+    Sent,
+    /// Attempt `number` was delivered at `arrivedAt` but never confirmed. `text` is the error, or empty if the sender
+    /// was killed. Only in traces.
+    Unconfirmed,
+    AttemptFailed, ///< One notification attempt failed with the error `text`.
+    GaveUp, ///< The member stopped retrying a notification. `text` is the error.
+    EntryCame, ///< The notification log `entry` arrived by gossip.
+    EntryKept, ///< `entry` was read from an nflog snapshot.
     SaveFailed, ///< Writing a snapshot of the silences or the notification log failed. `text` is the error.
-    AlertsNotSent, ///< by a Prometheus: number; peer: the Alertmanager's URL; text: why
-    AlertsDropped, ///< likewise, from its queue: number; peer, where each Alertmanager has its own
+    AlertsNotSent, ///< A Prometheus failed to send `number` alerts to the URL `peer`. `text` is the error.
+    /// A Prometheus dropped `number` alerts from its queue. `peer` is set if each Alertmanager has its own queue.
+    AlertsDropped,
 };
 
 inline bool isOfPrometheus(What what) { return what == What::AlertsNotSent || what == What::AlertsDropped; }
 
-/// What happens to a program of any kind.
+/// Returns true for process events, which any kind of node can have.
 inline bool isOfLife(What what)
 {
     return what == What::Started || what == What::Stopping || what == What::Killed || what == What::Wiped ||
         what == What::ConfigLoaded || what == What::Slept;
 }
 
-/// What still counts long after: who runs, and who is in the cluster.
+/// Returns true for events with a lasting effect on which members are running or in the cluster.
 inline bool isOfMembers(What what)
 {
     return isOfLife(what) || what == What::PeerSeen || what == What::PeerGone || what == What::MembersCounted;
 }
 
-/// Where it stands.
+/// The log line, snapshot or trace event that a HistoryEvent was read from.
 struct Source {
     std::string file = {};
-    int line = 0; ///< 0 = no file of lines
-    std::size_t offset = 0; ///< of the line in its file, in bytes
-    std::string text = {}; ///< the line, where the file does not hold it as it is: it is packed
-    std::string words = {}; ///< the line's own message
-    std::uint64_t event = 0; ///< of nodes that run here: its number in the trace
+    int line = 0; ///< 1-based, or 0 if the source is not a log file.
+    std::size_t offset = 0; ///< Byte offset of the line in its file.
+    std::string text = {}; ///< A copy of the line. Set only if the file is compressed or transcoded.
+    std::string words = {}; ///< The log message, or the kind of the trace event.
+    std::uint64_t event = 0; ///< 0 if the source is not a trace.
 };
 
+/// One event on one server. HistoryEventKind documents which fields each kind uses.
 struct Fact {
     Time at = zeroTime;
     std::string member = {};
     What what = What::Started;
     Target target = {};
-    std::vector<std::string> perhaps = {}; ///< groups of which it is about one, where nothing says which
+    /// The groups that the event may belong to, if `target.group` could not be determined.
+    std::vector<std::string> perhaps = {};
     std::vector<AlertMark> alerts = {};
-    std::optional<bool> isOver = {}; ///< of a flush or a notification: whether all its alerts are resolved
-    /// A member's name in the cluster. Of an alert: the Prometheus that sent it. Of a notification: where it went.
+    std::optional<bool> isOver = {}; ///< Set for a flush or notification, if known.
+    /// The other party: a cluster peer, the Prometheus that sent an alert, or the node that a notification went to.
     std::string peer = {};
+    /// An error, reason or label text, depending on `kind`.
     std::string text = {};
+    /// A count of alerts, attempts or members, depending on `kind`.
     int number = 0;
-    std::optional<int> position = {}; ///< of the member in its cluster, where the source says it
+    std::optional<int> position = {}; ///< The member's position in its cluster, if known.
     std::optional<Duration> took = {};
-    std::optional<Time> arrived = {}; ///< of what was sent, accepted or not: at the receiver, where the source says it
-    /// Of a notification: its first attempt. Of an alert: since when it fires on `peer`. Where the source says it.
+    std::optional<Time> arrived = {}; ///< When a notification reached the receiver, accepted or not, if known.
+    /// When a notification's first attempt started, or when an alert started firing on `peer`, if known.
     std::optional<Time> began = {};
     std::optional<Entry> entry = {};
     Source source = {};
 
-    /// A message that its receiver has, and has not answered yet. Logs tell of it only afterwards.
+    /// Returns true for a delivered notification without a response yet. Only traces show this state.
     bool isOpen() const { return what == What::Sent && number == 0 && source.event != 0; }
 };
 
+/// Describes one Alertmanager and the log available for it.
 struct Member {
-    std::string id = {}; ///< its name in the cluster, which gives it its position; empty = not known
-    bool tellsAll = false; ///< its log has the level debug
+    std::string id = {}; ///< Its name in the gossip cluster, which determines its position. Empty if unknown.
+    bool tellsAll = false;
     bool hasLog = false;
-    bool isNamed = false; ///< by the user, or by what stands beside its lines
-    bool isToldApart = false; ///< from others in the same stream, by what it did
-    Time from = zeroTime, until = zeroTime; ///< of its log
-    Duration ahead{}; ///< of the first member's clock; taken off its times already
+    bool isNamed = false; ///< Its name comes from the user or from line metadata, not from a file name.
+    bool isToldApart = false; ///< Its lines were separated heuristically from other members' in the same stream.
+    Time from = zeroTime, until = zeroTime; ///< The time range of its log.
+    Duration ahead{}; ///< How far its clock is ahead of the first member's. Already subtracted from its times.
 };
 
-/// From this time on, between two nodes that run here.
+/// The new state of a link between two lab nodes, effective from `at`.
 struct Link {
     Time at = zeroTime;
     std::string from = {}, to = {};
@@ -153,11 +165,11 @@ struct Record {
     std::vector<Link> links; ///< in order of time
     std::vector<alertmanager::Silence> silences;
     std::vector<std::string> files;
-    /// What the logs of Prometheus servers say, by their names. They are no members.
+    /// Events from Prometheus logs, by server name. These servers are not in `members`.
     std::map<std::string, std::vector<Fact>> senders;
-    std::set<std::string> olderGroups; ///< flushed before the time range that was read
+    std::set<std::string> olderGroups; ///< Keys of the groups that were flushed before the time range that was read.
 
-    /// In order of time; what one member did at once stays in its order.
+    /// Sorts the events by time, keeping the order of simultaneous ones.
     void sort();
 };
 

@@ -1,6 +1,6 @@
 #pragma once
 
-// An account as people read it, and as programs do.
+// Formats a DiagnosisReport as text or JSON.
 
 #include "explain/parts.h"
 #include "explain/story.h"
@@ -10,22 +10,23 @@
 
 namespace halab::explain {
 
-/// Lines for a terminal, which has to spell out what would steer it.
+/// Formats the report as lines of text. The caller must escape terminal control characters.
 std::vector<std::string> writeText(const Account& account);
-/// One story of it, whether there is something to explain or not.
+/// Formats one story in full, even if nothing in it is unexpected.
 std::vector<std::string> writeText(const Account& account, const Story& story);
 
-/// What belongs to no story: the troubles, each behind an empty line.
+/// Formats the problems that belong to no story, each preceded by an empty line.
 std::vector<std::string> writeTroubles(const Account& account);
 
-/// What stands above a part; nothing where it is the only one.
+/// Returns the heading lines of a part, or an empty list if it is the only part.
 std::vector<std::string> writeHeading(const Part& part);
 
 std::string writeJson(const Account& account);
 
-/// One JSON text for all parts, in pieces that are printed one after the other.
+/// Streams the reports of all parts as a single JSON document.
 class JsonOfParts {
 public:
+    /// Returns the next piece of the document. Parts must be added in order.
     std::string add(const Account& account, const Part& part);
 
 private:

@@ -63,7 +63,7 @@ void write(json::Writer& out, const Story& story)
     out.endArray().endObject();
 }
 
-/// All but the stories.
+/// Writes all top-level fields except the stories.
 void writeHead(json::Writer& out, const Account& account, const std::vector<Trouble>& troubles)
 {
     out.key("members").beginArray();

@@ -19,7 +19,7 @@ namespace report_text_detail {
 
 using Lines = std::vector<std::string>;
 
-/// Receivers of which there is nothing to explain.
+/// The maximum number of stories without anomalies to list.
 constexpr std::size_t quietStoriesMax = 20;
 
 std::size_t width(std::string_view text)
@@ -35,7 +35,7 @@ std::string padded(const std::string& text, std::size_t columns)
     return text + std::string(columns - std::min(columns, width(text)) + 2, ' ');
 }
 
-/// Long errors stand whole in the explanation.
+/// Shortens `text` to `columns` characters. Long errors still appear in full in the explanation.
 std::string cut(const std::string& text, std::size_t columns)
 {
     std::size_t end = 0;
@@ -55,7 +55,7 @@ std::string receiverWords(const Target& target)
     return target.receiver.empty() ? "Nobody" : target.receiver + " (" + target.integration + ")";
 }
 
-/// Of a group without a notification that a receiver has accepted. Only some causes prove that none arrived.
+/// Returns the headline for a group without an accepted notification. Only some causes prove that none arrived.
 std::string silentHeadline(const Story& story)
 {
     const auto about = " about " + groupWords(story.target);
@@ -109,7 +109,7 @@ void addMoments(const Story& story, Lines& lines)
         lines.push_back("  " + countWords(story.leftOut, "more event") + " not shown");
 }
 
-/// Why it came again, or not at all; expected messages have one sentence.
+/// Appends the summary of the diagnosis and its details, if any.
 void addExplanation(const Explanation& explanation, Lines& lines)
 {
     lines.push_back("  " + explanation.ruling.answer);
@@ -117,7 +117,7 @@ void addExplanation(const Explanation& explanation, Lines& lines)
         lines.push_back("  " + explanation.ruling.because);
 }
 
-/// A list of what several explanations of one story have found out; each text once.
+/// Appends a titled list of the distinct `texts` of the story's unexpected explanations.
 void addList(const std::string& title, const Story& story, std::vector<std::string> Explanation::*texts, Lines& lines)
 {
     std::set<std::string> told;
@@ -160,7 +160,7 @@ void addQuestion(const Story& story, Lines& lines)
         lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(before), std::string());
 }
 
-/// "m1", "m1 and m2"; those whose logs are not at hand have no name.
+/// Returns e.g. "m1" or "m1 and m2". Omits senders whose logs are not available.
 std::string sendersOf(const Story& story)
 {
     std::set<std::string> names;

@@ -16,7 +16,7 @@ Reports::Reports(const Record& record)
             ids[{fact.member, alert.name}].push_back(alert.id);
         reports.push_back(&fact);
     }
-    // A flush may name an alert without its fingerprint. That is enough where no other alert has the name.
+    // A flush may omit the fingerprint, so also index by name alone if the name is unique.
     for (const auto& [key, its] : ids) {
         const auto& [member, name] = key;
         if (its.size() == 1)
@@ -30,7 +30,7 @@ Reports::List Reports::all(const std::string& member, const AlertMark& alert) co
     return found == m_reports.end() ? List() : List(found->second);
 }
 
-// Facts lie in one vector, in order of time: so their places say which came first.
+// Events are stored in one vector sorted by time, so pointers compare chronologically.
 
 Reports::List Reports::before(const Fact& fact, const AlertMark& alert) const
 {

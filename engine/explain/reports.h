@@ -1,6 +1,6 @@
 #pragma once
 
-// What each Alertmanager was told of each alert, in order: that it fires, or that it is resolved.
+// An index of the firing and resolved updates that each Alertmanager received for each alert.
 
 #include "explain/record.h"
 
@@ -12,6 +12,7 @@
 
 namespace halab::explain {
 
+/// Returns true if the alert of an AlertReceived event is firing.
 inline bool saysFiring(const Fact& report) { return report.alerts.front().isFiring; }
 
 class Reports {
@@ -20,12 +21,14 @@ public:
 
     explicit Reports(const Record& record);
 
-    /// Those about an alert that the member of a fact got before that fact, and those after it.
+    /// Returns the updates of `alert` that `event.member` received before `event`, oldest first.
     List before(const Fact& fact, const AlertMark& alert) const;
+    /// Returns the updates of `alert` that `event.member` received from `event` on, oldest first.
     List after(const Fact& fact, const AlertMark& alert) const;
-    /// The one that the member believed then; null for none.
+    /// Returns the member's latest update of `alert` before `event`, or nullptr.
     const Fact* last(const Fact& fact, const AlertMark& alert) const;
-    /// The one since which all have said what the last one says; null for none, or if it came before `since`.
+    /// Returns the update that put `alert` in the state that it had at `event`, or nullptr if there is none or it
+    /// precedes `since`.
     const Fact* lastChange(const Fact& fact, const AlertMark& alert, const Fact* since = nullptr) const;
 
 private:

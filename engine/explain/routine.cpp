@@ -16,7 +16,7 @@ std::uint64_t contentOf(const Fact& fact)
 {
     auto out = fnv1a(fact.text, fnv1a(std::to_string(fact.number)));
     for (const auto& alert : fact.alerts)
-        out += keyOf(alert) * (alert.isFiring ? 1 : 3); // in any order
+        out += keyOf(alert) * (alert.isFiring ? 1 : 3); // independent of order
     return out;
 }
 
@@ -57,7 +57,7 @@ std::vector<std::size_t> Routine::repeat(
     std::uint64_t key, std::uint64_t content, std::uint64_t era, const Fact& fact, std::size_t number)
 {
     constexpr Duration oneMoment = std::chrono::milliseconds{900};
-    constexpr std::size_t roundsMax = 100'000; // what is forgotten only counts as news once more
+    constexpr std::size_t roundsMax = 100'000; // clearing only means that some repeats are kept
     if (m_rounds.size() > roundsMax)
         m_rounds.clear();
     auto& last = m_rounds[key];
@@ -73,7 +73,7 @@ std::vector<std::size_t> Routine::repeat(
             .era = era,
             .isForward = fact.at > last.at,
             .repeats = isSame});
-    // Where the time turns round, another log begins.
+    // A change of time direction marks the start of another log.
     const bool isBetween = before.repeats && isSame && before.isForward == last.isForward;
     return isBetween ? std::move(before.numbers) : std::vector<std::size_t>();
 }

@@ -1,8 +1,8 @@
 #pragma once
 
-// Most lines of a long log repeat themselves: Prometheus sends a firing alert again every minute, and a group is
-// flushed with the same alerts at every group_interval. Of a row of such rounds, the first and the last one say all,
-// unless something else happened to the alert or the group meanwhile.
+// Finds redundant events in long logs. Prometheus resends a firing alert every minute, and a group flushes the same
+// alerts every group_interval. Only the first and last round of such a series are needed, unless something else
+// happened to the alert or group in between.
 
 #include "explain/record.h"
 
@@ -13,30 +13,33 @@
 
 namespace halab::explain {
 
-/// Of the lines of one origin in one file. They may come oldest first or newest first.
+/// Detects repeated events from one origin in one file, in either chronological or reverse order.
 class Routine {
 public:
-    /// Takes the next fact, which the caller knows by `number`. Gives the numbers of earlier ones that say nothing new.
+    /// Adds the next event under the caller's `id`. Returns the ids of earlier events that can now be dropped.
     std::vector<std::size_t> take(const Fact& fact, std::size_t number);
 
 private:
-    /// Lines about one alert or group that say the same at nearly one moment, as from two servers.
+    /// Identical, nearly simultaneous events for one alert or group, e.g. from two servers.
     struct Round {
         std::vector<std::size_t> numbers;
         Time at = zeroTime;
+        /// Rounds repeat each other only if both match. `epoch` changes with events that may affect any series, such as
+        /// a restart.
         std::uint64_t content = 0, era = 0;
-        bool isForward = true; ///< later than the one before
-        bool repeats = false; ///< the one before
-        bool isTouched = false; ///< something has happened to its alert or group since
+        bool isForward = true; ///< This round is later than the previous one.
+        bool repeats = false;
+        bool isTouched = false; ///< Another event has affected its alert or group since.
     };
 
+    /// Adds an event to the series `key`. Returns the previous round's ids if it now lies between two identical rounds.
     std::vector<std::size_t> repeat(
         std::uint64_t key, std::uint64_t content, std::uint64_t era, const Fact& fact, std::size_t number);
     void touch(std::uint64_t key);
 
-    std::unordered_map<std::uint64_t, Round> m_rounds; ///< the last one of each alert and group
+    std::unordered_map<std::uint64_t, Round> m_rounds; ///< By hash of the alert or group.
     std::uint64_t m_lives = 0; ///< starts, stops and reloads so far
-    std::uint64_t m_unnamed = 0; ///< outcomes that may be about any group
+    std::uint64_t m_unnamed = 0; ///< Outcomes that name no group and so may affect any.
 };
 
 } // namespace halab::explain

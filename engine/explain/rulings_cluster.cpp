@@ -1,4 +1,4 @@
-// The sender of the later message could not know of the earlier one.
+// Diagnoses repeats whose sender could not know about the previous notification.
 
 #include "base/human_duration.h"
 #include "base/words.h"
@@ -14,7 +14,7 @@ namespace halab::explain::rulings {
 
 namespace cluster_detail {
 
-/// Another member tells it again if nobody is left who knew.
+/// Returns true if every member restarted between the two notifications, so that none could pass on the entry.
 bool haveAllForgotten(const Repeat& repeat)
 {
     return std::ranges::all_of(repeat.record.members, [&](const auto& one) {
@@ -22,7 +22,8 @@ bool haveAllForgotten(const Repeat& repeat)
     });
 }
 
-/// The log is saved now and then, and at the end. A member that is killed loses the rest, whatever its disk.
+/// Returns true if no clean stop or disk wipe preceded `start`. The notification log is saved only periodically and at
+/// shutdown, so a crash loses recent entries even with a persistent disk.
 bool hasCrashed(const Repeat& repeat, const Fact& start)
 {
     const auto happened = [&](What what) {
@@ -87,12 +88,12 @@ Ruling forgotten(const Repeat& repeat)
     const auto* start = repeat.cluster.first(What::Started, member, knew.value_or(repeat.before.at), looked);
     if (start == nullptr)
         return isOneMember(repeat) ? unknown(filled(Words::tr("why %1 sent it again"), {member})) : no();
-    if (!knew) // then it matters how the writer of the entry lost it
+    if (!knew) // the sender never had the entry, so check how its writer lost it
         start = repeat.cluster.first(What::Started, repeat.before.member, repeat.before.at, looked);
     if (start == nullptr)
         return no();
     const bool isCrash = hasCrashed(repeat, *start);
-    // Nodes that run here say when they have no entry at all.
+    // In a trace, the sender's reason shows whether it had no entry at all.
     if (repeat.again.looked && !isCrash && repeat.again.reason != reason::firstNotification &&
         repeat.cluster.first(What::Wiped, start->member, repeat.before.at, looked) == nullptr)
         return no();
@@ -131,7 +132,7 @@ Ruling apart(const Repeat& repeat)
                 filled(Words::tr("%1 came because %2 was no longer running, and its log entry had not reached %3."),
                     {theMessage(repeat), before.member, again.member}),
             .because = Words::tr("Only a running Alertmanager can pass on what it has sent.")};
-    // It explains nothing that the first one did not see a member that has started since.
+    // The previous sender's view is irrelevant if the current sender started later.
     const auto back = repeat.cluster.wasStarted(again.member, before.flushed.value_or(before.at), flushed)
         ? Answer::Unknown
         : repeat.cluster.saw(before.member, again.member, before.flushed.value_or(before.at));

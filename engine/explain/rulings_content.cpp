@@ -1,5 +1,5 @@
-// A message that had something to say. The reason that its sender gives only counts if the sender knew of the message
-// before it: each half of a split cluster has a good reason of its own.
+// Diagnoses legitimate repeats: updates and reminders. The sender's own reason counts only if it knew of the previous
+// notification, because each half of a split cluster has a valid reason of its own.
 
 #include "base/durations.h"
 #include "base/human_duration.h"
@@ -19,6 +19,7 @@ namespace halab::explain::rulings {
 
 namespace content_detail {
 
+/// Counts the elements of `current` that are not in `previous`. Both must be sorted.
 std::size_t more(const std::vector<std::string>& now, const std::vector<std::string>& before)
 {
     std::vector<std::string> out;
@@ -37,7 +38,7 @@ std::string firingAgainWords(std::size_t alerts)
     return filled(Words::tr("reports %1 firing again after “resolved”."), {countWords(alerts, "alert")});
 }
 
-/// Empty where the later one has nothing new.
+/// Describes what is new in `current`, or returns an empty string.
 std::string newsIn(const Content& before, const Content& again)
 {
     const auto firing = more(again.firing, before.firing);
@@ -53,7 +54,7 @@ std::string newsIn(const Content& before, const Content& again)
         : filled(Words::tr("reports that some alerts of the group are resolved: %1."), {countWords(resolved, "alert")});
 }
 
-/// The same where the alerts are not known.
+/// Describes the change between notifications whose alerts are not fully known, or returns an empty string.
 std::string newsInStatus(const Repeat& repeat)
 {
     const auto& before = repeat.before;
@@ -91,7 +92,7 @@ Ruling news(const Repeat& repeat)
     const auto [before, again] = contentsOf(repeat);
     const bool areKnown = !before.isEmpty() && !again.isEmpty();
     auto what = areKnown ? newsIn(before, again) : newsInStatus(repeat);
-    // The same alerts are news if they ended in between, and the receiver does not want “resolved”.
+    // The same alerts count as new if they ended in between and the receiver has send_resolved off.
     if (what.empty() && (!areKnown || repeat.before.isOver != true) && knewOfTheEarlier(repeat))
         what = newsInReason(repeat.again.reason);
     if (!what.empty())
@@ -110,7 +111,8 @@ Ruling reminder(const Repeat& repeat)
     const auto gap = again.cameAt() - repeat.before.cameAt();
     const auto interval = repeat.history.repeatInterval;
     const bool knew = knewOfTheEarlier(repeat);
-    // A notification that is not confirmed does not tell its reason. Nothing else repeats what the sender knows.
+    // An unconfirmed notification has no recorded reason. Only a reminder repeats content that the sender knows was
+    // sent.
     const bool isRepeated = again.looked && again.reason.empty() && knew && again.isOver == false &&
         !again.alerts.empty() && again.alerts == repeat.before.alerts;
     const NotificationKind classified = classify({.repeatsPrevious = true,
@@ -126,7 +128,7 @@ Ruling reminder(const Repeat& repeat)
     }
     if (interval)
         return no(filled(Words::tr("Not a reminder: repeat_interval is %1"), {formatDuration(*interval)}));
-    if (again.looked) // nodes that run here say it
+    if (again.looked) // a trace would have shown a reminder
         return no();
     static constexpr Duration shortest = std::chrono::seconds{30};
     return gap < shortest

@@ -1,3 +1,5 @@
+// Diagnoses repeats caused by a notification log entry that gossip did not deliver in time.
+
 #include "base/human_duration.h"
 #include "base/words.h"
 #include "explain/rulings.h"
@@ -11,14 +13,15 @@ namespace halab::explain::rulings {
 
 namespace gossip_detail {
 
-/// The entry of one member was on its way to another one, which looked for it in vain.
+/// A notification log entry that had not reached the second member when it checked its log.
 struct Lost {
     Turns turns;
     Wait wait;
-    Duration late{}; ///< from the first notification to that look
+    Duration late{}; ///< Time from the first notification to the second member's check.
 };
 
-/// A log says of each entry that it came, unless the entry is too large for a packet.
+/// Returns true if the second sender's log would show the entry's arrival. This needs debug level and an entry that
+/// fits in one packet.
 bool wouldTell(const Repeat& repeat, const Message& first, const Message& second)
 {
     static constexpr std::size_t alertsMax = 40;
@@ -47,7 +50,8 @@ std::optional<Lost> lostEntry(const Repeat& repeat)
     return Lost{.turns = turns, .wait = std::move(wait), .late = looked - first.at};
 }
 
-/// Two that share a stream, or have lost each other, warn again and again.
+/// Returns true if either sender warned of blocked UDP around that time. The warning recurs, so a five-minute margin is
+/// enough.
 bool isUdpBlocked(const Repeat& repeat)
 {
     static constexpr Duration nearby = std::chrono::minutes{5};
@@ -55,7 +59,7 @@ bool isUdpBlocked(const Repeat& repeat)
         repeat.before.member, repeat.again.member, repeat.before.at - nearby, repeat.again.at + nearby);
 }
 
-/// What is known to have held up the entry, and what helps against that.
+/// Adds the known cause of the entry's delay, and matching advice, to `diagnosis`.
 void explainDelay(const Repeat& repeat, const Lost& lost, Ruling& ruling)
 {
     const auto& cluster = repeat.cluster;

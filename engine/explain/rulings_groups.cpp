@@ -1,4 +1,4 @@
-// Two messages that Alertmanager never compares: they are about two groups, or go through two integrations.
+// Diagnoses notifications that Alertmanager never deduplicates, because their groups or integrations differ.
 
 #include "base/text.h"
 #include "base/words.h"
@@ -11,7 +11,7 @@ namespace halab::explain::rulings {
 
 namespace groups_detail {
 
-/// Whether a member flushes a group with the configuration that it has at a time.
+/// Returns true if `member` flushes the group under the configuration that it has at `at`.
 bool hasGroup(const Repeat& repeat, const GroupHistory& history, const std::string& member, Time at)
 {
     const auto* loaded = repeat.cluster.lastLoad(member, at);

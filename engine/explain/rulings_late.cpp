@@ -1,4 +1,4 @@
-// A message that says what is no longer so, because its sender did not know better when it flushed.
+// Diagnoses outdated notifications, whose sender had stale alert state when it flushed.
 
 #include "base/human_duration.h"
 #include "base/words.h"
@@ -16,8 +16,8 @@ namespace halab::explain::rulings {
 
 namespace late_detail {
 
-/// Whether the sender of "resolved" knew of an end before the other one flushed. Since 0.33 a flush names its alerts
-/// without their fingerprints, so any alert's end counts.
+/// Returns true if the previous sender received a resolved alert before the current sender flushed. Any alert counts,
+/// because flushes are logged without fingerprints since 0.33.
 bool endedBefore(const Repeat& repeat)
 {
     const auto& before = repeat.before;
@@ -40,7 +40,8 @@ bool firesAfterResolved(const Repeat& repeat)
     return firesAgain && !endedBefore(repeat);
 }
 
-/// Whether the later message calls an alert resolved that its own sender has received as firing since the flush.
+/// Returns true if the current notification reports an alert as resolved that its sender has received as firing since
+/// the flush.
 bool hasFiredSince(const Repeat& repeat)
 {
     const auto& again = repeat.again;
@@ -52,7 +53,7 @@ bool hasFiredSince(const Repeat& repeat)
     });
 }
 
-/// How long the sender of a message waited for its turn; a log does not say it, but it follows from the first attempt.
+/// Returns the sender's peer wait. Logs omit it, so it is derived from the start of the first attempt.
 Duration waitedBy(const Repeat& repeat, const Message& message)
 {
     if (message.looked)
@@ -66,19 +67,20 @@ bool isOver(const Fact& flush)
     return flush.isOver.value_or(!flush.alerts.empty() && std::ranges::none_of(flush.alerts, &AlertMark::isFiring));
 }
 
-/// The flush of the same member that came one group_interval before this one, or more; null for none.
+/// Returns the member's previous flush, at least one group_interval earlier, or nullptr if there is none or the timer
+/// was reset since.
 const Fact* flushBefore(const Repeat& repeat, const Fact& flush)
 {
     const auto& facts = repeat.history.facts;
     const auto found = std::find_if(std::make_reverse_iterator(std::ranges::lower_bound(facts, &flush)), facts.rend(),
         [&](const Fact* fact) { return fact->what == What::Flushed && fact->member == flush.member; });
-    // The timer of a group begins anew after a reload, and after all its alerts were resolved.
+    // A group's timer restarts after a reload, and after all its alerts were resolved.
     const auto* loaded = repeat.cluster.lastLoad(flush.member, flush.at);
     return found == facts.rend() || isOver(**found) || (loaded != nullptr && loaded->at > (*found)->at) ? nullptr
                                                                                                         : *found;
 }
 
-/// The last time that one of the two restarted the timer of the group, shortly before; null for never.
+/// Returns the latest start or reload of either sender shortly before its flush, or nullptr.
 const Fact* lastRestart(const Repeat& repeat)
 {
     const Fact* out = nullptr;
@@ -91,7 +93,7 @@ const Fact* lastRestart(const Repeat& repeat)
     return out;
 }
 
-/// Why the other one could flush while this one was still waiting.
+/// Adds to `diagnosis` why the previous sender could flush during the current sender's peer wait.
 void explainWait(const Repeat& repeat, Duration wait, Ruling& ruling)
 {
     static constexpr Duration atOnce = std::chrono::milliseconds{100};
@@ -124,7 +126,6 @@ void explainWait(const Repeat& repeat, Duration wait, Ruling& ruling)
 
 } // namespace late_detail
 
-/// Two members were told different things of one alert.
 Ruling resolvedMissed(const Repeat& repeat)
 {
     const auto& before = repeat.before;
@@ -136,10 +137,10 @@ Ruling resolvedMissed(const Repeat& repeat)
     for (const auto& alert : firingAgain(repeat)) {
         const auto* heard = before.flush == nullptr ? nullptr : repeat.reports.lastChange(*before.flush, alert);
         if (before.flush != nullptr && (heard == nullptr || saysFiring(*heard)))
-            continue; // it ran out there
+            continue; // the alert expired on the previous sender
         const auto* own = repeat.reports.last(*again.sent, alert);
         if (own != nullptr && (!saysFiring(*own) || own->at > (heard == nullptr ? before.at : heard->at)))
-            continue; // it has heard of the end, or the alert fires once more
+            continue; // the sender received the resolution, or the alert fired again
         const auto later = repeat.reports.after(*again.sent, alert);
         const bool hearsLater = !later.empty() && !saysFiring(*later.front());
         return {.is = Answer::Yes,

@@ -1,4 +1,5 @@
-// "Resolved" and "firing" that do not follow from what happened to the alert, but from who reported it.
+// Diagnoses changes between "firing" and "resolved" that come from how Prometheus reported the alert, not from its
+// condition.
 
 #include "base/human_duration.h"
 #include "base/words.h"
@@ -12,12 +13,12 @@ namespace halab::explain::rulings {
 
 namespace reports_detail {
 
-/// An alert that one of two messages calls firing, and the other one resolved.
+/// An alert that is firing in one of two notifications and resolved in the other.
 struct Change {
-    AlertMark alert; ///< as the later message has it
-    const Fact& flush; ///< that led to "resolved"
-    const Fact& believed; ///< the last report before that flush
-    const Fact& latest; ///< the last one before the flush of the later message
+    AlertMark alert; ///< With its state in the later notification.
+    const Fact& flush; ///< The flush that led to the "resolved" notification.
+    const Fact& believed; ///< The last update of the alert before `flush`.
+    const Fact& latest; ///< The last update before the flush of the later notification.
 };
 
 /// Newer releases log the alerts of a flush without their state. The gossiped log entry shows if all were resolved.
@@ -30,7 +31,8 @@ std::vector<AlertMark> alertsOf(const Message& message)
     return alerts;
 }
 
-/// `needsSenders`: only those of which it is known which Prometheus reported them, as no log says.
+/// Returns the alerts whose state differs between the two notifications. If `needsSenders`, includes only those whose
+/// Prometheus is known, which logs do not show.
 std::vector<Change> changesOf(const Repeat& repeat, bool needsSenders)
 {
     std::vector<Change> out;
@@ -57,8 +59,8 @@ bool wasFiringAt(const Fact& report, Time at)
     return saysFiring(report) && report.began <= at && (!report.took || report.at + *report.took > at);
 }
 
-/// A report of another server, which shows that the alert was firing there at the flush; null for none. Servers notice
-/// the end of an alert a moment apart. So it only counts if it came after the first server had reported the end.
+/// Returns an update showing that the alert was firing on another Prometheus at the flush, or nullptr. Servers resolve
+/// an alert at slightly different times, so the update must follow the first server's "resolved".
 const Fact* objection(const Repeat& repeat, const Change& change)
 {
     const auto& server = change.believed.peer;
@@ -72,8 +74,8 @@ const Fact* objection(const Repeat& repeat, const Change& change)
     return own != earlier.rend() && !saysFiring(**own) && wasFiringAt(**last, change.flush.at) ? *last : nullptr;
 }
 
-/// A log calls a resolved alert active if the clock of its Prometheus is a little ahead. Prometheus sends it again
-/// every minute, and then the log has it right.
+/// Returns true if an update logged as active may really have been resolved. This happens if the Prometheus clock is
+/// slightly ahead; the resend a minute later is then logged correctly.
 bool mayHaveEnded(const Repeat& repeat, const Change& change)
 {
     constexpr Duration twoResends = std::chrono::minutes{2};

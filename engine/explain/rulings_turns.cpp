@@ -1,4 +1,4 @@
-// One member's turn came before the other one was done.
+// Diagnoses duplicates sent because one member's peer wait ended before the other had finished notifying.
 
 #include "alertmanager/defaults.h"
 #include "base/human_duration.h"
@@ -16,7 +16,7 @@ namespace short_turn_detail {
 
 using std::chrono::seconds;
 
-/// Whether the first one was late because its attempts failed. Then no wait is known to be long enough.
+/// Returns true if failed attempts delayed the first sender. No peer timeout is then known to be long enough.
 bool wasFailing(const Repeat& repeat, const Turns& turns)
 {
     const auto& first = turns.first;
@@ -48,7 +48,7 @@ std::string failureWords(const std::string& receiver, const Turns& turns)
     return filled(Words::tr("an attempt of %1 to notify %2 failed"), {memberWords(first.member), receiver});
 }
 
-/// What took longer than the wait.
+/// Describes what took longer than the second sender's peer wait.
 std::string delayWords(const std::string& receiver, const Turns& turns, const Wait& wait)
 {
     const auto& first = turns.first;
@@ -67,7 +67,8 @@ std::string delayWords(const std::string& receiver, const Turns& turns, const Wa
     return filled(Words::tr("the log entry of %1 was still on its way"), {member});
 }
 
-/// Turns are whole or half seconds in practice; logs tell them with what the machine was late by.
+/// Rounds to a positive multiple of `step`. Peer timeouts are whole or half seconds in practice, but logged times
+/// include scheduling jitter.
 Duration rounded(Duration span, Duration step) { return std::max(step, (span + step / 2) / step * step); }
 
 Replay replayOf(const Repeat& repeat, const Turns& turns, Duration waited, Time arrived)
@@ -83,7 +84,8 @@ Replay replayOf(const Repeat& repeat, const Turns& turns, Duration waited, Time 
         .alert = alerts.empty() ? std::string() : alerts.front().name};
 }
 
-/// Each number holds for this notification: the entry is written when the receiver has answered.
+/// Returns advice on --cluster.peer-timeout using this notification's times. The entry is written when the receiver
+/// responds.
 std::string turnAdvice(const Turns& turns, const Wait& wait)
 {
     static const std::string flag = "--cluster.peer-timeout";
@@ -116,9 +118,9 @@ Ruling shortTurn(const Repeat& repeat)
     if (hasSlept(repeat, turns))
         return no();
     const auto came = entryArrived(repeat.history, first, second.member);
-    const auto arrived = came.value_or(first.at); // not earlier
+    const auto arrived = came.value_or(first.at); // a lower bound if the arrival is not logged
     if (repeat.cluster.wasStarted(second.member, first.at, *second.flushed))
-        return no(); // whatever had come before that
+        return no(); // the restart makes earlier gossip irrelevant
     const auto wait = waitOf(turns, arrived);
     if (came && (second.looked ? *came < wait.looked : *came + slack < wait.looked))
         return no(filled(
@@ -144,7 +146,7 @@ Ruling shortTurn(const Repeat& repeat)
             Words::tr("A receiver can be down for longer than any --cluster.peer-timeout.") + " " + expectDuplicates();
     } else if (turns.position != 0) { // no flag makes position 0 wait
         out.advice = turnAdvice(turns, wait);
-        if (first.isOpen || !turns.answer || *turns.answer >= wait.span) // a slow receiver is what a replay can show
+        if (first.isOpen || !turns.answer || *turns.answer >= wait.span) // only a slow receiver can be reproduced
             out.replay = replayOf(repeat, turns, wait.span, arrived);
     }
     return out;

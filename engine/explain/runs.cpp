@@ -13,12 +13,12 @@ namespace halab::explain {
 
 namespace runs_detail {
 
-/// Clocks are put right by less.
+/// Shorter overlaps may be caused by clock corrections.
 constexpr Duration overlapMin = std::chrono::seconds{10};
 
-/// One Alertmanager, as far as it is known.
+/// The segments attributed to one server.
 struct Lane {
-    std::string folder; ///< of its first run
+    std::string folder; ///< The folder of the first segment.
     std::vector<std::pair<Time, Time>> spans;
     std::vector<std::uint64_t> lines; ///< sorted
     std::vector<Run*> runs;
@@ -55,7 +55,7 @@ bool overlap(const Run& run, const std::pair<Time, Time>& span)
     return both > std::min(overlapMin, shorter / 2);
 }
 
-/// Whether a run can be of the same process: it is not from the same time, or it is the same log once more.
+/// Returns true if the segment does not overlap the process's log in time, or is another copy of it.
 bool fits(const Run& run, const Lane& lane)
 {
     if (std::ranges::none_of(lane.spans, [&](const auto& span) { return overlap(run, span); }))
@@ -70,6 +70,7 @@ bool fits(const Run& run, const Lane& lane)
     return known > 0 && known * 2 >= inside;
 }
 
+/// Adds the segment to `process`, dropping the events that it already has.
 void put(Run& run, Lane& lane)
 {
     std::deque<PackedFact> facts;
@@ -85,7 +86,7 @@ void put(Run& run, Lane& lane)
         lane.folder = run.folder;
 }
 
-/// "mon1/am" for one of several files of a name, "all (2)" for lines that stood in one file.
+/// Disambiguates processes with the same name by folder ("mon1/am") or else by number ("all (2)").
 std::string nameOf(const std::string& name, const std::vector<Lane>& lanes, std::size_t index)
 {
     if (lanes.size() == 1)
@@ -119,7 +120,7 @@ void addMember(const std::string& name, Lane& lane, PackedLogs& logs)
     }
 }
 
-/// Takes the runs of Prometheus servers out.
+/// Moves the segments of Prometheus servers from `segments` to `logs`.
 void addSenders(std::vector<Run>& runs, PackedLogs& logs)
 {
     const auto isSender = [](const Run& run) { return run.isOfPrometheus && !run.isAlertmanagers; };

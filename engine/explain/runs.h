@@ -1,7 +1,7 @@
 #pragma once
 
-// Which lines are whose. Files, pods and hosts name most Alertmanagers; where nothing does, time tells: one process
-// does not write two logs at once.
+// Assigns log segments to servers. Most are identified by file, pod or host. The rest are separated by time, since one
+// process does not write two logs at once.
 
 #include "explain/origin.h"
 #include "explain/parts.h"
@@ -13,22 +13,22 @@
 
 namespace halab::explain {
 
-/// Lines of one Alertmanager that follow each other in a file.
+/// A chronological sequence of lines from one process in one file.
 struct Run {
-    std::string name = {}; ///< by the file, or as the user has said
-    std::string folder = {}; ///< in which the file lies
+    std::string name = {}; ///< The member name, from the file name or the user.
+    std::string folder = {}; ///< The name of the file's parent folder.
     std::string file = {};
-    Origin origin = {}; ///< by what stands beside the lines
-    bool isNamed = false; ///< by the user
-    bool isAlertmanagers = false; ///< else perhaps of another program that logs in this form
-    bool isOfPrometheus = false; ///< both, where nothing keeps their lines apart
+    Origin origin = {}; ///< Derived from the lines' metadata.
+    bool isNamed = false;
+    bool isAlertmanagers = false; ///< If false, the lines may be from another program with the same log format.
+    bool isOfPrometheus = false; ///< Both flags are set if the two programs' lines cannot be separated.
     bool isDebug = false;
     Time from = zeroTime, until = zeroTime;
     std::deque<PackedFact> facts = {}; ///< in order of time
-    std::vector<std::uint64_t> lines = {}; ///< of the facts: what was saved twice is the same
+    std::vector<std::uint64_t> lines = {}; ///< Parallel to `events`. Used to detect lines that were saved twice.
 };
 
-/// Adds their facts, members and senders. Facts of lines that stand in several files count once.
+/// Adds the segments' events and servers to `logs`. A line that appears in several files counts once.
 void addRuns(std::vector<Run> runs, PackedLogs& logs);
 
 } // namespace halab::explain

@@ -17,10 +17,10 @@ namespace halab::explain {
 
 namespace saved_lines_detail {
 
-constexpr int depthMax = 12; ///< of values in each other
-/// What stands around lines after a crash (NUL), and before those of `journalctl -o json-seq`.
+constexpr int depthMax = 12; ///< Limit on the nesting of JSON values.
+/// Trimmed from lines: whitespace, NUL bytes left by a crash, and the record separator of `journalctl -o json-seq`.
 constexpr std::string_view noise{" \t\r\n\0\x1e", 6};
-/// At the begin of a file from Windows.
+/// The byte order mark that starts some files from Windows.
 constexpr std::string_view mark = "\xef\xbb\xbf";
 
 bool isJson(std::string_view text)
@@ -32,7 +32,7 @@ bool isJson(std::string_view text)
         std::string_view(text.front() == '{' ? "\"}" : "{[\"]").find(text[next]) != std::string_view::npos;
 }
 
-/// The first value of JSON in a text, which may go on; nothing where it is cut.
+/// Returns the JSON value at the start of `text`, or std::nullopt if it is truncated.
 std::optional<std::string_view> firstValue(std::string_view text)
 {
     int depth = 0;
@@ -53,8 +53,8 @@ std::optional<std::string_view> firstValue(std::string_view text)
     return std::nullopt;
 }
 
-/// The end of labels as logcli writes them before a line, which may hold its fields: {level="INFO", pod="am-0"}. 0 for
-/// none before `limit`.
+/// Returns the offset after a logcli label prefix such as {level="INFO", pod="am-0"}, which may repeat the line's
+/// fields. Returns 0 if none starts before `limit`.
 std::size_t endOfLabels(std::string_view line, std::size_t limit)
 {
     const auto brace = line.find('{');
@@ -65,7 +65,7 @@ std::size_t endOfLabels(std::string_view line, std::size_t limit)
     return labels ? brace + labels->size() : 0;
 }
 
-/// Where an Alertmanager's own line begins; npos for none.
+/// Returns the offset of the original log line after any prefix, or npos.
 std::size_t beginOf(std::string_view line)
 {
     static constexpr std::array<std::string_view, 4> starts{"ts=", "time=", "level=", "{\""};
@@ -83,7 +83,8 @@ std::size_t beginOf(std::string_view line)
     return behindLabels > begin ? firstFrom(behindLabels) : begin;
 }
 
-/// journalctl writes a message with colours as numbers.
+/// Decodes an array of byte values, which journalctl writes for a message with colours. Returns std::nullopt for other
+/// arrays.
 std::optional<std::string> bytesOf(const json::Value::Array& items)
 {
     std::string out;
@@ -96,7 +97,7 @@ std::optional<std::string> bytesOf(const json::Value::Array& items)
     return out.empty() ? std::nullopt : std::optional(std::move(out));
 }
 
-/// Labels and fields of a value, also those in parts of it: "host": {"name": "mon1"}.
+/// Adds the string fields of `value` to `labels`, including nested ones such as "host": {"name": "mon1"}.
 void addLabels(const json::Value& value, OriginLabels& labels, const std::string& parent = {}, int depth = 0)
 {
     static constexpr int labelsDepthMax = 4;
@@ -113,7 +114,7 @@ void addLabels(const json::Value& value, OriginLabels& labels, const std::string
     }
 }
 
-/// Of a line whose fields stand beside those that a collector has added.
+/// Returns `labels` plus the fields that a log collector has merged into a JSON log line.
 OriginLabels labelsBeside(const json::Value& line, OriginLabels labels)
 {
     for (const auto& [key, member] : *line.object())
@@ -123,6 +124,7 @@ OriginLabels labelsBeside(const json::Value& line, OriginLabels labels)
     return labels;
 }
 
+/// Detects the format of a saved log and extracts its lines. The process…() functions return the number of lines found.
 class Reader {
 public:
     Reader(std::string_view text, const TakeLine& take)
@@ -159,7 +161,6 @@ private:
         }
     }
 
-    /// Whether a piece is not a line of its own.
     bool belongs(const Piece& piece) const { return piece.goesOn || m_pieces.isOpen(); }
 
     std::size_t takePiece(const Piece& piece, const OriginLabels& labels)
@@ -168,7 +169,8 @@ private:
         return line ? takeLine(*line, labels) : 0;
     }
 
-    /// Values over several lines: an array, or one after the other. Of one that is cut, those that are whole within.
+    /// Reads multi-line JSON, either an array or a sequence of values. If a value is truncated, reads the complete
+    /// values inside it.
     void readValues(std::string_view rest)
     {
         static constexpr std::string_view between{" \t\r\n,[]\0\x1e", 9};
@@ -189,7 +191,7 @@ private:
         }
     }
 
-    /// They stand before the lines that they are about.
+    /// Uses the labels in `value` as the origin of the lines that follow.
     void readLabels(const json::Value& value)
     {
         OriginLabels labels;
@@ -233,7 +235,7 @@ private:
         return true;
     }
 
-    /// Lines come in order, so that their numbers are counted on the way.
+    /// Advances the current offset and line number to `rest`. Must not move backwards.
     void moveTo(std::string_view rest)
     {
         const auto offset = static_cast<std::size_t>(rest.data() - m_text.data());
@@ -242,7 +244,7 @@ private:
         m_offset = offset;
     }
 
-    /// How many lines were in it: one, or all that a value holds.
+    /// Emits the log lines in `raw` and returns their number. A JSON value can hold several.
     std::size_t takeLine(std::string_view raw, const OriginLabels& labels)
     {
         std::string room;
@@ -304,13 +306,14 @@ private:
                 const auto more = (member.string() != nullptr) == isText ? takeValue(member, labels, depth + 1) : 0;
                 count += more;
                 if (more == 1)
-                    return count; // others say the same again
+                    return count; // other fields would repeat the same line
             }
         }
         return count;
     }
 
-    /// "==> alertmanager-1.log <==" of tail, "Common labels: {…}" of Grafana and logcli: about the lines that follow.
+    /// Sets the default origin from "==> alertmanager-1.log <==" (tail) or "Common labels: {…}" (Grafana, logcli).
+    /// Returns false for other lines.
     bool readHeading(std::string_view line)
     {
         static constexpr std::string_view common = "Common labels: ";
@@ -343,9 +346,9 @@ private:
     const TakeLine& m_take;
     char m_lineEnd;
     int m_number = 1;
-    std::size_t m_offset = 0; ///< of the line at hand
-    std::string_view m_json; ///< the value at hand
-    Origin m_outer; ///< of lines that say nothing themselves
+    std::size_t m_offset = 0; ///< Byte offset of the current line.
+    std::string_view m_json; ///< Text of the current JSON value.
+    Origin m_outer; ///< Used for lines without metadata of their own.
     Pieces m_pieces;
 };
 

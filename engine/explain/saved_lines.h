@@ -1,7 +1,7 @@
 #pragma once
 
-// Logs as people save them. An Alertmanager's lines stand alone, behind what docker, kubectl, stern or journalctl put
-// before them, as a text within JSON, or in a column of a table. All of them come out the same.
+// Extracts log lines from the formats in which people save them: plain, prefixed by docker, kubectl, stern or
+// journalctl, embedded in JSON, or in a CSV column.
 
 #include "explain/log_line.h"
 #include "explain/origin.h"
@@ -12,17 +12,18 @@
 
 namespace halab::explain {
 
+/// A parsed log line and its location in the saved file.
 struct SavedLine {
     LogLine line;
-    Origin origin; ///< whose it is, as far as something beside it says so
-    int number = 0; ///< from 1
-    std::size_t offset = 0; ///< of that line of the file, in bytes
-    std::string_view text; ///< the Alertmanager's own part
+    Origin origin; ///< Empty if no metadata identifies the line's source.
+    int number = 0; ///< 1-based line number in the file.
+    std::size_t offset = 0; ///< Byte offset of the line in the file.
+    std::string_view text; ///< The original log line, without any prefix or wrapper.
 };
 
 using TakeLine = std::function<void(const SavedLine& saved)>;
 
-/// Gives `take` each line of an Alertmanager in a text, in the order in which they stand there.
+/// Calls `onLine` for each log line found in `text`, in file order.
 void eachSavedLine(std::string_view text, const TakeLine& take);
 
 } // namespace halab::explain

@@ -19,7 +19,7 @@ namespace sent_groups_detail {
 
 using std::chrono::milliseconds;
 
-/// The last flush of each group by one member.
+/// An index of one member's flushes so far.
 class Flushes {
 public:
     void flushed(const Fact& fact)
@@ -32,7 +32,7 @@ public:
             m_groupsOfAlerts[alert.id.empty() ? alert.name : alert.id].insert(fact.target.group);
     }
 
-    /// The groups that were flushed with this alert; null for none.
+    /// Returns the groups that were flushed with this alert, or nullptr.
     const std::set<std::string>* groupsWith(const AlertMark& alert) const
     {
         for (const auto* key : {&alert.id, &alert.name})
@@ -41,10 +41,11 @@ public:
         return nullptr;
     }
 
-    /// The last one of these groups, of any without them; rather one that is not in `done`.
+    /// Returns the latest flush of one of `groups` (of any group if empty), or nullptr. Prefers one that is not in
+    /// `completed`.
     const Fact* last(const std::set<std::string>& groups, const std::set<const Fact*>& done = {}) const
     {
-        static constexpr std::ptrdiff_t nearby = 50; // mostly it is among these; many groups are slow to ask for each
+        static constexpr std::ptrdiff_t nearby = 50; // usually enough, and faster than looking up many groups
         const auto begin = m_recent.rbegin();
         const auto end = begin + std::min<std::ptrdiff_t>(nearby, m_recent.rend() - begin);
         const auto isWanted = [&](const Fact* flush) { return groups.empty() || groups.contains(flush->target.group); };
@@ -63,7 +64,7 @@ public:
     }
 
 private:
-    /// Of several groups that were flushed at once, one that has something to tell.
+    /// Returns a pending flush with changed alerts from the second up to `last`, or else `*last`.
     template <class Iterator, class IsOpen> const Fact* withNews(Iterator last, Iterator end, IsOpen isOpen) const
     {
         static constexpr Duration atOnce = std::chrono::seconds{1};
@@ -73,19 +74,20 @@ private:
         return *last;
     }
 
-    std::vector<const Fact*> m_recent; ///< all, in order
+    std::vector<const Fact*> m_recent; ///< Sorted by time.
     std::map<std::string, const Fact*> m_flushes;
-    std::map<std::string, std::set<std::string>> m_groupsOfAlerts; ///< by fingerprint; by name where a log has none
-    std::set<const Fact*> m_news; ///< flushes of alerts that the one before did not have, or has had otherwise
+    /// By fingerprint, or by name if the log has no fingerprints.
+    std::map<std::string, std::set<std::string>> m_groupsOfAlerts;
+    std::set<const Fact*> m_news; ///< Flushes whose alerts or states differ from the group's previous flush.
 };
 
-/// Flushes whose outcome is known, for each member and integration: each of them leads to one.
+/// The flushes that already have an outcome, by member and integration. A flush has one outcome per integration.
 class Done {
 public:
     const std::set<const Fact*>& of(const Fact& outcome) { return m_flushes[keyOf(outcome)]; }
     void note(const Fact& outcome, const Fact* flush)
     {
-        if (outcome.what != What::AttemptFailed) // then another attempt follows
+        if (outcome.what != What::AttemptFailed) // a failed attempt is retried
             m_flushes[keyOf(outcome)].insert(flush);
     }
 
@@ -99,8 +101,8 @@ private:
     std::map<Key, std::set<const Fact*>> m_flushes;
 };
 
-/// The groups of each receiver: those that a line or an entry names with it, and those whose flushes were mostly
-/// followed by a line about it at once.
+/// Maps each receiver to the groups that events name together with it. If there are none, uses the groups whose flushes
+/// most often directly precede its notifications.
 std::map<std::string, std::set<std::string>> groupsOfReceivers(const Record& record)
 {
     static constexpr Duration atOnce = milliseconds{100};
@@ -122,7 +124,7 @@ std::map<std::string, std::set<std::string>> groupsOfReceivers(const Record& rec
     }
     for (const auto& [receiver, groups] : votes) {
         if (out.contains(receiver))
-            continue; // others flushed at the same time
+            continue; // votes may come from unrelated simultaneous flushes
         int most = 0;
         for (const auto& [group, number] : groups)
             most = std::max(most, number);
@@ -133,8 +135,8 @@ std::map<std::string, std::set<std::string>> groupsOfReceivers(const Record& rec
     return out;
 }
 
-/// The groups that a receiver's notification may be about. A group's first one comes before anything names the two
-/// together, and a log may end right after it.
+/// Narrows down by route the groups that a receiver's notification may belong to. A group's first notification precedes
+/// any event that names both, and the log may end right after it.
 class Candidates {
 public:
     explicit Candidates(const Record& record)
@@ -151,7 +153,8 @@ public:
                     m_groups[receiver][routes.leads(fact.target.group, receiver)].insert(fact.target.group);
     }
 
-    /// A flush on a route that leads to the receiver. Where all these have had their outcome, one on an unknown route.
+    /// Returns the likely flush of `outcome`, or nullptr. Prefers a route known to lead to the receiver, and tries
+    /// unknown routes if all those flushes are completed.
     const Fact* flushOf(const Fact& outcome, const Flushes& flushes, const std::set<const Fact*>& done) const
     {
         const auto own = m_groups.find(outcome.target.receiver);
@@ -169,8 +172,8 @@ public:
     }
 
 private:
-    std::map<std::string, std::map<Answer, std::set<std::string>>>
-        m_groups; ///< by receiver, and whether they lead there
+    /// By receiver, then by whether the group's route leads to it.
+    std::map<std::string, std::map<Answer, std::set<std::string>>> m_groups;
 };
 
 } // namespace sent_groups_detail
@@ -184,7 +187,7 @@ void nameSentGroups(Record& record)
             entries.add({fact.target.receiver, fact.target.integration}, fact.entry->at, &*fact.entry);
     const Candidates candidates(record);
     std::map<std::string, Flushes> flushes; // by member
-    std::set<std::pair<std::string, Time>> named; // entries: each is of one notification, also where two come at once
+    std::set<std::pair<std::string, Time>> named; // each entry matches one notification, even if two are simultaneous
     Done done;
     for (auto& fact : record.facts) {
         if (fact.what == What::Flushed && !fact.target.group.empty())
@@ -206,7 +209,7 @@ void nameSentGroups(Record& record)
         const Fact* flush = nullptr;
         if (fact.alerts.empty())
             flush = candidates.flushOf(fact, own, done.of(fact));
-        else if (const auto* groups = own.groupsWith(fact.alerts.front())) // lines of one moment stand in any order
+        else if (const auto* groups = own.groupsWith(fact.alerts.front())) // simultaneous lines are unordered
             flush = own.last(*groups, done.of(fact));
         fact.target.group = flush == nullptr ? std::string() : flush->target.group;
         if (flush != nullptr)

@@ -1,13 +1,13 @@
 #pragma once
 
-// Up to 0.27 a log does not say which group a notification was about, and 0.28 does not say it of muted alerts. The
-// alerts that a line names, entries of the notification log and the times of flushes tell it.
+// Infers the groups of sent and skipped notifications from their alerts, notification log entries and flush times. Logs
+// omit the group up to Alertmanager 0.27, and for muted alerts also in 0.28.
 
 #include "explain/record.h"
 
 namespace halab::explain {
 
-/// Gives each notification that was accepted, or not sent at all, its group.
+/// Sets the group of each Sent or Skipped event that has none, if it can be inferred.
 void nameSentGroups(Record& record);
 
 } // namespace halab::explain

@@ -17,6 +17,7 @@ namespace halab::explain {
 
 namespace silent_detail {
 
+/// The input for diagnosing a missing notification.
 struct Case {
     const Record& record;
     const Cluster& cluster;
@@ -29,7 +30,7 @@ Ruling because(std::string answer, std::string why = {})
     return {.is = Answer::Yes, .answer = std::move(answer), .because = std::move(why)};
 }
 
-/// Somebody wanted it so.
+/// Returns a diagnosis for normal or intended behavior.
 Ruling asWished(std::string answer, std::string why = {})
 {
     auto out = because(std::move(answer), std::move(why));
@@ -45,7 +46,7 @@ const Fact* last(const GroupHistory& history, What what)
     return found == history.facts.rend() ? nullptr : *found;
 }
 
-/// A receiver that does not answer may have got it all the same.
+/// Returns true if an attempt got no response, and so may have been delivered.
 bool isUnanswered(const Case& one)
 {
     return std::ranges::any_of(one.sendings, [](const Sending& sending) { return sending.unanswered > 0; });
@@ -69,7 +70,7 @@ Ruling muted(const Case& one)
         : asWished(filled(Words::tr("No notification came because of %1."), {fact->text}));
 }
 
-/// Labels of the group's alerts, as far as they are known.
+/// Returns the labels that the group's alerts are known to have.
 model::Labels knownLabels(const GroupHistory& history)
 {
     model::LabelsBuilder labels;
@@ -81,7 +82,7 @@ model::Labels knownLabels(const GroupHistory& history)
     return labels.labels();
 }
 
-/// A silence counts if all that it asks for is known.
+/// Checks for a silence that was active at the last flush. All labels that it matches on must be known.
 Ruling silenced(const Case& one)
 {
     const auto labels = knownLabels(one.history);
@@ -119,7 +120,7 @@ Ruling resolvedBefore(const Case& one)
         : Ruling{.is = Answer::No};
 }
 
-/// A group that is flushed before one of its alerts came is older than the logs.
+/// Checks whether the group predates the logs, as it does if it was flushed before any of its alerts was received.
 Ruling startedBefore(const Case& one)
 {
     const auto found = std::ranges::find(one.history.facts, What::Flushed, &Fact::what);
@@ -135,7 +136,7 @@ Ruling startedBefore(const Case& one)
                 return std::ranges::find(flush.alerts, alert.name, &AlertMark::name) != flush.alerts.end();
             });
     };
-    // The last ones first: an alert comes again and again.
+    // Search backwards: alerts are resent regularly, so a match is usually close.
     const auto& facts = one.record.facts;
     const auto end = facts.begin() + (&flush - facts.data());
     return std::any_of(std::make_reverse_iterator(end), facts.rend(), hasCome)
@@ -143,7 +144,7 @@ Ruling startedBefore(const Case& one)
         : asWished(Words::tr("The alerts are older than these logs, so the notification may have been sent before."));
 }
 
-/// Whether a log goes on until its member had to send, after a flush.
+/// Returns true if the member's log continues past the peer wait that follows `flush`.
 bool hasHadItsTurn(const Case& one, const Fact& flush)
 {
     static constexpr Duration turn = alertmanager::defaultPeerTimeout;
@@ -151,7 +152,7 @@ bool hasHadItsTurn(const Case& one, const Fact& flush)
     return one.record.members.at(flush.member).until > flush.at + turn * position + std::chrono::seconds{1};
 }
 
-/// All members ended, or their logs were cut, before their turn.
+/// Checks whether every member stopped, or its log ends, before its peer wait was over.
 Ruling endedBefore(const Case& one)
 {
     const auto* flush = last(one.history, What::Flushed);

@@ -1,5 +1,7 @@
 #pragma once
 
+// Diagnoses groups that were flushed but never notified successfully.
+
 #include "explain/attempts.h"
 #include "explain/causes.h"
 
@@ -7,7 +9,7 @@
 
 namespace halab::explain {
 
-/// Why no receiver has accepted a notification about a group that was flushed. `sendings`: attempts that failed.
+/// Explains why no receiver accepted a notification for the group. `outcomes` are its failed sends.
 Explanation explainSilence(
     const Record& record, const Cluster& cluster, const GroupHistory& history, const std::vector<Sending>& sendings);
 

@@ -21,6 +21,7 @@ std::vector<double> hashes(const google::protobuf::RepeatedField<std::uint64_t>&
     return out;
 }
 
+/// Adds the silence, or replaces an older version with the same id.
 void keepNewest(const alertmanager::Silence& silence, Record& record)
 {
     const auto same = std::ranges::find(record.silences, silence.id, &alertmanager::Silence::id);
@@ -96,7 +97,7 @@ Status readSilences(std::string_view bytes, Record& record)
     };
     HALAB_TRY(readRecords<pb::MeshSilence>(bytes, meshSilenceLayout(), take));
     for (const auto& [id, stored] : table.records()) {
-        if (!stored.flaw) // else it mutes nothing
+        if (!stored.flaw) // an invalid silence mutes nothing
             snapshots_detail::keepNewest(stored.silence, record);
     }
     return {};

@@ -1,5 +1,7 @@
 #pragma once
 
+// Reads Alertmanager's nflog and silences snapshots into a ClusterHistory.
+
 #include "base/result.h"
 #include "explain/record.h"
 
@@ -8,10 +10,10 @@
 
 namespace halab::explain {
 
-/// Adds what a snapshot holds. Errors: those of an Alertmanager that starts with it.
+/// Adds the entries of an nflog snapshot. Returns the error that an Alertmanager would report on loading it.
 Status readNotificationLog(std::string_view bytes, const std::string& member, const std::string& file, Record& record);
 Status readSilences(std::string_view bytes, Record& record);
-/// The same of what GET /api/v2/silences or `amtool silence query -o json` gives. False for any other text.
+/// Adds the silences from GET /api/v2/silences or `amtool silence query -o json`. Returns false for any other text.
 bool readSilenceList(std::string_view text, Record& record);
 
 } // namespace halab::explain

@@ -16,7 +16,7 @@
 
 namespace halab::explain {
 
-/// A record, and all that looks into it.
+/// A correlated history and the indexes that point into it.
 struct Findings {
     explicit Findings(Record joined)
         : record(std::move(joined))
@@ -48,7 +48,8 @@ Explanation explainPair(const Findings& findings, const Place& before, const Pla
     return out;
 }
 
-/// A message follows one of its own group, or is a copy of another group's. The greater surprise is its explanation.
+/// Explains a notification as a successor in its own group or as a duplicate from another group, preferring an
+/// unexpected cause.
 std::optional<Explanation> explainMessage(const Findings& findings, const Place& again, std::size_t index)
 {
     std::optional<Explanation> out;
@@ -67,7 +68,8 @@ std::optional<Explanation> explainMessage(const Findings& findings, const Place&
     return out;
 }
 
-/// Adds what failed in one group. It belongs to the message that the first failure led to, or to the next one.
+/// Adds the explanations for one group's failures. They are attached to the notification that the first failure led to,
+/// or to the next one.
 void addFailures(
     const Findings& findings, const GroupHistory& history, const std::vector<Place>& arrivals, Story& story)
 {
@@ -89,11 +91,11 @@ void addFailures(
     }
     if (!history.doubts.empty()) {
         story.explanations.push_back({.cause = std::string(doubtful), .ruling = rulingOfDoubts(history)});
-        story.explanations.back().ruling.isExpected = true; // the receiver has got its notification
+        story.explanations.back().ruling.isExpected = true; // the receiver did get a notification
     }
 }
 
-/// A reload may have given the route of a group another receiver. Histories of one group lie side by side.
+/// Checks whether a reload gave the group's route another receiver. Relies on the histories being sorted by group.
 std::optional<Explanation> explainNewReceiver(const Findings& findings, const Place& first)
 {
     const auto groupOf = [](const GroupHistory& history) -> auto& { return history.target.group; };
@@ -129,7 +131,7 @@ Story tell(const Findings& findings, const std::vector<const GroupHistory*>& mat
         if (history->target.group != out.target.group && std::ranges::count(out.others, history->target.group) == 0)
             out.others.push_back(history->target.group);
     }
-    // Somebody who brings logs may take two alerts of one name for one. In a lab, the receiver's list shows both.
+    // A user reading logs may mistake two alerts with the same name for one. In a lab, the receiver's list shows both.
     const auto* namesake = findings.matters.namesake(*matter.front());
     if (namesake != nullptr && out.explanations.empty() && arrivals.front().message->source.event == 0) {
         out.explanations.push_back(explainPair(findings, *namesake, arrivals.front(), 1));
@@ -142,12 +144,12 @@ Story tell(const Findings& findings, const std::vector<const GroupHistory*>& mat
     return out;
 }
 
-/// Hundred groups in logs that differ in one label have one answer.
+/// Merges the stories of groups that differ only in their labels, of which a log can have hundreds.
 void foldAlike(std::vector<Story>& stories)
 {
     const auto isOfTwoAlerts = [](const Explanation& one) { return one.cause == "two-alerts"; };
     const auto isOtherSurprise = [&](const Explanation& one) { return !one.ruling.isExpected && !isOfTwoAlerts(one); };
-    std::map<std::string, std::size_t> first; // by what they have in common
+    std::map<std::string, std::size_t> first;
     std::vector<Story> out;
     for (auto& story : stories) {
         const bool folds = std::ranges::any_of(story.explanations, isOfTwoAlerts) &&

@@ -7,9 +7,9 @@ namespace halab::explain {
 
 namespace table_detail {
 
-constexpr std::size_t cellMax = std::size_t{1024} * 1024; ///< a quote that is never closed is none
+constexpr std::size_t cellMax = std::size_t{1024} * 1024; ///< Limits the effect of a quote that is never closed.
 
-/// "a ""quoted"" cell", whose text may have several lines.
+/// Reads a cell such as "a ""quoted"" cell", which may span lines, and advances `at` past it.
 std::string takeQuoted(std::string_view text, std::size_t& at)
 {
     std::string out;
@@ -25,7 +25,7 @@ std::string takeQuoted(std::string_view text, std::size_t& at)
     return out;
 }
 
-/// The separator that a heading has most of; 0 for none, and for a line that is no heading.
+/// Returns the most frequent separator in `header`, or 0 if it has none or does not look like a header.
 char separatorOf(std::string_view heading)
 {
     if (heading.find_first_of("=:") != std::string_view::npos)

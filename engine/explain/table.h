@@ -1,6 +1,6 @@
 #pragma once
 
-// Tables of text: what Grafana, Kibana and others call CSV.
+// Reads the CSV dialects exported by Grafana, Kibana and similar tools.
 
 #include <algorithm>
 #include <cstddef>
@@ -16,13 +16,15 @@ class Table {
 public:
     struct Row {
         std::vector<std::string> cells;
-        std::size_t offset = 0; ///< in the text
+        std::size_t offset = 0; ///< Byte offset of the row in the text.
     };
 
-    /// Nothing for a text that is no table with a heading, or where `isWanted` says so of no cell in the first rows.
+    /// Returns a reader positioned after the header. Returns std::nullopt if `text` is not a table with a header, or if
+    /// no cell in its first rows satisfies `isExpectedCell`.
     static std::optional<Table> begin(
         std::string_view text, const std::function<bool(std::string_view cell)>& isWanted);
 
+    /// Returns the next row, or std::nullopt at the end.
     std::optional<Row> next();
     std::string_view column(std::size_t index) const
     {

@@ -1,6 +1,6 @@
 #pragma once
 
-// Finds what belongs together by its time: a notification, and the entry that is written right after it.
+// Matches items by time, such as a notification and the log entry written right after it.
 
 #include "base/time.h"
 
@@ -9,15 +9,15 @@
 
 namespace halab::explain {
 
-/// What happened to one thing.
+/// Stores non-owning pointers by key and time, for nearest-time lookups.
 template <class Key, class Value> class Timetable {
 public:
     void add(const Key& key, Time at, const Value* value) { m_rows[key].emplace(at, value); }
 
-    /// The nearest one within a moment that `fits`; null for none.
+    /// Returns the matching value closest to `at`, or nullptr if there is none within a second.
     template <class Fits> const Value* nearest(const Key& key, Time at, Fits fits) const
     {
-        /// An entry is written right after the receiver has answered; a busy machine takes its time.
+        /// An entry is written right after the receiver responds, but a busy machine can delay it.
         static constexpr Duration writtenWithin = std::chrono::seconds{1};
         const auto row = m_rows.find(key);
         if (row == m_rows.end())

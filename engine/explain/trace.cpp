@@ -18,10 +18,10 @@ namespace halab::explain {
 
 namespace trace_detail {
 
-/// The events of real programs are made from their logs, and tell no more than those.
+/// Returns true for an event derived from a real program's output, which has only the details that were logged.
 bool isFromLog(const Event& event) { return event.field(sourceField) != nullptr; }
 
-/// Nothing where the event does not count its alerts.
+/// Returns std::nullopt if the event has no alert counts.
 std::optional<bool> areAllResolved(const Event& event)
 {
     if (event.field("firing") == nullptr)
@@ -29,7 +29,8 @@ std::optional<bool> areAllResolved(const Event& event)
     return event.fieldInteger("firing") == 0;
 }
 
-/// Tells which notification an entry is about: the event only names who passed it on, and counts its alerts.
+/// Matches the gossiped entries of one target to their notifications. An nflog.merged event has only the forwarding
+/// peer and alert counts.
 class Entries {
 public:
     void written(const Event& sent)
@@ -38,7 +39,7 @@ public:
         m_sent.push_back(&sent);
     }
 
-    /// Null where the trace begins after the notification.
+    /// Returns the notification.sent event for an nflog.merged event, or nullptr if the trace starts after it.
     const Event* merged(const Event& event)
     {
         const auto peer = m_newest.find(event.fieldText("from"));
@@ -54,9 +55,10 @@ public:
 
 private:
     std::vector<const Event*> m_sent;
-    std::map<std::string, std::size_t> m_newest; ///< of these, the one whose entry each member has
+    std::map<std::string, std::size_t> m_newest; ///< Index in m_sentEvents of the entry that each member holds.
 };
 
+/// Converts trace events to a ClusterHistory.
 class Reader {
 public:
     void take(const Event& event)
@@ -87,7 +89,7 @@ public:
         for (const auto& [node, pause] : m_pauses)
             m_record.facts.push_back(sleep(*pause));
         m_record.sort();
-        // Nodes of all kinds have lives.
+        // All kinds of nodes have lifecycle events, so only the other events identify an Alertmanager.
         for (const auto& fact : m_record.facts)
             if (!isOfLife(fact.what))
                 m_alertmanagers.insert(fact.member);
@@ -101,20 +103,21 @@ public:
     }
 
 private:
+    // Handles one kind of trace event. Returns true if `historyEvent` should be added to the history.
     using Read = bool (Reader::*)(const Event& event, Fact& fact);
-    using Way = std::pair<std::string, Target>; ///< of a member's notifications
+    using Way = std::pair<std::string, Target>; ///< A member and the target that it notifies.
 
-    /// An attempt, with what it said.
+    /// A delivery attempt and the history event that describes its content.
     struct Try {
         AttemptPtr attempt;
         Fact fact;
         bool isAbandoned = false; ///< its sender was killed
     };
 
-    /// Of an alert on one Prometheus, as far as the trace tells.
+    /// When an alert fired on one Prometheus, as far as the trace shows.
     struct Firing {
         std::optional<Time> since = {}, until = {};
-        std::vector<std::size_t> reports = {}; ///< of the facts
+        std::vector<std::size_t> reports = {}; ///< Indexes of its AlertReceived events in the history.
     };
 
     static Fact factOf(const Event& event)
@@ -135,7 +138,8 @@ private:
         return server + "\n" + alert.fieldText("alertname") + "\n" + alert.fieldText("instance");
     }
 
-    /// What has arrived is a notification, whatever its sender knows of it.
+    /// Returns the event for an attempt that was delivered without confirmation: Unconfirmed, or Sent if the response
+    /// is still pending.
     Fact unconfirmed(Try& one) const
     {
         auto fact = std::move(one.fact);
@@ -152,7 +156,7 @@ private:
         return fact;
     }
 
-    /// From a pause until now.
+    /// Returns a Paused event that lasts from `pause` until the latest event.
     Fact sleep(const Event& pause) const
     {
         auto fact = factOf(pause);
@@ -168,7 +172,8 @@ private:
             m_record.facts.push_back(sleep(*pause.mapped()));
     }
 
-    /// What an attempt says: the alerts of its flush, unless some were muted or left out.
+    /// Sets the attempt number, destination and alerts. The alerts come from the flush, and stay empty if some were
+    /// muted or omitted.
     void describe(const Event& event, Fact& fact)
     {
         fact.number = static_cast<int>(event.fieldInteger("attempt", 1));
@@ -322,7 +327,8 @@ private:
         return false;
     }
 
-    /// A receiver that stood still also handles requests that their senders have given up.
+    /// Records the arrival of an attempt. After a pause, a receiver also processes requests that their senders have
+    /// abandoned.
     bool arrived(const Event& event, Fact& fact)
     {
         const auto isIt = [&](const Try& one) {
@@ -378,14 +384,14 @@ private:
     static const std::array<std::pair<const char*, Read>, 24> readers;
 
     Record m_record;
-    Time m_now = zeroTime; ///< of the last event
-    std::set<std::string> m_alertmanagers, m_servers; ///< the latter: of Prometheus
+    Time m_now = zeroTime; ///< The time of the latest event.
+    std::set<std::string> m_alertmanagers, m_servers;
     std::map<std::string, const Event*> m_pauses; ///< by node
     std::map<std::string, Firing> m_fired; ///< by server and alert
     std::map<std::string, FlushedAlerts> m_alerts; ///< by member
-    std::map<std::pair<std::string, std::string>, std::vector<AlertMark>> m_flushed; ///< last, by member and group
+    std::map<std::pair<std::string, std::string>, std::vector<AlertMark>> m_flushed; ///< By member and group.
     Deliveries m_deliveries;
-    AttemptPtr m_attempt; ///< of the event at hand
+    AttemptPtr m_attempt; ///< The attempt that the current event belongs to, if any.
     std::vector<Try> m_tries;
     std::map<Way, Time> m_looked; ///< when the first attempt of the last notification began
     std::map<Target, Entries> m_entries;

@@ -1,5 +1,7 @@
 #pragma once
 
+// Builds and explains a ClusterHistory from a lab's trace.
+
 #include "explain/record.h"
 #include "explain/story.h"
 #include "host/trace.h"
@@ -9,9 +11,9 @@
 
 namespace halab::explain {
 
-/// The same from the events of Alertmanagers that run here, which tell all of it.
+/// Converts trace events to a history, which is more complete than one read from logs.
 Record readTrace(std::span<const Event> events);
-/// Their stories, in which each notification has the kind that the picture gives it.
+/// Explains the trace, and classifies each notification as the topology view does.
 Account explainTrace(std::span<const Event> events);
 
 /// Returns the kinds of events that readTrace() uses. A caller may omit all others.
@@ -20,12 +22,12 @@ std::vector<std::string_view> traceKinds();
 /// The cause of one notification, independent of the trace that it was derived from.
 struct NotificationCause {
     std::string name; ///< A name or alias from the catalogue of causes.
-    std::string answer, brief, advice; ///< See Ruling.
+    std::string answer, brief, advice; ///< See Diagnosis.
     std::string previousSender; ///< The sender of the notification that it repeats, if any.
 };
 
-/// Returns what *Why?* answers about the notification that `sender` delivered at `arrived`, for a target that
-/// `isWanted` accepts. Returns std::nullopt if that notification needs no explanation.
+/// Returns the cause that the “Why?” page gives for the notification that `sender` delivered at `arrived` to a target
+/// accepted by `targetFilter`. Returns std::nullopt if it needs no explanation.
 std::optional<NotificationCause> findNotificationCause(std::span<const Event> events, const std::string& sender,
     Time arrived, const std::function<bool(const Target&)>& isWanted);
 

@@ -15,10 +15,10 @@ namespace halab::explain {
 
 namespace troubles_detail {
 
-using Lines = std::vector<const Fact*>; ///< that say the same, in order
+using Lines = std::vector<const Fact*>; ///< The events that report one problem, sorted by time.
 
 struct JoinError {
-    std::string_view part; ///< of the error
+    std::string_view part; ///< The text to look for in the error.
     const char* advice;
 };
 
@@ -41,8 +41,8 @@ constexpr std::array joinErrors{
         "", Words::marked("Check the address %1, and that no firewall or NetworkPolicy blocks it for TCP or UDP.")},
 };
 
-/// A peer that starts a moment later is no trouble. An Alertmanager tries again every 15 seconds, and logs each
-/// failure.
+/// Returns true if the failures stopped quickly, as when a peer starts slightly later. Alertmanager retries every 15
+/// seconds and logs each failure.
 bool isPassing(const Lines& failures, const Record& record)
 {
     constexpr Duration moment = std::chrono::seconds{10}, nextAttempt = std::chrono::seconds{20};

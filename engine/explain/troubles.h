@@ -1,7 +1,7 @@
 #pragma once
 
-// What logs say that belongs to no group of alerts: a cluster that does not form, notifications that failed for a
-// group without a name, and alerts that a Prometheus could not send.
+// Finds problems in logs that belong to no alert group: a cluster that does not form, failed snapshots, failed
+// notifications of an unknown group, and alerts that a Prometheus could not send.
 
 #include "explain/record.h"
 
@@ -11,21 +11,22 @@
 
 namespace halab::explain {
 
+/// A problem that one server logged, possibly many times.
 struct Trouble {
-    std::string cause = {}; ///< "join-failed"
-    std::string member = {}; ///< whose log says it
+    std::string cause = {}; ///< A name from the cause catalogue, e.g. "join-failed".
+    std::string member = {}; ///< The server that logged the problem.
     std::string answer = {}, because = {}, advice = {};
-    std::size_t lines = 0; ///< that say it
+    std::size_t lines = 0; ///< Number of log lines that report it.
     Time from = zeroTime, until = zeroTime;
-    Source source = {}; ///< of the last of them
+    Source source = {}; ///< The last line that reports it.
 };
 
-/// `record` has gone through joinFacts(). In order of time.
+/// Returns the problems sorted by time. `clusterHistory` must have been processed by correlateEvents().
 std::vector<Trouble> troublesOf(const Record& record);
 
-/// Returns the advice for a SaveFailed.
+/// Returns the advice for a SaveFailed event.
 std::string saveAdvice();
-/// What to do about a JoinFailed or a LabelRefused.
+/// Returns the advice for a JoinFailed or ClusterLabelRejected event.
 std::string joinAdvice(const Fact& failure);
 
 } // namespace halab::explain

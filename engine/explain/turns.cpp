@@ -17,7 +17,7 @@ std::optional<int> positionOf(const Repeat& repeat, const Message& message)
     return repeat.cluster.position(message.member, message.looked.value_or(message.flushed.value_or(message.at)));
 }
 
-/// Of a member that does not wait it is the time from its flush.
+/// Returns the receiver's response time, if known. For a sender without a peer wait, it is the time since the flush.
 std::optional<Duration> answerTo(const Repeat& repeat, const Message& message)
 {
     if (message.looked)
@@ -27,7 +27,7 @@ std::optional<Duration> answerTo(const Repeat& repeat, const Message& message)
     return positionOf(repeat, message).value_or(0) == 0 ? std::optional(message.at - *message.flushed) : std::nullopt;
 }
 
-/// Who had to wait does not tell it: then the nearest one that does.
+/// Returns the response time or, if a peer wait hides it, that of the nearest notification for which it is known.
 std::optional<Duration> answerNear(const Repeat& repeat, const Message& message)
 {
     auto out = answerTo(repeat, message);
@@ -69,7 +69,7 @@ bool knewOfTheEarlier(const Repeat& repeat)
     const auto& again = repeat.again;
     const auto looked = again.looked.value_or(again.at);
     const auto came = entryArrived(repeat.history, repeat.before, again.member);
-    // A member that goes on after a pause looks first, and reads what has come in the same moment.
+    // A member that resumes after a pause checks its log before it reads gossip with the same timestamp.
     return came && (*came < looked || (*came == looked && isOneMember(repeat))) &&
         !repeat.cluster.wasStarted(again.member, *came, looked);
 }
@@ -129,13 +129,14 @@ bool hasSlept(const Repeat& repeat, const Turns& turns)
     const auto& first = turns.first;
     const auto& second = turns.second;
     const auto from = std::min(first.flushed.value_or(first.at), second.flushed.value_or(second.at));
-    if (second.looked) // nodes that run here tell of their pauses
+    if (second.looked) // a trace records pauses directly
         return first.at > *second.looked &&
             repeat.cluster.pause(first.member, *second.looked, *second.looked) != nullptr;
     const auto missed = repeat.cluster.timesMissed(first.member, from, first.at);
-    // A request that is on its way when its sender stands still seems to take that much longer.
+    // A pause of the sender inflates the logged duration of a request in flight.
     const auto answered = missed > 1 ? Duration{} : first.answered.value_or(Duration{});
-    // Who stands still misses the others only when it goes on. Two that are cut off miss each other all the time.
+    // A paused member suspects its peers only after resuming, whereas partitioned members suspect each other
+    // throughout.
     return !first.member.empty() && first.at - from - answered > late && missed > 0 &&
         !repeat.cluster.slept(second.member, from, first.at - slack);
 }

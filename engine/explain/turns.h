@@ -1,7 +1,7 @@
 #pragma once
 
-// The Alertmanagers of a cluster notify in turn: each one waits --cluster.peer-timeout for every one before it, and
-// then looks whether the notification log has an entry already.
+// Reconstructs the peer waits behind a duplicate notification. Each Alertmanager waits --cluster.peer-timeout for every
+// member before it, and then checks whether the notification log already has an entry.
 
 #include "explain/causes.h"
 
@@ -11,46 +11,50 @@
 
 namespace halab::explain {
 
-/// What timers and a busy machine are late by.
+/// The delay to allow for timers and a busy machine.
 constexpr Duration slack = std::chrono::seconds{1};
 
-/// Messages that lie apart were not meant by the same flush; no turn explains them.
+/// Notifications further apart than this are not from the same round of flushes, so no peer wait explains them.
 constexpr Duration oneRound = std::chrono::minutes{5};
 
-/// The two messages in the order in which their members take their turns; as they came, if they are not of one round.
+/// Two notifications ordered by their senders' cluster positions, or by arrival if they are from different rounds.
 struct Turns {
     const Message& first;
     const Message& second;
-    std::optional<int> position; ///< of the second one
-    std::optional<Duration> answer; ///< what the receiver took to answer the first one, as far as it is known
+    std::optional<int> position; ///< The second sender's cluster position, if known.
+    std::optional<Duration> answer; ///< How long the receiver took to respond to `first`, if known.
 };
 Turns turnsOf(const Repeat& repeat);
 
 bool isOneMember(const Repeat& repeat);
 
-/// By how much gossip may be late before that needs an explanation. The times in logs are less exact.
+/// Returns the gossip delay that still counts as normal. It is longer for logs, whose times are less exact than a
+/// trace's.
 Duration gossipTime(const Message& looking);
 
-/// Whether the sender of the later message had the entry of the earlier one, when it looked into its log.
+/// Returns true if the current sender had the previous notification's entry when it checked its notification log.
 bool knewOfTheEarlier(const Repeat& repeat);
 
-/// When the entry of a message was in the log of a member; nothing where no line tells of it.
+/// Returns when the notification's entry reached the notification log of `member`, or std::nullopt if no event shows
+/// it.
 std::optional<Time> entryArrived(const GroupHistory& history, const Message& message, const std::string& member);
 
-/// How long a member waited before it looked into its log.
+/// How long a member waited before checking its notification log.
 struct Wait {
     Duration span{};
     Time looked = zeroTime;
-    std::string nearly; ///< "about " or "less than ", where it is not exact
+    std::string nearly; ///< "about " or "less than " if `duration` is not exact, otherwise empty.
+    /// Describes how `duration` was determined.
     std::string how;
 };
-/// `arrived`: when the entry of the first one was there, or at the earliest.
+/// Estimates the second sender's peer wait. `arrived` is when the first sender's entry arrived, or a lower bound.
 Wait waitOf(const Turns& turns, Time arrived);
 
-/// That the second one looked for the entry of the first one, and did not find it.
+/// Returns the timeline event in which the second sender checks its log and finds no entry.
 Conclusion lookedInVain(const Turns& turns, const Wait& wait);
 
-/// Whether the first one did not run when it had to notify: others missed signs of life, and it was late.
+/// Returns true if the first sender was suspended when it had to notify. In logs, the signs are missed probes and a
+/// late notification.
 bool hasSlept(const Repeat& repeat, const Turns& turns);
 
 } // namespace halab::explain

@@ -15,14 +15,15 @@ namespace unpack_detail {
 
 using std::string_view_literals::operator""sv;
 
-constexpr int layersMax = 2; ///< a packed file that somebody has packed again
-constexpr std::size_t ratioMax = 1000; ///< logs with one line again and again come near it
+constexpr int layersMax = 2; ///< Allows a file that was compressed twice.
+constexpr std::size_t ratioMax = 1000; ///< Logs that repeat a single line come close to this.
+/// Output up to this size is accepted at any compression ratio.
 constexpr std::size_t alwaysAllowed = std::size_t{16} * 1024 * 1024;
 
 struct Packer {
-    std::string_view begin; ///< of its files
-    Result<std::string> (*unpack)(std::string_view bytes, std::size_t bytesMax); ///< null = not here
-    std::string_view command = {}; ///< that does it
+    std::string_view begin; ///< The first bytes of a file in this format.
+    Result<std::string> (*unpack)(std::string_view bytes, std::size_t bytesMax); ///< nullptr if unsupported.
+    std::string_view command = {}; ///< The shell command to suggest for decompressing it.
 };
 
 constexpr std::array packers{
@@ -61,7 +62,7 @@ Result<std::string> unpack(
                             : tooMuch);
 }
 
-/// How each character of two bytes stands in a text; none for a text in UTF-8, and for what is no text.
+/// The byte order of UTF-16 text. `None` means UTF-8 or binary data.
 enum class Order { None, LittleEndian, BigEndian };
 
 Order orderOf(std::string_view bytes)
@@ -91,7 +92,7 @@ std::string fromUtf16(std::string_view bytes, Order order)
             i += 2;
             rune = 0x10000 + ((rune & 0x3ff) << 10 | (unit(i) & 0x3ff));
         }
-        if (rune != 0xfeff) // what says the order
+        if (rune != 0xfeff) // byte order mark
             appendUtf8(out, rune);
     }
     return out;

@@ -1,6 +1,6 @@
 #pragma once
 
-// Files as people keep them: compressed, or in the encoding of another system.
+// Decompresses input files and converts UTF-16 text to UTF-8.
 
 #include "base/result.h"
 
@@ -11,12 +11,12 @@ namespace halab::explain {
 
 struct Unpacked {
     std::string bytes;
-    bool isAsSaved = true; ///< the file has the same bytes
+    bool isAsSaved = true; ///< No decoding was needed, so `bytes` equals the file on disk.
 };
 
-/// What a file holds, of gzip and Zstandard, and text in UTF-8. Errors: Limit for more than `bytesMax`, in the words
-/// of `tooMuch`, or for far more than a log of its size holds; InvalidInput for what is damaged or packed in another
-/// way.
+/// Decompresses gzip and Zstandard, and converts UTF-16 to UTF-8. Returns a Limit error if decompression exceeds
+/// `bytesMax` (with `tooLargeMessage`) or a plausible ratio, and InvalidInput for a corrupt file or an unsupported
+/// format.
 Result<Unpacked> unpacked(std::string file, std::size_t bytesMax, const std::string& tooMuch);
 
 } // namespace halab::explain

@@ -1,6 +1,6 @@
 #pragma once
 
-// How stories speak of times and members.
+// Formats times, counts, groups and member names for stories.
 
 #include "base/time.h"
 
@@ -9,17 +9,17 @@
 
 namespace halab::explain {
 
-/// "03:14:12.129"
+/// Returns the UTC time, e.g. "03:14:12.129".
 std::string clockWords(Time at);
-/// "18 December 2026"
+/// Returns the UTC date, e.g. "18 December 2026".
 std::string dateWords(Time at);
-/// "second", "third", "12th"
+/// Returns e.g. "second", "third" or "12th".
 std::string ordinalWords(std::size_t number);
-/// "1 alert", "3 alerts"
+/// Returns e.g. "1 alert" or "3 alerts".
 std::string countWords(std::size_t number, const std::string& noun);
-/// A group beside another one: its labels, and its route if that differs.
+/// Returns the labels of the group `key`, with its route if that differs from the route of `other`.
 std::string groupWords(const std::string& key, const std::string& other);
-/// An Alertmanager whose log is not at hand has no name.
+/// Returns `member`, or "another Alertmanager" if it is empty because its log is not available.
 std::string memberWords(const std::string& member);
 
 } // namespace halab::explain
