@@ -1,5 +1,5 @@
-// alertmanager.yml and its templates, as an export has them: the user's text, with timings for people who sleep, and a
-// heartbeat.
+// Prepares alertmanager.yml and its templates for an export. Keeps the user's text, and adds production timings and a
+// heartbeat route.
 
 #include "alertmanager/defaults.h"
 #include "base/durations.h"
@@ -22,6 +22,7 @@ namespace alertmanager_files_detail {
 
 using std::chrono::minutes;
 
+/// A timing setting of the root route, with the value and YAML comment to export.
 struct Timing {
     std::string_view key, production, comment;
     Reason reason;
@@ -43,7 +44,8 @@ Duration spanAt(const EditedYaml& file, const YamlPath& path, Duration otherwise
     return value != nullptr ? parseDuration(value->scalar).value_or(otherwise) : otherwise;
 }
 
-/// A lab's intervals become those of production. A user's are what somebody wanted, and change where they cannot work.
+/// Replaces a lab's short intervals with production values. A user's own intervals are deliberate, and change only if
+/// they cannot work.
 Status timingsOf(EditedYaml& file, const Plan& plan)
 {
     constexpr Duration wantedByPeople = std::chrono::hours{1};
@@ -72,8 +74,8 @@ bool mentions(const yaml::Node& node, std::string_view word)
         std::ranges::any_of(node.members, [&](const yaml::Member& member) { return mentions(member.value, word); });
 }
 
-/// Routes keep their intervals, as long as a turn of all members fits into them. Somebody outside counts on that of a
-/// heartbeat, so it stays in any case.
+/// Raises each group_interval in the route's subtree that does not exceed the last member's peer wait. A user's
+/// heartbeat route is left unchanged, because an external service relies on its interval.
 Status intervalsFrom(EditedYaml& file, const Plan& plan, const YamlPath& route, Duration turn)
 {
     const YamlPath interval = route / "group_interval", list = route / "routes";
@@ -91,7 +93,7 @@ Status intervalsFrom(EditedYaml& file, const Plan& plan, const YamlPath& route, 
     return {};
 }
 
-/// The webhook of the first receiver that has one in the lab; else where it would be.
+/// Returns the first webhook URL that points to the lab's receiver, or that receiver's default URL.
 std::string labUrl(const EditedYaml& file, const Plan& plan)
 {
     const yaml::Node* receivers = file.at({"receivers"});
@@ -137,7 +139,7 @@ Status heartbeat(EditedYaml& file, const Plan& plan)
         url = labUrl(file, plan);
         url += url.ends_with('/') ? "heartbeat/" : "/heartbeat/";
     }
-    const std::string interval = plan.alertmanager.size() > 4 ? "5m" : "1m"; // longer than a turn of all members
+    const std::string interval = plan.alertmanager.size() > 4 ? "5m" : "1m"; // longer than the last member's peer wait
     std::string matcher = "alertname = " + goQuote(plan.heartbeatAlert);
     replaceAll(matcher, "'", "''");
     const std::string item = "- matchers: ['" + matcher + "']\n  receiver: " + name +
@@ -154,7 +156,7 @@ Status heartbeat(EditedYaml& file, const Plan& plan)
         reasons::heartbeat);
 }
 
-/// The lab's webhook is where nobody reads in earnest.
+/// Points the webhooks that go to the lab's receiver at the user's real notification URL, if one was given.
 Status notifications(EditedYaml& file, const Plan& plan)
 {
     const std::size_t count = file.at({"receivers"}) != nullptr ? file.at({"receivers"})->items.size() : 0;
@@ -191,7 +193,7 @@ Result<ConfigFiles> filesFor(Plan& plan, const Server& server, bool isShared)
             static_cast<std::int64_t>(plan.alertmanager.size() - 1) *
                 timeout.value_or(alertmanager::defaultPeerTimeout)));
     }
-    HALAB_TRY(notifications(*file, plan)); // first: the heartbeat is no message for a pager
+    HALAB_TRY(notifications(*file, plan)); // must come first, so that heartbeats do not go to the pager
     HALAB_TRY(heartbeat(*file, plan));
     if (isShared && plan.alertmanager.size() > 1)
         file->head(
@@ -205,10 +207,10 @@ Result<ConfigFiles> filesFor(Plan& plan, const Server& server, bool isShared)
     return out;
 }
 
-/// A lab's node, or the stand-in that an export made of it; a service of the user's own is neither.
+/// Returns true for a lab node or its exported stand-in, and false for a user's own service.
 bool isStandIn(const Server& server) { return server.image.empty() || server.image.starts_with("busybox:"); }
 
-/// The lab's node to which notifications go.
+/// Returns the name of the lab node that receives notifications, or "webhook" by default.
 std::string receiverOf(const Deployment& deployment, const Plan& plan)
 {
     for (const Member& member : plan.alertmanager.members) {
@@ -238,6 +240,8 @@ bool isReceiver(const Plan& plan, std::string_view url) { return url.starts_with
 
 namespace alertmanager_files_detail {
 
+/// Returns true if a line of an exported alertmanager.yml contains the lab receiver's address and satisfies
+/// `predicate`.
 bool hasLine(const Plan& plan, const std::function<bool(const std::string& text)>& isIt)
 {
     return std::ranges::any_of(plan.alertmanager.files, [&](const ConfigFiles& files) {

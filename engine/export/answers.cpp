@@ -1,4 +1,5 @@
-// Answers to an export's questions go into files that shells and servers read: only what they are meant to be is taken.
+// Validates the user's answers to the export questions, because they are written to shell scripts and configuration
+// files.
 
 #include "base/url.h"
 #include "export/target.h"

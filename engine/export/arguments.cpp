@@ -1,4 +1,4 @@
-// Which flags of a deployment its export takes along.
+// Decides which command-line flags of a deployment are carried over to its export.
 
 #include "alertmanager/options.h"
 #include "export/plan.h"
@@ -13,23 +13,24 @@ namespace halab::deploy {
 
 namespace arguments_detail {
 
-/// What becomes of a flag, by how its name begins. The first that fits counts; for all others their releases decide.
+/// How to export the flags with a given name or prefix. The first matching rule applies. Other flags are handled by
+/// flagActionByRelease().
 struct Rule {
     enum class Then {
-        Targets, ///< the target writes its own
-        Timing, ///< of a lab it stays there: the defaults are made for real networks
+        Targets, ///< The export target writes its own value.
+        Timing, ///< A cluster timing. Dropped from a lab, because the defaults suit real networks.
         Keep,
-        KeepLater, ///< Debian 12 does not know it, and Debian 13 does
-        KeepInImages, ///< Debian's programs do not know it
-        NamesFile, ///< which holds secrets
-        Ended, ///< current releases do without it, and refuse it
-        OfAgent, ///< the export runs whole servers
-        Ours, ///< only nodes of HA Lab know it
+        KeepLater, ///< Supported by Debian 13 but not 12, so omitted from Debian exports.
+        KeepInImages, ///< Supported only by the container images.
+        NamesFile, ///< Dropped, because the file is not exported.
+        Ended, ///< Current releases do not need the flag and reject it.
+        OfAgent, ///< Dropped, because the export runs full servers.
+        Ours, ///< Only HA Lab's own nodes have the flag.
     };
     std::string_view name;
     Then then = Then::Keep;
     bool isPrefix = false;
-    bool isOwnInClusters = false; ///< targets with pods write their own
+    bool isOwnInClusters = false;
 };
 
 constexpr auto prometheusRules = std::to_array<Rule>({
@@ -37,8 +38,8 @@ constexpr auto prometheusRules = std::to_array<Rule>({
     {"web.listen-address", Rule::Then::Targets}, {"web.external-url", Rule::Then::Targets},
     {"web.console.templates", Rule::Then::Targets}, {"web.console.libraries", Rule::Then::Targets},
     {"web.config.file", Rule::Then::NamesFile}, {"web.local-assets", Rule::Then::Ended}, {"agent", Rule::Then::OfAgent},
-    {"storage.agent.", Rule::Then::OfAgent, true}, {"storage.tsdb.retention"}, // it gets its new name
-    {"storage.tsdb.no-lockfile", Rule::Then::KeepInImages}, // Debian's have use-lockfile
+    {"storage.agent.", Rule::Then::OfAgent, true}, {"storage.tsdb.retention"}, // exported under its new name
+    {"storage.tsdb.no-lockfile", Rule::Then::KeepInImages}, // Debian's builds have use-lockfile
 });
 
 constexpr auto alertmanagerRules = std::to_array<Rule>({
@@ -64,8 +65,9 @@ constexpr auto alertmanagerRules = std::to_array<Rule>({
     {"cluster.", Rule::Then::Timing, true},
 });
 
-/// Debian 12 and 13 have 2.42 and 2.53, and 0.25 and 0.28. Whoever used a flag that nobody here knows had a server that
-/// knows it: so do those of the current images.
+/// Chooses the action from the releases that support the flag. Debian 12 and 13 ship Prometheus 2.42 and 2.53, and
+/// Alertmanager 0.25 and 0.28. An unknown flag worked on the user's server, so the current images are assumed to
+/// support it.
 Rule::Then byRelease(Kind kind, std::string_view name)
 {
     const bool isPrometheus = kind == Kind::Prometheus;
@@ -92,7 +94,7 @@ Rule ruleFor(Kind kind, std::string_view flag)
     return kind == Kind::Prometheus ? first(prometheusRules) : first(alertmanagerRules);
 }
 
-/// What --enable-feature names in vain: nothing, ours, what the target decides, and what is always on.
+/// Values of --enable-feature that are dropped silently: empty, specific to HA Lab, set by the target, or always on.
 constexpr std::array<std::string_view, 7> pointlessFeatures{
     "", "agent", "expand-external-labels", "pass-over-unsupported", "promql-3", "utf8-mode", "utf8-names"};
 
@@ -101,7 +103,7 @@ std::string written(const Flag& flag)
     return "--" + flag.name + (flag.value.value.empty() ? "" : "=" + flag.value.value);
 }
 
-/// What tells of a flag that does not come along; empty for one that does.
+/// Returns the user-facing reason why the rule omits a flag, or an empty string if there is nothing to report.
 std::string whyNot(const Rule& rule, bool isForDebian)
 {
     using Then = Rule::Then;
@@ -120,7 +122,8 @@ std::string whyNot(const Rule& rule, bool isForDebian)
     return {};
 }
 
-/// Those that stay, as one argument, and flags that have taken the place of others.
+/// Converts an --enable-feature value to arguments: the flags that have replaced features, plus one argument for the
+/// remaining features.
 std::vector<std::string> features(
     std::string_view value, bool isForDebian, const std::function<void(const std::string& sentence)>& tell)
 {
@@ -161,7 +164,7 @@ std::string Fleet::argument(std::string_view flag, std::string_view otherwise) c
 void planArguments(Fleet& fleet, const Manner& manner, bool isLab, std::vector<std::string>& leftOut)
 {
     using arguments_detail::Rule;
-    std::set<std::string> told; // once for all servers
+    std::set<std::string> told; // report each omission only once
     bool hasTimings = false;
     const auto tell = [&](const std::string& sentence) {
         if (told.insert(sentence).second)
@@ -183,10 +186,10 @@ void planArguments(Fleet& fleet, const Manner& manner, bool isLab, std::vector<s
         if (member.server == nullptr)
             continue;
         for (const Flag& flag : member.server->flags) {
-            const bool isOutdone = // until 3.0 there were two
+            const bool isOutdone = // both flags existed until 3.0
                 flag.name == "storage.tsdb.retention" && member.server->flag("storage.tsdb.retention.time") != nullptr;
             if (flag.name == "like" || isOutdone)
-                continue; // the real program is what it is
+                continue; // --like means nothing to a real program
             const Rule rule = arguments_detail::ruleFor(fleet.kind, flag.name);
             const std::string text = arguments_detail::written(flag);
             if (const std::string why = arguments_detail::whyNot(rule, manner.isForDebian); !why.empty())

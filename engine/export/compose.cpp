@@ -1,4 +1,4 @@
-// docker compose on one machine.
+// The export target for Docker Compose on one machine.
 
 #include "export/versions.h"
 #include "export/writers.h"
@@ -69,7 +69,7 @@ constexpr std::string_view receiver =
 
 )";
 
-/// A comment stands at the first server of a kind alone.
+/// Returns `text` as a YAML comment for the first server of a kind, and an empty string for the others.
 std::string comment(std::size_t member, std::string_view text)
 {
     return member == 0 ? "    # " + std::string(text) + "\n" : "";

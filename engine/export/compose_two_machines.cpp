@@ -1,4 +1,4 @@
-// docker compose on machines of their own: the same file on each, and a .env that says which it is.
+// The export target for Docker Compose on several machines: one shared compose.yaml, and one .env file per machine.
 
 #include "base/text.h"
 #include "export/versions.h"
@@ -66,7 +66,7 @@ constexpr std::string_view prometheus = R"(  prometheus:
 
 )";
 
-/// Each address is asked for once.
+/// Returns the `extra_hosts` entries. Only the first use of each address variable checks that it is set.
 std::string hosts(const Plan& plan)
 {
     std::string out;
@@ -94,7 +94,7 @@ std::string peers(const Plan& plan)
     return out;
 }
 
-/// Some machines have none of them.
+/// Returns true if the group runs on only some of the machines, and so needs a Compose profile.
 bool needsProfile(const Fleet& fleet, const Plan& plan)
 {
     return !fleet.empty() && fleet.size() < plan.machines.size();
@@ -131,7 +131,7 @@ std::string environment(const Plan& plan, std::size_t machine)
     const Member *server = plan.prometheus.on(machine), *member = plan.alertmanager.on(machine);
     if (const auto& pair = plan.alertmanager.members; pair.size() == 2)
         out += "PEER=" + plan.machines[pair[member == pair.data() ? 1 : 0].machine] + "\n";
-    if (!plan.prometheus.empty()) // the file asks for it on each machine
+    if (!plan.prometheus.empty()) // compose.yaml requires REPLICA on every machine
         out += "REPLICA=" + (server != nullptr ? server->name : "none") + "\n";
     if (!plan.alertmanager.areFilesShared() && member != nullptr)
         out += "MEMBER=" + member->name + "\n";

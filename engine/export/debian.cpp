@@ -1,4 +1,4 @@
-// Debian's packages and systemd: a folder for each machine, to be copied onto its /etc.
+// The export target for Debian packages and systemd: one folder per machine, to be copied to its /etc.
 
 #include "export/writers.h"
 
@@ -60,6 +60,7 @@ std::string hosts(const Plan& plan)
 
 std::string asItIs(std::string_view text) { return std::string(text); }
 
+/// Returns the /etc/default file for member `i` of the group.
 std::string defaults(const Plan& plan, const Fleet& fleet, std::size_t i)
 {
     const bool isPrometheus = fleet.kind == Kind::Prometheus;

@@ -1,5 +1,5 @@
-// Debian's programs are older than most people's files, and have fewer ways to discover and to notify. They refuse a
-// whole file for one setting that they do not know, so such settings become comments.
+// Comments out the settings that Debian's builds do not support. They are older than most configurations, have fewer
+// discovery mechanisms and integrations, and reject an entire file for one unknown setting.
 
 #include "alertmanager/config/config.h"
 #include "alertmanager/traits.h"
@@ -24,7 +24,7 @@ namespace debian_keys_detail {
 
 using Names = std::span<const std::string_view>;
 
-// What both builds have, of Debian 12 and 13.
+// The keys that both Debian 12 and 13 support.
 constexpr auto discoveries = std::to_array<std::string_view>({"static_configs", "file_sd_configs", "dns_sd_configs",
     "http_sd_configs", "docker_sd_configs", "dockerswarm_sd_configs", "digitalocean_sd_configs", "ec2_sd_configs",
     "eureka_sd_configs", "gce_sd_configs", "hetzner_sd_configs", "ionos_sd_configs", "lightsail_sd_configs",
@@ -33,30 +33,31 @@ constexpr auto discoveries = std::to_array<std::string_view>({"static_configs", 
 constexpr auto integrations = std::to_array<std::string_view>(
     {"discord_configs", "email_configs", "opsgenie_configs", "pagerduty_configs", "pushover_configs", "slack_configs",
         "sns_configs", "telegram_configs", "victorops_configs", "webex_configs", "webhook_configs", "wechat_configs"});
-/// What the builds lack, and keys of discoveries that our own reader passes over.
+/// Further keys that Debian's builds lack, including discovery keys that our own parser skips.
 constexpr auto others = std::to_array<std::string_view>({"azuread", "google_iam", "label_selector", "health_filter",
     "proxy_from_environment", "no_proxy", "http_headers", "proxy_connect_header", "jira_api_url",
     "mattermost_webhook_url", "mattermost_webhook_url_file", "rocketchat_api_url", "rocketchat_token",
     "rocketchat_token_file", "rocketchat_token_id", "rocketchat_token_id_file"});
-/// Of all these, what Debian 13 has.
+/// The keys missing from Debian 12 that Debian 13 supports.
 constexpr auto since13 = std::to_array<std::string_view>(
     {"kubernetes_sd_configs", "linode_sd_configs", "msteams_configs", "msteamsv2_configs", "rocketchat_configs",
         "http_headers", "no_proxy", "proxy_from_environment", "proxy_connect_header"});
 
 bool isAmong(Names names, std::string_view name) { return std::ranges::find(names, name) != names.end(); }
 
-/// Maps whose keys are people's own.
+/// Maps with user-defined keys, which must not be mistaken for settings.
 constexpr auto ownWords = std::to_array<std::string_view>({"labels", "external_labels", "annotations", "details",
     "headers", "params", "match", "match_re", "source_match", "source_match_re", "target_match", "target_match_re"});
 
-/// An element of a map or a list, where it begins.
+/// A map entry or list item, and its parent.
 struct Element {
-    const yaml::Node* key = nullptr; ///< null: an item of a list
+    const yaml::Node* key = nullptr; ///< nullptr for a list item.
     const yaml::Node* value = nullptr;
     const yaml::Node* parent = nullptr;
 };
 
-/// The first member for which `is` holds; of a map in a list that has no other one, the whole item.
+/// Searches recursively for the first map entry whose key matches. If it is the only entry of a list item, returns the
+/// item.
 std::optional<Element> firstMember(const yaml::Node& node, const std::function<bool(const yaml::Node& key)>& is)
 {
     for (const yaml::Node& item : node.items) {
@@ -67,7 +68,7 @@ std::optional<Element> firstMember(const yaml::Node& node, const std::function<b
     }
     for (const yaml::Member& member : node.members) {
         if (member.key.part != 0 || member.value.anchorLine != 0)
-            continue; // it stands elsewhere
+            continue; // defined elsewhere, by a merge or an alias
         if (is(member.key))
             return Element{.key = &member.key, .value = &member.value, .parent = &node};
         if (auto found = isAmong(ownWords, member.key.text()) ? std::nullopt : firstMember(member.value, is))
@@ -76,6 +77,7 @@ std::optional<Element> firstMember(const yaml::Node& node, const std::function<b
     return std::nullopt;
 }
 
+/// A 0-based line index and a byte offset in that line.
 struct Spot {
     std::size_t line = 0, byte = 0;
 };
@@ -101,7 +103,7 @@ void change(Line& line, std::string text)
     line.reason = reasons::notInDebian;
 }
 
-/// Between braces a comment would end the line for all: it goes, with one comma.
+/// Deletes an element of a flow collection, and one comma. A comment would also disable the rest of the line.
 void cut(Lines& lines, Spot begin)
 {
     int depth = 0;
@@ -143,7 +145,7 @@ void cut(Lines& lines, Spot begin)
     }
 }
 
-/// All lines of a block that begins there.
+/// Comments out all lines of the block that starts at `begin`.
 void commentOut(Lines& lines, Spot begin, bool isList)
 {
     std::size_t end = begin.line + 1;
@@ -162,6 +164,7 @@ void commentOut(Lines& lines, Spot begin, bool isList)
             change(lines[i], text.insert(begin.byte, "# "));
 }
 
+/// Comments out the element, or deletes it if its parent is in flow style.
 void leaveOut(Lines& lines, const Element& element)
 {
     Spot parent = spotOf(lines, *element.parent);
@@ -173,7 +176,7 @@ void leaveOut(Lines& lines, const Element& element)
     Spot begin = spotOf(lines, element.key != nullptr ? *element.key : *element.value);
     if (isInBraces)
         return cut(lines, begin);
-    if (element.key == nullptr) // from its dash on
+    if (element.key == nullptr) // include the list item's dash
         begin.byte = std::min(lines[begin.line].text.rfind('-', begin.byte), begin.byte);
     commentOut(lines, begin, element.key != nullptr && element.value->kind == yaml::Node::Kind::Sequence);
 }
@@ -183,7 +186,7 @@ struct Complaint {
     std::string key;
 };
 
-/// "  line 7: field runtime not found in type config.plain"
+/// Parses an error such as "line 7: field runtime not found in type config.plain".
 std::optional<Complaint> complaintIn(std::string_view message)
 {
     constexpr std::string_view words = ": field ", ending = " not found in type";
@@ -197,7 +200,7 @@ std::optional<Complaint> complaintIn(std::string_view message)
     return out;
 }
 
-/// As the program of that release reads the file; empty if it takes it.
+/// Loads `text` as `release` would. Returns the error, or an empty string on success.
 std::string refusalOf(const std::string& text, Kind kind, bool isRules, std::string_view release)
 {
     if (kind == Kind::Alertmanager) {
@@ -213,7 +216,7 @@ std::string refusalOf(const std::string& text, Kind kind, bool isRules, std::str
     return read ? "" : read.error().message;
 }
 
-/// A setting that the builds do not have, whatever the release knows.
+/// Returns true for a setting that Debian's builds lack, even if the upstream release has it.
 bool isMissing(const yaml::Node& key, Kind kind)
 {
     const std::string_view name = key.text();
@@ -223,7 +226,7 @@ bool isMissing(const yaml::Node& key, Kind kind)
                                     : name.ends_with("_configs") && !isAmong(integrations, name);
 }
 
-/// The alerts and recordings whose expressions are of a later PromQL.
+/// Returns the first rule whose expression Prometheus 2.42 cannot parse, or std::nullopt.
 std::optional<Element> laterRule(const yaml::Node& root)
 {
     for (const yaml::Node& group : itemsOf(memberOf(&root, "groups")))
@@ -250,7 +253,7 @@ void leaveOutLaterKeys(Lines& lines, Plan& plan, Kind kind, const std::string& w
     const std::string program = isPrometheus ? "Prometheus" : "Alertmanager";
     const std::string_view oldest = isPrometheus ? "2.42" : "0.25", newest = isPrometheus ? "2.53" : "0.28";
     std::string refusal;
-    for (std::size_t steps = 0; steps < lines.size() + 100; ++steps) { // one at a time: the places change
+    for (std::size_t steps = 0; steps < lines.size() + 100; ++steps) { // one edit per pass, since positions shift
         const std::string text = textOf(lines);
         const auto root = yaml::load(text, where, yaml::Dialect::GoV2);
         if (!root)

@@ -1,4 +1,4 @@
-// Discovery in Kubernetes asks the API server, which answers only who may read there.
+// Generates the RBAC rules that Prometheus needs for Kubernetes service discovery.
 
 #include "deploy/yaml_values.h"
 #include "export/writers.h"
@@ -30,15 +30,15 @@ subjects:
 )yaml";
 
 struct Wanted {
-    std::set<std::string> core, others; ///< resources, and "group/resource"
-    bool isScraped = false; ///< the cluster's own programs, with the token of the account
+    std::set<std::string> core, others; ///< Resources of the core API group, and others as "group/resource".
+    bool isScraped = false; ///< The service account token is used, presumably to scrape kubelets or the API server.
     bool isEmpty() const { return core.empty() && others.empty(); }
 };
 
 void want(const yaml::Node& discovery, Wanted& wanted)
 {
     if (memberOf(&discovery, "api_server") != nullptr || memberOf(&discovery, "kubeconfig_file") != nullptr)
-        return; // another cluster, with rights of its own
+        return; // another cluster, with its own credentials
     const yaml::Node* given = memberOf(&discovery, "role");
     const std::string role = given != nullptr ? given->scalar : "";
     if (role == "ingress") {

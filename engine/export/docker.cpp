@@ -1,4 +1,4 @@
-// A script with the workshop's `docker run` commands.
+// The export target for plain Docker: a script with the workshop's `docker run` commands.
 
 #include "export/versions.h"
 #include "export/writers.h"

@@ -1,3 +1,5 @@
+// Generates the alerting rules with which an exported setup monitors itself.
+
 #include "base/durations.h"
 #include "export/plan.h"
 
@@ -79,11 +81,11 @@ constexpr std::string_view delivery = R"(  - alert: PrometheusMissesAlertmanager
       summary: "{{ $labels.instance }} cannot deliver alerts to {{ $labels.alertmanager }}."
 )";
 
-/// Usual words, the most urgent first.
+/// Common values of the severity label, most urgent first.
 constexpr std::array<std::string_view, 14> urgentWords{"page", "critical", "crit", "emergency", "disaster", "fatal",
     "p1", "sev1", "high", "error", "major", "alert", "warning", "warn"};
 
-/// What rules give their alerts, and what routes ask for; not what a heartbeat has, and no templates.
+/// Returns the severities that rules set or routes match, except "none", "info" and templates.
 std::set<std::string> severitiesIn(const Deployment& deployment)
 {
     std::set<std::string> out;

@@ -1,4 +1,4 @@
-// Values for kube-prometheus-stack, the chart that most people have.
+// Export target "helm": writes values.yaml for kube-prometheus-stack, the most widely used chart.
 
 #include "export/operators_words.h"
 #include "export/reasons.h"
@@ -66,7 +66,7 @@ constexpr std::string_view alertmanager = R"yaml(alertmanager:
   config:
 )yaml";
 
-/// The chart starts both unless it is told.
+/// Disables Prometheus or Alertmanager. The chart starts both by default.
 constexpr std::string_view none = R"yaml(# The chart starts one by default.
 @PROGRAM@:
   enabled: false
@@ -88,7 +88,7 @@ extraManifests:
   data:
 )yaml";
 
-/// The chart takes {{ }} for its own there.
+/// Escapes every "{{", because the chart evaluates extraManifests as a template.
 Lines withoutTemplates(Lines lines)
 {
     constexpr std::string_view open = "{{", quoted = "{{ \"{{\" }}";
@@ -100,8 +100,9 @@ Lines withoutTemplates(Lines lines)
 
 void append(Lines& to, Lines more) { std::ranges::move(more, std::back_inserter(to)); }
 
-/// The chart finds its servers by discovery, where one that is gone has no `up` that could be 0. It scrapes the
-/// reloader of each pod under the same job.
+/// Rule group that alerts when a Prometheus stops. It counts the running servers, because the chart discovers them and
+/// a missing pod has no `up` series that could be 0. It filters by endpoint, because the chart scrapes each pod's
+/// config reloader under the same job.
 constexpr std::string_view stops = R"yaml(    - name: servers
       rules:
       - alert: PrometheusDown
@@ -113,11 +114,12 @@ constexpr std::string_view stops = R"yaml(    - name: servers
           summary: "Only {{ $value }} of @N@ Prometheus servers are up."
 )yaml";
 
+/// Returns the `prometheus` section of values.yaml. Reports untranslatable settings in `exported`.
 Lines prometheusValues(const Plan& plan, Export& written)
 {
     const Fleet& fleet = plan.prometheus;
     const OperatorsWords words(plan, written);
-    Lines jobs; // the chart finds the pair by itself
+    Lines jobs; // the chart scrapes its own servers
     for (const OperatorsWords::Job& job : words.jobs())
         if (!job.isOfPair)
             append(jobs, job.text);
@@ -131,6 +133,7 @@ Lines prometheusValues(const Plan& plan, Export& written)
             {"VERSION", std::string(versions::prometheus)}, {"CHART", std::string(versions::kubePrometheusStack)}}));
 }
 
+/// Returns the `alertmanager` section of values.yaml.
 Lines alertmanagerValues(const Plan& plan)
 {
     const Fleet& fleet = plan.alertmanager;
@@ -147,7 +150,7 @@ Lines alertmanagerValues(const Plan& plan)
             {"LEAST", std::to_string(std::max<std::size_t>(fleet.size(), 2) - 1)}}));
     Lines configuration = files.back().lines;
     if (!configuration.empty() && configuration.front().reason.says == reasons::oneFile.says)
-        configuration.erase(configuration.begin()); // a chart has one file in any case
+        configuration.erase(configuration.begin()); // drop the "use the same file" header: a chart has only one
     append(out, indented(std::move(configuration), 4));
     return out;
 }
@@ -168,7 +171,8 @@ void writeHelm(const Plan& plan, Export& out)
         detail::append(values, linesOf(fillBlanks(detail::none, {{"PROGRAM", "alertmanager"}})));
     Lines groups = plan.prometheus.empty() ? Lines{} : indented(ruleGroups(plan.prometheus, false), 4);
     const auto isOurs = [](const Line& line) { return line.text.ends_with("- alert: PrometheusDown"); };
-    if (plan.prometheus.size() > 1 && std::ranges::none_of(groups, isOurs)) { // or they are of an export before
+    // an earlier export may already have added the alert
+    if (plan.prometheus.size() > 1 && std::ranges::none_of(groups, isOurs)) {
         groups.resize(groups.empty() ? 0 : groups.size() + 1);
         detail::append(groups,
             linesOf(fillBlanks(detail::stops,

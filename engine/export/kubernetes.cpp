@@ -1,4 +1,4 @@
-// Plain manifests for Kubernetes, put together by kustomize.
+// Export target "kubernetes": writes plain manifests and a kustomization.yaml that combines them.
 
 #include "base/text.h"
 #include "export/versions.h"
@@ -281,7 +281,7 @@ spec:
     - {port: gossip-udp, protocol: UDP}
 )yaml";
 
-/// "conf/prometheus.yml, conf/rules.yml": the configuration itself first.
+/// Lists the group's files, the main configuration first: "conf/prometheus.yml, conf/rules.yml".
 std::string listOf(const Fleet& fleet)
 {
     const ConfigFiles& files = fleet.files.front();
@@ -310,7 +310,7 @@ std::string generators(const Plan& plan)
     return out + (secrets.empty() ? "" : "secretGenerator:\n" + secrets);
 }
 
-/// The volume with the configuration, and with what it reads from files.
+/// Returns the YAML source of the volume that holds the configuration and its secret files.
 std::string configuration(const std::vector<std::string>& secrets, bool isPrometheus)
 {
     const std::string name = isPrometheus ? "prometheus" : "alertmanager";
@@ -325,7 +325,8 @@ std::string configuration(const std::vector<std::string>& secrets, bool isPromet
     return out;
 }
 
-/// The address that the user has for it. Below a path it needs one in any case: each pod has its own.
+/// Returns the --web.external-url for the pods: the user's shared URL if there is one. Otherwise returns a per-pod URL
+/// if the servers run under a path prefix, which requires the flag, or an empty string.
 std::string urlThere(const Fleet& fleet)
 {
     std::string url = commonUrl(fleet);

@@ -1,5 +1,5 @@
-// "tasks.alertmanager" of a Swarm and a cluster's headless Service are known to nobody elsewhere. Whose addresses
-// Prometheus looked up there are written down by their names.
+// Replaces DNS discovery of the exported servers with static targets. Names such as a Swarm's "tasks.alertmanager" or a
+// headless Service do not resolve outside their original platform.
 
 #include "base/url.h"
 #include "check/server_facts.h"
@@ -21,7 +21,8 @@ bool leadsTo(const Deployment& deployment, const std::string& name, const Server
             deployment.fronts, [&](const auto& one) { return has(one.names, name) && has(one.servers, server.name); });
 }
 
-/// Empty if one of the names is somebody else's.
+/// Returns the quoted, comma-separated addresses of the exported servers that a dns_sd_configs list finds. Returns an
+/// empty string if any name resolves to none of them.
 std::string targetsBehind(const Deployment& deployment, const Plan& plan, const yaml::Node& configs)
 {
     std::string out;
@@ -54,7 +55,7 @@ int lastLineOf(const yaml::Node& node)
     return last;
 }
 
-/// Into the lines of the file, unless the user has it in braces.
+/// Replaces a dns_sd_configs entry in `lines` with static_configs. Skips entries in YAML flow style.
 void writeTargets(std::vector<std::string>& lines, const yaml::Member& configs, const std::string& targets)
 {
     const auto first = static_cast<std::size_t>(configs.key.line - 1);
@@ -62,7 +63,7 @@ void writeTargets(std::vector<std::string>& lines, const yaml::Member& configs, 
     const auto column = static_cast<std::size_t>(configs.key.column - 1);
     if (last > lines.size() || lines[first].find_first_not_of(" -") != column ||
         lines[first].compare(column, configs.key.scalar.size(), configs.key.scalar) != 0)
-        return; // or jobs that are merged into others have brought it here before
+        return; // flow style, or already replaced through a YAML merge into another job
     const auto dash = first + 1 < last ? lines[first + 1].find("- ") : column;
     lines[first] = lines[first].substr(0, column) + "static_configs:";
     lines.erase(

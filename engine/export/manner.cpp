@@ -1,4 +1,4 @@
-// What the targets call the servers, and what their platforms ask of them.
+// Defines each export target's host names, folders and platform requirements.
 
 #include "export/plan.h"
 
@@ -10,13 +10,13 @@ std::string kindWord(Kind kind) { return kind == Kind::Prometheus ? "prometheus"
 
 std::string ownName(Kind /*kind*/, const std::string& name, std::size_t /*number*/) { return name; }
 
-/// Of a StatefulSet that counts from 1, behind its headless service.
+/// Returns the DNS name of a pod behind its headless Service. The StatefulSet numbers its pods from 1.
 std::string podName(Kind kind, const std::string& /*name*/, std::size_t number)
 {
     return kindWord(kind) + "-" + std::to_string(number) + "." + kindWord(kind);
 }
 
-/// Of the operator's, which count from 0.
+/// Returns the DNS name of a pod run by the operator. `number` starts at 1, but these pods are numbered from 0.
 std::string operatorsName(Kind kind, const std::string& /*name*/, std::size_t number)
 {
     return kindWord(kind) + "-ha-" + std::to_string(number - 1) + "." + kindWord(kind) + "-operated";

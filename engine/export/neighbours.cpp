@@ -1,4 +1,4 @@
-// The servers move, and their neighbours stay behind.
+// Warns about services that the exported configuration refers to but that the export does not include.
 
 #include "check/server_facts.h"
 #include "export/plan.h"
@@ -12,7 +12,7 @@ namespace halab::deploy {
 
 namespace neighbours_detail {
 
-/// Hosts, with their ports, and all other words of a fleet's files. Comments have none.
+/// Returns all tokens in the group's files, excluding comments. A "host:port" address is one token.
 std::set<std::string> wordsOf(const Fleet& fleet)
 {
     const auto isOfWord = [](char c) {
@@ -20,7 +20,7 @@ std::set<std::string> wordsOf(const Fleet& fleet)
     };
     std::set<std::string> out;
     const auto add = [&](const Line& line) {
-        // An address that has become a secret is still the same.
+        // An address that was moved to a secret file is still in use.
         const std::string& whole = line.reason.says == reasons::secret.says ? line.before : line.text;
         const std::string text = edit::isComment(whole) ? "" : whole.substr(0, whole.find(" #"));
         for (auto begin = text.begin(); begin != text.end();) {
@@ -35,11 +35,12 @@ std::set<std::string> wordsOf(const Fleet& fleet)
     return out;
 }
 
+/// Reports loopback addresses that no longer reach the same program after the export.
 void tellLoopback(const Fleet& fleet, const std::set<std::string>& words, Plan& plan)
 {
     const Server* server = fleet.empty() ? nullptr : fleet.members.front().server;
     if (server == nullptr || (plan.manner.isForDebian && !lint::isContainer(*server)))
-        return; // it has the same neighbours as before
+        return; // localhost still means the same machine
     for (const std::string& word : words)
         if (const auto [host, port] = lint::hostAndPort(word);
             lint::isLoopback(host) && port != 0 && port != webPort(fleet.kind))

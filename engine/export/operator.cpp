@@ -1,4 +1,4 @@
-// Custom resources of prometheus-operator.
+// Export target "operator": writes custom resources for prometheus-operator.
 
 #include "export/operators_words.h"
 #include "export/reasons.h"
@@ -123,7 +123,7 @@ spec:
 ---
 )yaml";
 
-/// New disks belong to root, and both programs run as somebody else.
+/// Makes new volumes writable: they belong to root, and both programs run as a non-root user.
 constexpr std::string_view writable = R"yaml(  # Makes the volumes writable for the server, which does not run as root.
   securityContext:
     runAsNonRoot: true
@@ -174,7 +174,7 @@ subjects:
 - {kind: ServiceAccount, name: prometheus-ha, namespace: monitoring}
 )yaml";
 
-/// A name that Kubernetes takes.
+/// Converts a job name into a valid Kubernetes resource name.
 std::string resourceName(std::string_view job)
 {
     std::string out;
@@ -229,7 +229,7 @@ Lines alertmanagerFile(const Plan& plan)
             {"RETENTION", fleet.argument("data.retention", "120h")},
             {"VERSION", std::string(versions::alertmanager)}}));
     const ConfigFiles& files = fleet.files.front();
-    for (std::size_t i = files.size(); i-- > 0;) { // the configuration first
+    for (std::size_t i = files.size(); i-- > 0;) { // main configuration first
         const std::string name = files[i].path == "alertmanager.yml" ? "alertmanager.yaml" : files[i].path;
         append(out, linesOf("  " + name + ": |\n"));
         append(out, indented(files[i].lines, 4));
@@ -237,7 +237,7 @@ Lines alertmanagerFile(const Plan& plan)
     return out;
 }
 
-/// Jobs that say more than a ScrapeConfig's few words stay as they are, in a Secret.
+/// Returns a ScrapeConfig resource for each simple job. All other jobs are copied verbatim into a Secret.
 Lines jobs(const OperatorsWords& words)
 {
     constexpr std::string_view why = "# These targets are listed by name. With discovery, a missing pod would "

@@ -13,10 +13,10 @@ namespace halab::deploy {
 
 namespace operators_words_detail {
 
-/// What a job may say to be simple.
+/// A job that has only these keys can be written as a ScrapeConfig.
 constexpr std::array<std::string_view, 6> simple{
     "job_name", "static_configs", "scrape_interval", "scrape_timeout", "metrics_path", "scheme"};
-/// What is said in other words, or by the operator itself.
+/// Keys of prometheus.yml that are translated, or that the operator generates itself.
 constexpr std::array<std::string_view, 4> translated{"global", "alerting", "rule_files", "scrape_configs"};
 constexpr std::array<std::string_view, 4> translatedGlobals{
     "scrape_interval", "scrape_timeout", "evaluation_interval", "external_labels"};
@@ -40,7 +40,7 @@ bool isOfPair(const yaml::Node& job, const Plan& plan)
     return configs != nullptr;
 }
 
-/// External labels that tell the servers apart, in their order.
+/// Returns the names of the external labels whose value uses ${REPLICA}, in file order.
 std::vector<std::string> replicaLabels(const yaml::Node& root)
 {
     std::vector<std::string> out;
@@ -51,7 +51,7 @@ std::vector<std::string> replicaLabels(const yaml::Node& root)
     return out;
 }
 
-/// The items of a list that has no lines of its own.
+/// Serializes the list under `key` in block style. Used if its items have no lines of their own.
 Lines itemsWritten(const Lines& file, std::string_view key)
 {
     const auto root = yaml::load(textOf(file), {}, yaml::Dialect::GoV2);
@@ -69,7 +69,7 @@ Lines itemsWritten(const Lines& file, std::string_view key)
     return linesOf(out);
 }
 
-/// One list's items apart, each with the comments above it.
+/// Splits the lines of a list into its items. Each item includes the comments above it.
 std::vector<Lines> itemsApart(Lines items)
 {
     std::vector<Lines> out;
@@ -111,7 +111,7 @@ Lines itemsOf(const Lines& file, std::string_view key)
     }
     while (!out.empty() && (out.back().text.empty() || out.back().text.starts_with('#')))
         out.pop_back();
-    if (out.empty()) // it is written in braces
+    if (out.empty()) // the list is in flow style
         return operators_words_detail::itemsWritten(file, key);
     const auto first =
         std::ranges::find_if(out, [](const Line& line) { return line.text.find("- ") != std::string::npos; });
@@ -140,7 +140,7 @@ OperatorsWords::OperatorsWords(const Plan& plan, Export& out)
     const yaml::Node* alerting = m_root.find("alerting");
     const yaml::Node* relabelling = alerting != nullptr ? alerting->find("alert_relabel_configs") : nullptr;
     const auto replicas = detail::replicaLabels(m_root);
-    const auto isOperators = [&](const yaml::Node& rule) { // it drops the replica label itself
+    const auto isOperators = [&](const yaml::Node& rule) { // the operator drops the replica label itself
         return replicas.size() == 1 && textOf(memberOf(&rule, "action"), {}).value == "labeldrop" &&
             textOf(memberOf(&rule, "regex"), {}).value == replicas.front();
     };
@@ -197,7 +197,7 @@ std::string OperatorsWords::intervals(bool hasTimeout) const
     std::string out;
     for (const auto& [theirs, ours] : words) {
         const yaml::Node* value = global != nullptr ? global->find(theirs) : nullptr;
-        // 10s is the operator's own.
+        // 10s is the operator's default.
         const bool isDefault = theirs == "scrape_timeout" && value != nullptr && value->scalar == "10s" && !hasTimeout;
         if (value != nullptr && !isDefault)
             out += std::string(ours) + ": " + value->scalar + "\n";
@@ -247,7 +247,7 @@ std::string additionalArguments(const Fleet& fleet)
     for (const std::string& argument : fleet.arguments) {
         const auto equals = argument.find('=');
         const std::string name = argument.substr(2, equals == std::string::npos ? equals : equals - 2);
-        const bool isOperators = name == "web.enable-lifecycle" || name == "web.route-prefix"; // it sets them itself
+        const bool isOperators = name == "web.enable-lifecycle" || name == "web.route-prefix";
         if (isOperators || name.find("retention") != std::string::npos)
             continue;
         out += "- name: " + name + "\n";

@@ -1,7 +1,7 @@
 #pragma once
 
-// A prometheus.yml in the words of prometheus-operator, which writes that file itself. For its custom resources and for
-// the chart that holds them.
+// Translates a prometheus.yml into the settings of prometheus-operator, which generates that file itself. Used by the
+// "operator" and "helm" export targets.
 
 #include "base/yaml.h"
 #include "deploy/line.h"
@@ -14,40 +14,47 @@
 
 namespace halab::deploy {
 
+/// Provides the external labels, intervals and scrape jobs of a planned prometheus.yml for the operator.
 class OperatorsWords {
 public:
-    /// Tells `out` what has no words there.
+    /// Parses the plan's prometheus.yml, and reports the settings that it cannot translate in `out`.
     OperatorsWords(const Plan& plan, Export& out);
 
-    /// externalLabels and replicaExternalLabelName
+    /// Returns the externalLabels and replicaExternalLabelName fields.
     std::string labels() const;
+    /// Returns the scrapeInterval, scrapeTimeout and evaluationInterval fields that the configuration sets.
     std::string intervals(bool hasTimeout) const;
 
+    /// One entry of scrape_configs.
     struct Job {
         std::string name;
+        /// The parsed job. Owned by the translator.
         const yaml::Node* node = nullptr;
-        Lines text; ///< as the user wrote it, "- job_name: …"
-        bool isSimple = false; ///< names and targets: a ScrapeConfig can say it
-        bool isOfPair = false; ///< its targets are the servers themselves
+        Lines text; ///< Source lines, starting at "- job_name: …".
+        bool isSimple = false; ///< Has only static targets and basic settings, so it can be written as a ScrapeConfig.
+        bool isOfPair = false; ///< Scrapes only the exported servers.
     };
     const std::vector<Job>& jobs() const { return m_jobs; }
 
 private:
+    /// The parsed prometheus.yml.
     yaml::Node m_root;
     std::vector<Job> m_jobs;
 };
 
-/// The items of a list at the top of a file, from its first column on.
+/// Returns the lines of the list under the top-level `key`, without their common indentation.
 Lines itemsOf(const Lines& file, std::string_view key);
-/// The lists of targets that jobs read, each a file of a ConfigMap: "  nodes.yml: |" and what is in it.
+/// Returns the file_sd target files as ConfigMap entries: "  nodes.yml: |" followed by the content.
 Lines targetLists(const Fleet& prometheus);
-/// The groups of all rule files, with an empty line between them.
+/// Returns the groups of all rule files, with an empty line between files.
 Lines ruleGroups(const Fleet& prometheus, bool hasOurs);
 
-/// Flags, and secrets, as both kinds of resources take them.
+/// Returns the group's flags as the externalUrl, routePrefix and additionalArgs fields of a Prometheus or Alertmanager
+/// resource.
 std::string additionalArguments(const Fleet& fleet);
+/// Returns the `secrets` field that mounts the secret files, or an empty string if `names` is empty.
 std::string secretsList(const std::vector<std::string>& names);
-/// "With three Alertmanagers, two are still running while a node is drained."
+/// Returns a YAML comment that explains why there are three Alertmanagers, or an empty string for any other count.
 std::string whyThree(const Fleet& alertmanagers);
 
 std::string indentedText(std::string_view text, std::size_t blanks);

@@ -21,7 +21,7 @@ namespace halab::deploy {
 
 namespace plan_detail {
 
-/// A name that a shell, a URL and a host take as it is.
+/// Returns whether `name` can be used unescaped in a shell, in a URL and as a host name.
 bool isPlainName(std::string_view name)
 {
     const auto isPlain = [](char c) {
@@ -39,7 +39,7 @@ std::string numbered(Kind kind, std::size_t number)
 void addMembers(const Deployment& deployment, const Manner& manner, Fleet& fleet, std::vector<std::string>& leftOut)
 {
     std::vector<const Server*> servers = deployment.ofKind(fleet.kind);
-    if (fleet.kind == Kind::Prometheus && manner.isCluster) { // whose pods are all the same
+    if (fleet.kind == Kind::Prometheus && manner.isCluster) { // all pods share one configuration
         const auto all = std::exchange(servers, ofFirstSite(deployment, servers));
         for (const Server* server : all)
             if (std::ranges::find(servers, server) == servers.end())
@@ -70,7 +70,7 @@ Status planMachines(Plan& plan, const Answers& answers)
     return {};
 }
 
-/// What an image of the user says, and the export does not.
+/// Reports the user's images whose version differs from the exported one.
 void tellVersions(const Fleet& fleet, const Manner& manner, std::vector<std::string>& leftOut)
 {
     const bool isPrometheus = fleet.kind == Kind::Prometheus;
@@ -90,9 +90,10 @@ void tellVersions(const Fleet& fleet, const Manner& manner, std::vector<std::str
     }
 }
 
+/// Appends all non-empty scalars under `node`, any of which may name a file. `key` is the key of `node`.
 void collectTexts(const yaml::Node& node, std::string_view key, std::vector<std::string>& out)
 {
-    // What is read from password_file and its like stays where it is.
+    // Files named by password_file and similar keys are not exported.
     const bool isSecret = key.ends_with("_file");
     if (node.kind == yaml::Node::Kind::Scalar && !isSecret && !node.scalar.empty())
         out.push_back(node.scalar);
@@ -179,7 +180,8 @@ std::optional<std::string> findHeartbeat(const Fleet& fleet)
     return name;
 }
 
-/// Of the program itself, or where it is published; other programs of the machine have other ones.
+/// Returns whether `port` is the server's web port or a published port that forwards to it. Other ports on the same
+/// host belong to other programs.
 bool isWebPort(const Server& server, const std::string& port)
 {
     const auto leadsThere = [&](const Published& one) {

@@ -1,7 +1,7 @@
 #pragma once
 
-// What every target has to know before it writes: who the servers are, what they are called there, which flags and
-// files they take along. Made once; a target only brings it into its own form.
+// The export plan: the servers to export, with their new names, machines, flags and configuration files. The plan is
+// built once, and the selected target then renders it in its own format.
 
 #include "base/result.h"
 #include "base/time.h"
@@ -20,160 +20,179 @@
 
 namespace halab::deploy {
 
-/// What a target does in its own way.
+/// The naming rules, folders and capabilities that differ between export targets.
 struct Manner {
-    std::function<std::string(Kind kind, const std::string& name, std::size_t number)> host; ///< in configuration files
-    bool isCluster = false; ///< pods: called by their number, and all with the same files
-    std::size_t membersLeast = 0; ///< Alertmanagers, where there are two at least
-    std::string alertmanagerFolder = "/etc/alertmanager"; ///< where it finds its files
-    std::string secretsFolder = "secrets/"; ///< below the folder of either program
-    std::string secretsPlace = "conf/secrets/"; ///< where the user makes them
-    std::string templatesFolder = {}; ///< in front of templates; empty = they lie beside the configuration
-    std::string targetsFolder = {}; ///< the same for lists of targets
+    /// Returns a server's host name in the exported configuration files. `number` starts at 1.
+    std::function<std::string(Kind kind, const std::string& name, std::size_t number)> host;
+    bool isCluster = false; ///< Servers are numbered pods, and all pods of a kind share their files.
+    std::size_t membersLeast = 0; ///< A cluster of two or more Alertmanagers is enlarged to this size.
+    std::string alertmanagerFolder = "/etc/alertmanager"; ///< Alertmanager's configuration folder.
+    std::string secretsFolder = "secrets/"; ///< Relative to each program's configuration folder.
+    std::string secretsPlace = "conf/secrets/"; ///< Where the user must create the secret files.
+    /// Path prefix of notification templates. Empty if they are next to the configuration.
+    std::string templatesFolder = {};
+    /// Path prefix of file_sd target files. Empty if they are next to the configuration.
+    std::string targetsFolder = {};
+    /// The servers are managed by prometheus-operator.
     bool hasOperator = false;
-    bool isForDebian = false; ///< the programs are of Debian 12 or later
-    bool hasReceiver = false; ///< a container that prints notifications
+    bool isForDebian = false; ///< Uses the packages of Debian 12 or later.
+    bool hasReceiver = false; ///< Includes a container that prints notifications.
 };
 
+/// One Prometheus or Alertmanager in the export.
 struct Member {
-    const Server* server = nullptr; ///< null: one that the target adds
-    std::string name; ///< "prometheus-1"
-    std::string host; ///< as the others' files call it
-    std::size_t machine = 0; ///< of `Plan::machines`; each has at most one of a kind
+    const Server* server = nullptr; ///< The original server, or nullptr if the export adds this one.
+    std::string name; ///< For example "prometheus-1".
+    std::string host; ///< Host name under which the other servers reach it.
+    /// Index into ExportPlan::machineAddresses. A machine has at most one server of each kind.
+    std::size_t machine = 0;
 };
 
-/// A file beside prometheus.yml or alertmanager.yml, by its way from there.
+/// The files that one server reads, with paths relative to its configuration folder. prometheus.yml or alertmanager.yml
+/// comes last.
 using ConfigFiles = std::vector<WrittenFile>;
 
-/// All servers of a kind.
+/// All exported servers of one kind: the Prometheus servers or the Alertmanagers.
 struct Fleet {
     Kind kind = Kind::Other;
     std::vector<Member> members = {};
-    std::vector<std::string> arguments = {}; ///< "--log.level=debug": what they have besides the target's own
-    std::vector<ConfigFiles> files = {}; ///< one for all, or one for each where they differ
+    /// The user's flags, such as "--log.level=debug", in addition to those that the target sets.
+    std::vector<std::string> arguments = {};
+    std::vector<ConfigFiles> files = {}; ///< One shared set of files, or one set per member if they differ.
 
     std::size_t size() const { return members.size(); }
     bool empty() const { return members.empty(); }
     bool areFilesShared() const { return files.size() == 1; }
     const ConfigFiles& filesOf(std::size_t member) const { return files[areFilesShared() ? 0 : member]; }
-    /// Null where that machine has none.
+    /// Returns the member on the machine with this index, or nullptr if there is none.
     const Member* on(std::size_t machine) const;
-    /// What a flag is given; `otherwise` where it is not among the arguments.
+    /// Returns the value of `flag` in `arguments`, or `fallback` if it is not set.
     std::string argument(std::string_view flag, std::string_view otherwise) const;
 };
 
 /// Replaces a secret that the servers cannot read from a file.
 inline constexpr std::string_view replaceMe = "REPLACE-ME";
 
+/// Everything that an export target needs to write its files.
 struct Plan {
     const Answers* answers = nullptr;
     Manner manner;
-    redact::Redactor redactor; ///< Has seen the whole deployment.
+    redact::Redactor redactor; ///< Knows the secrets of the entire deployment.
     Fleet prometheus{.kind = Kind::Prometheus}, alertmanager{.kind = Kind::Alertmanager};
-    bool isLab = false; ///< whose intervals keep a class awake
-    std::string receiver; ///< the lab's, for notifications
-    std::vector<std::string> neighbours; ///< names of the deployment's other servers
-    std::optional<lint::AddressBook> addresses; ///< by which the servers have found each other until now
-    std::vector<std::string> machines; ///< addresses
-    std::vector<Placement> designed; ///< the same machines, as a lab calls them; without a name where it has none
-    std::vector<std::string> leftOut, changed, secrets; ///< see Export
-    std::vector<std::string> prometheusSecrets, alertmanagerSecrets; ///< names of files
+    bool isLab = false; ///< The source is a lab, whose intervals are shortened for teaching.
+    std::string receiver; ///< Host name of the lab's notification receiver.
+    /// Host names of the deployment's services other than Prometheus and Alertmanager.
+    std::vector<std::string> neighbours;
+    std::optional<lint::AddressBook> addresses; ///< Resolves the addresses that the servers used before the export.
+    std::vector<std::string> machines;
+    /// Name and zone of each machine in the lab's design, in the order of `machineAddresses`. The name is empty for a
+    /// machine that the design does not have.
+    std::vector<Placement> designed;
+    /// Notes for the user: what was left out, what was changed, and which secrets to supply.
+    std::vector<std::string> leftOut, changed, secrets;
+    /// Names of the secret files that each program reads.
+    std::vector<std::string> prometheusSecrets, alertmanagerSecrets;
     std::string heartbeatAlert = "Watchdog"; ///< The name of the user's heartbeat, or of the one that the export adds.
-    bool hasOwnHeartbeat = false; ///< One of the user's exported rule files has that alert.
-    std::string severity = "page"; ///< of new alerts: one that the user's routes know
-    std::string stopAlert; ///< that fires when a Prometheus stops; empty = nobody would be told
+    bool hasOwnHeartbeat = false; ///< One of the user's exported rule files defines `heartbeatAlert`.
+    std::string severity = "page"; ///< Severity label of generated alerts, chosen to match the user's routes.
+    std::string stopAlert; ///< Name of the alert that fires when a Prometheus stops. Empty if nobody would be notified.
 
     std::size_t machineCount() const { return designed.size(); }
 };
 
 Manner mannerOf(const Target& target);
-/// operated.cpp: what an operator has made of resources becomes files and flags as all others have them.
+/// Returns a copy in which operator-managed servers have ordinary files and flags. See operated.cpp.
 Deployment withoutOperator(const Deployment& deployment, bool isForChart);
 Result<Plan> makePlan(
     const Deployment& deployment, const Manner& manner, const Answers& answers, redact::Redactor redactor);
 
-// The parts of a plan, a file each.
+// The steps of makeExportPlan().
 
-/// arguments.cpp: those flags that hold for all, and that the target's versions know. `isLab`: its timings of the
-/// cluster are those of a class.
+/// Fills `group.arguments` with the flags that all members share and that the target's releases support. `isLab` means
+/// that the cluster timings were shortened for teaching. See arguments.cpp.
 void planArguments(Fleet& fleet, const Manner& manner, bool isLab, std::vector<std::string>& leftOut);
-/// seats.cpp: the machine of each member. Those of a lab's design stay, as far as each has at most one of a kind.
+/// Assigns each server to a machine. Follows the lab's design, except that no machine gets two servers of one kind.
 void planSeats(Plan& plan);
-/// seats.cpp: what the export makes of the design's machines, and where it departs from them.
+/// Reports the servers that moved and the machines that were renamed, compared with the lab's design.
 void tellSeats(const Target& target, const Plan& plan, Export& out);
-/// seats.cpp: topologySpreadConstraints for its pods, which have `labels` besides their program's name. Empty unless
-/// the fleet is in several zones.
+/// Returns topologySpreadConstraints for the group's pods, selected by program name and `labels`. Returns an empty
+/// string unless the group spans several zones.
 std::string zoneSpread(const Fleet& fleet, std::string_view labels, std::size_t indent);
-/// prometheus_files.cpp, alertmanager_files.cpp
+/// Adapts the Prometheus configuration and rule files for the export, and stores them in `plan`.
 Status planPrometheusFiles(const Deployment& deployment, Plan& plan);
+/// Adapts the Alertmanager configuration and templates for the export, and stores them in `plan`.
 Status planAlertmanagerFiles(const Deployment& deployment, Plan& plan);
-/// alertmanager_files.cpp: whether a turn of so many members fits into every group_interval of a server.
+/// Returns whether the longest peer wait in a cluster of this size is shorter than every group_interval of
+/// `alertmanager`.
 bool hasTimeFor(const Server& alertmanager, std::size_t members);
-/// neighbours.cpp: says whom the written files name and the export has not, and where `localhost` means another place.
+/// Reports services that the files refer to but the export lacks, and `localhost` addresses whose meaning changes.
 void tellNeighbours(const Deployment& deployment, Plan& plan);
-/// looked_up.cpp: a prometheus.yml that names the servers whose addresses it has asked a DNS for.
+/// Returns the prometheus.yml `text` with DNS discovery of exported servers replaced by static targets.
 std::string withoutLookups(const Deployment& deployment, const Plan& plan, const std::string& text);
-/// secrets.cpp: replaces secret settings by their `_file` variants, and moves the files of existing ones.
-/// `ownFolder` is the server's folder if servers have separate files. `where` names the file for the user.
+/// Replaces secret settings by their `_file` variants, and relocates the files of existing ones. `ownFolder` is the
+/// server's folder if servers have separate files. `displayName` names the file in messages.
 Status moveSecretsToFiles(
     EditedYaml& file, Plan& plan, Kind kind, const std::string& ownFolder, const std::string& where);
-/// secrets.cpp: replaces the secrets in all flags by `replaceMe`. Returns a sentence for the user about each such flag.
+/// Replaces the secrets in all flags by `secretPlaceholder`. Returns a note for the user about each such flag.
 std::set<std::string> redactFlags(Deployment& deployment, redact::Redactor& redactor);
-/// secrets.cpp: replaces all remaining secrets in one of the user's files by `replaceMe`.
+/// Replaces all remaining secrets in one of the user's files by `secretPlaceholder`.
 void redactRemainingSecrets(Lines& lines, Plan& plan, const std::string& where);
-/// debian_keys.cpp: what Debian's programs do not know becomes a comment. `where` is the file's name for people.
+/// Comments out settings that Debian's older releases do not support. `displayName` names the file in messages.
 void leaveOutLaterKeys(Lines& lines, Plan& plan, Kind kind, const std::string& where);
-/// sites.cpp: external labels in which the Prometheus servers differ, by whom they tell apart.
+/// Names of the external labels whose values differ between the Prometheus servers.
 struct LabelsApart {
-    std::set<std::string> replicas; ///< servers that scrape the same: alerts must not carry these
-    std::set<std::string> sites; ///< others: alerts keep these
+    std::set<std::string> replicas; ///< Distinguish servers that scrape the same targets. Must be dropped from alerts.
+    std::set<std::string> sites; ///< Distinguish sites. Alerts keep these labels.
 };
 LabelsApart labelsApart(const Deployment& deployment, const std::vector<const Server*>& servers);
-/// sites.cpp: those whose labels say that they belong to the site of the first.
+/// Returns the servers that have the same site labels as the first one.
 std::vector<const Server*> ofFirstSite(const Deployment& deployment, const std::vector<const Server*>& servers);
-/// stops.cpp: the alert of these files that fires when a Prometheus stops, whichever it is; empty if there is none.
+/// Returns the name of an alert in `files` that fires when any one Prometheus stops, or an empty string.
 std::string alertOfStops(const Plan& plan, const yaml::Node& configuration, const ConfigFiles& files);
-/// stops.cpp: the `up` of all Prometheus servers, as the configuration names them.
+/// Returns a PromQL selector for the `up` series of all Prometheus servers under this configuration.
 std::string selectorOfServers(const Plan& plan, const yaml::Node& configuration);
-/// ha_rules.cpp: the rules with which the pair watches itself. Without the Watchdog where the lab has one.
+/// Parameters of the generated self-monitoring rules.
 struct Watch {
-    std::size_t told = 0; ///< Alertmanagers that the servers know
-    std::string servers = {}; ///< see selectorOfServers(); empty = another alert notices when one stops
-    Duration holds{}; ///< how long one has to be down
+    std::size_t told = 0; ///< Number of Alertmanagers that the servers send alerts to.
+    std::string servers = {}; ///< Result of prometheusUpSelector(). Empty if no PrometheusDown alert is needed.
+    Duration holds{}; ///< How long a Prometheus must be down before the alert fires.
 };
+/// Returns the rule file with which the servers monitor each other. Omits the Watchdog if the user has a heartbeat.
 std::string haRules(const Plan& plan, const Watch& watch);
-/// ha_rules.cpp: what the user calls an alert for which somebody has to get up: "critical".
+/// Returns the severity that the deployment uses for alerts that page someone, for example "critical".
 std::string severityIn(const Deployment& deployment);
 
-// For several parts.
+// Helpers shared by the steps.
 
-/// The configuration file of a server; null where it is not at hand.
+/// Returns the server's configuration file, or nullptr if its content is unavailable.
 const File* mainFile(const Server& server);
-/// The files that a configuration names, but no secrets.
+/// Returns the files that the configuration `main` refers to, except secret files.
 std::vector<const File*> filesNamedBy(const Server& server, const File& main);
-/// The way from a configuration's folder to another file, or to several ("rules/*.yml"). In a cluster all lie in one
-/// folder.
+/// Returns the exported path of a file or glob ("rules/*.yml"), relative to the folder of `main`. On Kubernetes, all
+/// files are flattened into one folder.
 std::string pathBeside(const Manner& manner, const File& main, const std::string& path);
-/// The member that an address leads to, "prometheus-1:9090", with its port as others reach it; empty for all others.
+/// Translates a server's original address into its exported one, such as "prometheus-1:9090". Returns an empty string
+/// if `address` is not the web address of an exported server.
 std::string addressThere(const Plan& plan, std::string_view address);
 std::uint16_t webPort(Kind kind);
 
-/// Whether a URL leads to the lab's own receiver.
 bool isReceiver(const Plan& plan, std::string_view url);
 
-/// Whether anything still goes there, if only the heartbeat.
+/// Returns whether the exported Alertmanagers send anything to the lab's receiver, even if only the heartbeat.
 bool namesReceiver(const Plan& plan);
-/// Whether messages for people do.
+/// Returns whether notifications other than the heartbeat go to the lab's receiver.
 bool notifiesReceiver(const Plan& plan);
 
-/// "both" or "all"
+/// Returns "both" if `count` is 2, otherwise "all".
 std::string bothOrAll(std::size_t count);
 
-/// A text with its @NAMES@ filled in. One that stands alone in its line is filled in with whole lines, or none.
+/// The replacement text for the placeholder @name@.
 struct Blank {
     std::string_view name;
     std::string text;
 };
+/// Replaces the @NAME@ placeholders in `text`. If a placeholder is alone on its line, a value that is empty or ends
+/// with a newline replaces the entire line.
 std::string fillBlanks(std::string_view text, const std::vector<Blank>& blanks);
 
 } // namespace halab::deploy

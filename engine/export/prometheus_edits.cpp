@@ -24,7 +24,7 @@ const std::string* textAt(const yaml::Node& node, std::string_view key)
     return value != nullptr && value->kind == yaml::Node::Kind::Scalar ? &value->scalar : nullptr;
 }
 
-/// Where names of targets are written down: the lists `targets` of static_configs.
+/// Returns the paths of all static_configs `targets` lists in the entries of `list`.
 std::vector<YamlPath> staticTargets(const EditedYaml& file, const YamlPath& list)
 {
     std::vector<YamlPath> out;
@@ -48,14 +48,15 @@ std::set<std::string> textsIn(const EditedYaml& file, const YamlPath& list)
     return out;
 }
 
-/// Its targets are what an exporter is asked about.
+/// Returns whether the job rewrites __address__, so that its targets are probed through an exporter.
 bool asksOthers(const yaml::Node& job)
 {
     return std::ranges::any_of(itemsOf(memberOf(&job, "relabel_configs")),
         [](const yaml::Node& rule) { return textOf(memberOf(&rule, "target_label"), {}).value == "__address__"; });
 }
 
-/// Whether further targets in it keep their own labels and all their series, and are asked as the export starts them.
+/// Returns whether the exported servers can be added to this target list: its job has no extra labels, relabelling, TLS
+/// or authentication.
 bool isPlainList(const EditedYaml& file, const YamlPath& list)
 {
     static const std::set<std::string> plain{
@@ -75,8 +76,8 @@ const YamlPath labelsPath{"global", "external_labels"};
 
 namespace edits = prometheus_edits_detail;
 
-/// The server that an address leads to. In a container nobody else is at home, and on a machine the servers listen at
-/// its own address alone.
+/// Loopback addresses need translating too: in a container they reach no other server, and on a machine the exported
+/// servers listen only on the machine's own address.
 std::string PrometheusEdits::memberAt(const std::string& address) const
 {
     const auto [host, port] = lint::hostAndPort(address);
@@ -144,7 +145,6 @@ Status PrometheusEdits::intervals()
         reasons::evaluation);
 }
 
-/// Whether a label that is filled in tells the servers apart.
 bool PrometheusEdits::isOfReplica(const std::string& label, const std::string& value) const
 {
     const auto variables = lint::variablesIn(value);
@@ -162,7 +162,6 @@ bool PrometheusEdits::isOfReplica(const std::string& label, const std::string& v
         (isDropped || label.find("replica") != std::string::npos || std::ranges::any_of(variables, differs));
 }
 
-/// The export sets the variable REPLICA, and no other one.
 Status PrometheusEdits::variables()
 {
     const auto filledIn = lint::externalLabelsOf(server);
@@ -229,7 +228,7 @@ Status PrometheusEdits::labels(bool isShared)
     if (isToldApart || std::ranges::any_of(own, [&](const auto& one) { return ownLabels.contains(one.first); }))
         return {};
     ownLabels.insert("replica");
-    if (file.at(edits::labelsPath / "replica") != nullptr) // the same on all
+    if (file.at(edits::labelsPath / "replica") != nullptr) // it has the same value on all servers
         return file.replace(edits::labelsPath / "replica", "${REPLICA}", reasons::replica);
     return file.addMembers(edits::labelsPath,
         std::string(own.empty() ? "cluster: high-availability\n" : "") +
@@ -292,7 +291,7 @@ Status PrometheusEdits::alertmanagers()
             ? file.addItem(edits::alertmanagersPath, block, reasons::everyAlertmanager)
             : file.addMembers({"alerting"}, "alertmanagers:\n" + block, reasons::everyAlertmanager);
     }
-    // What stood between them makes room.
+    // Replace load balancers and other proxies with the Alertmanagers' own addresses.
     for (std::size_t i = 0; i < file.at(lists.front())->items.size() && !missing.empty(); ++i) {
         const auto parts = splitHostPort(file.at(lists.front())->items[i].scalar);
         const Server* between = parts ? deployment.server(parts->first) : nullptr;
@@ -323,7 +322,7 @@ Status PrometheusEdits::scrapes()
     std::set<std::string> watched;
     for (const YamlPath& list : lists)
         watched.merge(edits::textsIn(file, list));
-    // Servers below a path are asked there.
+    // Group the missing servers by metrics path, which includes their route prefix.
     std::vector<std::pair<std::string, std::vector<std::string>>> missing;
     for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager}) {
         const std::string path = servedPath(*fleet) + "/metrics";
@@ -358,7 +357,6 @@ Status PrometheusEdits::scrapes()
     return {};
 }
 
-/// Of the plain jobs that ask at this path, the list in which most of the servers are; null if none is in any.
 const YamlPath* PrometheusEdits::listWithMost(const std::vector<YamlPath>& lists, const std::string& path) const
 {
     const YamlPath* most = nullptr;

@@ -1,4 +1,4 @@
-// prometheus.yml and its rules, as an export has them: the user's text, and what makes two servers a pair.
+// Builds the exported prometheus.yml and rule files: the user's text, plus the settings for high availability.
 
 #include "base/durations.h"
 #include "deploy/edited_yaml.h"
@@ -16,8 +16,8 @@
 
 namespace halab::deploy {
 
-/// Where a pattern for another folder becomes one for the folder of prometheus.yml, it would take that in, too: then
-/// the files are named one by one.
+/// A glob that moves from another folder into that of prometheus.yml would match prometheus.yml too, so its files are
+/// listed individually.
 Status PrometheusEdits::ruleFiles(const File& main)
 {
     const YamlPath all{"rule_files"};
@@ -29,7 +29,7 @@ Status PrometheusEdits::ruleFiles(const File& main)
         std::string beside = pathBeside(plan.manner, main, pattern);
         if (pattern.starts_with('/') && beside.starts_with('*')) {
             const auto folder = pattern.substr(0, pattern.rfind('/'));
-            beside = folder.substr(folder.rfind('/') + 1) + "/" + beside; // where there is none, nothing is read
+            beside = folder.substr(folder.rfind('/') + 1) + "/" + beside; // fallback if no file matches: loads nothing
             bool isFirst = true;
             for (const File* one : files) {
                 if (::fnmatch(pattern.c_str(), one->path.c_str(), FNM_PATHNAME) != 0)
@@ -52,7 +52,8 @@ namespace prometheus_files_detail {
 
 constexpr std::string_view haComment = "# The pair watches itself. Written by the export";
 
-/// A lab's rules with a `for` that is long enough for real scrapes.
+/// Adapts a file that prometheus.yml refers to. Raises a lab's short `for` durations to `minForDuration`, records
+/// whether the file defines the heartbeat, and moves the secrets of scrape jobs to files.
 Result<Lines> rules(const File& file, Duration holdLeast, Plan& plan, const std::string& ownFolder)
 {
     auto text = EditedYaml::open(file.document.text, file.path);
@@ -82,7 +83,7 @@ Duration scrapeInterval(const EditedYaml& file)
     return value != nullptr ? parseDuration(value->scalar).value_or(std::chrono::minutes{1}) : std::chrono::minutes{1};
 }
 
-/// Until 3.0 a function had another name, and was no experiment.
+/// Renames holt_winters() to its Prometheus 3.0 name, and enables the experimental feature that it needs there.
 void renameFunctions(Lines& lines, Plan& plan)
 {
     constexpr std::string_view before = "holt_winters(", now = "double_exponential_smoothing(";
@@ -99,7 +100,7 @@ void renameFunctions(Lines& lines, Plan& plan)
         }
 }
 
-/// How many Alertmanagers it tells: those of the export, or somebody else's.
+/// Returns the number of exported Alertmanagers or, if there are none, of the external ones that `file` lists.
 std::size_t toldBy(const EditedYaml& file, const Plan& plan)
 {
     std::size_t out = plan.alertmanager.size();
@@ -119,7 +120,7 @@ void sayOnce(std::vector<std::string>& sentences, const std::string& sentence)
         sentences.push_back(sentence);
 }
 
-/// What an operator adds to alerts, and no file of the export has.
+/// Reports the alert labels and relabelling rules that the operator added and the exported files lack.
 void tellOperatorsParts(const Server& server, Plan& plan)
 {
     if (!server.isOperated || !server.prometheus)
@@ -131,7 +132,7 @@ void tellOperatorsParts(const Server& server, Plan& plan)
         sayOnce(plan.leftOut, "`additionalAlertRelabelConfigs`: add these rules by hand.");
 }
 
-/// All that one server reads.
+/// Returns all exported files of one server, with prometheus.yml last.
 Result<ConfigFiles> filesFor(const Deployment& deployment, Plan& plan, const Server& server, const LabelsApart& apart,
     bool isToldApart, bool isShared)
 {
@@ -145,7 +146,7 @@ Result<ConfigFiles> filesFor(const Deployment& deployment, Plan& plan, const Ser
         const std::string path = pathBeside(plan.manner, *main, file->path);
         const bool isOurs = file->document.text.starts_with(haComment);
         if (isOurs)
-            continue; // written anew
+            continue; // regenerated below
         ha = path == ha ? "high-availability.yml" : ha;
         const bool isRules = path.ends_with(".yml") || path.ends_with(".yaml") || path.ends_with(".rules");
         auto lines = isRules ? rules(*file, holdLeast, plan, isShared ? "" : server.name)
@@ -178,7 +179,8 @@ Result<ConfigFiles> filesFor(const Deployment& deployment, Plan& plan, const Ser
                 "`: it has a variable that the export does not set. Set the variable, or write the value.");
     if (plan.prometheus.size() > 1)
         HALAB_TRY(work.labels(isShared));
-    if (plan.prometheus.size() > 1 || server.isOperated) // which drops the name of the pod
+    // the operator drops the pod name label even for a single server
+    if (plan.prometheus.size() > 1 || server.isOperated)
         HALAB_TRY(work.labelDrop());
     tellOperatorsParts(server, plan);
     if (!plan.alertmanager.empty())
@@ -192,7 +194,7 @@ Result<ConfigFiles> filesFor(const Deployment& deployment, Plan& plan, const Ser
         watch.servers = plan.stopAlert.empty() ? selectorOfServers(plan, work.file.root()) : "";
         plan.stopAlert = plan.stopAlert.empty() ? "PrometheusDown" : plan.stopAlert;
     } else if (plan.prometheus.size() > 1 && alertOfStops(plan, work.file.root(), out).empty()) {
-        watch.servers = selectorOfServers(plan, work.file.root()); // the servers' own pages show it
+        watch.servers = selectorOfServers(plan, work.file.root()); // visible only on the servers' /alerts pages
         HALAB_TRY(work.ruleFile(ha));
     }
     if (watch.told > 0 || !watch.servers.empty())
@@ -209,13 +211,14 @@ Result<ConfigFiles> filesFor(const Deployment& deployment, Plan& plan, const Ser
     return out;
 }
 
+/// Serializes a prometheus.yml without its external labels, for comparison.
 std::string settingsWithoutLabels(const yaml::Node& root)
 {
     const yaml::Node* global = memberOf(&root, "global");
     return settingsOf(root, {"global"}) + (global != nullptr ? settingsOf(*global, {"external_labels"}) : "");
 }
 
-/// Each has other values of the labels that tell sites apart.
+/// Returns whether there are several servers and no two have the same values for `labels`.
 bool areOfOwnSites(const std::vector<const Server*>& servers, const std::set<std::string>& labels)
 {
     std::set<std::string> all;
@@ -230,7 +233,7 @@ bool areOfOwnSites(const std::vector<const Server*>& servers, const std::set<std
     return servers.size() > 1 && all.size() == servers.size();
 }
 
-/// Whether two servers differ in nothing but external labels.
+/// Returns whether the files of two servers are equal apart from external labels.
 bool areAlike(const Server& a, const Server& b)
 {
     const auto all = [](const Server& server) {

@@ -1,6 +1,6 @@
 #pragma once
 
-// What a highly available deployment is said to do, and what was seen when somebody tried it.
+// The promises that an exported deployment makes, and the outcomes of testing them in a simulated trial run.
 
 #include "base/time.h"
 
@@ -9,37 +9,41 @@
 
 namespace halab::deploy {
 
-/// In the order in which they are tried.
+/// A behaviour that the trial of an export verifies. Listed in the order of testing.
 enum class Promise {
     Start,
-    Cluster, ///< the Alertmanagers find each other
-    Scrapes, ///< Prometheus reaches every server
-    TestAlert, ///< gives one notification
-    PrometheusStops, ///< gives one notification
-    PrometheusReturns, ///< gives one that says so
-    AlertmanagerStops, ///< a test alert still gives one notification
+    Cluster, ///< The Alertmanagers find each other.
+    Scrapes,
+    TestAlert, ///< A test alert causes exactly one notification.
+    PrometheusStops, ///< Stopping a Prometheus causes exactly one notification.
+    PrometheusReturns, ///< Restarting that Prometheus causes exactly one resolved notification.
+    AlertmanagerStops, ///< With one Alertmanager stopped, a test alert still causes exactly one notification.
     Heartbeat,
 };
 
+/// The promises to test for an export, and the alerts to test them with.
 struct TrialPlan {
     std::set<Promise> promises;
-    std::string stopAlert; ///< that fires when a Prometheus stops
-    std::string severity; ///< of test alerts
+    std::string stopAlert; ///< Name of the alert that fires when a Prometheus stops.
+    std::string severity; ///< Severity label of test alerts.
     std::string heartbeatAlert = {};
 };
 
+/// The result of testing one promise.
 struct Outcome {
     enum class Verdict { Held, Failed, NotTried };
 
     Promise promise = Promise::Start;
     Verdict verdict = Verdict::NotTried;
-    Duration waited{}; ///< until it held
-    std::string detail = {}; ///< whole sentences: who was notified, or why it did not hold or was not tried
+    Duration waited{}; ///< Time until the promise was fulfilled.
+    /// Complete sentences that say who was notified, or why the promise failed or was not tested.
+    std::string detail = {};
 };
 
-/// "A test alert gives one notification."
+/// Returns a translated sentence such as "A test alert gives one notification."
 std::string sentenceOf(Promise promise);
-/// "Holds after 35s: A test alert gives one notification. It goes to the receiver pager."
+/// Returns a translated text such as "Holds after 35s: A test alert gives one notification. It goes to the receiver
+/// pager."
 std::string sentenceOf(const Outcome& outcome);
 
 } // namespace halab::deploy

@@ -1,4 +1,4 @@
-// The commands with which an export ends: they prove that the pair is one.
+// Builds the shell commands with which the user verifies that an exported deployment is highly available.
 
 #include "base/text.h"
 #include "export/writers.h"
@@ -27,7 +27,7 @@ std::string counted(std::size_t number, std::string_view one, std::string_view m
     return inWords(number) + " " + std::string(number == 1 ? one : many);
 }
 
-/// In a server of the fleet.
+/// Fills @NAME@ and @N@ in `command` with the member's name and 1-based number.
 std::string in(std::string_view command, const Fleet& fleet, std::size_t member)
 {
     return fillBlanks(command, {{"NAME", fleet.members[member].name}, {"N", std::to_string(member + 1)}});
@@ -121,7 +121,7 @@ void addOperatorsProofs(const Plan& plan, Export& out, const std::string& up, co
     if (count == 0)
         return;
     const std::string amtool = " -c alertmanager -- " + detail::amtool(plan);
-    if (count > 1) // else the operator switches gossip off
+    if (count > 1) // the operator disables gossip for a single replica
         out.proofs.push_back({kubectl + "exec " + pod + "0" + amtool + "cluster show -o extended",
             "You see the status ready, and " + detail::counted(count, "address", "addresses") + ".", Promise::Cluster});
     std::string numbers = "0";

@@ -1,4 +1,4 @@
-// README.md of an export: what it is, what it is not, and how to see that it works.
+// Writes an export's README.md: what the export contains, what it omits, and how to verify it.
 
 #include "base/durations.h"
 #include "base/human_duration.h"
@@ -23,7 +23,8 @@ std::string listOf(const std::vector<std::string>& items)
     return out;
 }
 
-/// For a line that is too long to quote. In a manifest it stands further to the right.
+/// Describes a changed line that cannot be quoted by its file and line number. Matches by suffix, because a manifest
+/// indents the line further.
 std::string whereChanged(const Line& line, const Export& written)
 {
     const auto isIt = [&](const Line& one) { return one.text.ends_with(line.text); };
@@ -33,7 +34,8 @@ std::string whereChanged(const Line& line, const Export& written)
     return "A long line has changed";
 }
 
-/// Lines of the user's files that say something else now, by the reason. A lab's values are nobody's.
+/// Adds notes about the changed lines of the user's files, grouped by reason. Skips labs, whose values the user did not
+/// choose.
 void addChanges(const Plan& plan, Export& written)
 {
     constexpr std::size_t shownMost = 3, longest = 100;
@@ -57,7 +59,7 @@ void addChanges(const Plan& plan, Export& written)
             reason->second.push_back(text);
     };
     const Server* first = plan.prometheus.empty() ? nullptr : plan.prometheus.members.front().server;
-    const bool isMade = first != nullptr && first->isOperated; // nobody wrote its prometheus.yml
+    const bool isMade = first != nullptr && first->isOperated; // the operator generated its prometheus.yml
     for (const Fleet* fleet : {isMade ? &plan.alertmanager : &plan.prometheus, &plan.alertmanager})
         for (const ConfigFiles& files : plan.isLab ? std::vector<ConfigFiles>{} : fleet->files)
             for (const WrittenFile& file : files)
@@ -87,13 +89,13 @@ std::string secretsPart(const Plan& plan, const Export& written)
     return out + "\n";
 }
 
-/// What `halab check` says about these files.
+/// Returns the README section with the findings of `halab check`, or an empty string if there are none.
 std::string findingsPart(const Export& written)
 {
     std::vector<std::string> items;
     for (const lint::Finding& finding : written.findings) {
         if (finding.rule == "lab-receiver-left")
-            continue; // it stands among what was left out
+            continue; // already listed under "What was left out"
         const auto& place = finding.place;
         items.push_back("`" + place.file + "`" + (place.line > 0 ? ", line " + std::to_string(place.line) : "") + ", " +
             std::string(lint::severityName(finding.severity)) + ": " + finding.message + " " + finding.fix);
@@ -105,6 +107,7 @@ std::string findingsPart(const Export& written)
 
 constexpr std::string_view trialHead = "## What was tried";
 
+/// Returns the README sections with the trial's outcomes and the verification commands.
 std::string trialPart(const Export& written)
 {
     std::string out = std::string(trialHead) + "\n\n";

@@ -10,11 +10,11 @@ namespace halab::deploy {
 namespace reasons_detail {
 
 struct Known {
-    std::string_view text; ///< in the line
+    std::string_view text; ///< The explanation applies to lines that contain this text.
     Reason reason;
 };
 
-/// The first that fits counts.
+/// The first matching entry wins.
 constexpr std::array<Known, 25> known{{
     {"cluster.advertise-address",
         {Words::marked("Without it, the Alertmanagers lose each other or do not start."), true}},

@@ -1,6 +1,6 @@
 #pragma once
 
-// Why an export writes a line, for who reads it in the window.
+// The explanations that the GUI shows for lines that an export adds or changes.
 
 #include "base/words.h"
 #include "deploy/line.h"
@@ -47,7 +47,8 @@ inline constexpr Reason notifications{Words::marked("The address that you entere
 
 } // namespace reasons
 
-/// Lines that are all new. Those that keep the pair a pair have their reason, with the comment above them.
+/// Splits generated text into lines. Attaches an explanation to each setting that matters for high availability, and to
+/// the comment above it.
 Lines explained(std::string_view text);
 
 } // namespace halab::deploy

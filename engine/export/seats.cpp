@@ -1,4 +1,4 @@
-// On which machine each server of an export runs, and what becomes of the zones.
+// Assigns the exported servers to machines and zones.
 
 #include "base/text.h"
 #include "base/visible.h"
@@ -12,13 +12,14 @@ namespace halab::deploy {
 
 namespace seats_detail {
 
-/// Other files have machines, too, but who exports them wants better ones.
+/// Returns the server's sanitized placement if it comes from a lab's design, otherwise an empty one. Placements in
+/// other deployments are ignored, because the export is meant to improve on them.
 Placement designOf(const Member& member)
 {
     const bool isDesigned = member.server != nullptr && member.server->placement.by == Placement::By::Design;
     Placement out = isDesigned ? member.server->placement : Placement{};
     const auto isOdd = [](unsigned char c) { return std::isalnum(c) == 0 && c != '.' && c != '_'; };
-    std::ranges::replace_if(out.zone, isOdd, '-'); // a shell may read it
+    std::ranges::replace_if(out.zone, isOdd, '-'); // the zone may appear in a shell script
     out.machine = visibleLine(out.machine);
     return out;
 }
@@ -34,6 +35,7 @@ void addDesignedMachines(Plan& plan)
     std::ranges::sort(plan.designed, {}, order);
 }
 
+/// Gives each member a separate machine, preferably its designed one. Appends to `machines` if needed.
 void seat(Fleet& fleet, std::vector<Placement>& machines)
 {
     std::set<std::size_t> taken;
@@ -83,7 +85,7 @@ std::size_t machinesNeeded(const Deployment& deployment)
 
 void tellSeats(const Target& target, const Plan& plan, Export& out)
 {
-    if (plan.manner.hasReceiver) // all is on one machine, and its README says so
+    if (plan.manner.hasReceiver) // single-machine target; its README says so
         return;
     const auto nameOf = [](std::size_t machine) { return "machine-" + std::to_string(machine + 1); };
     for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager})

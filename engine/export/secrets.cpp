@@ -31,8 +31,8 @@ bool hasFileInAlertmanager(std::string_view key, bool isForDebian)
         (!isForDebian && std::ranges::any_of(later, isSuffix));
 }
 
-/// Of what Prometheus reads, only these have a KEY_file, in all releases. Others stand in discoveries and remote writes
-/// of their own kind.
+/// Returns whether all Prometheus releases have the setting KEY_file under `parent`. The other secrets belong to
+/// vendor-specific discovery and remote write settings.
 bool hasFileInPrometheus(std::string_view key, std::string_view parent)
 {
     constexpr auto known = std::to_array<std::pair<std::string_view, std::string_view>>(
@@ -44,13 +44,13 @@ bool hasFileInPrometheus(std::string_view key, std::string_view parent)
 struct Secret {
     YamlPath path;
     std::string value;
-    bool isFile = false; ///< it has been moved there before
+    bool isFile = false; ///< The setting is already a KEY_file, and `value` is a path.
 };
 
-/// What Kubernetes itself puts into each pod.
+/// Kubernetes mounts this folder into each pod itself.
 constexpr std::string_view ofPods = "/var/run/secrets/kubernetes.io/";
 
-/// The key that a value belongs to, or that it stands in, past the numbers of lists.
+/// Returns the last key of `path`, or the one `levelsUp` above it, skipping list indexes. Empty if there is none.
 std::string keyOf(const YamlPath& path, std::size_t above = 0)
 {
     const auto isNumber = [](const std::string& one) {
@@ -62,7 +62,7 @@ std::string keyOf(const YamlPath& path, std::size_t above = 0)
     return {};
 }
 
-/// Files that are no secrets, and as little part of the configuration.
+/// Returns whether `key` names a file that is not secret, but is not exported with the configuration either.
 bool namesOtherFile(std::string_view key)
 {
     constexpr auto known = std::to_array<std::string_view>({"ca_file", "cert_file", "username_file", "chat_id_file"});
@@ -95,13 +95,13 @@ void collect(const EditedYaml& file, const yaml::Node& node, const YamlPath& pat
     }
 }
 
-/// A URL stays a URL, so that the servers accept the file.
+/// Returns the placeholder for a secret. For URL settings it is a URL, so that the servers accept the file.
 std::string placeholderFor(const std::string& key)
 {
     return key.ends_with("url") ? "https://" + std::string(replaceMe) + "/" : std::string(replaceMe);
 }
 
-/// "pager-routing_key" for a receiver's, else the key alone.
+/// Returns the secret's key, prefixed with the receiver's name if it belongs to one: "pager-routing_key".
 std::string nameFor(const EditedYaml& file, const Secret& secret)
 {
     std::string name;
@@ -136,7 +136,7 @@ bool hasFile(const Secret& secret, const std::string& key, Kind kind, bool isFor
     return (secret.isFile && !isForDebian) || hasFileInAlertmanager(key, isForDebian);
 }
 
-/// Tells the user about a line in which the placeholder stands for a secret.
+/// Returns a note for the user about a line in which the placeholder replaced a secret.
 std::string describePlaceholder(const std::string& line, const std::string& where)
 {
     constexpr std::size_t maxQuotedLength = 120;
@@ -193,19 +193,19 @@ Status moveSecretsToFiles(
     namespace detail = secrets_detail;
     std::vector<detail::Secret> secrets;
     detail::collect(file, file.root(), {}, {}, secrets);
-    // Both programs may find their secrets in one folder.
+    // Both programs may share one secrets folder, so file names must be unique across them.
     const auto& others = kind == Kind::Prometheus ? plan.alertmanagerSecrets : plan.prometheusSecrets;
     std::set<std::string> names(others.begin(), others.end());
     if (const auto& own = kind == Kind::Prometheus ? plan.prometheusSecrets : plan.alertmanagerSecrets;
         ownFolder.empty())
-        names.insert(own.begin(), own.end()); // of its other files
+        names.insert(own.begin(), own.end()); // used by this program's other files
     std::string place = plan.manner.secretsPlace;
     if (constexpr std::string_view shared = "conf/"; !ownFolder.empty() && place.starts_with(shared))
         place.insert(shared.size(), ownFolder + "/");
     const std::string folder =
         (kind == Kind::Prometheus ? std::string("/etc/prometheus") : plan.manner.alertmanagerFolder) + "/" +
         plan.manner.secretsFolder;
-    std::map<std::string, std::string> moved; // files, by where they were
+    std::map<std::string, std::string> moved; // original path -> exported path
     for (const detail::Secret& secret : secrets) {
         if (detail::isPublicUrl(plan, secret))
             continue;
@@ -227,7 +227,7 @@ Status moveSecretsToFiles(
             continue;
         }
         const bool isAtHome = plan.manner.isForDebian && secret.value.find("/secrets/") == std::string::npos;
-        if (secret.isFile && isAtHome) { // of a machine, which has its folders
+        if (secret.isFile && isAtHome) { // on a machine, the existing path remains valid
             if (moved.emplace(secret.value, secret.value).second)
                 plan.secrets.push_back(detail::inTicks(secret.value).append(": ").append(shown) += ".");
             continue;

@@ -1,4 +1,4 @@
-// What several targets write alike.
+// Implements the helpers in writers.h that several export targets share.
 
 #include "base/url.h"
 #include "check/server_facts.h"
@@ -52,7 +52,7 @@ void addReceiver(const Plan& plan, Export& out)
 
 std::uint16_t localPort(const Plan& plan, const Fleet& fleet, std::size_t member)
 {
-    // As the lab publishes the first one; the others follow it.
+    // The first server keeps its published port, and the others get the following ports.
     const auto firstOf = [](const Fleet& one) -> std::size_t {
         const Server* server = one.empty() ? nullptr : one.members.front().server;
         for (const Published& port : server != nullptr ? server->published : std::vector<Published>{})

@@ -1,5 +1,6 @@
-// External labels tell servers apart. Between two that scrape the same, alerts must not carry them: one would be two.
-// Between two sites they say whose alert it is, and stay.
+// Classifies the external labels that differ between Prometheus servers. Replica labels distinguish servers with the
+// same targets, and must be dropped from alerts to avoid duplicates. Site labels identify an alert's origin, and are
+// kept.
 
 #include "check/server_facts.h"
 #include "deploy/yaml_values.h"
@@ -13,13 +14,14 @@ namespace halab::deploy {
 
 namespace sites_detail {
 
+/// Whether two Prometheus servers scrape mostly the same targets.
 enum class Same { Yes, No, Unknown };
 
-/// A server as far as labels and targets go.
+/// The external labels and scrape targets of one Prometheus.
 struct Known {
     const Server* server = nullptr;
     std::map<std::string, std::string> labels;
-    std::set<std::string> targets; ///< but for the servers themselves
+    std::set<std::string> targets; ///< Excludes the Prometheus servers and Alertmanagers.
 };
 
 Known knownOf(const Deployment& deployment, const Server& server)
@@ -35,7 +37,7 @@ Known knownOf(const Deployment& deployment, const Server& server)
             return one.kind != Kind::Other &&
                 (one.name == host || std::ranges::find(one.names, host) != one.names.end());
         });
-        const bool isOfSite = host.find('.') == std::string::npos; // a short name, known there alone
+        const bool isOfSite = host.find('.') == std::string::npos; // a short name resolves only within its site
         if (!lint::isLoopback(host) && !isOfPair)
             out.targets.insert((isOfSite ? server.site + " " : std::string()).append(address));
     };
@@ -50,6 +52,7 @@ Known knownOf(const Deployment& deployment, const Server& server)
     return out;
 }
 
+/// Returns Yes if more than half of the larger target set is shared, and Unknown if either set is empty.
 Same scrapeTheSame(const Known& a, const Known& b)
 {
     if (a.targets.empty() || b.targets.empty())
@@ -64,7 +67,7 @@ std::string valueOf(const Known& known, const std::string& label)
     return found == known.labels.end() ? std::string() : found->second;
 }
 
-/// The user removes it from alerts already.
+/// Returns whether the server's alert relabelling already removes `label`.
 bool isDropped(const Known& known, const std::string& label)
 {
     if (!known.server->prometheus || valueOf(known, label).empty())
@@ -73,7 +76,7 @@ bool isDropped(const Known& known, const std::string& label)
     return !prometheus::relabel(labels, known.server->prometheus->alertRelabelling) || !labels.has(label);
 }
 
-/// By its name alone, where nothing else tells.
+/// Guesses from its name whether a label identifies a site. Used only if the targets are unknown.
 bool soundsLikeSite(const std::string& label)
 {
     constexpr auto words = std::to_array<std::string_view>({"site", "region", "zone", "datacenter", "datacentre", "dc",
@@ -81,6 +84,7 @@ bool soundsLikeSite(const std::string& label)
     return std::ranges::find(words, label) != words.end();
 }
 
+/// Finds the external labels that differ between servers, and decides which of them identify replicas.
 class Apart {
 public:
     Apart(const Deployment& deployment, const std::vector<const Server*>& servers)
@@ -115,7 +119,7 @@ public:
     }
 
 private:
-    /// Several servers share each of its values: another label tells these apart.
+    /// Returns whether each value of `label` is used by several servers, which another label must then distinguish.
     bool hasGroups(const std::string& label) const
     {
         std::map<std::string, int> counts;
@@ -123,7 +127,7 @@ private:
             ++counts[valueOf(one, label)];
         return std::ranges::all_of(counts, [](const auto& one) { return one.second > 1; });
     }
-    /// Another one says that it tells replicas.
+    /// Returns whether another differing label has "replica" in its name while this one does not.
     bool isOutdone(const std::string& label) const
     {
         const auto says = [](const std::string& one) { return one.find("replica") != std::string::npos; };
@@ -131,7 +135,7 @@ private:
     }
 
     std::vector<Known> m_servers;
-    std::set<std::string> m_labels; ///< that differ
+    std::set<std::string> m_labels;
 };
 
 } // namespace sites_detail

@@ -1,5 +1,5 @@
-// Whether anybody is alerted when one of the Prometheus servers stops. The rules are tried on what the others would
-// see: its `up` falls to 0.
+// Determines whether the user's rules alert anybody when a Prometheus stops. The rules are evaluated against synthetic
+// `up` series in which that server's value drops to 0.
 
 #include "base/text.h"
 #include "deploy/yaml_values.h"
@@ -18,14 +18,14 @@ using std::chrono::minutes;
 using std::chrono::seconds;
 
 constexpr Duration stopsAfter = minutes{10}, judgedAfter = minutes{16};
-constexpr Duration holdsMost = minutes{10}; ///< an alert that waits longer is about something else
+constexpr Duration holdsMost = minutes{10}; ///< Alerts with a longer `for` do not count as detecting a stopped server.
 
 std::int64_t inMilliseconds(Duration span)
 {
     return std::chrono::duration_cast<std::chrono::milliseconds>(span).count();
 }
 
-/// As the series `up` of a target has them; none for one that is dropped.
+/// Returns the labels of a target's `up` series, or std::nullopt if relabelling drops the target.
 std::optional<model::Labels> labelsOfTarget(
     const std::string& address, const std::string& job, const yaml::Node* own, const prometheus::RelabelConfigs& rules)
 {
@@ -41,10 +41,10 @@ std::optional<model::Labels> labelsOfTarget(
     for (const auto& [name, value] : labels)
         if (!name.starts_with("__"))
             kept.emplace_back(name, value);
-    return model::Labels::from(std::move(kept)); // of a name given twice the last stays
+    return model::Labels::from(std::move(kept)); // for a duplicate name, the last value wins
 }
 
-/// By the addresses that are written in the configuration.
+/// Returns the labels of each static target's `up` series, keyed by its configured address.
 std::multimap<std::string, model::Labels> upSeries(const yaml::Node& configuration)
 {
     std::multimap<std::string, model::Labels> out;
@@ -60,7 +60,7 @@ std::multimap<std::string, model::Labels> upSeries(const yaml::Node& configurati
     return out;
 }
 
-/// All targets are up, and after a while one server is not.
+/// Holds `up` series in which all targets are up, until one goes down at `outageStart`.
 class Trial {
 public:
     Trial(const std::multimap<std::string, model::Labels>& series, const std::string& stopped)
@@ -69,10 +69,10 @@ public:
         for (const auto& [address, labels] : series)
             for (Duration now{}; now <= judgedAfter; now += seconds{15})
                 appender.append(0, labels, inMilliseconds(now), address == stopped && now >= stopsAfter ? 0 : 1);
-        (void)appender.commit(); // there is no log that could fail
+        (void)appender.commit(); // cannot fail without a write-ahead log
     }
 
-    /// The labels of what an expression finds then, and did not find before.
+    /// Returns the label sets that `expression` yields during the outage but not before it.
     std::vector<model::Labels> newlyFound(const std::string& expression) const
     {
         const auto parsed = promql::parseOfAnyRelease(expression);
@@ -99,7 +99,7 @@ private:
     tsdb::Head m_head;
 };
 
-/// Whether its notifications go anywhere, as far as the files tell.
+/// Returns whether the alert is routed to a receiver with an integration. Returns true if the routing is unknown.
 bool isHeard(const Plan& plan, const std::string& alert, const yaml::Node* ruleLabels, const model::Labels& found)
 {
     std::map<std::string, std::string> labels;
@@ -119,7 +119,7 @@ bool isHeard(const Plan& plan, const std::string& alert, const yaml::Node* ruleL
     });
 }
 
-/// The first alert that fires, and that somebody hears of.
+/// Returns the name of the first alert that the outage fires and that notifies somebody, or an empty string.
 std::string alertThatFires(const Plan& plan, const Trial& trial, const ConfigFiles& files)
 {
     for (const WrittenFile& file : files) {

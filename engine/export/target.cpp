@@ -45,7 +45,7 @@ std::vector<lint::Finding> check(const Export& what)
     return lint::check(readDeployment(std::move(texts)));
 }
 
-/// Those of its proofs, and what every pair is for.
+/// Adds the promises of the verification steps, and those that follow from the number of servers.
 void addPromises(const Plan& plan, Export& out)
 {
     auto& promises = out.trial.promises;
@@ -64,7 +64,8 @@ void addPromises(const Plan& plan, Export& out)
         promises.insert(Promise::Heartbeat);
 }
 
-/// The URLs that the user gave for this export are written on purpose.
+/// Returns an error if a known secret appears in the exported files. Ignores the URLs that the user gave for this
+/// export.
 Status verifyNoSecrets(const Export& written, const Plan& plan)
 {
     const auto secrets = plan.redactor.secrets();

@@ -1,7 +1,7 @@
 #pragma once
 
-// The versions that exports are written for. "latest" is never among them: the two servers would be of different
-// versions after one of them was pulled again.
+// The image and chart versions that exports use. They are pinned, because with "latest" two replicas could end up on
+// different versions after one of them pulls again.
 
 #include <string_view>
 

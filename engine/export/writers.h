@@ -1,6 +1,6 @@
 #pragma once
 
-// The targets by name, for the table in target.cpp, and what several of them write.
+// Declares the writer function of each export target, for the table in target.cpp, and the helpers that they share.
 
 #include "export/plan.h"
 #include "export/target.h"
@@ -18,72 +18,76 @@ void writeKubernetes(const Plan& plan, Export& out);
 void writeOperator(const Plan& plan, Export& out);
 void writeHelm(const Plan& plan, Export& out);
 
-/// The configuration files below conf/: all in one folder, or a folder for each server of a kind that differs.
+/// Adds the configuration files under conf/. Servers whose files differ get a subfolder each.
 void addConfiguration(const Plan& plan, Export& out);
-/// "./conf", or "./conf/prometheus-2".
+/// Returns the folder of a member's files: "conf" or "conf/prometheus-2".
 std::string configurationOf(const Fleet& fleet, std::size_t member);
-/// The script that prints notifications.
+/// Adds the CGI script that prints notifications, if anything is sent to the lab's receiver.
 void addReceiver(const Plan& plan, Export& out);
 
-/// discovery_rights.cpp: whether Prometheus looks for targets in the cluster that it runs in.
+/// Returns whether Prometheus discovers targets in the Kubernetes cluster that it runs in.
 bool discoversInCluster(const Plan& plan);
-/// The roles that let it do so, for a service account that is made here if it is new. Empty if it needs none.
+/// Returns the RBAC manifests that allow the service account to discover targets, or an empty string if none are
+/// needed.
 std::string discoveryRights(const Plan& plan, const std::string& account, bool isNew);
 
-/// A file that is all new.
+/// Adds a file that the export generates entirely, with explanations attached to its important lines.
 void addNew(Export& out, std::string path, std::string_view text, bool isScript = false);
 
-/// The port on 127.0.0.1 where a server is reached that runs on this machine.
+/// Returns the port on 127.0.0.1 at which a single-machine export publishes the member.
 std::uint16_t localPort(const Plan& plan, const Fleet& fleet, std::size_t member);
-/// The path of its own web address, where it has one: "/alertmanager".
+/// Returns the path of the first member's --web.external-url, such as "/alertmanager", or an empty string.
 std::string webPath(const Fleet& fleet);
-/// Below which path its servers answer: probes, scrapes and commands have to ask there. Empty for most.
+/// Returns the path prefix of the group's HTTP endpoints, which probes, scrapes and commands must use. Usually empty.
 std::string servedPath(const Fleet& fleet);
-/// How long samples stay: "15d", or 0 where only their size is limited.
+/// Returns the value for --storage.tsdb.retention.time. Defaults to "15d", or to "0" if only a size limit is set.
 std::string retentionTime(const Fleet& fleet);
-/// The address that the user has for a server's page, behind a proxy say. Empty where that is only where it listens.
+/// Returns the member's --web.external-url, for example that of a proxy. Returns an empty string if it is unset or only
+/// names the server's own host.
 std::string ownUrl(const Fleet& fleet, std::size_t member);
-/// The same, of all of them; empty where they differ.
+/// Returns the customExternalUrl() of all members, or an empty string if they differ.
 std::string commonUrl(const Fleet& fleet);
-/// Says that servers with an address each run with the same flags there.
+/// Reports per-server external URLs as omitted, for targets on which all servers of a kind share their flags.
 void tellOwnUrls(const Plan& plan, Export& out);
-/// All arguments but those for which the target has a line of its own; each as `line`, whose @A@ is the argument.
+/// Formats the group's flags, except those that the target writes itself. Each quoted flag replaces @A@ in a copy of
+/// `lineTemplate`.
 std::string otherArguments(const Fleet& fleet, std::string_view line, std::string (*quote)(std::string_view));
 
-/// As an item of a list in YAML.
+/// Quotes `text` as a YAML scalar if necessary.
 std::string quotedForYaml(std::string_view text);
-/// The same, for a program that fills in variables by itself.
+/// Quotes like quotedForYaml(), and doubles each `$` so that Compose does not expand it.
 std::string quotedForCompose(std::string_view text);
 std::string quotedForShell(std::string_view text);
 
-/// "Two Prometheus servers and two Alertmanagers"
+/// Returns a text such as "Two Prometheus servers and two Alertmanagers".
 std::string serversInWords(const Plan& plan);
-/// "On the other machine: machine-2.env." Empty if there is none.
+/// Returns a text such as "On the other machine: machine-2.env.", or an empty string if there is only one machine.
 std::string onOtherMachines(const Plan& plan, const std::string& ending);
-/// "prometheus-1 prometheus-2"
+/// Returns the names separated by spaces: "prometheus-1 prometheus-2".
 std::string namesOf(const Fleet& fleet);
 std::string namesOfAll(const Plan& plan);
 
-/// How a target does what proves a pair. @NAME@ is a server, @N@ its number.
+/// A target's shell command templates for the verification steps. @NAME@ is a server's name, and @N@ its number.
 struct Commands {
-    std::string up, run; ///< `run` stands before a command in a server
-    std::string logs; ///< shows notifications; empty = the receiver is the user's
+    std::string up, run; ///< `execPrefix` runs the command that follows it inside a server.
+    std::string logs; ///< Shows the notifications. Empty if they go to the user's own receiver.
+    /// Stop one Prometheus, start it again, and reload the files on all servers.
     std::string stop, start, reload;
-    bool isCounted = true; ///< names end in numbers, so that a loop can have them
+    bool isCounted = true; ///< Server names end in numbers, so a shell loop can generate them.
 };
 void addProofs(const Plan& plan, Export& out, const Commands& commands);
 
-/// "alert add alertname=TryIt severity=page", for amtool.
+/// Returns the amtool arguments that send a test alert: "alert add alertname=TryIt severity=page".
 std::string tryItCommand(const Plan& plan);
 
-/// The same for pods that an operator makes. `name` is that of the Alertmanager resource.
+/// Adds the verification steps for operator-managed pods. `name` is the name of the Alertmanager resource.
 void addOperatorsProofs(const Plan& plan, Export& out, const std::string& up, const std::string& name);
 
-/// "1 2 3"
+/// Returns the numbers from 1 to `count`: "1 2 3".
 std::string numbersTo(std::size_t count);
-/// Whether the names are prometheus-1, prometheus-2 and so on, so that a script can count.
+/// Returns whether the names are prometheus-1, prometheus-2 and so on, so that a shell loop can generate them.
 bool areNumbered(const Fleet& fleet);
-/// README.md, the last file of an export.
+/// Adds README.md. Must be called after all other files and notes have been added.
 void addReadme(const Target& target, const Plan& plan, Export& out);
 
 } // namespace halab::deploy
