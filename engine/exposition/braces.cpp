@@ -1,5 +1,5 @@
-// The braces of a series or an exemplar as Prometheus reads them since 2.5x (parseLVals of model/textparse): names may
-// be quoted, the metric's may stand among the labels, and a comma may stand at the end.
+// Parses the label set of a series or exemplar as Prometheus does since 2.5x (parseLVals in model/textparse): names may
+// be quoted, the metric name may be inside the braces, and a trailing comma is allowed.
 
 #include "base/gotext.h"
 #include "exposition/lexer.h"
@@ -9,7 +9,7 @@ namespace halab::exposition {
 
 namespace {
 
-/// Without the first and the last character, quotes or not.
+/// Removes the first and last character, whether or not they are quotes.
 std::string_view inner(std::string_view text)
 {
     return text.size() < 2 ? std::string_view{} : text.substr(1, text.size() - 2);
@@ -39,7 +39,7 @@ Status Parser::readBraces(Lexer& lexer, LabelViews& labels, bool isExemplar)
         const std::string_view name = lexer.buffer();
         const bool isQuoted = token == Token::QuotedName;
         token = lexer.nextWord();
-        // A name without a value is the metric's.
+        // A name without a value is the metric name.
         if (token == Token::Comma || token == Token::BraceClose) {
             if (isExemplar)
                 return lexer.unexpected("expected label name", token);

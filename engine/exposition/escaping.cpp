@@ -21,7 +21,7 @@ struct Character {
     unsigned long point;
 };
 
-/// The first character of valid UTF-8; of other bytes one, as U+FFFD.
+/// Decodes the first UTF-8 character. For invalid input, returns one byte as U+FFFD.
 Character firstCharacter(std::string_view text)
 {
     const auto lead = static_cast<unsigned char>(text.front());

@@ -1,6 +1,7 @@
 #pragma once
 
-// How names beyond [a-zA-Z0-9_:] are shown to who may not know them. Source: prometheus/common model/metric.go.
+// Escapes names with characters outside [a-zA-Z0-9_:] for scrapers without UTF-8 support. Source: prometheus/common
+// model/metric.go.
 
 #include <cstdint>
 #include <optional>
@@ -10,17 +11,17 @@
 namespace halab::exposition {
 
 enum class Escaping : std::uint8_t {
-    AllowUtf8, ///< as they are, in quotes
+    AllowUtf8, ///< Names are quoted, not escaped.
     Underscores, ///< a.b → a_b
     Dots, ///< a.b → a_dot_b
     Values, ///< a.b → U__a_2e_b
 };
 
-/// "allow-utf-8", "underscores", "dots" or "values"; nothing for another word.
+/// Parses "allow-utf-8", "underscores", "dots" or "values". Returns std::nullopt for anything else.
 std::optional<Escaping> escapingNamed(std::string_view word);
 std::string_view escapingWord(Escaping escaping);
 
-/// A name that every reader knows stays as it is.
+/// Escapes a metric or label name. Valid legacy names are returned unchanged.
 std::string escapeName(std::string_view name, Escaping escaping);
 
 } // namespace halab::exposition

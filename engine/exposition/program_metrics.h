@@ -1,17 +1,18 @@
 #pragma once
 
-// What client_golang adds to the page of every program: the process_* and promhttp_* families. The go_* families
-// describe a Go runtime, which this program has none of: they are left out rather than made up.
+// The process_* and promhttp_* metrics that client_golang adds to every program's /metrics. The go_* metrics are
+// omitted rather than faked, because there is no Go runtime.
 
 #include "exposition/registry.h"
 #include "host/host.h"
 
 namespace halab::exposition {
 
-/// The start is the node's: in a lab the process is older. Later releases also say what came and went over the network.
+/// Registers the process_* metrics. The start time is that of the node, because in a lab the real process is older.
+/// Later releases also expose the network byte counters.
 void declareProcessMetrics(Host& host, Registry& metrics, bool tellsOfNetwork);
 
-/// How often /metrics was asked: what is returned counts a page that was sent.
+/// Registers the request counters of /metrics. Returns the counter to increment for each successful response.
 Scalar& declareScrapeCounter(Registry& metrics);
 
 } // namespace halab::exposition

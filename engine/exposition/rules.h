@@ -2,11 +2,13 @@
 
 namespace halab::exposition {
 
-/// By which rules a page is read: they changed with the releases of Prometheus.
+/// The Prometheus release whose exposition parsing rules apply.
 enum class Rules {
+    /// Only unquoted legacy names.
     V2_42,
-    V2_53, ///< names may be quoted, {"a b", "c d"="1"}, and errors show what was being read
-    V3, ///< also in exemplars; bounds of histograms and summaries are written as floats, le="1" as le="1.0"
+    V2_53, ///< Names may be quoted, as in {"a b", "c d"="1"}, and errors include the input being parsed.
+    /// Also allows quoted names in exemplars, and normalizes `le` and `quantile` to floats: le="1" becomes le="1.0".
+    V3,
 };
 
 } // namespace halab::exposition
