@@ -48,7 +48,7 @@ std::string humanizeDuration(double v)
     const auto hours = whole / 3600 % 24;
     const auto minutes = whole / 60 % 60;
     const auto part = [](std::int64_t number, const char* unit) { return std::to_string(number) + unit; };
-    // From minutes on seconds are whole; below they have four digits.
+    // Below one minute, seconds have four significant digits. Otherwise they are integers.
     if (days == 0 && hours == 0 && minutes == 0)
         return sign + fourDigits(v) + "s";
     std::string out = sign;

@@ -1,17 +1,18 @@
 #pragma once
 
-// Figures for people, which the templates of both servers have. Source: prometheus/common helpers/templates.
+// Human-readable number formatting for Prometheus and Alertmanager templates. Source: prometheus/common
+// helpers/templates.
 
 #include <cstdint>
 #include <string>
 
 namespace halab::gotemplate {
 
-/// Go's int64(float64) on amd64: what does not fit becomes the smallest number.
+/// Converts like Go's int64(float64) on amd64: out-of-range values become INT64_MIN.
 std::int64_t toGoInteger(double value);
-/// Seconds: `1d 2h 3m 4s`, `1.005s`, `12ms`.
+/// Formats `v` seconds, for example as `1d 2h 3m 4s`, `1.005s` or `12ms`.
 std::string humanizeDuration(double v);
-/// Below one, with a prefix from m to y and four digits: `12m`.
+/// Formats a value below one with four significant digits and an SI prefix from m to y: `12m`.
 std::string withSmallPrefix(double value, const std::string& unit);
 
 } // namespace halab::gotemplate

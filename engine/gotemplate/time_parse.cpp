@@ -1,4 +1,4 @@
-// Reads a time by a layout, as Go's time.Parse does.
+// Parses a time according to a layout, as Go's time.Parse does.
 
 #include "base/ascii.h"
 #include "base/gotext.h"
@@ -17,12 +17,13 @@ struct Parts {
     int year = 0, month = 1, day = 1, yearDay = 0, hour = 0, minute = 0, second = 0;
 };
 
-/// A piece of a layout that stands for a number.
+/// A layout element that stands for a number, such as "2006".
 struct NumberPiece {
     std::string_view layout;
     std::size_t digitsMin, digitsMax;
     int Parts::*part;
     int least, most;
+    /// Name of the field in error messages.
     const char* name;
 };
 
@@ -45,6 +46,7 @@ constexpr auto numberPieces = std::to_array<NumberPiece>({
     {"5", 1, 2, &Parts::second, 0, 59, "second"},
 });
 
+/// Consumes a time string one layout element at a time. The parse functions return false on a mismatch.
 class TimeReader {
 public:
     explicit TimeReader(std::string_view text)
@@ -53,10 +55,9 @@ public:
     }
 
     std::string_view rest() const { return m_rest; }
-    /// What lies outside of its range; null if nothing does.
+    /// Returns the name of a field whose value is out of range, or nullptr.
     const char* outOfRange() const { return m_outOfRange; }
 
-    /// `behind`: the rest of the layout.
     bool read(std::string_view piece, std::string_view behind)
     {
         if (piece == "_2006")
@@ -94,13 +95,14 @@ public:
     }
 
 private:
+    /// Consumes `text` if the input starts with it, and returns whether it did.
     bool accept(std::string_view text)
     {
         const bool isThere = m_rest.starts_with(text);
         m_rest.remove_prefix(isThere ? text.size() : 0);
         return isThere;
     }
-    /// One blank of the layout stands for any number of them.
+    /// Consumes `c`. One space in the layout matches a run of spaces.
     bool literal(char c)
     {
         const bool isThere = accept({&c, 1}) || (c == ' ' && m_rest.empty());
@@ -126,12 +128,12 @@ private:
             m_outOfRange = piece.name;
         if (piece.layout == "06")
             value += value >= 69 ? 1900 : 2000;
-        // Seconds may have decimals of which the layout says nothing.
+        // Seconds may have a fraction even if the layout has none.
         if (piece.part == &Parts::second && !behind.starts_with('.') && !behind.starts_with(','))
             decimals(0);
         return m_outOfRange == nullptr;
     }
-    /// `count`: exactly so many; 0 = any number.
+    /// Parses fractional seconds with exactly `count` digits, or with any number of digits if `count` is 0.
     bool decimals(std::size_t count)
     {
         if (!m_rest.starts_with('.') && !m_rest.starts_with(','))
@@ -145,6 +147,7 @@ private:
         m_time.nanoseconds = std::stoi(written);
         return true;
     }
+    /// Parses a month or weekday name, ignoring case, and stores its number in `out`.
     bool name(const char* (*nameOf)(std::int64_t), int first, int last, bool isShort, int& out)
     {
         for (out = first; out <= last; ++out) {
@@ -162,7 +165,7 @@ private:
         std::ranges::copy(letters, m_time.zone.begin());
         return accept(letters);
     }
-    /// `form`: -07, -07:00, Z070000 and their kin.
+    /// Parses a UTC offset in a form such as -07, -07:00 or Z070000.
     bool offset(std::string_view form)
     {
         if (form.front() == 'Z' && accept("Z"))
@@ -182,6 +185,7 @@ private:
         return true;
     }
 
+    /// The input that has not been consumed yet.
     std::string_view m_rest;
     Parts m_parts;
     GoTime m_time;

@@ -10,7 +10,7 @@ namespace halab::gotemplate {
 
 namespace value_json {
 
-/// encoding/json's Marshal; `failure` becomes its error.
+/// Writes `value` like Go's json.Marshal. Stores the first error in `failure`.
 void writeJson(json::Writer& out, const Value& value, std::string& failure)
 {
     if (value.isNil()) {

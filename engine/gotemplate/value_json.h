@@ -1,6 +1,6 @@
 #pragma once
 
-// Values as JSON, as Go's encoding/json marshals them.
+// Serializes template values as Go's encoding/json does.
 
 #include "gotemplate/value.h"
 
@@ -8,7 +8,8 @@
 
 namespace halab::gotemplate {
 
-/// Error: `json: unsupported value: NaN`, `json: error calling MarshalJSON for type time.Time: …`.
+/// Returns `value` as JSON. Errors use Go's wording: `json: unsupported value: NaN`, `json: error calling MarshalJSON
+/// for type time.Time: …`.
 Result<std::string> jsonOf(const Value& value);
 
 } // namespace halab::gotemplate
