@@ -1,11 +1,11 @@
 #pragma once
 
-// Many simulated runs that begin alike, on all cores.
+// Runs many simulations that share a common beginning, on all cores.
 //
-// A world cannot be copied, but a process can. Where the process has one thread, the common beginning is played once,
-// and each run goes on in a copy of the process (fork). Beside other threads a copy could inherit a lock that nobody
-// opens, so there each run is played from its start, on threads; in a browser's page likewise, one after the other.
-// The same seed gives the same run, so the results do not tell which way was taken.
+// A world cannot be copied, but a process can. In a single-threaded process, the common beginning runs once and each
+// branch continues in a fork. If there are other threads, a fork could inherit a lock that is never released, so each
+// branch instead runs from the start on a worker thread. In a browser, branches run from the start one after another.
+// Runs are deterministic for a given seed, so all three strategies give the same results.
 
 #include "base/result.h"
 
@@ -16,35 +16,38 @@
 
 namespace halab {
 
-/// The run from which the others branch off. It is made, used and destroyed on one thread.
+/// The common simulation from which the branches diverge. It is created, used and destroyed on one thread.
 class Trunk {
 public:
     virtual ~Trunk() = default;
-    /// Goes on to where this branch leaves. Numbers only rise. Where it arrives must not depend on the branches that it
-    /// has reached before.
+    /// Advances to the point at which `branch` diverges. Called with increasing numbers. The resulting state must not
+    /// depend on which earlier branches were visited.
     virtual void reach(std::size_t branch) = 0;
-    /// Plays the branch to its end, and is the last call. All that it changes is lost but what it returns.
+    /// Runs the branch to its end and returns its serialized result. This is the last call, and all side effects are
+    /// lost.
     virtual std::string finish(std::size_t branch) = 0;
 };
 
 inline constexpr std::size_t branchesAtOnceMax = 64;
 
+/// The branches that runBranches() runs, and its callbacks.
 struct Branches {
-    std::size_t count = 0; ///< numbered from 0, in the order in which they leave the trunk
-    /// A trunk at its very start. May be called on several threads at once.
+    std::size_t count = 0; ///< Number of branches. They are numbered from 0, in the order in which they diverge.
+    /// Creates a trunk in its initial state. May be called on several threads at once.
     std::function<std::unique_ptr<Trunk>()> begin = {};
-    /// On the caller's thread, in any order. The error says how the process of that branch ended without a result.
+    /// Called on the caller's thread, in any order. An error describes how the branch's process ended without a result.
     std::function<void(std::size_t branch, Result<std::string>)> done = {};
-    /// Asked on the caller's thread, also while it waits. After a yes, nothing more is begun or told.
+    /// Polled on the caller's thread, also while waiting. Once it returns true, no more branches are started or
+    /// reported.
     std::function<bool()> isCalledOff = [] { return false; };
-    std::size_t cores = 0; ///< 0 = all that the process may use
+    std::size_t cores = 0; ///< Number of cores to use. 0 means all that are available to the process.
 };
 
-/// Returns when all are done or it is called off, and leaves no process and no thread behind. None of the functions may
-/// leave a thread running.
+/// Runs the branches, and returns when all have finished or the run is cancelled. Leaves no process or thread behind.
+/// The callbacks must not leave a thread running either.
 void branchOut(const Branches& branches);
 
-/// One branch by itself, from the start, on this thread.
+/// Runs one branch from the start on the calling thread, and returns its result.
 inline std::string playBranch(const Branches& branches, std::size_t branch)
 {
     const auto trunk = branches.begin();

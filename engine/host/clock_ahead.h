@@ -1,11 +1,13 @@
 #pragma once
 
+// Measures the offset between a lab's clock and the clocks of programs outside the lab.
+
 #include "host/network.h"
 
 namespace halab {
 
-/// How far the clock of who has this address is ahead of the world's: other than zero for programs outside of a lab
-/// that was paused, slow or fast. Always the same while both run at the same speed.
+/// Returns how far the clock of the program at `peer` is ahead of the world's clock. This is non-zero for programs
+/// outside a lab that was paused, slowed down or sped up, and constant while both clocks run at the same speed.
 Duration clockAhead(const Network& network, const SocketAddress& of);
 
 } // namespace halab

@@ -8,9 +8,10 @@ namespace halab {
 
 namespace {
 
-// net.Dialer's
+// The values of Go's net.Dialer.
 constexpr Duration otherFamilyAfter = std::chrono::milliseconds{300};
-constexpr Duration addressTimeMin = std::chrono::seconds{2}; ///< as long as there is so much
+/// Minimum timeout per address, if that much time remains.
+constexpr Duration addressTimeMin = std::chrono::seconds{2};
 
 class PlaceDial final : public Pending {
 public:
@@ -24,11 +25,11 @@ public:
     }
 
 private:
-    /// The addresses of one family, one after the other.
+    /// The state of dialling the addresses of one IP family in sequence.
     struct Family {
-        std::vector<SocketAddress> left; ///< the next one last
+        std::vector<SocketAddress> left; ///< Untried addresses in reverse order.
         Call call;
-        std::optional<Error> error; ///< of the first that failed
+        std::optional<Error> error; ///< The first failure.
         bool isUnderWay = false;
     };
 
@@ -79,7 +80,7 @@ private:
         m_otherStarts.stop();
         m_first.call.reset();
         m_other.call.reset();
-        const auto done = std::exchange(m_done, nullptr); // it may destroy this
+        const auto done = std::exchange(m_done, nullptr); // the callback may destroy this object
         done(std::move(result));
     }
 

@@ -1,15 +1,15 @@
 #pragma once
 
-// From a name to a stream, for all that connects to a place that a configuration names.
+// Resolves a configured host name and opens a TCP stream to it.
 
 #include "host/host.h"
 
 namespace halab {
 
-/// Connects to the first address of `place` that answers, as Go's net.Dialer: its addresses are tried in turn and share
-/// the time. Those of the other family than the first one's join in after 300 ms, or as soon as the first family
-/// failed. Errors: `dial tcp: lookup NAME: no such host`, or what the first address said, `dial tcp A: connect:
-/// connection refused`.
+/// Connects to the first reachable address of `endpoint`, like Go's net.Dialer. The addresses are tried in order and
+/// share the timeout. Those of the other IP family are tried in parallel after 300 ms, or as soon as the first family
+/// has failed. The error is `dial tcp: lookup NAME: no such host`, or that of the first address, such as `dial tcp A:
+/// connect: connection refused`.
 [[nodiscard]] Call dialPlace(Host& host, Endpoint place, Duration timeout, Network::DialCallback done);
 
 } // namespace halab

@@ -1,12 +1,14 @@
 #pragma once
 
+// Looks up this machine's fully qualified domain name.
+
 #include <string>
 
 namespace halab {
 
-/// How this machine is called by who asks for the name of its address: the first such name, with a dot at its end where
-/// it has one inside; the plain host name where there is none, or no answer within two seconds. Prometheus takes it for
-/// the phase of its scrapes (util/osutil/hostname.go).
+/// Returns the first name from a reverse lookup of this machine's address, with a trailing dot if it contains a dot.
+/// Falls back to the plain host name if there is no result within two seconds. Prometheus derives its scrape offsets
+/// from this name (util/osutil/hostname.go).
 std::string machineFullName();
 
 } // namespace halab

@@ -1,7 +1,7 @@
 #pragma once
 
-// Whether a text can be a pattern of glob() (host/disk.h): Go's path/filepath refuses what is not whole, and the two
-// servers do not start with it.
+// Validates patterns for glob() (host/disk.h). Go's path/filepath rejects malformed patterns, and Prometheus and
+// Alertmanager then fail to start.
 
 #include "base/result.h"
 
@@ -9,8 +9,8 @@
 
 namespace halab {
 
-/// Error: `syntax error in pattern`, of a class without an end, without a member or with half a range, and of a
-/// backslash at the end.
+/// Returns the error `syntax error in pattern` for an unterminated or empty character class, an incomplete range, or a
+/// trailing backslash.
 Status checkGlobPattern(std::string_view pattern);
 
 } // namespace halab

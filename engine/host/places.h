@@ -1,6 +1,6 @@
 #pragma once
 
-// What a lab's network knows of the places that configurations name. The machine's own knows no more than they say.
+// Maps the endpoints in configurations to the hosts of a lab. The real machine's network has no such information.
 
 #include "host/network.h"
 
@@ -9,22 +9,24 @@
 
 namespace halab {
 
-/// A network whose hosts have further names, and may play somebody.
+/// Optional interface of a Network whose hosts can have aliases and can stand in for external services.
 class PlaceNames {
 public:
     virtual ~PlaceNames() = default;
-    /// The host that is meant; empty where nobody is, or more than one.
+    /// Returns the name of the host at `endpoint`, or an empty string if there is none or more than one.
     virtual std::string hostAt(const Endpoint& place) const = 0;
+    /// Returns whether the host at `endpoint` expects plain text although it stands in for a TLS server.
     virtual bool speaksPlainly(const Endpoint& place) const = 0;
-    /// The hosts of this name that take connections, each with its first port: what a name server would tell of
-    /// services.
+    /// Returns the listening hosts with this name, each with its first port, as a DNS SRV lookup would.
     virtual std::vector<Endpoint> servicesAt(const std::string& name) const = 0;
 };
 
-/// Whom a place leads to, for the trace; its host as written where that is not known. Port 0 = not known.
+/// Returns the name of the host at `endpoint` for the trace, or `endpoint.host` if it is unknown. Port 0 means an
+/// unknown port.
 std::string nameOfPlace(const Network& network, const Endpoint& place);
 
-/// Whether who answers there has no certificate and plays somebody who has one: then a client speaks without TLS.
+/// Returns whether the host at `endpoint` stands in for a TLS server without having a certificate. Clients then connect
+/// without TLS.
 bool speaksPlainly(const Network& network, const Endpoint& place);
 
 } // namespace halab

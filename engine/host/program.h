@@ -1,7 +1,7 @@
 #pragma once
 
-// Programs of this machine that run on the hosts of a lab, each as in a container: with its host's name, address and
-// disk, and nothing else to talk to than the lab.
+// Runs real executables on the hosts of a lab. Each is isolated as in a container: it has its host's name, address and
+// disk, and can reach only the lab's network.
 
 #include "base/result.h"
 
@@ -14,18 +14,20 @@
 
 namespace halab {
 
+/// Describes how to start an executable on a lab host.
 struct ProgramSpec {
-    std::string path; ///< on this machine
-    std::vector<std::string> arguments{}; ///< without the program's name
+    std::string path; ///< Path of the executable on the real machine.
+    std::vector<std::string> arguments{}; ///< Excludes the program name.
     std::map<std::string, std::string> environment{};
-    std::string disk{}; ///< the host on whose disk its files are; empty = its own
-    std::vector<std::string> ownFolders{}; ///< that are on its own disk all the same: "/etc/prometheus"
-    std::vector<std::uint16_t> ports{}; ///< that are to be reached from this machine, too
-    std::function<void(std::string_view line)> logged; ///< of its standard output and error
-    std::function<void()> ended; ///< it has ended by itself, or because it was asked to
+    std::string disk{}; ///< The host whose disk the program uses. Empty means its own host.
+    /// Folders that stay on its own host's disk despite `diskHost`, such as "/etc/prometheus".
+    std::vector<std::string> ownFolders{};
+    std::vector<std::uint16_t> ports{}; ///< Ports that must also be reachable from the real machine.
+    std::function<void(std::string_view line)> logged; ///< Called for each line of standard output and standard error.
+    std::function<void()> ended; ///< Called when the program exits, by itself or after Signal::Terminate.
 };
 
-/// One that runs. Destroying it is SIGKILL, and returns when it is gone.
+/// Handle to a started program. The destructor sends SIGKILL and waits until the process is gone.
 class Program {
 public:
     enum class Signal { Terminate, Reload };
@@ -36,16 +38,17 @@ public:
 
 struct FoundProgram {
     std::string path;
-    std::string release; ///< "3.5.3", by its own word
+    std::string release; ///< The version that the program reports, such as "3.5.3".
 };
 
+/// Finds installed executables and starts them on lab hosts.
 class Programs {
 public:
     virtual ~Programs() = default;
 
-    /// Those with one of these names, in the order in which to take them.
+    /// Returns the installed programs with one of these names, in order of preference.
     virtual std::vector<FoundProgram> find(const std::vector<std::string>& names) = 0;
-    /// Starts one on a host of the world. Errors are sentences.
+    /// Starts a program on a host of the world. Error messages are suitable for the user.
     virtual Result<std::unique_ptr<Program>> run(const std::string& host, ProgramSpec spec) = 0;
 };
 

@@ -1,7 +1,7 @@
 #pragma once
 
-// Places in a simulated run. Its time jumps from one thing that is due to the next, and several may be due at one time:
-// only their number tells them apart.
+// Identifies positions in a simulated run by step number. Simulated time jumps from event to event, and several events
+// can be due at the same time, so a timestamp is not enough.
 
 #include "host/world.h"
 
@@ -9,15 +9,15 @@
 
 namespace halab {
 
-/// A world that counts its steps.
+/// Optional interface of a World that counts the events that it executes.
 class StepCount {
 public:
     virtual ~StepCount() = default;
-    /// Things that were due and have been done, since the world began.
+    /// Returns the number of events executed since the world started.
     virtual std::uint64_t steps() const = 0;
 };
 
-/// 0 in a world that does not count them: it cannot be repeated.
+/// Returns the number of events that `world` has executed, or 0 if it is not reproducible and does not count them.
 std::uint64_t stepsOf(const World& world);
 
 } // namespace halab

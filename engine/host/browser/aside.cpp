@@ -1,4 +1,5 @@
-// Computing that takes long, on the page's only thread: it is done at once, and its end comes as an event.
+// Browser implementation of background work. There is only one thread, so the work runs immediately and its completion
+// is delivered as an event.
 
 #include "host/aside.h"
 

@@ -1,4 +1,4 @@
-// A page has one thread, and cannot copy itself.
+// Browser implementation of runBranches(). Runs sequentially, because there are no threads and no fork().
 
 #include "host/branches.h"
 

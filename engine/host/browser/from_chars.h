@@ -1,7 +1,7 @@
 #pragma once
 // clang-format off
-// std::from_chars for double, which libc++ has since release 20 and Debian's emscripten does not. Every source for the
-// browser begins with this file (cmake/HalabBrowser.cmake).
+// Provides std::from_chars for double, which libc++ has since release 20 but Debian's Emscripten lacks. The browser
+// build force-includes this file (cmake/HalabBrowser.cmake).
 
 #include <algorithm>
 #include <cctype>
@@ -17,7 +17,7 @@ inline from_chars_result from_chars(const char* begin, const char* end, double& 
 {
     const bool isNegative = begin != end && *begin == '-';
     const char* const first = begin + (isNegative ? 1 : 0);
-    // strtod also takes blanks, a plus and 0x.
+    // Unlike from_chars, strtod accepts leading spaces, a plus sign and 0x.
     if (first == end || !(isalnum(static_cast<unsigned char>(*first)) != 0 || *first == '.'))
         return {begin, errc::invalid_argument};
     const string prefix = format == chars_format::hex ? "0x" : "";

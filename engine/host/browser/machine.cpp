@@ -1,5 +1,5 @@
-// The page itself as a host: the browser's clock, the files that came with the page, and nobody to talk to. Labs run in
-// the simulated world, the only one there is.
+// Browser implementation of the machine host: it has the browser's clock and the bundled files, but no real network.
+// Labs can run only in the simulated world.
 
 #include "host/browser/timeline.h"
 #include "host/clock_ahead.h"

@@ -40,7 +40,7 @@ void PageTimeline::arm()
 void PageTimeline::turn()
 {
     m_timer = 0;
-    const auto now = elapsed(); // what comes meanwhile has to wait, so that the page stays alive
+    const auto now = elapsed(); // callbacks that become due later wait for the next timer, to keep the page responsive
     while (const auto callback = take(now))
         callback();
     arm();

@@ -1,6 +1,6 @@
 #pragma once
 
-// The page's own time: a timer of the browser wakes it for what is due next.
+// A real-time timeline that uses a browser timer to run its callbacks when they are due.
 
 #include "host/kernel/timeline.h"
 #include "host/world.h"
@@ -27,7 +27,7 @@ private:
 
     MachineClocks m_clocks;
     Duration m_start;
-    int m_timer = 0; ///< the browser's number for it; 0 = none runs
+    int m_timer = 0; ///< 0 if no timer is pending.
 };
 
 } // namespace halab::browser

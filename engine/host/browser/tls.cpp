@@ -1,5 +1,5 @@
-// TLS, which a page cannot speak. The hosts of a lab speak plainly where certificates are missing
-// (HostSpec::speaksPlainly).
+// TLS stubs for the browser build, which has no TLS support. Lab hosts without certificates use plain text instead (see
+// HostSpec).
 
 #include "host/tls/tls.h"
 
@@ -33,7 +33,7 @@ Call refuse(Clock& clock, HandshakeCallback done)
 
 } // namespace
 
-/// Clients have one even where they need none.
+/// Always succeeds, because clients create a context even if they never use TLS.
 Result<std::shared_ptr<const ClientContext>> makeClientContext(ClientOptions /*options*/)
 {
     return std::make_shared<const ClientContext>();

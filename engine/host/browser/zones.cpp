@@ -1,5 +1,5 @@
-// Time zones from the files that come with the page: /usr/share/zoneinfo as Debian's tzdata has it, whose tables reach
-// to 2037 (RFC 8536).
+// Browser implementation of time zones. Reads the bundled TZif files (RFC 8536) of Debian's tzdata in
+// /usr/share/zoneinfo, whose transition tables extend to 2037.
 
 #include "base/zones.h"
 
@@ -16,13 +16,14 @@ namespace halab::zones {
 
 namespace {
 
+/// A time range in which a zone has a constant UTC offset.
 struct Period {
     std::int64_t from = 0; ///< seconds since 1970
     int offset = 0;
     std::string name;
 };
 
-/// Reads numbers, the highest byte first; 0 behind the end.
+/// Reads big-endian integers. Bytes past the end are read as 0.
 class Reader {
 public:
     explicit Reader(std::string_view bytes)
@@ -55,20 +56,20 @@ struct Head {
         for (auto* count : {&utMarks, &standardMarks, &leaps, &changes, &kinds, &letters})
             *count = static_cast<std::size_t>(file.number(4));
     }
-    /// Of what follows, with times of so many bytes.
+    /// Returns the size in bytes of the data block that follows this header.
     std::size_t bytes(std::size_t time) const
     {
         return changes * (time + 1) + kinds * 6 + letters + leaps * (time + 4) + standardMarks + utMarks;
     }
 };
 
-/// The first period has no beginning. Empty for what is no such file.
+/// Returns the zone's periods, of which the first has no start. Returns an empty list for an invalid file.
 std::vector<Period> read(std::string_view bytes)
 {
     if (!bytes.starts_with("TZif"))
         return {};
     Reader file(bytes);
-    file.skip(Head(file).bytes(4)); // the same for old programs
+    file.skip(Head(file).bytes(4)); // skip the version 1 block with 32-bit times
     const Head head(file);
     if (head.kinds == 0 || file.rest().size() < head.bytes(8))
         return {};
@@ -90,7 +91,8 @@ std::vector<Period> read(std::string_view bytes)
     return periods;
 }
 
-/// Null if there is none of this name. "Local" is UTC: a page is not told the machine's zone by the files.
+/// Returns the zone's cached periods, or nullptr for an unknown zone. "Local" is UTC, because the bundled files do not
+/// include the machine's zone.
 const std::vector<Period>* load(std::string_view name)
 {
     static std::map<std::string, std::vector<Period>, std::less<>> zones;
@@ -99,7 +101,7 @@ const std::vector<Period>* load(std::string_view name)
         const std::ifstream file(
             "/usr/share/zoneinfo/" + std::string(name == "Local" ? "UTC" : name), std::ios::binary);
         std::ostringstream bytes;
-        bytes << file.rdbuf(); // nothing, where this is a folder
+        bytes << file.rdbuf(); // reads nothing if the path is a folder
         constexpr std::size_t zonesMax = 1000;
         if (zones.size() >= zonesMax)
             zones.clear();

@@ -12,9 +12,9 @@ namespace halab::dns {
 namespace {
 
 constexpr char resolvConfPath[] = "/etc/resolv.conf";
-constexpr Duration serverTime = std::chrono::seconds{2}; ///< that each server has for its answer
+constexpr Duration serverTime = std::chrono::seconds{2};
 
-/// One name, one server: by datagram, and by TCP where the answer is too long for one.
+/// Sends one query to one name server over UDP, and retries over TCP if the response is truncated.
 class ServerQuestion {
 public:
     using Done = std::function<void(const Result<Answer>&)>;
@@ -42,7 +42,7 @@ private:
         if (from != m_server || !m_done)
             return;
         const auto answer = readAnswer(bytes, m_question);
-        if (!answer) // a late one, or somebody else's: the right one may still come
+        if (!answer) // late or unrelated response; keep waiting
             return;
         if (answer->isCut)
             return askByStream();
@@ -66,7 +66,7 @@ private:
 
     void heardPart(std::string_view bytes)
     {
-        if (!m_done) // it has answered
+        if (!m_done) // already finished
             return;
         m_buffer += bytes;
         if (m_buffer.size() < 2)
@@ -82,7 +82,7 @@ private:
     void finish(const Result<Answer>& result)
     {
         m_timeout.stop();
-        const auto done = std::exchange(m_done, nullptr); // it may destroy this
+        const auto done = std::exchange(m_done, nullptr); // the callback may destroy this object
         // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): the result may be this one's
         const Result<Answer> answer = result;
         if (done)
@@ -99,7 +99,7 @@ private:
     std::unique_ptr<Stream> m_stream;
 };
 
-/// All names that a name may stand for, each asked of one server after the other until one knows.
+/// Tries each name of the search list, querying one server after another until one gives a definite response.
 class ServerLookup final : public Pending {
 public:
     ServerLookup(Host& host, const std::string& name, Type type, ResolvConf conf, LookupCallback done)
@@ -152,7 +152,7 @@ private:
         soon();
     }
 
-    /// Not from within the question's own answer.
+    /// Defers the next query, so that the current one is not destroyed inside its own callback.
     void soon()
     {
         m_next = m_host.clock().after(Duration::zero(), [this] { askNext(); });
@@ -160,7 +160,7 @@ private:
 
     void finish(const Result<std::vector<Record>>& result)
     {
-        const auto done = std::exchange(m_done, nullptr); // it may destroy this
+        const auto done = std::exchange(m_done, nullptr); // the callback may destroy this object
         done(result);
     }
 
@@ -170,13 +170,14 @@ private:
     ResolvConf m_conf;
     std::vector<std::string> m_names;
     std::size_t m_atName = 0, m_atServer = 0;
+    /// Every name tried so far got a definite response.
     bool m_allAnswered = true;
     LookupCallback m_done;
     Timer m_next;
     std::unique_ptr<ServerQuestion> m_question;
 };
 
-/// The name behind "_web._tcp.".
+/// Removes a prefix such as "_web._tcp." and the trailing dot.
 std::string withoutService(std::string name)
 {
     while (name.starts_with('_') && name.find('.') != std::string::npos)
@@ -186,7 +187,7 @@ std::string withoutService(std::string name)
     return name;
 }
 
-/// Services of hosts that the network knows itself.
+/// Returns SRV records for the lab hosts with this name.
 std::vector<Record> servicesOf(Host& host, const std::string& name)
 {
     std::vector<Record> out;
@@ -196,7 +197,7 @@ std::vector<Record> servicesOf(Host& host, const std::string& name)
     return out;
 }
 
-/// An answer that is known already, but comes later.
+/// Delivers records that are already known through the event loop.
 class KnownAnswer final : public Pending {
 public:
     KnownAnswer(Host& host, std::vector<Record> records, LookupCallback done)
@@ -227,7 +228,7 @@ Call lookUp(Host& host, const Endpoint& place, Type type, LookupCallback done)
             for (const SocketAddress& address : *found)
                 if (address.ip.isV4() == (type == Type::A))
                     records.push_back({.type = type, .target = address.ip.toString()});
-            const auto last = done; // it may destroy this function
+            const auto last = done; // copied, because the call may destroy this lambda
             last(records);
         });
 }

@@ -1,7 +1,7 @@
 #pragma once
 
-// Records of a name: from the name servers that the host's /etc/resolv.conf names, or, in a lab whose hosts have no
-// such file, from the lab itself, which knows its own hosts.
+// Looks up DNS records, using the name servers in the host's /etc/resolv.conf. If a lab host has no such file, the
+// lab's network answers for its own hosts.
 
 #include "host/dns/message.h"
 #include "host/host.h"
@@ -14,9 +14,9 @@ namespace halab::dns {
 
 using LookupCallback = std::function<void(const Result<std::vector<Record>>&)>;
 
-/// All records of this type, and the aliases on the way to them. None where the name has none, or where every server
-/// says that there is no such name, whatever search domain is added. An error where that cannot be known now. `port` is
-/// what the addresses are wanted for.
+/// Looks up all records of `type` for `endpoint.host`, including the CNAMEs that lead to them. The result is empty if
+/// there are none, or if the name does not exist in any search domain. It is an error if the servers give no definite
+/// response. `endpoint.port` is the port for which the addresses will be used.
 [[nodiscard]] Call lookUp(Host& host, const Endpoint& place, Type type, LookupCallback done);
 
 } // namespace halab::dns

@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t headBytes = 12;
 constexpr std::size_t labelBytesMax = 63;
 constexpr std::size_t nameBytesMax = 255;
-constexpr std::size_t pointersMax = 64; ///< that one name may follow
+constexpr std::size_t pointersMax = 64; ///< Limit per name.
 constexpr std::uint16_t datagramBytesMax = 4096;
 constexpr std::uint16_t internetClass = 1;
 constexpr std::uint16_t optionsType = 41;
@@ -32,7 +32,7 @@ void putNumber(std::string& out, std::uint16_t value)
     out += static_cast<char>(value & 0xFFU);
 }
 
-/// Reads a message from its start; what lies beyond its end is nothing.
+/// Reads a DNS message sequentially. Reads past the end return std::nullopt.
 class MessageReader {
 public:
     explicit MessageReader(std::string_view bytes)
@@ -56,12 +56,12 @@ public:
         return m_bytes.substr(m_at - size, size);
     }
 
-    /// As zone files write it, with its final dot. Parts may stand elsewhere in the message.
+    /// Reads a domain name, following compression pointers. Returns it in zone file notation, with a trailing dot.
     std::optional<std::string> name()
     {
         std::string out;
         std::size_t at = m_at, pointers = 0;
-        bool isHere = true; ///< not led elsewhere yet
+        bool isHere = true;
         while (at < m_bytes.size()) {
             const std::size_t length = byteAt(at++);
             if (length >= 0xC0) {
@@ -111,7 +111,7 @@ private:
     std::size_t m_at = 0;
 };
 
-/// Of a record whose data the reader stands at; nothing for a kind that nobody asks for.
+/// Parses the RDATA at the reader's position. Returns std::nullopt if it is malformed or of an unknown type.
 std::optional<Record> recordOf(MessageReader& reader, std::uint16_t type, std::size_t size)
 {
     Record record{.type = static_cast<Type>(type), .target = {}};
@@ -156,13 +156,13 @@ bool isKnownType(std::uint16_t type)
     });
 }
 
-/// Moves behind one record. False where the message ends within it.
+/// Reads one record, and appends it to `out` if its type is known. Returns false if it is truncated or malformed.
 bool readRecord(MessageReader& reader, std::vector<Record>& out)
 {
     if (!reader.name())
         return false;
     const auto type = reader.number(), klass = reader.number();
-    if (!type || !klass || !reader.take(4)) // how long it may be remembered
+    if (!type || !klass || !reader.take(4)) // skip the TTL
         return false;
     const auto size = reader.number();
     const auto begin = reader.at();
@@ -193,7 +193,7 @@ Result<std::string> questionFor(std::uint16_t id, std::string_view name, Type ty
 {
     std::string out;
     putNumber(out, id);
-    putNumber(out, 0x0100); // asks for the whole answer
+    putNumber(out, 0x0100); // recursion desired
     for (const std::uint16_t count : {1, 0, 0, 1})
         putNumber(out, count);
     if (name.ends_with('.'))
@@ -212,7 +212,7 @@ Result<std::string> questionFor(std::uint16_t id, std::string_view name, Type ty
     out += '\0';
     putNumber(out, static_cast<std::uint16_t>(type));
     putNumber(out, internetClass);
-    // How long a datagram may be that comes back.
+    // The EDNS OPT record advertises the largest UDP response that we accept.
     out += '\0';
     putNumber(out, optionsType);
     putNumber(out, datagramBytesMax);
@@ -233,7 +233,7 @@ Result<Answer> readAnswer(std::string_view bytes, std::string_view question)
     (void)reader.take(4);
     if ((flags & 0x8000U) == 0 || questions > 1)
         return dnsError("bad message");
-    // The same question stands in the answer; names are the same in any case.
+    // The response must echo the question. Names are case-insensitive.
     if (questions == 1) {
         const auto repeated = reader.take(asked.size());
         if (!repeated || !equalIgnoringCase(*repeated, asked))

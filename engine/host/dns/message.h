@@ -1,6 +1,6 @@
 #pragma once
 
-// Questions to name servers and their answers, as bytes (RFC 1035, with SRV of RFC 2782 and EDNS of RFC 6891).
+// Encodes DNS queries and parses responses (RFC 1035, with SRV from RFC 2782 and EDNS from RFC 6891).
 
 #include "base/result.h"
 
@@ -13,26 +13,27 @@ namespace halab::dns {
 
 enum class Type : std::uint16_t { A = 1, NS = 2, CNAME = 5, MX = 15, AAAA = 28, SRV = 33 };
 
-/// "A", "AAAA", "MX", "NS" or "SRV"; SRV for another word.
+/// Parses "A", "AAAA", "MX", "NS" or "SRV", ignoring case. Returns SRV for anything else.
 Type typeNamed(std::string_view name);
 
 struct Record {
     Type type = Type::A;
-    std::string target; ///< an address, or a name with its final dot
-    std::uint16_t port = 0; ///< of SRV
+    std::string target; ///< An IP address, or a domain name with a trailing dot.
+    std::uint16_t port = 0; ///< Only for SRV records.
 };
 
 struct Answer {
-    int code = 0; ///< 0 = there is such a name, 3 = there is none
-    bool isCut = false; ///< it is longer than a datagram: to be asked for by TCP
+    int code = 0; ///< RCODE: 0 for success, 3 if the name does not exist.
+    bool isCut = false; ///< The response did not fit into a datagram, so the query must be repeated over TCP.
     std::vector<Record> records;
 };
 
 inline constexpr int noSuchName = 3;
 
-/// Fails where `name` is no name: a part is empty or too long.
+/// Returns the query in wire format. Fails if `name` is too long, or has an empty or overlong label.
 Result<std::string> questionFor(std::uint16_t id, std::string_view name, Type type);
-/// Fails for what is no answer to this question. Records of kinds that are not above are left out.
+/// Parses the response to the encoded `query`. Fails if it is malformed or belongs to another query. Skips records of
+/// unknown types.
 Result<Answer> readAnswer(std::string_view bytes, std::string_view question);
 
 } // namespace halab::dns

@@ -1,6 +1,6 @@
 #pragma once
 
-// What /etc/resolv.conf says, as Go's miekg/dns reads it.
+// Parses /etc/resolv.conf as Go's miekg/dns does.
 
 #include "host/address.h"
 
@@ -13,9 +13,9 @@ namespace halab::dns {
 struct ResolvConf {
     std::vector<SocketAddress> servers;
     std::vector<std::string> search;
-    int dots = 1; ///< a name with so many is asked for as it is first
+    int dots = 1; ///< A name with at least this many dots is first tried without a search domain.
 
-    /// All that a name may stand for, in the order in which to ask; each ends with a dot.
+    /// Returns the fully qualified names to query for `name`, in order. Each ends with a dot.
     std::vector<std::string> namesFor(const std::string& name) const;
 };
 

@@ -13,7 +13,7 @@ constexpr std::size_t trailerBytesMax = 4096;
 
 bool isSpace(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; }
 
-/// -1 if it is no digit.
+/// Returns the value of a hexadecimal digit, or -1.
 int hexValue(char c)
 {
     if (c >= '0' && c <= '9')
@@ -54,7 +54,7 @@ Parsed BodyReader::finish(const std::string& buffer)
 
 bool BodyReader::takeData(std::string_view& rest)
 {
-    // What is announced is judged before it comes.
+    // Reject an oversized body before its bytes arrive.
     if (m_left > m_bytesMax - m_body.size())
         return false;
     const auto size = std::min<std::uint64_t>(m_left, rest.size());
@@ -105,7 +105,7 @@ Parsed BodyReader::takeSize(std::string_view& rest)
     rest.remove_prefix(end + 1);
     while (!line.empty() && isSpace(line.back()))
         line.remove_suffix(1);
-    line = line.substr(0, line.find(';')); // an extension
+    line = line.substr(0, line.find(';')); // ignore chunk extensions
     m_left = 0;
     for (std::size_t i = 0; i < line.size(); ++i) {
         const int value = hexValue(line[i]);
@@ -118,7 +118,7 @@ Parsed BodyReader::takeSize(std::string_view& rest)
     return Parsed::Complete;
 }
 
-/// They are read, and nobody asks for them.
+/// Validates the trailers and discards them.
 Parsed BodyReader::takeTrailers(std::string_view& rest)
 {
     if (rest.starts_with("\r\n")) {

@@ -1,6 +1,6 @@
 #pragma once
 
-// The words of Go's net/http client around what went wrong.
+// Formats request errors as Go's net/http client does.
 
 #include "base/url.h"
 
@@ -8,10 +8,10 @@
 
 namespace halab::http {
 
-/// The URL without its password (net/url's Redacted).
+/// Returns the URL with its password replaced by "***" (compare net/url's Redacted).
 std::string shownUrl(Url url);
 
-/// `Post "URL": …`
+/// Prefixes `text` with the method and URL: `Post "URL": …`.
 std::string requestErrorText(const std::string& method, const std::string& url, const std::string& text);
 
 } // namespace halab::http

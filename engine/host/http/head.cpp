@@ -91,7 +91,7 @@ void HeadReader::addField()
 {
     const auto field = std::exchange(m_field, std::nullopt);
     const auto colon = field ? field->find(':') : 0;
-    if (colon != 0) // one without a name is passed over
+    if (colon != 0) // skip fields without a name
         m_fields.add(field->substr(0, colon), std::string(trimmed(std::string_view(*field).substr(colon + 1))));
 }
 

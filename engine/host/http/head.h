@@ -1,8 +1,7 @@
 #pragma once
 
-// The head of an HTTP message from bytes that come in pieces: lines and fields as Go's net/textproto takes them. A line
-// may end with a line feed alone, and a field may go on in the next line. What a message may not say beyond that is
-// decided in parser.cpp.
+// Incrementally parses the start line and header fields of an HTTP message, as Go's net/textproto does. Accepts bare
+// line feeds and folded header lines. Further validation is in parser.cpp.
 
 #include "host/http/message.h"
 
@@ -22,23 +21,24 @@ enum class Parsed : std::uint8_t {
 
 class HeadReader {
 public:
-    /// Trailers are a head without a first line.
+    /// Set `isTrailer` to parse trailers, which have no start line.
     explicit HeadReader(std::size_t bytesMax, bool isTrailer = false)
         : m_bytesMax(bytesMax)
         , m_isTrailer(isTrailer)
     {
     }
 
-    /// Takes lines from the front of `buffer`, up to the empty one.
+    /// Consumes lines from the front of `buffer`, up to and including the empty line.
     Parsed feed(std::string& buffer);
-    /// The connection ended: its last line needs no end, but the head fails.
+    /// Called when the connection closes early. Parses any unterminated last line, and always records a failure.
     void finish(const std::string& buffer);
 
-    const std::optional<std::string>& firstLine() const { return m_firstLine; } ///< as soon as it is there
+    /// Returns the request or status line, or std::nullopt if it has not arrived yet.
+    const std::optional<std::string>& firstLine() const { return m_firstLine; }
     const Headers& fields() const { return m_fields; }
     Headers takeFields() { return std::move(m_fields); }
 
-    /// After Failed: in Go's words; empty where the head is too long.
+    /// Returns Go's error message after a failure, or an empty string if the head exceeded the size limit.
     const std::string& failure() const { return m_failure; }
 
 private:
@@ -48,17 +48,17 @@ private:
 
     std::size_t m_bytesMax;
     bool m_isTrailer;
-    std::size_t m_bytes = 0; ///< taken so far
-    std::size_t m_searched = 0; ///< of the buffer: there is no line's end in it
+    std::size_t m_bytes = 0;
+    std::size_t m_searched = 0; ///< Length of the buffer prefix that is known to contain no line feed.
     std::optional<std::string> m_firstLine;
-    std::optional<std::string> m_field; ///< the last one, which the next line may continue
+    std::optional<std::string> m_field; ///< The last header line, which the next line may continue.
     Headers m_fields;
     std::string m_failure;
 };
 
-/// RFC 9110's token: what methods and names of fields are made of.
+/// Returns whether `text` is an RFC 9110 token, as methods and field names must be.
 bool isToken(std::string_view text);
-/// Whether a list in the fields of this name has the token, in any case: `Connection: foo, Close`.
+/// Returns whether a comma-separated header contains `token`, ignoring case: `Connection: foo, Close`.
 bool listHas(const Headers& headers, std::string_view name, std::string_view token);
 
 } // namespace halab::http

@@ -19,7 +19,7 @@ Response forbidden(const std::string& sentence)
     return response;
 }
 
-/// "Name.:9093" → "name", "[::1]:9093" → "::1".
+/// Returns the normalized host: "Name.:9093" → "name", "[::1]:9093" → "::1".
 std::string placeOf(const std::string& authority)
 {
     auto place = lowerCase(authority);
@@ -29,7 +29,7 @@ std::string placeOf(const std::string& authority)
     return place.ends_with('.') ? place.substr(0, place.size() - 1) : place;
 }
 
-/// What belongs to the page that causes it. A browser says so; a link that is followed opens a document of its own.
+/// Returns whether the Sec-Fetch-* headers mark the request as cross-site, other than a followed link.
 bool isPartOfForeignPage(const Request& request)
 {
     const auto& fields = request.headers;
@@ -42,7 +42,7 @@ bool isPartOfForeignPage(const Request& request)
 
 bool PageGuard::isForeignHost(const std::string& authority) const
 {
-    // An address cannot be made to lead elsewhere than it says; no Host at all is HTTP/1.0, which no browser speaks.
+    // An IP address cannot be rebound. A missing Host header means HTTP/1.0, which no browser uses.
     const auto place = placeOf(authority);
     return !authority.empty() && !IpAddress::parse(place) && !m_network.answersPagesOf(place);
 }
@@ -51,12 +51,12 @@ bool PageGuard::isForeignPage(const std::string& url, const std::string& authori
 {
     const auto parsed = parseUrl(url);
     if (!parsed || (parsed->scheme != "http" && parsed->scheme != "https"))
-        return true; // "null": a file, or a page that hides where it comes from
+        return true; // "null": a local file, or a page that hides its origin
     return lowerCase(parsed->authority()) != lowerCase(authority) &&
         !m_network.answersPagesOf(placeOf(parsed->authority()));
 }
 
-/// No browser speaks from the address of a lab's node.
+/// Requests from the address of a lab node never come from a browser.
 bool PageGuard::isOfThisLab(const SocketAddress& peer) const { return m_network.nameOf(peer) != peer.toString(); }
 
 std::optional<Response> PageGuard::refusalOf(const Request& request) const

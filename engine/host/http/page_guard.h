@@ -1,7 +1,7 @@
 #pragma once
 
-// Keeps web pages of other sites away from a lab's servers, which stand on well-known ports of a machine with a browser
-// on it. Programs notice nothing: only browsers say from which page a request comes.
+// Protects a lab's servers from cross-site requests. They listen on well-known ports of a machine that also runs a
+// browser. Other clients are unaffected, because only browsers identify the page behind a request.
 
 #include "host/http/message.h"
 #include "host/network.h"
@@ -13,25 +13,28 @@ namespace halab::http {
 
 class PageGuard {
 public:
-    /// `network` is the server's; it knows whose pages are answered.
+    /// `network` is the server's network, which knows the trusted host names.
     explicit PageGuard(const Network& network)
         : m_network(network)
         , m_isOpen(network.answersPagesOf({}))
     {
     }
 
-    /// 403 and a sentence, where the request comes from a page of another site: its Origin is foreign, its Host is a
-    /// foreign name that leads here (DNS rebinding), or it is a picture, script, frame or form of such a page. A link
-    /// that somebody follows is none of these.
+    /// Returns a 403 response for a cross-site request, or std::nullopt to allow the request. Rejects a foreign Origin,
+    /// a foreign Host name (DNS rebinding), and images, scripts, frames and forms of foreign pages. Following a link is
+    /// allowed.
     std::optional<Response> refusalOf(const Request& request) const;
 
-    /// The one page that may read the answer to a request, in place of all pages; empty where all may.
+    /// Returns the only origin that may read the response, or an empty string if all origins may.
     std::string readerOf(const Request& request) const;
+    /// Replaces `Access-Control-Allow-Origin: *` with `origin`, unless that is empty.
     static void limitTo(const std::string& reader, Response& response);
 
 private:
     bool isOfThisLab(const SocketAddress& peer) const;
+    /// Returns whether a Host header is an untrusted name.
     bool isForeignHost(const std::string& authority) const;
+    /// Returns whether `url` belongs neither to the requested `authority` nor to a trusted host.
     bool isForeignPage(const std::string& url, const std::string& authority) const;
 
     const Network& m_network;

@@ -7,7 +7,7 @@ namespace halab::http {
 
 namespace {
 
-/// The absolute path that `reference` means in the place of `base`, without "." and "..".
+/// Resolves `reference` against the path `base`, and removes "." and ".." segments.
 std::string resolvePath(std::string_view base, std::string_view reference)
 {
     std::string full(reference);

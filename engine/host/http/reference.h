@@ -1,6 +1,6 @@
 #pragma once
 
-// Where a reference leads that stands in a Location field.
+// Resolves URI references, such as the Location header of a redirect.
 
 #include "base/result.h"
 #include "base/url.h"
@@ -10,11 +10,11 @@
 
 namespace halab::http {
 
-/// RFC 3986, 5.2, as Go's URL.ResolveReference: `reference` may be whole, or say no more than a path, a query or a
-/// fragment. Error: of a reference that is none.
+/// Resolves an absolute or relative `reference` against `base`, like Go's URL.ResolveReference (RFC 3986, 5.2). Returns
+/// an error if it is not a valid URI reference.
 Result<Url> resolveReference(const Url& base, std::string_view reference);
 
-/// A path as Go's client writes it: as it is, or escaped anew where it holds what a path may not.
+/// Returns `path` as Go's client sends it: unchanged, or re-escaped if it contains invalid characters.
 std::string wirePath(const std::string& path);
 
 } // namespace halab::http

@@ -53,7 +53,7 @@ void SocksRequest::begin()
 
 void SocksRequest::received(std::string_view bytes)
 {
-    const auto self = shared_from_this(); // the callback may drop it
+    const auto self = shared_from_this(); // the callback may release this object
     m_buffer += bytes;
     while (m_done && (m_step == Step::Method ? readMethod() : m_step == Step::Login ? readLogin() : readReply())) { }
 }
@@ -138,7 +138,6 @@ bool SocksRequest::readReply()
     return true;
 }
 
-/// Without a fault the stream is handed on.
 void SocksRequest::end(const std::string& fault)
 {
     const auto done = std::exchange(m_done, nullptr);

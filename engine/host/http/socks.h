@@ -1,6 +1,6 @@
 #pragma once
 
-// The way to a place through a SOCKS5 proxy (RFC 1928 and 1929). Words as golang.org/x/net/internal/socks.
+// Connects through a SOCKS5 proxy (RFC 1928 and 1929). Error messages match golang.org/x/net/internal/socks.
 
 #include "base/result.h"
 #include "base/url.h"
@@ -13,28 +13,29 @@
 
 namespace halab::http {
 
-/// Asks the proxy at the other end of a stream. The proxy resolves the place's name.
+/// Performs the SOCKS5 handshake on a stream that is connected to the proxy. The proxy resolves the destination's name.
 class SocksRequest : public std::enable_shared_from_this<SocksRequest> {
 public:
-    /// The same stream, which now leads to the place. Errors: `socks connect tcp PROXY->PLACE: unknown error connection
-    /// refused`.
+    /// Receives the stream, now connected to the destination, or an error such as `socks connect tcp
+    /// PROXY->DESTINATION: unknown error connection refused`.
     using Callback = std::function<void(Result<std::unique_ptr<Stream>>)>;
 
     SocksRequest(std::unique_ptr<Stream> stream, const Url& proxy, Endpoint place, Callback done);
     void begin();
 
 private:
-    /// What the proxy answers next.
+    /// The response that is expected next from the proxy.
     enum class Step { Method, Login, Reply };
 
     void received(std::string_view bytes);
     void ended(const std::optional<Error>& error);
-    /// Each takes its answer from the buffer. False: it has not come whole.
+    /// These consume one response from the buffer. They return false if it is still incomplete.
     bool readMethod();
     bool readLogin();
     bool readReply();
     void logIn();
     void ask();
+    /// Calls the callback with the error, or with the stream if `errorMessage` is empty.
     void end(const std::string& fault);
 
     std::unique_ptr<Stream> m_stream;

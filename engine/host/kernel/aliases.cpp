@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::string_view localhost = "localhost";
 
-/// Names are the same in any case, and with the dot that ends a full one.
+/// Converts to lower case, removes a trailing dot, and maps loopback addresses to "localhost".
 std::string plainName(std::string_view name)
 {
     if (Aliases::isLocalhost(name))

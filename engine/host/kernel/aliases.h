@@ -1,6 +1,6 @@
 #pragma once
 
-// Further names and addresses of a world's hosts: what other people's configurations call them.
+// Resolves the additional names and addresses by which users' configurations refer to the hosts of a world.
 
 #include "host/address.h"
 #include "host/world.h"
@@ -15,37 +15,41 @@ namespace halab::kernel {
 
 class Aliases {
 public:
-    /// Ends an alias that counts only on its host's machine, as the names of containers do. Of a host's machine, what
-    /// stands before a line end counts then: the rest only gives it a localhost of its own.
+    /// Suffix of an alias that resolves only on its host's machine, like a container name. Machine names are then
+    /// compared up to their first newline; the rest only gives a host a separate localhost.
     static constexpr std::string_view onMachine = "@machine";
 
-    using Places = std::vector<Endpoint>; ///< a host's name (or the address that it has left), and its own port
+    /// Each has a host's name, or an address that the host has released, and the host's own port.
+    using Places = std::vector<Endpoint>;
 
     void add(const HostSpec& host);
     void setMachine(std::string_view host, const std::string& machine);
-    /// The host leaves this address: those of its aliases that are addresses go on leading there.
+    /// Called when `host` moves away from `address`. Its aliases that are IP addresses keep pointing to the old
+    /// address.
     void leave(std::string_view host, const IpAddress& address);
-    /// Who is meant by a host of this machine, in the order in which they were added. Empty = nobody.
+    /// Returns the hosts that `endpoint` refers to when used on `machine`, in insertion order. Empty if there are none.
     Places find(std::string_view machine, const Endpoint& place) const;
-    /// The host that is meant; empty where nobody is, or more than one. A place without a port is anybody's of that
-    /// name.
+    /// Returns the host that `endpoint` refers to, or an empty string if there is none or more than one. Port 0 matches
+    /// any port.
     std::string nameOf(std::string_view machine, const Endpoint& place) const;
-    /// Whether nobody who is meant has a certificate.
+    /// Returns whether `endpoint` refers only to hosts that have no TLS certificate.
     bool speaksPlainly(std::string_view machine, const Endpoint& place) const;
 
     static bool isLocalhost(std::string_view name);
-    /// Whether a host with such a port means itself by “localhost”. Where it shares the network of its machine and
-    /// answers at another port there, it means whoever has this one.
+    /// Returns whether `endpoint` is a localhost address by which `host` reaches itself. It is not if the host shares
+    /// its machine's network under a different port, and another host has this port there.
     bool isItself(std::string_view host, std::string_view machine, const Endpoint& place) const;
 
 private:
     struct Entry {
         std::string host, machine;
+        /// The alias's port (0 for any), and the host's port that it maps to (0 for the same).
         std::uint16_t port = 0, inside = 0;
     };
 
+    /// By normalized alias name.
     std::multimap<std::string, Entry, std::less<>> m_entries;
-    std::set<std::string, std::less<>> m_plain; ///< hosts without a certificate
+    std::set<std::string, std::less<>> m_plain; ///< Hosts without a TLS certificate.
 };
 
 } // namespace halab::kernel

@@ -17,7 +17,7 @@ namespace {
 
 constexpr qint64 authorityBytesMax = 16LL * 1024 * 1024;
 
-// Where the distributions of Linux have them, in crypto/x509's order.
+// The locations that Linux distributions use, in the order of crypto/x509.
 const QStringList& systemFiles()
 {
     static const QStringList files{"/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt",
@@ -41,7 +41,7 @@ std::optional<QList<QSslCertificate>> readFile(const QString& path)
     return tls::parseAuthorities({pem.constData(), static_cast<std::size_t>(pem.size())});
 }
 
-/// Folders of certificates also hold a link to each by its hash.
+/// Detects the hash-named links that certificate folders have for each certificate.
 bool isLinkToNeighbour(const QFileInfo& entry)
 {
     return entry.isSymLink() && QFileInfo(entry.symLinkTarget()).absolutePath() == entry.absolutePath();

@@ -1,7 +1,6 @@
 #pragma once
 
-// The machine's authorities where its user chose others: SSL_CERT_FILE and SSL_CERT_DIR, as Go's crypto/x509 reads
-// them.
+// Loads the CA certificates selected by SSL_CERT_FILE and SSL_CERT_DIR, as Go's crypto/x509 does.
 
 #include <QList>
 #include <QSslCertificate>
@@ -12,11 +11,13 @@
 
 namespace halab::loopback {
 
-/// Those of the first file that can be read, and of all files in the folders. What holds no certificate is passed over.
+/// Returns the certificates of the first readable file in `files`, and of all files in `folders`. Skips files without
+/// certificates.
 QList<QSslCertificate> readAuthorities(const QStringList& files, const QStringList& folders);
 
-/// SSL_CERT_FILE stands for the system's file, SSL_CERT_DIR (folders with colons between them) for its folders; the
-/// other of the two stays the system's. Read once for the same values. Nothing where neither is set.
+/// Returns the CA certificates, or std::nullopt if neither variable is set. SSL_CERT_FILE replaces the system's bundle,
+/// and the colon-separated SSL_CERT_DIR its folders; an unset variable keeps the system default. The result is cached
+/// until the variables change.
 std::optional<QList<QSslCertificate>> chosenAuthorities();
 
 } // namespace halab::loopback

@@ -10,7 +10,7 @@ namespace halab::loopback {
 
 namespace {
 
-/// A program that listens on every address is reached at, and speaks from, any of the machine's: they count as one.
+/// Maps all addresses of this machine to loopback, because a program that listens on all of them may send from any.
 SocketAddress guestAt(const SocketAddress& address)
 {
     if (!isThisMachine(address.ip))

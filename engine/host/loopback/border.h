@@ -1,6 +1,6 @@
 #pragma once
 
-// Where the hosts of a lab may connect and send to beyond each other.
+// Restricts the addresses outside a lab that its hosts may connect or send to.
 
 #include "host/address.h"
 #include "host/world.h"
@@ -9,7 +9,8 @@
 
 namespace halab::loopback {
 
-/// One a world. Asked about addresses that belong to no host of the lab; how an address was written does not matter.
+/// Decides whether traffic to an address outside the lab is allowed. Each world has one. It checks resolved addresses,
+/// so their spelling in a configuration does not matter.
 class Border {
 public:
     explicit Border(Reach reach)
@@ -17,23 +18,25 @@ public:
     {
     }
 
+    /// Returns the range of outside addresses that is always allowed.
     Reach reach() const { return m_reach; }
     bool lets(const SocketAddress& to) const;
 
-    /// A datagram came from there. Who has reached a node is a guest and may be answered from then on, by connections
-    /// too: gossip uses one port for both.
+    /// Called when a datagram arrives from outside. Allows datagrams and connections to the sender from now on, because
+    /// gossip uses one port for both.
     void welcome(const SocketAddress& from);
 
 private:
-    static constexpr std::size_t guestsMax = 1024; ///< further ones are not answered
+    static constexpr std::size_t guestsMax = 1024; ///< Further senders get no replies.
 
     Reach m_reach;
+    /// Outside addresses that have sent a datagram to the lab.
     std::set<SocketAddress> m_guests;
 };
 
-/// Whether an address is one of this machine's, loopback or not.
+/// Returns whether `address` is a loopback address or belongs to one of this machine's interfaces.
 bool isThisMachine(const IpAddress& address);
-/// Whether a name means this machine: localhost, all below it, or the machine's own name.
+/// Returns whether `name` is localhost, a subdomain of it, or this machine's host name.
 bool isThisMachine(std::string_view name);
 
 } // namespace halab::loopback

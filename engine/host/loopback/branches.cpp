@@ -28,7 +28,7 @@ namespace halab {
 
 namespace branches_detail {
 
-constexpr std::chrono::milliseconds askEvery{50}; ///< whether it is called off
+constexpr std::chrono::milliseconds askEvery{50};
 
 std::size_t usableCores()
 {
@@ -42,14 +42,14 @@ bool isOnlyThread()
     return ::stat("/proc/self/task", &tasks) == 0 && tasks.st_nlink == 3; // ".", ".." and a folder for each thread
 }
 
-/// The whole life of a copy. Its result goes into the pipe, followed by its length. Buffers of files and what is to be
-/// done at exit belong to the parent, so it ends without them.
+/// Entry point of a forked child. Writes the branch's result to the pipe, followed by its length. Ends with _exit(),
+/// because the file buffers and exit handlers belong to the parent.
 [[noreturn]] void liveAsCopy(pid_t parent, Trunk& trunk, std::size_t branch, int pipe) noexcept
 {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (::getppid() != parent)
         ::_exit(1);
-    std::signal(SIGINT, SIG_IGN); // a terminal tells all of them; the parent decides
+    std::signal(SIGINT, SIG_IGN); // Ctrl+C reaches the entire process group; the parent handles it
     const std::string result = trunk.finish(branch);
     const std::size_t length = result.size();
     ::_exit(loopback::writeAll(pipe, result) &&
@@ -58,7 +58,7 @@ bool isOnlyThread()
             : 1);
 }
 
-/// A branch in a process of its own, which ends with this at the latest.
+/// Runs one branch in a forked process. The destructor kills the process if it is still running.
 class Copy {
 public:
     Copy(Trunk& trunk, std::size_t branch)
@@ -88,7 +88,7 @@ public:
     std::size_t branch() const { return m_branch; }
     int pipe() const { return m_pipe.get(); }
 
-    /// Takes what waits in the pipe. False at its end.
+    /// Reads the available bytes from the pipe. Returns false at end of file or on an error.
     bool read()
     {
         std::array<char, 16384> buffer{};
@@ -98,7 +98,7 @@ public:
         return count > 0 || (count < 0 && errno == EINTR);
     }
 
-    /// After the end of the pipe.
+    /// Reaps the process and returns its result. Call after read() has returned false.
     Result<std::string> result()
     {
         const int status = reap();
@@ -129,7 +129,7 @@ private:
     std::string m_bytes;
 };
 
-/// Waits for news of the copies, and tells of the first one that has ended.
+/// Waits briefly for output, and reports and removes the first process that has finished.
 void hearOf(std::list<Copy>& copies, const Branches& branches)
 {
     std::vector<pollfd> pipes;
@@ -160,7 +160,7 @@ void playInCopies(const Branches& branches, std::size_t atOnce)
         if (!trunk)
             trunk = branches.begin();
         trunk->reach(next);
-        if (!copies.emplace_back(*trunk, next).isRunning()) { // the system allows no further process
+        if (!copies.emplace_back(*trunk, next).isRunning()) { // could not fork, so run the branch here
             copies.pop_back();
             branches.done(next, std::exchange(trunk, nullptr)->finish(next));
         }
@@ -174,7 +174,7 @@ void playOnThreads(const Branches& branches, std::size_t atOnce)
     std::mutex mutex;
     std::condition_variable hasNews;
     std::deque<std::pair<std::size_t, std::string>> news;
-    std::vector<std::jthread> players; // the last to be declared: they are waited for before the rest goes
+    std::vector<std::jthread> players; // declared last, so that the threads are joined before their data is destroyed
     players.reserve(atOnce);
     while (players.size() < atOnce)
         players.emplace_back([&] {
@@ -195,7 +195,7 @@ void playOnThreads(const Branches& branches, std::size_t atOnce)
         branches.done(one.first, std::move(one.second));
         ++told;
     }
-    next = branches.count; // where it is called off, each player ends the branch that it has
+    next = branches.count; // on cancellation, each worker finishes only its current branch
 }
 
 } // namespace branches_detail

@@ -1,11 +1,13 @@
 #pragma once
 
+// An owning wrapper and small helpers for POSIX file descriptors.
+
 #include <string>
 #include <string_view>
 
 namespace halab::loopback {
 
-/// A descriptor, closed at the end.
+/// Owns a file descriptor, and closes it on destruction.
 class Descriptor {
 public:
     explicit Descriptor(int fd = -1)
@@ -39,7 +41,7 @@ bool writeAll(int fd, std::string_view bytes);
 /// Makes a file's name survive a power failure, if the file system supports that.
 void syncFolderOf(const std::string& path);
 
-/// As Go prints an errno: "address already in use".
+/// Returns the message for an errno in Go's style: "address already in use".
 std::string errnoText(int error);
 
 } // namespace halab::loopback

@@ -76,6 +76,7 @@ public:
             ::rmdir(m_newFolders.back().c_str());
     }
 
+    /// Writes the new content to a temporary file, or records a removal. `target` is `path` on the real file system.
     std::optional<FileError> stage(const std::string& path, const std::string& target, const FileChange& change)
     {
         Entry& entry = m_entries.emplace_back(Entry{.path = path, .target = target});
@@ -128,6 +129,7 @@ public:
     }
 
 private:
+    /// One staged change.
     struct Entry {
         std::string path, target;
         std::string temporary = {}; ///< Empty for a removal.
@@ -135,7 +137,8 @@ private:
         bool exists = false, isApplied = false;
     };
 
-    /// Removes what a killed process with the same ID may have left.
+    /// Returns `stem` followed by the process ID. Removes any such file that a killed process with the same ID left
+    /// behind.
     static std::string unusedName(const std::string& stem)
     {
         auto name = stem + std::to_string(::getpid());
@@ -143,7 +146,7 @@ private:
         return name;
     }
 
-    /// Prefers a hard link, with which the target never disappears.
+    /// Backs up the entry's target. Prefers a hard link, so that the target never disappears.
     static bool backUp(Entry& entry)
     {
         const auto backup = unusedName(entry.target + ".old.");
@@ -163,6 +166,7 @@ private:
         return true;
     }
 
+    /// Whether to fsync() the files and their folders.
     bool m_syncs;
     std::vector<Entry> m_entries;
     std::vector<std::string> m_newFolders;

@@ -1,6 +1,7 @@
 #pragma once
 
-// The one implementation of writing whole files on a real file system. Most callers use it through Disk::apply().
+// Writes and removes files atomically on a real file system. This is the only implementation; most callers use it
+// through Disk::apply().
 
 #include "host/disk.h"
 

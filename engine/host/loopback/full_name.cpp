@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::chrono::seconds patience{2};
 
-/// Empty if there is none.
+/// Returns the name of `ip`, or an empty string if it has none.
 std::string nameOfAddress(const IpAddress& ip)
 {
     SystemAddress address(SocketAddress{ip, 0});
@@ -52,7 +52,7 @@ std::string machineFullName()
     std::string host = "localhost";
     if (::gethostname(text.data(), text.size() - 1) == 0 && text.front() != '\0')
         host = text.data();
-    // A name server that does not answer must not keep the program from starting.
+    // An unresponsive name server must not block startup.
     const auto found = std::make_shared<std::promise<std::string>>();
     auto name = found->get_future();
     try {

@@ -7,12 +7,12 @@ namespace halab::loopback {
 
 namespace {
 
-/// How much of the machine's time a lab makes up for; what is lost beyond that slows it down.
+/// The lab catches up at most this much lost real time. Longer delays slow it down.
 constexpr Duration makeUpMax = std::chrono::milliseconds{20};
-/// How far time moves between two readings while something is going on. Whatever took longer counts as a stall.
+/// Maximum advance between two readings while the lab is busy. A longer gap counts as a stall.
 constexpr Duration stepMax = std::chrono::milliseconds{20};
 constexpr Duration measureOver = std::chrono::milliseconds{500};
-/// Between the date outside and the lab's.
+/// Smaller differences between the real wall clock and the lab's are treated as zero.
 constexpr Duration unnoticed = std::chrono::milliseconds{100};
 constexpr Duration leeway = std::chrono::milliseconds{5};
 
@@ -36,8 +36,8 @@ LabTimeline::LabTimeline(double factor, MachineClocks clocks)
 
 LabTimeline::~LabTimeline() { clear(); }
 
-/// Time as it runs while something is going on. At the speed of the wall it is shared with programs outside, and has to
-/// go on through a stall. At any other speed it leaves the stall out, and waits for the next timer.
+/// Returns the current time without skipping idle time. At factor 1, time is shared with external programs and must
+/// continue through a stall. At any other factor, it omits stalls and stops at the next timer.
 LabTimeline::Moment LabTimeline::now() const
 {
     const auto machine = clocks().steady();
@@ -48,7 +48,6 @@ LabTimeline::Moment LabTimeline::now() const
     return {.machine = machine, .lab = std::max(m_last.lab, lab)};
 }
 
-/// Where the factor wants time to be.
 LabTimeline::Moment LabTimeline::wanted(Duration machine) const
 {
     return {.machine = machine, .lab = m_pace.lab + times(machine - m_pace.machine, m_factor)};
@@ -56,7 +55,7 @@ LabTimeline::Moment LabTimeline::wanted(Duration machine) const
 
 Duration LabTimeline::elapsed() const
 {
-    // Between two turns the thread slept or did something else; what is ready has not been handled yet.
+    // Between event loop iterations, the thread slept or did other work, and ready events have not been handled yet.
     if (!isInTurn() && !isAwaited())
         goOn();
     m_last = now();
@@ -88,8 +87,8 @@ void LabTimeline::measure(const Moment& now) const
 
 double LabTimeline::reached() const { return std::min(m_reached, m_factor); }
 
-/// "Now", said outside, has to be now or a little earlier in here: what begins later is not there yet. Who asks twice
-/// shall see the same dates, though the machine's clocks never agree to the nanosecond.
+/// Rounds the offset up, so that an external "now" never lies in the lab's future, where it would not be in effect yet.
+/// Keeps the offset stable, so that repeated requests see the same timestamps despite clock jitter.
 Duration LabTimeline::outsideAhead() const
 {
     const auto exact = behind();
@@ -113,7 +112,7 @@ std::optional<Duration> LabTimeline::wallUntil(Duration when) const
     const auto machine = clocks().steady();
     const auto lab = std::max(when - std::max(wanted(machine).lab, now().lab), Duration::zero());
     if (lab == Duration::zero())
-        return lab; // even while the world stands still: this was due before
+        return lab; // already due, even if the lab is paused
     if (m_factor <= 0)
         return std::nullopt;
     return Duration(static_cast<std::int64_t>(std::ceil(std::min(static_cast<double>(lab.count()) / m_factor, 1e18))));

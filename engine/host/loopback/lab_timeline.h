@@ -4,12 +4,13 @@
 
 namespace halab::loopback {
 
-/// A lab's time: the machine's, times a factor; 0 = it stands still.
+/// The timeline of a lab on real sockets: real time multiplied by a speed factor. A factor of 0 pauses the lab.
 ///
-/// Only waiting is sped up. While something is on its way or being worked on, time runs as on the wall at the most;
-/// once all is quiet it goes on to where the factor wants it, but never past a timer that is due. So no speed and no
-/// busy machine makes a node late for its peers: a machine that cannot keep up slows the lab down instead. Only at the
-/// factor 1 does time go on through a stall, as it does for programs outside; late() then says by how much.
+/// Only idle time is sped up. While messages are in flight or being processed, lab time runs no faster than real time.
+/// When the lab is idle, it jumps to the time that the factor calls for, but never past the next timer. So neither a
+/// high speed nor a busy machine makes a node late for its peers: a machine that cannot keep up slows the lab down
+/// instead. Only at factor 1 does time continue through a stall, as it does for external programs; late() then reports
+/// the delay.
 class LabTimeline final : public WallTimeline {
 public:
     static constexpr double factorMax = 50;
@@ -22,9 +23,9 @@ public:
 
     void setFactor(double factor);
     double factor() const { return m_factor; }
-    /// The factor that was reached lately.
+    /// Returns the speed factor that was actually achieved recently.
     double reached() const;
-    /// How far the machine's date is ahead of this time's.
+    /// Returns how far the machine's wall clock is ahead of the lab's.
     Duration behind() const { return clocks().wall() - wall(); }
     Duration outsideAhead() const override;
 
@@ -33,23 +34,26 @@ protected:
     void quiet() override;
 
 private:
-    /// A moment by both clocks.
+    /// One instant, on the machine's steady clock and in lab time.
     struct Moment {
         Duration machine{}, lab{};
     };
 
     Moment now() const;
+    /// Returns the lab time that the speed factor calls for at this machine time.
     Moment wanted(Duration machine) const;
+    /// Advances lab time towards targetReading(), but not past the next timer.
     void goOn() const;
     void measure(const Moment& now) const;
 
     Time m_start;
     double m_factor;
-    // Reading the clock moves it: where it stands is known when somebody looks.
-    mutable Moment m_last; ///< where time was last seen
-    mutable Moment m_pace; ///< from where on the factor leads
-    mutable Moment m_measured; ///< from where on the speed is measured
+    // Mutable because time advances lazily, whenever the clock is read.
+    mutable Moment m_last;
+    mutable Moment m_pace; ///< The instant from which targetReading() extrapolates.
+    mutable Moment m_measured; ///< Start of the current speed measurement.
     mutable double m_reached;
+    /// The last non-zero result of outsideAhead(), reused to keep it stable.
     mutable Duration m_outsideAhead{};
 };
 

@@ -6,8 +6,8 @@
 
 namespace halab::loopback {
 
-/// The machine's own time, as a program has it: timers run by the steady clock, which nobody sets and which stands
-/// still while the machine sleeps; the date is the system's, whatever happened to it meanwhile.
+/// The real timeline of this machine. Timers use the steady clock, which is monotonic and stops during suspend. The
+/// date comes from the system clock, including any adjustments to it.
 class MachineTimeline final : public WallTimeline {
 public:
     explicit MachineTimeline(MachineClocks clocks)

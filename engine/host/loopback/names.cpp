@@ -27,7 +27,7 @@ tl::unexpected<Error> lookupError(const std::string& name, const std::string& wh
 
 Result<std::vector<IpAddress>> lookUp(const std::string& name)
 {
-    // The system takes "127.1" and "0x7f000001" for addresses, Go takes them for names.
+    // The C library treats "127.1" and "0x7f000001" as addresses, but Go treats them as names.
     if (in_addr odd{}; name.empty() || ::inet_aton(name.c_str(), &odd) != 0)
         return lookupError(name, "no such host");
     addrinfo hints{};
@@ -52,7 +52,7 @@ Result<std::vector<IpAddress>> lookUp(const std::string& name)
 
 struct NameService::Question {
     Endpoint place;
-    Network::ResolveCallback done; ///< none = its caller has left
+    Network::ResolveCallback done; ///< Empty if the lookup was cancelled.
     EventId cause;
 };
 
@@ -126,7 +126,7 @@ void NameService::askNext()
             std::thread([id, name, answers = m_answers, lookUp = m_lookUp] {
                 answers->add(id, lookUp(name));
             }).detach();
-        } catch (const std::system_error& error) { // no thread to be had
+        } catch (const std::system_error& error) { // could not create a thread
             m_answers->add(id, lookupError(name, error.code().message()));
         }
     }
@@ -150,7 +150,7 @@ void NameService::takeAnswers()
                 places.push_back({ip, question->place.port});
             done(std::move(places));
         }
-        if (alive.expired()) // the callback ended the host
+        if (alive.expired()) // the callback destroyed the host
             return;
     }
 }

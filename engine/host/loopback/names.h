@@ -1,7 +1,7 @@
 #pragma once
 
-// The machine's names, asked of its resolver each time: /etc/hosts, nsswitch.conf and the name servers hold as for
-// every program, and nothing is remembered, so that a place which moved is found where it is.
+// Resolves host names with the system resolver, so /etc/hosts, nsswitch.conf and the name servers apply as for any
+// program. Results are not cached, so address changes are noticed.
 
 #include "host/loopback/reactor.h"
 #include "host/network.h"
@@ -16,15 +16,16 @@
 
 namespace halab::loopback {
 
-/// Asks the system and waits for its answer: the addresses in the order in which to try them (RFC 6724), never none.
+/// Resolves `name` with a blocking call. Returns at least one address, in the order in which to try them (RFC 6724).
 /// Errors: `lookup NAME: no such host`, `lookup NAME: Temporary failure in name resolution`.
 Result<std::vector<IpAddress>> lookUp(const std::string& name);
 
-/// Asks beside the host's thread. So many names at most are asked for at once; the others wait, in their order, and
-/// those whose caller has left are not asked for.
+/// Resolves names on worker threads. At most `concurrentLookupsMax` lookups run at once. The others wait in order, and
+/// are skipped if they are cancelled meanwhile.
 class NameService {
 public:
-    using LookUp = std::function<Result<std::vector<IpAddress>>(const std::string& name)>; ///< on any thread
+    /// Called on worker threads.
+    using LookUp = std::function<Result<std::vector<IpAddress>>(const std::string& name)>;
     static constexpr std::size_t questionsMax = 64;
 
     NameService(Reactor& reactor, Trace& trace, LookUp lookUp = loopback::lookUp);
@@ -32,12 +33,13 @@ public:
     NameService(const NameService&) = delete;
     NameService& operator=(const NameService&) = delete;
 
-    /// `done` comes through the reactor, under the cause of this call. Dropping the handle forgets the question.
+    /// Starts a lookup. `done` is called from the reactor, with the trace cause of this call. Destroying the handle
+    /// cancels the lookup.
     [[nodiscard]] Call resolve(Endpoint place, Network::ResolveCallback done);
 
 private:
     struct Question;
-    struct Answers; ///< shared with the threads, which may outlive this
+    struct Answers; ///< Shared with the worker threads, which may outlive this object.
 
     void askNext();
     void takeAnswers();
@@ -50,6 +52,7 @@ private:
     std::map<std::uint64_t, std::shared_ptr<Question>> m_asked;
     std::uint64_t m_nextId = 1;
     std::uint64_t m_watch = 0;
+    /// Lifetime token that detects whether a callback has destroyed this object.
     std::shared_ptr<char> m_alive = std::make_shared<char>();
 };
 

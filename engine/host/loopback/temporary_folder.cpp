@@ -13,10 +13,10 @@ namespace halab::loopback {
 
 namespace temporary_folder {
 
-/// Not that of releases which held no lock: theirs may be in use.
+/// Must differ from the prefix of releases without locking, whose folders may be in use.
 constexpr std::string_view prefix = "halab-lab-";
 
-/// The folder, locked; -1 where somebody else holds it, or where it is no folder of this user.
+/// Returns a descriptor that holds the folder's lock, or -1 if it is already locked or is not a folder of this user.
 int lock(const std::string& path)
 {
     const int folder = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
@@ -33,7 +33,7 @@ void remove(const std::string& path, int lock)
 {
     std::error_code ignored;
     std::filesystem::remove_all(path, ignored);
-    ::close(lock); // only now: nobody else is to begin with it
+    ::close(lock); // unlock last, so that no other process starts removing it too
 }
 
 void removeOrphans(const std::filesystem::path& parent)
@@ -55,15 +55,15 @@ TemporaryFolder::TemporaryFolder()
     std::error_code ignored;
     auto parent = std::filesystem::temp_directory_path(ignored);
     if (parent.empty())
-        parent = "/tmp"; // TMPDIR names none
+        parent = "/tmp"; // TMPDIR is not a folder
     temporary_folder::removeOrphans(parent);
-    // Before it is locked another process may take a folder for an orphan: then there is another one.
+    // Another process may remove the new folder as an orphan before it is locked. If so, retry.
     while (m_path.empty()) {
         auto pattern = (parent / (std::string(temporary_folder::prefix) + "XXXXXX")).string();
         if (::mkdtemp(pattern.data()) == nullptr)
             return;
         m_lock = ::open(pattern.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-        (void)::flock(m_lock, LOCK_EX); // waits for whoever removes it; not every file system can
+        (void)::flock(m_lock, LOCK_EX); // waits for a concurrent removal; not all file systems support locks
         if (std::filesystem::exists(pattern, ignored))
             m_path = pattern;
         else

@@ -1,13 +1,14 @@
 #pragma once
 
-// A folder for the disks of a lab, gone with its owner: at the latest when the next one is made.
+// A temporary folder for the disks of a lab.
 
 #include <string>
 
 namespace halab::loopback {
 
-/// In the system's folder for temporary files, readable by this user alone. A process that is killed cannot take its
-/// folder away; the lock that it held on it is gone then, and whoever makes a folder next removes it.
+/// Creates a folder in the system's temporary directory that only this user can read, and removes it on destruction.
+/// The folder is locked while in use. If the process is killed, the lock is released, and the next TemporaryFolder
+/// removes the orphan.
 class TemporaryFolder {
 public:
     TemporaryFolder();
@@ -15,11 +16,11 @@ public:
     TemporaryFolder(const TemporaryFolder&) = delete;
     TemporaryFolder& operator=(const TemporaryFolder&) = delete;
 
-    const std::string& path() const { return m_path; } ///< empty where none could be made
+    const std::string& path() const { return m_path; } ///< Empty if the folder could not be created.
 
 private:
     std::string m_path;
-    int m_lock = -1; ///< an open descriptor of the folder itself
+    int m_lock = -1; ///< Descriptor of the folder, which holds the flock().
 };
 
 } // namespace halab::loopback

@@ -13,7 +13,7 @@ namespace halab::outbound {
 
 namespace aws_signature {
 
-/// 20261220T083707Z
+/// Returns a timestamp such as 20261220T083707Z.
 std::string stampOf(Time now)
 {
     auto text = formatRfc3339Milli(now).substr(0, std::string_view("2026-12-20T08:37:07").size());
@@ -21,7 +21,7 @@ std::string stampOf(Time now)
     return text + "Z";
 }
 
-/// The path as it is sent, encoded once more.
+/// Percent-encodes the already encoded path a second time, as Signature Version 4 requires.
 std::string signedPath(const std::string& path)
 {
     std::string out;

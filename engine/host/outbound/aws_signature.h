@@ -1,6 +1,6 @@
 #pragma once
 
-// Signature Version 4, by which Amazon's services know who asks.
+// Signs requests to Amazon Web Services with Signature Version 4.
 
 #include "base/time.h"
 #include "base/url.h"
@@ -11,12 +11,12 @@
 
 namespace halab::outbound {
 
-/// X-Amz-Date and Authorization for a request to a URL without a query. `headers` are signed, too, with Host and
-/// Content-Length: they have to be sent as they are.
+/// Returns the X-Amz-Date and Authorization headers for a request whose URL has no query. The signature covers
+/// `headers`, Host and Content-Length, so these must be sent unchanged.
 http::Headers signForAws(const AwsKeys& keys, const std::string& method, const Url& url, const http::Headers& headers,
     const std::string& body, Time now);
 
-/// A path as signed requests have it: without what is empty, "." or "..", and without a slash at its end.
+/// Normalizes a path for signing: resolves empty, "." and ".." segments, and removes a trailing slash.
 std::string cleanPath(const std::string& path);
 
 } // namespace halab::outbound

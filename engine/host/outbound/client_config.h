@@ -1,7 +1,7 @@
 #pragma once
 
-// How a server speaks to others over HTTP, as the files of Prometheus and Alertmanager say it: who it is, over which
-// TLS, through which proxy. Secrets may stand in files, which are read anew for each request.
+// The HTTP client settings (http_config) of Prometheus and Alertmanager: authentication, TLS and proxy. Secrets may be
+// stored in files, which are re-read for each request.
 
 #include <map>
 #include <optional>
@@ -10,7 +10,7 @@
 
 namespace halab::outbound {
 
-/// A text that a file may hold instead; a file's text is trimmed.
+/// A setting that is given inline or as the path of a file. File content is trimmed.
 struct Text {
     std::string value;
     std::string file;
@@ -23,7 +23,7 @@ struct TlsConfig {
     Text ca, cert, key;
     std::string serverName;
     bool insecureSkipVerify = false;
-    std::string minVersion, maxVersion; ///< "TLS12"; empty = the program's own bounds
+    std::string minVersion, maxVersion; ///< For example "TLS12". Empty means the default.
 
     bool operator==(const TlsConfig&) const = default;
 };
@@ -31,7 +31,7 @@ struct TlsConfig {
 struct ProxyConfig {
     std::string url;
     std::string noProxy;
-    bool fromEnvironment = false; ///< HTTP_PROXY, HTTPS_PROXY, NO_PROXY of the process
+    bool fromEnvironment = false; ///< Use HTTP_PROXY, HTTPS_PROXY and NO_PROXY.
     std::map<std::string, std::vector<std::string>> connectHeader;
 
     bool operator==(const ProxyConfig&) const = default;
@@ -50,11 +50,11 @@ struct Authorization {
     bool operator==(const Authorization&) const = default;
 };
 
-/// The client credentials flow.
+/// Settings for the OAuth 2.0 client credentials flow.
 struct OAuth2 {
     std::string clientId;
     Text clientSecret;
-    std::string clientSecretRef{}; ///< in a keeper of secrets, which this program does not ask
+    std::string clientSecretRef{}; ///< Name of a secret in a secret manager. HA Lab does not resolve it.
     std::vector<std::string> scopes;
     std::string tokenUrl;
     std::map<std::string, std::string> endpointParams;
@@ -64,14 +64,14 @@ struct OAuth2 {
     bool operator==(const OAuth2&) const = default;
 };
 
-/// A header of http_headers.
+/// The values of one header in http_headers.
 struct HeaderValues {
     std::vector<std::string> values, secrets, files;
 
     bool operator==(const HeaderValues&) const = default;
 };
 
-/// With which requests to Amazon's services are signed.
+/// Credentials and scope for signing requests to AWS.
 struct AwsKeys {
     std::string access, secret;
     std::string region, service; ///< "eu-west-1", "sns"
@@ -81,14 +81,14 @@ struct AwsKeys {
 
 struct ClientConfig {
     std::optional<BasicAuth> basicAuth;
-    std::optional<Authorization> authorization; ///< bearer_token and bearer_token_file are read into this one
+    std::optional<Authorization> authorization; ///< Also represents bearer_token and bearer_token_file.
     std::optional<OAuth2> oauth2;
-    std::optional<AwsKeys> aws{}; ///< no key of http_config: whoever signs says so beside it
+    std::optional<AwsKeys> aws{}; ///< Not part of http_config; set by callers that sign their requests.
     std::optional<TlsConfig> tls;
     ProxyConfig proxy;
     std::map<std::string, HeaderValues> headers;
     bool followRedirects = true;
-    bool enableHttp2 = true; ///< only kept for the printed form: this program speaks HTTP/1.1
+    bool enableHttp2 = true; ///< Only stored for printing the configuration. HA Lab always uses HTTP/1.1.
 
     bool operator==(const ClientConfig&) const = default;
 };

@@ -11,7 +11,7 @@ namespace halab::outbound {
 
 namespace {
 
-/// 10.0.0.0/8
+/// Returns whether `entry` is a CIDR range, such as 10.0.0.0/8, that contains `ip`.
 bool isInNetwork(const IpAddress& ip, std::string_view entry)
 {
     const auto slash = entry.find('/');
@@ -30,7 +30,7 @@ bool isInNetwork(const IpAddress& ip, std::string_view entry)
     return true;
 }
 
-/// A domain stands for all below it, too; one that begins with a dot for these alone.
+/// Returns whether `host` is `domain` or a subdomain. A domain with a leading dot matches only subdomains.
 bool isOfDomain(std::string_view host, std::string_view domain)
 {
     if (domain.starts_with("*."))
@@ -66,7 +66,7 @@ std::optional<IpAddress> addressOf(const std::string& host)
     return parsed ? std::optional(*parsed) : std::nullopt;
 }
 
-/// What is no URL is no proxy.
+/// Returns std::nullopt unless `text` is a URL with a host.
 std::optional<Url> proxyAt(const std::string& text)
 {
     auto url = parseUrl(text);
@@ -95,7 +95,7 @@ std::optional<Url> proxyFor(const ProxyConfig& config, const ProcessProxies& pro
         return std::nullopt;
     const auto& text = url.scheme == "https" ? process.https : process.http;
     const auto proxy = proxyAt(text);
-    return proxy || text.empty() ? proxy : proxyAt("http://" + text); // "proxy:3128"
+    return proxy || text.empty() ? proxy : proxyAt("http://" + text); // allow "proxy:3128" without a scheme
 }
 
 bool goesPastProxy(const Url& url, std::string_view list)

@@ -1,6 +1,6 @@
 #pragma once
 
-// Through which proxy a request goes. Source: golang.org/x/net/http/httpproxy.
+// Selects the proxy for a request. Source: golang.org/x/net/http/httpproxy.
 
 #include "base/url.h"
 #include "host/outbound/client_config.h"
@@ -12,7 +12,7 @@
 
 namespace halab::outbound {
 
-/// What a process' environment says of proxies.
+/// The proxy variables of a process's environment.
 struct ProcessProxies {
     std::string http, https; ///< HTTP_PROXY and HTTPS_PROXY, or their names in lower case
     std::string none; ///< NO_PROXY
@@ -20,11 +20,11 @@ struct ProcessProxies {
 
 ProcessProxies proxiesOf(const std::map<std::string, std::string>& environment);
 
-/// None where the request goes there by itself.
+/// Returns the proxy for `url`, or std::nullopt for a direct connection.
 std::optional<Url> proxyFor(const ProxyConfig& config, const ProcessProxies& process, const Url& url);
 
-/// Whether `no_proxy` leaves this request out: a list of hosts, domains (with all below them), addresses and networks,
-/// each perhaps with a port; `*` is everything. With such a list this machine itself is always left out.
+/// Returns whether a `no_proxy` list exempts `url`. Entries are hosts, domains (including subdomains), addresses or
+/// networks, optionally with a port; `*` matches everything. A non-empty list always exempts localhost.
 bool goesPastProxy(const Url& url, std::string_view list);
 
 } // namespace halab::outbound

@@ -32,7 +32,7 @@ ClientConfig ofTokens(const OAuth2& server)
     return config;
 }
 
-/// Base64 for URLs, without padding (RFC 4648 §5).
+/// Encodes as base64url without padding (RFC 4648 §5).
 std::string urlBase64(std::string_view bytes)
 {
     auto text = base64Encode(bytes);
@@ -54,7 +54,7 @@ std::string objectOf(const std::map<std::string, std::string>& members)
 http::ClientRequest tokenRequestOf(const OAuth2& server, const std::string& statement)
 {
     auto form = tokenForm(server, "urn:ietf:params:oauth:grant-type:jwt-bearer");
-    form["assertion"] = statement; // it says who asks
+    form["assertion"] = statement; // also identifies the client
     return tokenRequest(server, form);
 }
 
@@ -99,7 +99,7 @@ bool SignedClient::hasValidToken(const std::string& key) const
     return !m_token.empty() && key == m_tokenKey && (!m_expiry || *m_expiry - early >= m_host.clock().now());
 }
 
-/// One request on its way, with the fetch of a token before it where one is needed.
+/// One request in progress, preceded by a token request if needed.
 class SignedClient::Exchange : public Pending {
 public:
     Exchange(SignedClient& client, http::ClientRequest request, Client::Callback done)
@@ -145,7 +145,7 @@ private:
     void failSoon(const std::string& text)
     {
         m_timer = m_client.m_host.clock().after({}, [done = std::move(m_done), error = errorOf(text)] {
-            const auto last = done; // it may drop the handle, and with it this
+            const auto last = done; // copied, because the call may destroy this lambda
             last(tl::unexpected(error));
         });
     }

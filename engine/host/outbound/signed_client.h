@@ -1,7 +1,7 @@
 #pragma once
 
-// Requests with a token of OAuth 2.0 that is asked for by a signed statement instead of a secret (RFC 7523).
-// Source: golang.org/x/oauth2/jwt as prometheus/common 0.69 uses it; seen in Alertmanager 0.33.1.
+// Sends requests with an OAuth 2.0 token that is obtained with a signed JWT instead of a client secret (RFC 7523).
+// Source: golang.org/x/oauth2/jwt as prometheus/common 0.69 uses it; observed in Alertmanager 0.33.1.
 
 #include "host/outbound/client.h"
 
@@ -11,22 +11,23 @@
 
 namespace halab::outbound {
 
-/// What the statement says, and to whom. Of `server` the secret is not looked at.
+/// Settings of the JWT bearer grant. The client secret in `oauth2` is ignored.
 struct SignedGrant {
     OAuth2 server;
-    Text key; ///< private, of RSA, in PEM
+    Text key; ///< RSA private key in PEM format.
     std::string keyId;
-    std::string algorithm; ///< RS256, RS384 or RS512; empty = the first
-    std::string issuer; ///< empty = the client's name
-    std::string audience; ///< empty = the address of the token
-    std::map<std::string, std::string> claims; ///< as JSON, by name; they replace those of the same name
+    std::string algorithm; ///< RS256, RS384 or RS512. Empty means RS256.
+    std::string issuer; ///< Defaults to the client ID.
+    std::string audience; ///< Defaults to the token URL.
+    /// JSON values by claim name. They override standard claims of the same name.
+    std::map<std::string, std::string> claims;
 };
 
-/// As Client, but for the way to the token. A token is kept until ten seconds before its end, or until the key's file
-/// holds another one.
+/// Works like Client, but fetches its token with the JWT bearer grant. The token is cached until ten seconds before it
+/// expires, or until the key file changes.
 class SignedClient {
 public:
-    /// `config`: of the requests themselves; its credentials do not count.
+    /// `config` applies to the actual requests, not to token requests. Its credentials are ignored.
     SignedClient(
         Host& host, http::Client& client, ClientConfig config, SignedGrant grant, const ProgramHabits& habits = {});
 
@@ -40,12 +41,13 @@ private:
     Host& m_host;
     SignedGrant m_grant;
     Client m_requests, m_tokenRequests;
-    std::string m_tokenKey; ///< with which the token was fetched
-    std::string m_token; ///< the header's value
+    std::string m_tokenKey; ///< The private key with which the cached token was fetched.
+    std::string m_token; ///< Cached value of the Authorization header.
     std::optional<Time> m_expiry;
 };
 
-/// The token that is shown to the server: header, claims and signature, in base64 with points between them.
+/// Returns the JWT to present to the token endpoint: header, claims and signature, base64url-encoded and joined by
+/// dots. `id` is the `jti` claim.
 Result<std::string> signedStatement(const SignedGrant& grant, const std::string& key, Time now, const std::string& id);
 
 } // namespace halab::outbound

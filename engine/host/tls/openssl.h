@@ -1,6 +1,6 @@
 #pragma once
 
-// What Qt's TLS leaves out of OpenSSL 3: signatures, and keys of kinds that it has no name for.
+// Access to the parts of OpenSSL 3 that Qt does not expose: signatures, and key types that Qt does not know.
 
 #include <QLibrary>
 
@@ -10,15 +10,16 @@
 
 namespace halab::tls {
 
-/// Functions by their tasks. They are looked for when they are needed, as Qt does for TLS: few nodes ever use them.
+/// Function pointers into libcrypto. They are resolved on first use, as Qt does for TLS, because few nodes need them.
 class OpenSsl {
 public:
     static const OpenSsl& get();
+    /// Returns whether the library and all required functions were found.
     bool isComplete() const { return m_isComplete; }
 
     using Bytes = unsigned char;
     using Key = std::unique_ptr<void, void (*)(void*)>; ///< an EVP_PKEY
-    /// In PEM. Null for what is no key, or has a password: nobody is asked at the terminal.
+    /// Parses a PEM private key. Returns nullptr if it is invalid or encrypted, and never prompts for a password.
     Key readPrivateKey(std::string_view pem) const;
 
     int (*isKeyOf)(const void*, const char*) = nullptr;
@@ -27,7 +28,7 @@ public:
     const void* (*digestNamed)(const char*) = nullptr;
     int (*beginSigning)(void*, void**, const void*, void*, void*) = nullptr;
     int (*sign)(void*, Bytes*, std::size_t*, const Bytes*, std::size_t) = nullptr;
-    /// What goes wrong is noted for the thread, and Qt would take it for a fault of its next connection.
+    /// Clears the thread's error queue, whose entries Qt would otherwise blame on its next connection.
     void (*clearErrors)() = nullptr;
 
 private:

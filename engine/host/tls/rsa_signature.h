@@ -1,6 +1,6 @@
 #pragma once
 
-// Signatures with a private key of RSA (PKCS #1 v1.5), as signed tokens want them.
+// RSA signatures (PKCS #1 v1.5) for JSON Web Tokens.
 
 #include "base/result.h"
 
@@ -9,8 +9,8 @@
 
 namespace halab::tls {
 
-/// Signs `text`. `pem`: the key, in PKCS #1 or #8. `digest`: "SHA256", "SHA384" or "SHA512". Errors are those of the
-/// originals: `invalid key: Key must be a PEM encoded PKCS1 or PKCS8 key`.
+/// Signs `text` with the PKCS #1 or PKCS #8 private key `pem`. `digest` is "SHA256", "SHA384" or "SHA512". Errors use
+/// Go's wording, such as `invalid key: Key must be a PEM encoded PKCS1 or PKCS8 key`.
 Result<std::string> signRsa(std::string_view pem, const char* digest, std::string_view text);
 
 } // namespace halab::tls

@@ -7,7 +7,8 @@ namespace halab::web {
 
 namespace {
 
-/// What a node shows is foreign: should a page ever show some of it as markup, nothing in it would run or load.
+/// Nodes display untrusted data. If a page ever rendered it as markup, this policy would keep it from running or
+/// loading anything.
 constexpr char contentPolicy[] = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
                                  "connect-src 'self'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'";
 

@@ -1,7 +1,7 @@
 #pragma once
 
-// Pages of nodes for a browser: files that the build embeds. Look and functions that all pages share are page.css and
-// page.js beside this file; a node serves them as lib/page.css and lib/page.js.
+// Serves the nodes' web pages from files that the build embeds. The shared styles and scripts are page.css and page.js
+// in this folder; a node serves them as lib/page.css and lib/page.js.
 
 #include "host/http/message.h"
 
@@ -10,13 +10,13 @@
 
 namespace halab::web {
 
-/// Tells browsers not to keep an answer: another version may stand at the same address tomorrow.
+/// Adds headers that forbid caching, because another version may later be served at the same URL.
 http::Response withoutCache(http::Response response);
 
-/// A page, script, style or picture as it stands in the source, not to be kept.
+/// Returns an uncacheable response with an embedded page, script, style sheet or image.
 http::Response embeddedFile(const char* type, std::string_view bytes);
 
-/// `path` is "/page.css" or "/page.js".
+/// Returns the response for "/page.css" or "/page.js", or std::nullopt for any other path.
 std::optional<http::Response> sharedFile(std::string_view path);
 
 } // namespace halab::web

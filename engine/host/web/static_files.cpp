@@ -21,10 +21,11 @@ constexpr std::array<Pair, 16> types{{{"html", "text/html; charset=utf-8"}, {"js
     {"txt", "text/plain; charset=utf-8"}, {"svg", "image/svg+xml"}, {"png", "image/png"}, {"jpg", "image/jpeg"},
     {"ico", "image/x-icon"}, {"woff2", "font/woff2"}, {"ttf", "font/ttf"}, {"pdf", "application/pdf"}}};
 
-/// The best first. The last one is the file itself.
+/// In order of preference. The last entry is the uncompressed file.
 constexpr std::array<Pair, 3> codings{{{"br", ".br"}, {"gzip", ".gz"}, {"", ""}}};
 
-/// Compiled programs and the code around them make code at run time. All that a page loads comes from this server.
+/// Allows eval, because WebAssembly programs and their glue code generate code at run time. All resources must come
+/// from this server.
 constexpr char programPolicy[] = "default-src 'self' 'unsafe-inline' 'unsafe-eval' data: blob:; object-src 'none'; "
                                  "base-uri 'self'; form-action 'none'; frame-ancestors 'self'";
 
@@ -35,7 +36,7 @@ http::Response sentence(int status, std::string text)
         .body = std::move(text)};
 }
 
-/// Where a path leads from the folder on; nothing where it names no file that may be seen.
+/// Converts a URL path into a file name relative to the folder. Returns std::nullopt if it is invalid or forbidden.
 std::optional<std::string> nameOf(std::string_view path)
 {
     if (!path.starts_with('/') || !isPercentEncoded(path))
@@ -50,7 +51,7 @@ std::optional<std::string> nameOf(std::string_view path)
     return std::ranges::any_of(splitAt(name, '/'), isHidden) ? std::nullopt : std::optional(name);
 }
 
-/// The same as long as nobody writes the file; empty where the disk cannot tell.
+/// Returns an ETag made of the size and modification time, or an empty string if the time is unknown.
 std::string tagOf(const RealFile& file)
 {
     if (isZero(file.modifiedAt))
@@ -60,7 +61,7 @@ std::string tagOf(const RealFile& file)
 
 } // namespace static_files_detail
 
-/// Large files, one after the other.
+/// Queues the responses for large files, to limit the bytes in flight.
 class StaticFiles::Turns : public std::enable_shared_from_this<Turns> {
 public:
     explicit Turns(const Disk& disk)
@@ -119,7 +120,7 @@ StaticFiles::StaticFiles(const Disk& disk, std::string folder)
 {
 }
 
-/// A link may lead to another file of the folder, and not out of it.
+/// Symbolic links are followed only if they stay inside the folder.
 std::optional<StaticFiles::File> StaticFiles::find(const std::string& name, const std::string& codings) const
 {
     const auto folder = m_disk.follow(m_folder);
@@ -147,12 +148,11 @@ void StaticFiles::answer(const http::Request& request, const http::Responder& re
     const auto file = name ? find(*name, request.headers.value("Accept-Encoding")) : std::nullopt;
     if (!file)
         return responder.send(sentence(404, "There is no such page.\n"));
-    http::Response response{
-        .headers = {{"Content-Type", std::string(typeOfFile(*name))},
-            {"Cache-Control", "no-cache"}, // keep it, and ask each time whether it is still the same
-            {"Vary", "Accept-Encoding"}, {"X-Content-Type-Options", "nosniff"},
-            {"Content-Security-Policy", programPolicy}, {"Referrer-Policy", "same-origin"},
-            {"Cross-Origin-Resource-Policy", "same-origin"}},
+    http::Response response{.headers = {{"Content-Type", std::string(typeOfFile(*name))},
+                                {"Cache-Control", "no-cache"}, // cache, but revalidate on every use
+                                {"Vary", "Accept-Encoding"}, {"X-Content-Type-Options", "nosniff"},
+                                {"Content-Security-Policy", programPolicy}, {"Referrer-Policy", "same-origin"},
+                                {"Cross-Origin-Resource-Policy", "same-origin"}},
         .body = {},
         .compression = http::Compression::Never};
     if (!file->coding.empty())

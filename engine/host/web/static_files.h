@@ -1,9 +1,9 @@
 #pragma once
 
-// The files of one folder, for browsers: nothing outside of it, no lists, and nothing whose name begins with a dot.
+// Serves the files of one folder over HTTP. Never serves files outside the folder, directory listings or dotfiles.
 //
-// A compressed file that lies beside another ("halab.wasm.br", "halab.wasm.gz") goes out in its place where the browser
-// takes it. Nothing is compressed here.
+// A precompressed variant ("halab.wasm.br", "halab.wasm.gz") is sent instead of a file if the browser accepts its
+// encoding. Nothing is compressed on the fly.
 
 #include "host/disk.h"
 #include "host/http/server.h"
@@ -17,21 +17,23 @@ namespace halab::web {
 
 class StaticFiles {
 public:
-    /// What is on its way at the same time of files that are large. A whole class opens a page in the same minute: the
-    /// others wait for their turn, and this machine does not hold the page a hundred times.
+    /// Files of at least `largeFileBytes` are queued while `inFlightBytesMax` of such files are being sent. This limits
+    /// memory use when an entire class opens the page at once.
     static constexpr std::size_t largeBytes = 256 * 1024, underWayMax = 48 * 1024 * 1024;
 
-    /// The folder may change while it is served. The disk stays longer than this.
+    /// The folder's content may change while it is served. `disk` must outlive this object.
     StaticFiles(const Disk& disk, std::string folder);
 
-    /// GET and HEAD; all else is refused.
+    /// Serves GET and HEAD requests, and rejects all other methods.
     void answer(const http::Request& request, const http::Responder& responder) const;
 
 private:
+    /// A file or one of its precompressed variants.
     struct File {
         std::string path, coding;
         RealFile real;
     };
+    /// A response whose body has yet to be read from `path`.
     struct Answer {
         http::Responder responder;
         http::Response response;
@@ -39,6 +41,7 @@ private:
     };
     class Turns;
 
+    /// Returns the best variant of the file that the client accepts, or std::nullopt.
     std::optional<File> find(const std::string& name, const std::string& codings) const;
 
     const Disk& m_disk;
@@ -46,10 +49,10 @@ private:
     std::shared_ptr<Turns> m_turns;
 };
 
-/// What a browser does with a file, by the ending of its name.
+/// Returns the Content-Type for a file name's extension.
 std::string_view typeOfFile(std::string_view name);
 
-/// Whether an Accept-Encoding field takes this coding.
+/// Returns whether an Accept-Encoding header allows `encoding`.
 bool takesCoding(std::string_view acceptEncoding, std::string_view coding);
 
 } // namespace halab::web

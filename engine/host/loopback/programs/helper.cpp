@@ -28,18 +28,18 @@ namespace halab::loopback {
 
 namespace {
 
-// The process was forked from one with several threads, whose locks nobody will ever open here: so there are only calls
-// to the system in this file, and memory that is there already.
+// This process was forked from a multi-threaded one, so inherited locks are never released. This file therefore uses
+// only system calls and preallocated memory.
 
 constexpr char cardName[] = "eth0";
-constexpr int ownSocket = 3; ///< the first free descriptor
+constexpr int ownSocket = 3; ///< The first descriptor after the standard streams.
 
-std::array<int, hostsMax> hostSpaces; ///< descriptors of their network namespaces; -1 = not there
+std::array<int, hostsMax> hostSpaces; ///< Network namespace of each host, or -1 if the host does not exist.
 alignas(Order) std::array<char, orderBytesMax> orderBytes;
-std::array<char*, 4096> orderTexts; ///< into orderBytes
+std::array<char*, 4096> orderTexts; ///< Pointers into commandBuffer.
 
 struct Failure {
-    const char* step = nullptr; ///< null: none
+    const char* step = nullptr; ///< The operation that failed, or nullptr on success.
     int error = 0;
 };
 
@@ -57,7 +57,7 @@ bool writeText(const char* path, const char* text)
     return isDone;
 }
 
-/// In here the user is the same as outside.
+/// Enters new user and mount namespaces, keeping the same user and group IDs.
 Failure enterUserNamespace()
 {
     const auto user = ::geteuid();
@@ -71,14 +71,12 @@ Failure enterUserNamespace()
     std::snprintf(line.data(), line.size(), "%u %u 1", user, user);
     if (!writeText("/proc/self/uid_map", line.data()))
         return failed("uid_map");
-    // Nothing that is mounted here may ever be seen outside, where a lab's folders are removed with all that is in
-    // them.
+    // Mounts must never propagate outside, where the lab's folders are removed recursively.
     if (::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0)
         return failed("mount --make-rprivate /");
     return {};
 }
 
-/// Sets flags of a network card that is there.
 bool raise(int socket, const char* card)
 {
     ifreq request{};
@@ -99,7 +97,7 @@ sockaddr addressOf(std::uint32_t ip)
     return out;
 }
 
-/// The card has an address, and everything else is behind it.
+/// Assigns `address` to eth0, brings it up, and makes it the default route.
 Failure configure(int socket, std::uint32_t address)
 {
     ifreq request{};
@@ -123,7 +121,7 @@ Failure configure(int socket, std::uint32_t address)
     return {};
 }
 
-/// A network namespace with one card, whose other end is `card`.
+/// Creates a network namespace with one TUN interface, and stores the interface's descriptor in `tunFd`.
 Failure addHost(const Order& order, int& card)
 {
     if (::unshare(CLONE_NEWNET) != 0)
@@ -159,13 +157,13 @@ struct Start {
     char* program;
     char* folder;
     char* name;
-    char** folders; ///< each with its place; ends with its number
+    char** folders; ///< Alternating mount sources and mount points. Not null-terminated.
     std::uint32_t foldersCount;
-    char** arguments; ///< ends with null, as the next
+    char** arguments; ///< Null-terminated, as is `environment`.
     char** variables;
 };
 
-/// The host's folder becomes the whole file system, with some folders of the machine in it.
+/// Sets the host name, bind-mounts the machine's folders, and makes the host's folder the root directory.
 Failure enterFolder(const Start& start)
 {
     if (::unshare(CLONE_NEWNS | CLONE_NEWUTS) != 0)
@@ -191,6 +189,7 @@ void resetSignals()
         std::signal(signal, SIG_DFL);
 }
 
+/// Enters the host's container and executes the program with its output sent to `log`. Exits with 127 on failure.
 [[noreturn]] void become(const Start& start, std::uint32_t host, int log)
 {
     const int nothing = ::open("/dev/null", O_RDONLY | O_CLOEXEC);
@@ -206,7 +205,7 @@ void resetSignals()
     else
         failure = enterFolder(start);
     if (failure.step == nullptr) {
-        ::prctl(PR_SET_PDEATHSIG, SIGKILL); // it ends with the helper, which ends with the lab
+        ::prctl(PR_SET_PDEATHSIG, SIGKILL); // die with the helper, which exits with the lab
         ::syscall(SYS_execveat, program, "", start.arguments, start.variables, AT_EMPTY_PATH);
         failure = failed("start the program");
     }
@@ -217,6 +216,7 @@ void resetSignals()
     ::_exit(127);
 }
 
+/// Executes a Run command of `bytes` bytes. Stores the log pipe and the pidfd in `out`.
 Failure run(const Order& order, std::size_t bytes, std::array<int, 2>& out)
 {
     const std::size_t wanted = 3 + order.folders + order.arguments + order.variables;
@@ -224,7 +224,7 @@ Failure run(const Order& order, std::size_t bytes, std::array<int, 2>& out)
         errno = E2BIG;
         return failed("read the order");
     }
-    // Each list ends with a null, so that there are two more than texts.
+    // Two extra slots hold the null terminators of the arguments and the environment.
     std::size_t place = 0;
     char* at = orderBytes.data() + sizeof(Order);
     for (std::size_t i = 0; i < wanted && at < orderBytes.data() + bytes; ++i) {
@@ -260,7 +260,7 @@ Failure run(const Order& order, std::size_t bytes, std::array<int, 2>& out)
     return out[1] < 0 ? failed("start a process") : Failure{};
 }
 
-/// With the descriptors, which are closed here.
+/// Sends the status and, on success, the descriptors to the lab's process. Closes the descriptors.
 void answer(Failure failure, std::array<int, 2> descriptors)
 {
     Report report{.error = failure.step == nullptr ? 0 : failure.error};
@@ -307,13 +307,12 @@ void obey(std::size_t bytes)
     answer(failure, out);
 }
 
-/// Programs that have ended.
 void reap()
 {
     while (::waitpid(-1, nullptr, WNOHANG) > 0) { }
 }
 
-/// Nothing of the lab's process is kept open: neither its terminal nor somebody else's connection.
+/// Moves `socket` to commandSocket, and closes all other inherited descriptors, such as the terminal and connections.
 void closeAllBut(int socket)
 {
     ::dup2(socket, ownSocket);
@@ -332,7 +331,7 @@ void runHelper(int socket)
 {
     closeAllBut(socket);
     resetSignals();
-    ::setsid(); // who presses Ctrl+C means the lab, which then stops its programs
+    ::setsid(); // Ctrl+C should reach only the lab, which then stops its programs
     hostSpaces.fill(-1);
     const auto failure = enterUserNamespace();
     answer(failure, {-1, -1});

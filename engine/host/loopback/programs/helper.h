@@ -1,13 +1,13 @@
 #pragma once
 
-// A small process beside the lab's own. It lives in a user namespace, where it may do without root what a container
-// needs: make network namespaces, mount folders, start programs in them. A process with several threads, as the lab's
-// is, cannot enter one.
+// The helper process that creates containers for a lab. It runs in a user namespace, where it can create network
+// namespaces, mount folders and start programs without root. The lab's own process cannot enter a user namespace,
+// because it is multi-threaded.
 
 namespace halab::loopback {
 
-/// The life of the helper: obeys orders (orders.h) that come over this socket until its other end is closed, and takes
-/// its programs with it. To be called in a process that was just forked; does not return.
+/// Main loop of the helper. Executes commands (helper_protocol.h) from `socket` until the other end closes, then exits,
+/// which also kills its programs. Call in a freshly forked process.
 [[noreturn]] void runHelper(int socket);
 
 } // namespace halab::loopback

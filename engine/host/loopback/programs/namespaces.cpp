@@ -16,7 +16,6 @@ namespace halab::loopback {
 
 namespace {
 
-/// What a system says that keeps its users from making namespaces.
 constexpr char notAllowed[] =
     "this system does not let you run programs in namespaces of their own (%1). On Debian, allow it with "
     "“sudo sysctl kernel.unprivileged_userns_clone=1”. On Ubuntu, give HA Lab an AppArmor profile with the rule "
@@ -24,7 +23,7 @@ constexpr char notAllowed[] =
     "too, "
     "but turns this protection off for all programs. Or use --runtime=loopback";
 
-/// namespaces(7): each kind has a limit for each user, and 0 forbids it.
+/// See namespaces(7): each kind has a per-user limit, and 0 disables it.
 constexpr char noMore[] =
     "this system allows you no more namespaces (%1). “sysctl user” shows the limits. If user.max_user_namespaces is 0, "
     "raise it with “sudo sysctl user.max_user_namespaces=10000”, and likewise the limit of any other kind. Or use "
@@ -44,7 +43,7 @@ Error refusal(const Report& report)
     return {.kind = ErrorKind::Unsupported, .message = filled(text, {why}), .file = {}};
 }
 
-/// The child of a child belongs to nobody here: it is not ours to wait for.
+/// Starts the helper with a double fork, so that this process never has to reap it.
 bool forkHelper(int socket)
 {
     const auto child = ::fork();

@@ -1,7 +1,7 @@
 #pragma once
 
-// The hosts of a lab as containers have them: each in a network namespace of its own, with one network card. Made by a
-// helper process, without root where the system allows it.
+// Isolates the hosts of a lab like containers: each gets its own network namespace with one interface. A helper process
+// creates them, without root if the system allows it.
 
 #include "base/result.h"
 #include "host/address.h"
@@ -16,28 +16,31 @@
 
 namespace halab::loopback {
 
-/// The number of a host in its namespaces.
+/// Identifies a host's network namespace in the helper process.
 using HostNumber = std::uint32_t;
 
+/// Starts the helper process and sends it commands. All calls block until it replies.
 class Namespaces {
 public:
-    /// Starts the helper. The error says what the system does not allow, and what to do.
+    /// Starts the helper. An error explains what the system forbids, and how to allow it.
     Status begin();
 
-    /// A host with this address. What it sends to others comes out of the card, one IP packet at a time; what is
-    /// written there has reached it.
+    /// Creates a host with this address, and returns its TUN descriptor. Each read yields one IP packet that the host
+    /// sent, and each write delivers one to it.
     Result<Descriptor> addHost(HostNumber host, const IpAddress& address);
-    /// Empty on failure, with errno.
+    /// Opens a socket in the host's namespace. On failure, returns an invalid descriptor and sets errno.
     Descriptor openSocket(HostNumber host, int family, int type);
 
     struct Call {
         std::string program, folder, name;
-        std::vector<std::pair<std::string, std::string>> folders; ///< of the machine, and where the host sees them
-        std::vector<std::string> arguments, variables; ///< the program's name first; "NAME=value"
+        /// Pairs of a folder on the machine and its mount point in the host.
+        std::vector<std::pair<std::string, std::string>> folders;
+        /// `arguments` starts with the program name. `environment` has "NAME=value" entries.
+        std::vector<std::string> arguments, variables;
     };
     struct Process {
-        Descriptor log; ///< the end of a pipe
-        Descriptor process; ///< is ready to read when it has ended
+        Descriptor log; ///< Read end of the pipe for standard output and standard error.
+        Descriptor process; ///< Becomes readable when the process exits.
     };
     Result<Process> run(HostNumber host, const Call& call);
 

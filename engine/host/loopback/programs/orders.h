@@ -1,6 +1,6 @@
 #pragma once
 
-// What the lab's process tells its helper (helper.h), and what the helper answers: one packet each.
+// The protocol between the lab's process and its namespace helper (helper.h). Each command and reply is one packet.
 
 #include <cstddef>
 #include <cstdint>
@@ -9,24 +9,25 @@ namespace halab::loopback {
 
 struct Order {
     enum class What : std::uint32_t {
-        AddHost, ///< answers with the descriptor of its network card
-        OpenSocket, ///< answers with it
-        Run, ///< answers with the end of a pipe for its log, and a descriptor of the process
+        AddHost, ///< Creates a network namespace. The reply carries its TUN descriptor.
+        OpenSocket, ///< Opens a socket in a host. The reply carries the socket.
+        Run, ///< Starts a program. The reply carries its log pipe and its pidfd.
     };
 
     What what = What::AddHost;
-    std::uint32_t host = 0; ///< its number, from 0 on
-    std::uint32_t address = 0; ///< of a new host, in network order
-    std::int32_t family = 0, type = 0; ///< of a socket
-    // Of a program. Behind the order stand texts, each with a zero at its end: the program's path, the host's folder
-    // and name; then so many texts that are in turn a folder of the machine and where the host sees it; arguments with
-    // the program's name; and variables.
+    std::uint32_t host = 0; ///< Host number, starting at 0.
+    std::uint32_t address = 0; ///< For AddHost: the IPv4 address in network byte order.
+    std::int32_t family = 0, type = 0; ///< For OpenSocket: the arguments of socket().
+    // For Run. Null-terminated strings follow this struct: the program's path, the host's root folder and the host
+    // name; then alternating mount sources and mount points; the arguments, including the program name; and the
+    // environment.
     std::uint32_t folders = 0, arguments = 0, variables = 0;
 };
 
+/// The helper's reply to a command.
 struct Report {
     std::int32_t error = 0; ///< an errno, or 0
-    char step[60] = {}; ///< at which it happened: "open /dev/net/tun"
+    char step[60] = {}; ///< The operation that failed, such as "open /dev/net/tun".
 };
 
 constexpr std::size_t orderBytesMax = 128 * 1024;

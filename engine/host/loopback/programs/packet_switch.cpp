@@ -11,14 +11,13 @@ namespace halab::loopback {
 namespace {
 
 constexpr std::size_t packetBytesMax = 65536;
-constexpr int packetsInARow = 64; ///< then the other sockets have their turn
-// An IPv4 packet says where it goes from its 17th byte on.
+constexpr int packetsInARow = 64; ///< Keeps other sockets from starving.
 constexpr std::size_t receiverAt = 16;
 constexpr std::size_t headerBytes = 20;
 
 bool isIpV4(std::string_view packet) { return packet.size() >= headerBytes && (packet[0] & 0xf0) == 0x40; }
 
-/// TCP and UDP begin with the two ports. A later fragment has none.
+/// Returns the protocol and ports of a packet. Only the first fragment of a TCP or UDP packet has ports.
 Flow flowIn(std::string_view packet)
 {
     constexpr std::size_t fragmentAt = 6, protocolAt = 9;
@@ -32,7 +31,7 @@ Flow flowIn(std::string_view packet)
     return {.isUdp = isUdp, .fromPort = number(ports), .toPort = number(ports + 2)};
 }
 
-/// What a card has no room for is lost, as everywhere.
+/// Delivers a packet. As on a real network, it is dropped if the interface's queue is full.
 void put(const Descriptor& card, std::string_view packet) { (void)!::write(card.get(), packet.data(), packet.size()); }
 
 } // namespace
@@ -85,7 +84,7 @@ void PacketSwitch::pass(const Port& from, std::string_view packet)
     std::memcpy(&receiver, packet.data() + receiverAt, sizeof receiver);
     const auto to = m_ports.find(receiver);
     if (to == m_ports.end() || to->second.host.empty() || from.host.empty())
-        return; // nobody of the lab
+        return; // not between two attached hosts
     const auto verdict = m_links.judgeDatagram(from.host, to->second.host, m_random, flowIn(packet));
     for (int copy = 0; copy < verdict.copies; ++copy) {
         if (verdict.delay == Duration::zero())

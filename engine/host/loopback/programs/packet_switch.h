@@ -1,7 +1,7 @@
 #pragma once
 
-// What connects the hosts of a lab that have network cards of their own: takes each IP packet out of one and puts it
-// into another, as the link between them lets it. So cuts, delays and losses meet real TCP and UDP.
+// Forwards IP packets between the TUN interfaces of a lab's hosts, subject to the faults of each link. Partitions,
+// delays and packet loss therefore act on real TCP and UDP.
 
 #include "host/address.h"
 #include "host/links.h"
@@ -22,12 +22,13 @@ public:
     PacketSwitch& operator=(const PacketSwitch&) = delete;
 
     void plug(const std::string& host, const IpAddress& address, Descriptor card);
-    /// Nothing passes its card any more.
+    /// Drops all further packets from and to the host's current interface.
     void unplug(const std::string& host);
 
 private:
+    /// A switch port, to which one host's interface is attached.
     struct Port {
-        std::string host; ///< empty = unplugged
+        std::string host; ///< Empty once detached.
         Descriptor card;
         std::uint64_t watch = 0;
     };
@@ -38,7 +39,7 @@ private:
     WallTimeline& m_timeline;
     const LinkTable& m_links;
     Random& m_random;
-    std::map<std::uint32_t, Port> m_ports; ///< by address, in network order
+    std::map<std::uint32_t, Port> m_ports; ///< By IPv4 address in network byte order.
 };
 
 } // namespace halab::loopback

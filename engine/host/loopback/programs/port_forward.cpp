@@ -25,7 +25,7 @@ void PortForward::accept(std::unique_ptr<Stream> stream)
     connection->outside = std::move(stream);
     connection->dial = m_network.dial(
         {m_network.ownAddress(), m_port}, dialWithin, [this, connection](Result<std::unique_ptr<Stream>> inside) {
-            const auto call = std::move(connection->dial); // lives until the answer has been used
+            const auto call = std::move(connection->dial); // keep it alive until this callback returns
             if (!inside)
                 return end(connection);
             connection->inside = std::move(*inside);
@@ -33,7 +33,7 @@ void PortForward::accept(std::unique_ptr<Stream> stream)
         });
 }
 
-/// What comes on one side goes out on the other. It is over when one of them has closed.
+/// Copies data in both directions until either side closes.
 void PortForward::join(Place connection)
 {
     for (const bool isOutside : {true, false}) {
@@ -47,7 +47,7 @@ void PortForward::join(Place connection)
                           },
             .closed =
                 [this, connection, &to](const std::optional<Error>& /*error*/) {
-                    to->close(); // once it has sent all
+                    to->close(); // flushes pending data first
                     end(connection);
                 }});
     }
@@ -55,7 +55,7 @@ void PortForward::join(Place connection)
 
 void PortForward::end(Place connection)
 {
-    const auto gone = std::move(*connection); // its streams may be calling
+    const auto gone = std::move(*connection); // we may be inside a callback of its streams
     m_connections.erase(connection);
 }
 

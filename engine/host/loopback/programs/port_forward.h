@@ -1,6 +1,6 @@
 #pragma once
 
-// Leads connections from this machine to a program on a host that the machine does not see, as `docker run -p` does.
+// Forwards TCP connections from this machine to a program in a host's network namespace, as `docker run -p` does.
 
 #include "host/loopback/network.h"
 
@@ -16,7 +16,8 @@ public:
 
 private:
     static constexpr std::size_t connectionsMax = 512;
-    static constexpr std::size_t unsentBytesMax = 64 * 1024 * 1024; ///< of one that does not read
+    /// A connection is closed if a slow reader's backlog exceeds this.
+    static constexpr std::size_t unsentBytesMax = 64 * 1024 * 1024;
 
     struct Connection {
         std::unique_ptr<Stream> outside, inside;

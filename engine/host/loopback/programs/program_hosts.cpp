@@ -14,19 +14,19 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr int versionWithinMilliseconds = 30'000; ///< a busy machine takes its time
+constexpr int versionWithinMilliseconds = 30'000; ///< Generous, because the machine may be busy.
 
-/// What a program needs of the machine: itself, its libraries, time zones and certificates.
+/// The machine's folders that a program needs for its executable, libraries, time zones and certificates.
 constexpr std::array mountedFolders{
     "/usr", "/bin", "/sbin", "/lib", "/lib32", "/lib64", "/nix", "/gnu", "/dev", "/proc", "/sys"};
 
-using Mounts = std::vector<std::pair<std::string, std::string>>; ///< a folder, and where the host sees it
+using Mounts = std::vector<std::pair<std::string, std::string>>; ///< Pairs of source folder and mount point.
 
-/// Places for the machine's folders in a host's own. Returns what has to be mounted there.
+/// Creates mount points for the machine's folders under `root`, and returns the mounts to perform.
 Mounts makePlaces(const fs::path& root)
 {
     Mounts out;
-    std::error_code ignored; // what cannot be made the program will miss, and say so
+    std::error_code ignored; // the program itself reports anything that is missing
     fs::create_directories(root / "tmp", ignored);
     for (const std::string folder : mountedFolders) {
         const auto place = root / folder.substr(1);
@@ -40,7 +40,7 @@ Mounts makePlaces(const fs::path& root)
     return out;
 }
 
-/// 127.90.0.3 is outside what 10.90.0.3 is inside: a private address, as containers have them.
+/// Maps a loopback address to a private one, as containers have: 127.90.0.3 → 10.90.0.3.
 IpAddress insideOf(const IpAddress& outside)
 {
     auto bytes = outside.bytes();
@@ -48,7 +48,7 @@ IpAddress insideOf(const IpAddress& outside)
     return *IpAddress::fromBytes(bytes);
 }
 
-/// "prometheus, version 3.5.3+ds1 (branch: …" → "3.5.3".
+/// Extracts the release: "prometheus, version 3.5.3+ds1 (branch: …" → "3.5.3".
 std::string releaseIn(const std::string& text)
 {
     constexpr std::string_view before = "version ";
@@ -74,7 +74,7 @@ ProgramHosts::ProgramHosts(WallTimeline& timeline, const LinkTable& links, Rando
 Status ProgramHosts::begin()
 {
     HALAB_TRY(m_namespaces.begin());
-    // A first one, of nobody: what the system does not allow is known before the lab begins.
+    // Create an unused host, to detect missing permissions before the lab starts.
     const auto card = m_namespaces.addHost(m_next++, IpAddress::v4(10, 90, 255, 254));
     HALAB_TRY(card);
     return {};
@@ -90,7 +90,7 @@ void ProgramHosts::join(Place& place, const std::vector<HostAlias>& aliases)
     member.names = {place.name};
     for (const auto& alias : aliases) {
         const bool isPlain = alias.inside == 0 || alias.inside == alias.port;
-        const std::string name = alias.name.substr(0, alias.name.find('@')); // all programs have the same names
+        const std::string name = alias.name.substr(0, alias.name.find('@')); // all programs share one hosts file
         if (isPlain && !IpAddress::parse(name) && std::ranges::find(member.names, name) == member.names.end())
             member.names.push_back(name);
     }
@@ -107,7 +107,6 @@ Status ProgramHosts::renumber(Place& place, const IpAddress& outside)
     return {};
 }
 
-/// The host is in this network from now on, and the programs that run learn where.
 void ProgramHosts::settle(Place& place, HostNumber number, const IpAddress& outside)
 {
     place.outside = outside;
@@ -186,7 +185,7 @@ Result<std::unique_ptr<Program>> ProgramHosts::run(const std::string& host, Prog
         .arguments = {fs::path(spec.path).filename().string()},
         .variables = {"PATH=/usr/bin:/bin", "HOME=/", "HOSTNAME=" + host}};
     for (const auto& folder : spec.ownFolders) {
-        std::error_code ignored; // the program will miss it, and say so
+        std::error_code ignored; // the program itself reports a missing folder
         fs::create_directories(disk.root() + folder, ignored);
         call.folders.emplace_back(fs::absolute(place->fileDisk.root() + folder).string(), folder.substr(1));
     }

@@ -1,9 +1,9 @@
 #pragma once
 
-// Where a lab runs the real programs. Each host of such a lab has its own network namespace, and one switch connects
-// them all, so that the programs need neither other addresses nor other ports than in production, and a cut is to them
-// what it is there: packets that do not arrive. Relays between loopback addresses would have been the other way; a
-// program there speaks from 127.0.0.1 whoever it is, and passes on addresses that only its own relay knows.
+// Runs the real Prometheus and Alertmanager executables in a lab. Each host has its own network namespace, and one
+// packet switch connects them. The programs can therefore use production addresses and ports, and see a partition as
+// lost packets. Relays between loopback addresses would not achieve this: every program would send from 127.0.0.1, and
+// advertise addresses that only its own relay knows.
 
 #include "host/loopback/host.h"
 #include "host/loopback/programs/namespaces.h"
@@ -21,16 +21,17 @@ namespace halab::loopback {
 
 class ProgramHosts final : public Programs {
 public:
-    /// `folders`: where to look for programs before the PATH. `find` gives a host of the world by its name.
+    /// `searchFolders` are searched for programs before the PATH. `findHost` returns a host of the world by name.
     ProgramHosts(WallTimeline& timeline, const LinkTable& links, Random& random, std::vector<std::string> folders,
         std::function<SocketHost*(const std::string&)> find);
 
-    /// Errors are sentences for somebody who wants to know what to do.
+    /// Starts the namespace helper and checks that it works. Error messages tell the user how to fix the problem.
     Status begin();
-    /// Gives a place that has an address outside one in its own network.
+    /// Creates a network namespace for the host, with an internal address derived from its loopback address.
     void join(Place& place, const std::vector<HostAlias>& aliases);
-    /// Moves it into a new network, with this address outside.
+    /// Moves the host into a new network namespace. `externalAddress` is its new loopback address on the machine.
     Status renumber(Place& place, const IpAddress& outside);
+    /// Suspends or resumes the program that runs on `host`, if any.
     void pause(const std::string& host, bool on);
 
     std::vector<FoundProgram> find(const std::vector<std::string>& names) override;
@@ -43,8 +44,11 @@ private:
         std::vector<std::string> names;
     };
 
+    /// Records the host's namespace and addresses, and updates /etc/hosts for all running programs.
     void settle(Place& place, HostNumber number, const IpAddress& outside);
+    /// Returns the content of /etc/hosts, which lists all hosts.
     std::string hostsFile() const;
+    /// Returns the cached version that `program --version` reports, or an empty string.
     const std::string& releaseOf(const std::string& program);
 
     WallTimeline& m_timeline;
@@ -54,8 +58,8 @@ private:
     std::function<SocketHost*(const std::string&)> m_find;
     std::map<std::string, Member> m_members;
     HostNumber m_next = 0;
-    std::map<std::string, std::weak_ptr<RunningProgram*>> m_running; ///< by host
-    std::map<std::string, std::string> m_releases; ///< of programs that were asked, by path
+    std::map<std::string, std::weak_ptr<RunningProgram*>> m_running; ///< By host name.
+    std::map<std::string, std::string> m_releases; ///< Cache of releaseOf(), by program path.
 };
 
 } // namespace halab::loopback

@@ -13,9 +13,9 @@ namespace halab::loopback {
 
 namespace {
 
-constexpr std::size_t lineBytesMax = 256 * 1024; ///< of a longer one the rest is a line of its own
+constexpr std::size_t lineBytesMax = 256 * 1024; ///< Longer lines are split.
 constexpr int logReadsInARow = 16;
-constexpr int goneWithinMilliseconds = 5000; ///< after SIGKILL
+constexpr int goneWithinMilliseconds = 5000; ///< How long to wait for the exit after SIGKILL.
 
 } // namespace
 
@@ -38,7 +38,7 @@ RunningProgram::~RunningProgram()
     m_reactor.unwatch(m_endWatch);
     kill(SIGKILL);
     pollfd end{.fd = m_process.get(), .events = POLLIN, .revents = 0};
-    ::poll(&end, 1, goneWithinMilliseconds); // whoever starts it next needs its ports and its lock
+    ::poll(&end, 1, goneWithinMilliseconds); // a restart needs the ports and the lock file to be free
 }
 
 void RunningProgram::kill(int signal) const { ::syscall(SYS_pidfd_send_signal, m_process.get(), signal, nullptr, 0); }
@@ -52,7 +52,7 @@ void RunningProgram::readLog()
     static thread_local std::array<char, 65536> buffer;
     for (int i = 0; i < logReadsInARow; ++i) {
         const auto got = ::read(m_log.get(), buffer.data(), buffer.size());
-        if (got == 0) // nobody writes any more
+        if (got == 0) // end of file
             return m_reactor.unwatch(std::exchange(m_logWatch, 0));
         if (got < 0)
             return;

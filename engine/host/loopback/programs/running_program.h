@@ -11,7 +11,7 @@
 
 namespace halab::loopback {
 
-/// One program in a host of its own. Its log comes line by line, and its end after the last line.
+/// A process that runs in a host's container. Reports its output line by line, and its exit after the last line.
 class RunningProgram final : public Program {
 public:
     RunningProgram(Reactor& reactor, SocketNetwork& network, Namespaces::Process process, ProgramSpec spec);
@@ -21,7 +21,7 @@ public:
 
     void send(Signal signal) override;
     void pause(bool on);
-    /// Empty once it is destroyed.
+    /// Returns a pointer that expires when this object is destroyed.
     std::weak_ptr<RunningProgram*> self() const { return m_self; }
 
 private:
@@ -33,7 +33,7 @@ private:
     Reactor& m_reactor;
     Descriptor m_log, m_process;
     ProgramSpec m_spec;
-    std::string m_line; ///< that has no end yet
+    std::string m_line; ///< Output after the last newline.
     std::uint64_t m_logWatch = 0, m_endWatch = 0;
     std::vector<std::unique_ptr<PortForward>> m_ports;
     std::shared_ptr<RunningProgram*> m_self = std::make_shared<RunningProgram*>(this);
