@@ -21,7 +21,8 @@ std::optional<Budget::Amount> readAmount(const Field& field)
     return Budget::Amount{.number = percent, .isPercent = true};
 }
 
-/// Percentages are rounded up. Returns std::nullopt for a budget without an amount, which allows no disruption.
+/// Returns how many of the `expected` pods must stay healthy. Percentages are rounded up. Returns std::nullopt for a
+/// budget without an amount, which allows no disruption.
 std::optional<int> desiredHealthy(const Budget& budget, int expected)
 {
     const auto toPods = [&](const Budget::Amount& amount) {
@@ -63,7 +64,7 @@ EvictionDecision decideEviction(const Pod& pod, const std::vector<Pod>& pods, co
     const int healthy = static_cast<int>(
         std::ranges::count_if(pods, [&](const Pod& one) { return one.isReady && budget.covers(one); }));
     const auto desired = desiredHealthy(budget, static_cast<int>(expected));
-    // An unready pod does not count as healthy, so it may go while the budget is just met.
+    // An unready pod does not count as healthy, so it may be evicted while the budget is exactly met.
     const bool mayEvictUnready = budget.alwaysEvictsUnhealthy || (healthy == desired && healthy > 0);
     decision.isAllowed = (desired && healthy > *desired) || (!pod.isReady && mayEvictUnready);
     decision.desiredHealthy = desired;

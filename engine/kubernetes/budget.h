@@ -11,6 +11,7 @@
 namespace halab::k8s {
 
 struct Budget {
+    /// A number or percentage of pods.
     struct Amount {
         int number = 0;
         bool isPercent = false;
@@ -19,6 +20,7 @@ struct Budget {
     std::string name, nameSpace;
     Selector selector;
     std::optional<Amount> minAvailable, maxUnavailable;
+    /// unhealthyPodEvictionPolicy is AlwaysAllow.
     bool alwaysEvictsUnhealthy = false;
 
     bool covers(const Pod& pod) const
@@ -31,7 +33,8 @@ Budget readBudget(const Field& spec, const std::string& name, const std::string&
 
 struct EvictionDecision {
     bool isAllowed = true;
-    std::vector<const Budget*> budgets = {}; ///< Those that cover the pod. More than one refuses every eviction.
+    /// The budgets that cover the pod. If there are several, eviction is always rejected.
+    std::vector<const Budget*> budgets = {};
     std::optional<int> desiredHealthy =
         {}; ///< std::nullopt unless exactly one budget covers the pod and has an amount.
     int currentHealthy = 0;

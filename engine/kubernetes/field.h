@@ -1,6 +1,6 @@
 #pragma once
 
-// One field of a manifest, which may be missing. What is wrong with it is noted in the manner of the API server.
+// Reads and validates the fields of Kubernetes manifests, with error messages in the style of the API server.
 
 #include "base/yaml.h"
 
@@ -13,15 +13,18 @@ namespace halab::k8s {
 inline constexpr int maxPort = 65535, maxCount = 1'000'000;
 
 struct Mistake {
-    int line = 0, column = 0; ///< from 1
+    int line = 0, column = 0; ///< 1-based.
     std::string text;
-    std::string key = {}; ///< the one that is not known there, if that is the mistake
-    std::vector<std::string> known = {}; ///< those that are
+    std::string key = {}; ///< Set only for an "unknown field" error.
+    std::vector<std::string> known = {}; ///< The valid alternatives to `unknownKey`.
 };
 
+/// One field of a manifest, which may be missing. If it has the wrong type, accessors record an error and return a
+/// default.
 class Field {
 public:
-    /// Starts to read a manifest of a lab. Both arguments must outlive this field and all that are derived from it.
+    /// Creates the root field of a lab's manifest. Both arguments must outlive this field and all fields derived from
+    /// it.
     Field(const yaml::Node& root, std::vector<Mistake>& mistakes)
         : m_node(&root)
         , m_place(&root)
@@ -29,18 +32,21 @@ public:
     {
     }
 
-    /// Starts to read a part of a user's deployment; `root` may be nullptr. This accepts the keys that labs cannot
-    /// play. It also ignores whether a scalar is quoted, because that is lost in the values of a chart.
+    /// Creates a root field for part of a user's deployment; `root` may be nullptr. It accepts the keys that labs
+    /// cannot simulate. It also ignores whether a scalar is quoted, because chart values lose that information.
     static Field ofDeployment(const yaml::Node* root, std::vector<Mistake>& mistakes);
 
     bool isForLab() const { return m_isForLab; }
+    /// Returns the YAML node whose position is used in errors.
     const yaml::Node& place() const { return *m_place; }
     bool isGiven() const { return m_node != nullptr && !m_node->isNull(); }
     bool isNumber() const { return hasTag("!!int"); }
     Field operator[](const std::string& key) const;
 
-    /// Reports each key of this map that is in neither list. Labs cannot play the keys of the second list.
+    /// Reports unknown and duplicate keys of this map. `deploymentKeys` are allowed only in users' deployments, because
+    /// labs cannot simulate them.
     void knows(const std::vector<std::string>& keys, const std::vector<std::string>& deploymentKeys = {}) const;
+    /// Reports an error if this field is missing. Returns this field.
     Field required() const;
     void complain(const std::string& text) const;
     void invalid(const std::string& why) const;
@@ -50,16 +56,18 @@ public:
     std::vector<std::string> textItems() const;
     std::map<std::string, std::string> texts() const;
     int number(int usual, int min, int max) const;
-    /// The first is the usual one.
+    /// Returns the value, which must be one of `choices`. The first choice is the default.
     std::string choice(const std::vector<std::string>& choices) const;
 
 private:
     bool hasTag(std::string_view tag) const;
-    /// False, with a complaint unless it is missing.
+    /// Returns whether the value has this YAML tag. Reports an error if it is set and has another one.
     bool is(std::string_view tag, const std::string& wanted) const;
 
+    /// nullptr if the field is missing.
     const yaml::Node* m_node;
-    const yaml::Node* m_place; ///< its key, or that of the nearest field around it that is there
+    const yaml::Node* m_place; ///< The field's key, or that of its nearest existing ancestor.
+    /// For error messages, such as "spec.ports[0]".
     std::string m_path;
     std::vector<Mistake>* m_mistakes;
     bool m_isForLab = true;

@@ -90,7 +90,7 @@ bool allowsTraffic(
     const auto isPort = [&](const NetworkPolicy::Port& one) {
         return one.protocol == protocol && one.covers(to, port);
     };
-    // A pod that no policy selects is open. The rules of all policies that select it add up.
+    // A pod that no policy selects allows all traffic. Otherwise the rules of all selecting policies are combined.
     const auto allows = [&](NetworkPolicy::Rules NetworkPolicy::*direction, const Pod& own, const Pod* remote) {
         bool isIsolated = false;
         for (const NetworkPolicy& policy : policies) {

@@ -24,7 +24,7 @@ struct NetworkPolicy {
         bool covers(const Pod& destination, int number) const;
     };
     struct Rule {
-        std::vector<Peer> peers; ///< If empty, everybody matches.
+        std::vector<Peer> peers; ///< If empty, all peers match.
         std::vector<Port> ports; ///< If empty, all ports match.
     };
     using Rules = std::optional<std::vector<Rule>>; ///< std::nullopt if the policy does not restrict that direction.

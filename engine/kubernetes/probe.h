@@ -1,18 +1,20 @@
 #pragma once
 
-// When the kubelet runs a probe, and when it gives up. All times count from the start of the container.
+// Models when the kubelet runs a probe, and when the probe counts as failed. All times are relative to the container's
+// start.
 
 #include "base/time.h"
 #include "kubernetes/field.h"
 
 namespace halab::k8s {
 
-/// The defaults are those of Kubernetes.
+/// The timing settings of a probe, with the defaults of Kubernetes.
 struct ProbeTiming {
     Duration initialDelay{}, period = std::chrono::seconds{10};
     int failureThreshold = 3;
 
-    /// The real kubelet chooses any moment within the first period. The model takes the latest.
+    /// Returns the time of the first run. The real kubelet picks any moment within the first period; the model uses the
+    /// latest.
     Duration firstRun() const;
     /// Returns the first run of a liveness or readiness probe that had to wait for the startup probe.
     Duration firstRunAfterStartup(Duration startupPassed) const;
@@ -22,7 +24,7 @@ struct ProbeTiming {
     bool operator==(const ProbeTiming&) const = default;
 };
 
-/// A value that is missing or 0 is taken from `defaults`.
+/// Reads a probe's timing. Values that are missing or 0 are taken from `defaults`.
 ProbeTiming readProbeTiming(const Field& probe, const ProbeTiming& defaults = {});
 
 } // namespace halab::k8s

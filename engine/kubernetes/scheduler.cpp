@@ -17,6 +17,7 @@ std::optional<std::string_view> findLabel(const Labels& labels, const std::strin
     return found == labels.end() ? std::nullopt : std::optional<std::string_view>(found->second);
 }
 
+/// Returns whether a rule of the pod `owner` applies to the pod `other`.
 bool ruleSelects(const SeparationRule& rule, const Pod& owner, const Pod& other)
 {
     const auto isItsNamespace = [&](const std::string& name) { return mayBeSameNamespace(name, other.nameSpace); };
@@ -36,6 +37,7 @@ bool matchesNodeTerms(const Pod& pod, const Node& node)
     return terms.empty() || std::ranges::any_of(terms, [&](const Selector& term) { return term.matches(node.labels); });
 }
 
+/// Returns whether a required anti-affinity term of `owner` forbids this placement of `other`.
 bool repels(const Pod& owner, const Node& ownerNode, const Pod& other, const Node& otherNode)
 {
     return std::ranges::any_of(owner.scheduling.antiAffinity, [&](const SeparationRule& term) {
@@ -107,6 +109,7 @@ SeparationRule readSpreadConstraint(const Field& field)
     return constraint;
 }
 
+/// Reads the required node affinity terms, each combined with the nodeSelector.
 std::vector<Selector> readNodeTerms(const Field& spec)
 {
     const Field affinity = spec["affinity"]["nodeAffinity"];

@@ -23,6 +23,7 @@ struct Selector {
         bool operator==(const Requirement&) const = default;
     };
 
+    /// False if the manifest omits the selector.
     bool isGiven = false;
     std::vector<Requirement> requirements = {};
 
@@ -39,7 +40,8 @@ struct Selector {
 
 Selector readSelector(const Field& field);
 
-/// An empty name stands for the namespace that is chosen when the manifest is applied, which may be any.
+/// Returns whether two namespaces can be equal. An empty name can be any namespace, because it is chosen when the
+/// manifest is applied.
 bool mayBeSameNamespace(std::string_view a, std::string_view b);
 
 } // namespace halab::k8s

@@ -12,7 +12,8 @@ namespace {
 
 constexpr std::size_t assumedZoneCount = 3, maxZoneCount = 26, maxNamedValues = 50;
 
-/// Reduces a pod's rules to hostnames and zones. Another rack or region is at least another node.
+/// Reduces a pod's rules to hostnames and zones. Other topology keys count as hostnames, because a different rack or
+/// region implies a different node.
 void normalizeTopology(Pod& pod)
 {
     const auto isZone = [](const std::string& key) {
@@ -173,7 +174,7 @@ private:
             .isPending = bound == candidates.end()};
     }
 
-    /// Numbers the nodes in the order of their first use, and replaces a spare node that is used.
+    /// Returns the display name of a spare node, numbered in order of first use. On first use, adds a new spare node.
     std::string nameSpareNode(const std::string& node)
     {
         auto& name = m_displayNames[node];
@@ -187,6 +188,7 @@ private:
     std::vector<Pod> m_pods;
     ClusterState m_state;
     std::vector<std::string> m_order; ///< The nodes in the order in which they were added.
+    /// Nodes that a pod requests by name.
     std::set<std::string> m_namedNodes;
     std::map<std::string, std::string> m_displayNames;
     int m_lastNumber = 0;

@@ -1,7 +1,8 @@
 #pragma once
 
-// Asks the scheduler about a cluster whose nodes are unknown, for `halab check` and the drill. It assumes that there
-// are enough nodes, that they have whatever other labels a pod asks for, and that all but one may be cordoned.
+// Computes the worst-case pod placement in a cluster whose nodes are unknown, for `halab check` and the drill. Assumes
+// that there are enough nodes, that they have any other labels that a pod requires, and that all but one may be
+// cordoned.
 
 #include "kubernetes/pod.h"
 
@@ -12,8 +13,8 @@ namespace halab::k8s {
 
 struct PodPlacement {
     std::string node, zone; ///< The zone is empty if no rule depends on it.
-    bool isNodePinned = false, isZonePinned = false; ///< The pod's rules allow only this one.
-    bool isPending = false; ///< No node is left for it. `node` is where it could run alone.
+    bool isNodePinned = false, isZonePinned = false; ///< The pod's rules allow only this node, or only this zone.
+    bool isPending = false; ///< The pod cannot be scheduled. `node` is where it would run without the other pods.
 };
 
 /// Places the pods in order, each as close to the earlier ones as its required rules allow.
