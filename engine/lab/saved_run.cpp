@@ -10,7 +10,7 @@ namespace halab::lab {
 namespace saved_run_detail {
 
 constexpr std::size_t stepsMax = 200, hintsMax = 50, bytesMax = 256 * 1024;
-constexpr double seedMax = 1e15; ///< what a number of JSON holds exactly
+constexpr double seedMax = 1e15; ///< Small enough to be exact as a JSON number.
 
 SavedStep stepFrom(const json::Value& value)
 {
@@ -36,7 +36,7 @@ SavedStep stepOf(const StepView& step)
     for (const auto& check : step.checks) {
         out.points[check.id] = check.earned;
         for (const auto& question : check.questions) {
-            if (!question.wantsAll) // there the lab's own solution gives them all
+            if (!question.wantsAll) // for multi-answer questions, the lab's solution supplies all answers
                 out.answers[question.id] = question.answer;
         }
     }

@@ -1,7 +1,7 @@
 #pragma once
 
-// How far a student has got in an exercise, to go on with at another time. The lab plays the steps that are done once
-// more, so that the cluster is as it was, and gives the points back.
+// Saves a student's progress in an exercise, so that it can be resumed later. On resuming, the lab replays the finished
+// steps to restore the cluster, and restores the points.
 
 #include "base/result.h"
 
@@ -17,21 +17,23 @@ struct GuideView;
 struct SavedStep {
     std::string id;
     bool solved = false, skipped = false;
-    std::map<std::string, int> points; ///< by check
-    std::map<std::string, std::string> answers; ///< by question
+    std::map<std::string, int> points; ///< By check ID.
+    std::map<std::string, std::string> answers; ///< By question ID.
 };
 
 struct SavedRun {
     std::string timing;
-    std::uint64_t seed = 0; ///< by which it hides what is to be found; 0 = the lab's
-    std::vector<SavedStep> steps; ///< the finished ones, from the first on
+    std::uint64_t seed = 0; ///< Random seed that selects what the student has to find. 0 means the lab's own seed.
+    std::vector<SavedStep> steps; ///< The finished steps, in order.
+    /// Points deducted for hints.
     int hintCost = 0;
-    std::vector<int> hints = {}; ///< shown in the step after these, and paid for already
+    std::vector<int> hints = {}; ///< Indexes of the hints already shown in the current step. Included in `hintCost`.
 
     int score() const;
 };
 
-/// What there is to save of a lab that is under way. No steps: nothing yet, or nothing more.
+/// Captures the progress of a running lab. The result has no steps if none is finished yet, or if the exercise is
+/// complete.
 SavedRun savedRunOf(const GuideView& guide, const std::string& timing, std::uint64_t seed = 0);
 
 std::string toJson(const SavedRun& run);

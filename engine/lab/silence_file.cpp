@@ -8,7 +8,7 @@ namespace halab::lab {
 
 namespace silence_file {
 
-/// What the API wants to know of a silence, in the order in which it says it.
+/// Writes the fields that are needed to create a silence, in the order that the API uses.
 void writeRest(json::Writer& out, const json::Value& silence)
 {
     for (const auto* key : {"comment", "createdBy", "endsAt"})
@@ -23,6 +23,7 @@ void writeRest(json::Writer& out, const json::Value& silence)
     out.endArray().field("startsAt", silence["startsAt"].text());
 }
 
+/// Returns why `silence` is invalid, or an empty string if it is valid.
 std::string whatIsMissing(const json::Value& silence)
 {
     if (!silence.object())
@@ -41,7 +42,7 @@ std::string whatIsMissing(const json::Value& silence)
     return {};
 }
 
-/// The list in the file, each of its entries a silence.
+/// Parses the file, and validates that it is a list of silences.
 Result<json::Value> read(std::string_view file)
 {
     if (file.size() > silenceFileMax)
@@ -64,7 +65,7 @@ Result<json::Value> read(std::string_view file)
     return list;
 }
 
-/// One import under way; it lives in the callbacks of its requests.
+/// One import in progress. Kept alive by the callbacks of its requests.
 class Import : public std::enable_shared_from_this<Import> {
 public:
     Import(AskAlertmanager ask, json::Value silences, SilencesImported done)
@@ -104,7 +105,7 @@ private:
         if (!answer)
             return m_done(tl::unexpected(answer.error()));
         if (answer->status == 404 && withId)
-            return post(false); // nobody knows it any more
+            return post(false); // unknown ID: create a new silence
         if (answer->status == 200) {
             ++m_result.count;
         } else {

@@ -1,18 +1,21 @@
 #pragma once
 
+// Finds and describes nodes that a check needs but that are not running.
+
 #include "lab/evidence/evidence.h"
 
 #include <vector>
 
 namespace halab::lab {
 
-/// Whether nothing can be had of a node in this state until somebody does something to it.
+/// Returns whether a node in this state stays unresponsive until somebody starts or resumes it.
 bool isAway(NodeState state);
 
-/// Those of these names and roles that are away, as of Predicate::needs().
+/// Resolves node names and roles, such as those of Predicate::needs(), and returns the nodes that are unavailable.
 std::vector<std::string> awayOf(const std::vector<std::string>& names, const Evidence& evidence);
 
-/// "webhook is stopped". Whoever did it may have done what a step asked for.
+/// Returns a text such as "webhook is stopped". It is neutral, because a step may have asked the student to stop the
+/// node.
 std::string absenceInWords(const std::string& node, const Evidence& evidence);
 
 } // namespace halab::lab

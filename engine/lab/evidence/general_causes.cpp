@@ -13,7 +13,7 @@ namespace halab::lab {
 
 namespace general_causes_detail {
 
-constexpr std::size_t decisionsRead = 200; ///< the newest ones
+constexpr std::size_t decisionsRead = 200; ///< Only this many of the newest notification decisions are examined.
 
 const Event* lastAt(const std::string& node, std::string_view kind, const Evidence& evidence)
 {
@@ -22,10 +22,10 @@ const Event* lastAt(const std::string& node, std::string_view kind, const Eviden
 
 EventId idOf(const Event* event) { return event ? event->id : 0; }
 
-/// What the lab has changed may be for the student to find out.
+/// Only the student's changes are reported, because finding the lab's changes may be part of the exercise.
 bool isByStudent(const Event* change) { return change && change->fieldText("by") == "student"; }
 
-/// A step may show on purpose what a broken file does.
+/// Returns whether a step expects this failure, to demonstrate the effect of a broken file.
 bool isLesson(const Event& failure, const Evidence& evidence)
 {
     return std::ranges::any_of(evidence.exercise().steps,
@@ -66,7 +66,8 @@ std::optional<Obstacle> waitingFlags(const std::string& node, const Evidence& ev
     return Obstacle{.text = filled(text, {node}), .node = node, .cure = "restart"};
 }
 
-/// Whether a silence of the exercise can cover a group with these labels. What is not known counts as covered.
+/// Returns whether a silence that the exercise defines could match a group with these labels. Unknown values count as
+/// matching.
 bool isSilencedOnPurpose(const std::map<std::string, std::string>& group, const Evidence& evidence)
 {
     const auto canMatch = [&](const std::pair<const std::string, std::string>& matcher) {
@@ -85,7 +86,7 @@ bool isSilencedOnPurpose(const std::map<std::string, std::string>& group, const 
         std::ranges::any_of(exercise.forks, [&](const Fork& fork) { return covers(fork.actions); });
 }
 
-/// The event that created a silence which this decision names, and which has not expired since.
+/// Returns the creation event of an unexpired silence that `decision` names, or nullptr.
 const Event* silenceOf(const Event& decision, const Evidence& evidence)
 {
     const auto named = decision.fieldText("silences");
@@ -117,7 +118,7 @@ std::vector<Obstacle> unwantedSilences(const Evidence& evidence)
     std::vector<Obstacle> out;
     if (evidence.events().of(kind::silenceCreated).empty())
         return out;
-    std::set<std::pair<std::string, std::string>> groups; // node and group: only the newest decision holds
+    std::set<std::pair<std::string, std::string>> groups; // only the newest decision per node and group counts
     std::set<EventId> told;
     const auto& decisions = evidence.events().of(kind::decision);
     for (std::size_t back = 1; back <= std::min(decisions.size(), detail::decisionsRead); ++back) {

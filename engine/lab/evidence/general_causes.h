@@ -1,7 +1,7 @@
 #pragma once
 
-// What can spoil a step of any exercise, so that no lab has to write it down: a file that a node cannot read, a flag
-// that waits for a restart, a silence that nobody asked for. Each is read from the trace alone.
+// Detects common mistakes that can block a step in any exercise, so that labs need not describe them: a configuration
+// that fails to load, a flag that needs a restart, and an unintended silence. Detection uses only the trace.
 
 #include "exercise/guide_view.h"
 #include "lab/evidence/evidence.h"
@@ -10,10 +10,11 @@
 
 namespace halab::lab {
 
-/// Of files and flags that the student has changed: the nodes that do not run with them although they were asked to.
+/// Returns an obstacle for each node on which the student's file or flag change has not taken effect, despite a reload
+/// or start.
 std::vector<Obstacle> unusedChanges(const Evidence& evidence);
 
-/// Silences that have kept an Alertmanager from notifying, about something that the exercise never silences.
+/// Returns an obstacle for each silence that suppressed a notification which the exercise never silences.
 std::vector<Obstacle> unwantedSilences(const Evidence& evidence);
 
 } // namespace halab::lab

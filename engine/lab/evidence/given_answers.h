@@ -1,6 +1,6 @@
 #pragma once
 
-// What the student has said to a question.
+// Collects and grades the student's answers to a question.
 
 #include "exercise/question.h"
 #include "lab/evidence/evidence.h"
@@ -10,18 +10,18 @@
 
 namespace halab::lab {
 
-/// To a question with several right choices, of which each is given by itself.
+/// The answers given so far to one question. If several choices are correct, each is submitted separately.
 struct GivenAnswers {
-    std::vector<std::string> right, wrong; ///< each once, in the order in which they came
+    std::vector<std::string> right, wrong; ///< Distinct answers, in the order of submission.
     std::string last;
     bool isLastRight = false;
-    Time at = zeroTime; ///< of the last; zeroTime = nothing was said yet
+    Time at = zeroTime; ///< zeroTime if there is no answer yet.
 
     bool areAll(const Question& question) const { return right.size() == question.right.size(); }
 };
 GivenAnswers givenAnswers(const Question& question, const Evidence& evidence);
 
-/// Whether it is a right choice, or a number in the range.
+/// Returns whether `value` is a correct choice, or a number in the accepted range.
 bool isRightAnswer(const Question& question, const std::string& value, const Evidence& evidence);
 
 } // namespace halab::lab

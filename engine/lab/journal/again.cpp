@@ -9,16 +9,16 @@ namespace halab::lab::journal {
 
 namespace again_detail {
 
-constexpr auto slice = std::chrono::seconds{1}; ///< of the lab's time, between two looks at who may have had enough
+constexpr auto slice = std::chrono::seconds{1}; ///< Lab time between two checks for cancellation.
 constexpr auto replayMax = std::chrono::hours{2};
 
 bool isQuestion(const http::Request& request)
 {
     return request.method.empty() || request.method == "GET" || request.method == "HEAD" ||
-        request.path.starts_with("/api/v1/query"); // a long one is posted
+        request.path.starts_with("/api/v1/query"); // long queries use POST
 }
 
-/// Looks and words, which leave the cluster as it is.
+/// Returns whether the input leaves the cluster unchanged.
 bool isHarmless(const Input& input)
 {
     if (const auto* ask = std::get_if<Ask>(&input))
@@ -27,7 +27,7 @@ bool isHarmless(const Input& input)
         std::holds_alternative<Answer>(input) || std::holds_alternative<ShowHint>(input);
 }
 
-/// A check of the current step has failed, and no better answer can change that.
+/// Returns whether a check of the current step has failed and can no longer pass.
 bool hasFailed(const JournaledSession& run)
 {
     const auto* step = run.runner().step();
@@ -37,7 +37,7 @@ bool hasFailed(const JournaledSession& run)
     });
 }
 
-/// The step's own first entries are not part of the way there, but hints stay.
+/// Returns a plan without the journal entries of the current step, but with the hints shown in it.
 WayBack cut(const Journal& journal, const StepStart& start)
 {
     WayBack out{.journal = journal, .until = start.place, .hints = {}};
@@ -51,7 +51,7 @@ WayBack cut(const Journal& journal, const StepStart& start)
     return out;
 }
 
-/// Until the lab has played what was finished.
+/// Runs the world until the lab has solved the finished steps again.
 Status playFinished(JournaledSession& run, const GoOn& goOn)
 {
     const auto end = run.world().now() + replayMax;
@@ -82,7 +82,7 @@ Result<WayBack> wayBack(JournaledSession& run, Beginning beginning)
         return again_detail::cut(journal, start);
     WayBack out{.journal = journal, .until = {}, .hints = {}};
     out.journal.entries.clear();
-    if (!run.isResuming()) // else it had not come further than this
+    if (!run.isResuming()) // while resuming, the existing saved run is still current
         out.journal.resume = savedRunOf(run.snapshot().guide, journal.timing, journal.seed);
     return out;
 }

@@ -1,8 +1,8 @@
 #pragma once
 
-// A step of an exercise begins again, with nodes, files, silences and alerts as they were then. What the student has
-// done and answered in it is forgotten. Hints stay shown and paid for, and finished steps keep their points.
-// The Pilot (pilot/pilot.h) replaces the run for that.
+// Restarts the current step of an exercise, restoring the nodes, files, silences and alerts to their state at its
+// start. The student's actions and answers in that step are discarded. Hints stay shown and charged, and finished steps
+// keep their points. The LessonController replaces the run to do this.
 
 #include "lab/journal/repeat.h"
 
@@ -10,26 +10,27 @@
 
 namespace halab::lab::journal {
 
-/// Which beginning of a step.
+/// How the state at the start of a step is restored.
 enum class Beginning {
-    AsItWas, ///< to the very event; a run on real time does not come back, and is AsSolved
-    AsSolved, ///< after finished steps as the lab's own solutions leave them
+    AsItWas, ///< Replays the journal event for event. Real-time runs fall back to FromSolutions.
+    AsSolved, ///< Applies the lab's own solutions to the finished steps.
 };
 
-/// How a run gets to the beginning of its current step once more. The run may end meanwhile.
+/// Describes how to bring a new run to the start of the current step. Stays valid after the old run is destroyed.
 struct WayBack {
-    Journal journal; ///< of what was done before; also says how the new run has to be opened (optionsOf)
-    std::optional<Place> until; ///< none: the lab plays the finished steps by itself (Session::isResuming)
-    std::vector<int> hints; ///< to show there
+    Journal journal; ///< The inputs before the step, and the options for opening the new run (see replayOptions()).
+    /// Where the replay stops. If std::nullopt, the lab solves the finished steps itself (Session::isResuming).
+    std::optional<Place> until;
+    std::vector<int> hints; ///< Indexes of the hints to show again.
 };
 
-/// An error where no step is under way.
+/// Returns the plan for restarting the current step, or an error if no step is in progress.
 Result<WayBack> wayBack(JournaledSession& run, Beginning beginning = Beginning::AsItWas);
 
-/// Brings a run there that has just been opened. On real time that takes a while, and this does not wait for it.
+/// Brings a newly opened run to the start of the step. A real-time run gets there later; this does not wait for it.
 Status goBack(JournaledSession& run, const WayBack& way, const GoOn& goOn = {});
 
-/// Whether something was done since the step began that can be in the way of its solution.
+/// Returns whether, since the step began, an input may have changed the cluster or a check has failed for good.
 bool isTouched(const JournaledSession& run);
 
 } // namespace halab::lab::journal

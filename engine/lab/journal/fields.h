@@ -1,6 +1,7 @@
 #pragma once
 
-// The members of what a journal holds, each named once, for writing and for reading alike: `io("name", member)`.
+// Lists the serialized fields of each journal type. Each fields() overload calls `io("name", member)` per member, and
+// serves both the JSON writer and the JSON reader.
 
 #include "lab/journal/journal.h"
 

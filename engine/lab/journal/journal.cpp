@@ -17,14 +17,15 @@ namespace halab::lab::journal {
 namespace journal_detail {
 
 constexpr int version = 1;
-constexpr double wholeMax = 9'007'199'254'740'992.0; ///< up to here a number of JSON is exact
+constexpr double wholeMax = 9'007'199'254'740'992.0; ///< JSON numbers are exact up to 2^53.
 
-/// In the order of Input.
+/// The values of the "do" key, in the order of JournalInput's alternatives.
 constexpr std::array<std::string_view, std::variant_size_v<Input>> words{"perform", "ask", "cancel", "fire", "resolve",
     "opened", "answer", "hint", "solve", "play", "skip", "fork", "add", "remove", "restore", "design"};
 
 constexpr std::array actors{Actor::Student, Actor::Solve, Actor::Lab, Actor::Setup};
 
+/// Returns a default-constructed input of the alternative with this index.
 template <std::size_t index = 0> Input inputNamed(std::size_t wanted)
 {
     if constexpr (index + 1 < std::variant_size_v<Input>) {
@@ -34,7 +35,7 @@ template <std::size_t index = 0> Input inputNamed(std::size_t wanted)
     return Input(std::in_place_index<index>);
 }
 
-/// Members that say nothing are not written.
+/// Returns whether `value` is empty or default, and is therefore omitted from the JSON.
 template <class T> bool saysNothing(const T& value)
 {
     if constexpr (requires { value.empty(); })
@@ -47,6 +48,7 @@ template <class T> bool saysNothing(const T& value)
         return value == T{};
 }
 
+/// Visitor for fields() that writes each member as JSON.
 class Writing {
 public:
     explicit Writing(json::Writer& out)
@@ -127,7 +129,7 @@ private:
     json::Writer& m_out;
 };
 
-/// The first thing that is wrong, and where.
+/// Stores the first parse error with its location, and ignores later ones.
 struct Complaint {
     std::string text;
     void add(const std::string& where, const std::string& what)
@@ -137,6 +139,7 @@ struct Complaint {
     }
 };
 
+/// Visitor for fields() that reads each member from a JSON object.
 class Reading {
 public:
     Reading(const json::Value& object, std::string where, Complaint& complaint)
@@ -158,7 +161,7 @@ public:
     }
     void allow(std::string_view name) { m_known.push_back(name); }
 
-    /// What nobody took is unknown.
+    /// Reports keys that were neither read nor allowed.
     void finish()
     {
         const auto* members = m_object.object();
@@ -307,7 +310,7 @@ private:
     std::string m_where;
     Complaint& m_complaint;
     std::vector<std::string_view> m_known;
-    std::string_view m_name; ///< being read
+    std::string_view m_name;
 };
 
 bool isAfter(const Place& place, const Place& before)
@@ -319,7 +322,7 @@ bool isAfter(const Place& place, const Place& before)
 
 std::string toJson(const Journal& journal)
 {
-    auto copy = journal; // fields() names members for reading, too
+    auto copy = journal; // fields() takes non-const references, because it also serves the reader
     json::Writer out;
     out.beginObject().field("halab_journal", journal_detail::version);
     journal_detail::Writing writing(out);

@@ -1,12 +1,12 @@
 #pragma once
 
-// What came into a lab::Session from outside, each thing with its exact place in the run, and the options that decide
-// a run. In a simulated world that is the whole run: whoever does the same at the same places has the same trace, bit
-// for bit, however fast time ran and wherever it stood still.
+// A journal records every external input to a lab::Session with its exact position in the run, and the options that
+// determine the run. That fully describes a simulated run: the same inputs at the same positions produce an identical
+// trace, regardless of speed and pauses.
 //
-//     auto session = journal::open(options);               // a lab::Session that writes one (journaled_session.h)
+//     auto session = journal::open(options); // journaled_session.h
 //     const auto text = journal::toJson(session->journal());
-//     auto again = journal::repeat(*journal::journalFrom(text), session->place(), options); // repeat.h
+//     auto copy = journal::replay(*journal::parseJournal(text), session->position(), options); // replay.h
 
 #include "cluster/nodes/faults.h"
 #include "host/http/message.h"
@@ -24,13 +24,14 @@
 
 namespace halab::lab::journal {
 
-/// Where a run is. Places of one run are in order by each of these.
+/// A position in a run. Within one run, none of the fields ever decreases.
 struct Place {
-    Duration at{}; ///< since the lab began
-    std::uint64_t step = 0; ///< of a simulated world (host/steps.h); time can stand still between two of one time
-    EventId event = 0; ///< the newest of the trace
+    Duration at{}; ///< Time since the lab started.
+    /// Number of simulation steps executed (host/steps.h). Distinguishes positions with the same time.
+    std::uint64_t step = 0;
+    EventId event = 0; ///< The newest event in the trace.
 
-    /// All that happens until then, and at that very time.
+    /// Returns the position after everything that happens up to and including the time `at`.
     static Place endOf(Duration at)
     {
         return {.at = at, .step = std::numeric_limits<std::uint64_t>::max(), .event = 0};
@@ -38,7 +39,7 @@ struct Place {
     bool operator==(const Place&) const = default;
 };
 
-// What can come in, as the functions of lab::Session.
+// The inputs. Each holds the arguments of one call to lab::Session.
 
 struct Perform {
     LabCommand command;
@@ -68,8 +69,10 @@ struct ShowHint {
     std::uint64_t index = 0;
 };
 struct SolveStep { };
+/// Runs the actions that the current step offers as a button.
 struct Play { };
 struct SkipStep { };
+/// Runs one of the exercise's what-if alternatives (Exercise::forks).
 struct TryFork {
     std::uint64_t index = 0;
 };
@@ -85,6 +88,7 @@ struct RestoreNode {
     std::string node;
     Actor by = Actor::Student;
 };
+/// Changes the machines or zones of the cluster.
 struct Design {
     Redesign change;
     Actor by = Actor::Student;
@@ -98,21 +102,24 @@ struct Entry {
     Input input;
 };
 
+/// The session options and external inputs of one run.
 struct Journal {
-    std::string lab{}; ///< the name of its folder
+    std::string lab{}; ///< Name of the lab's folder.
     std::string runtime{}, timing{};
     std::uint64_t seed = 0;
     bool headless = false, solveCounts = false;
+    /// The saved progress from which the run started, if any.
     SavedRun resume{};
-    std::vector<Entry> entries{}; ///< in order
+    std::vector<Entry> entries{}; ///< In chronological order.
 };
 
-inline constexpr std::size_t entriesMax =
-    100'000; ///< a session writes no more, and says so (JournaledSession::isComplete)
-inline constexpr std::size_t bytesMax = 32 * 1024 * 1024; ///< of a journal as JSON
+/// A session records no further entries, and JournaledSession::isComplete() then returns false.
+inline constexpr std::size_t entriesMax = 100'000;
+inline constexpr std::size_t bytesMax = 32 * 1024 * 1024; ///< Limit for the JSON form.
 
 std::string toJson(const Journal& journal);
-/// Says what is wrong and in which entry. Unknown members are errors: they would have changed the run.
+/// Parses a journal. Errors name the problem and its entry. Unknown keys are errors, because they could have affected
+/// the run.
 Result<Journal> journalFrom(std::string_view json);
 
 } // namespace halab::lab::journal

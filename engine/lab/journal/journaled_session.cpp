@@ -8,7 +8,7 @@ namespace halab::lab::journal {
 
 namespace journaled_session_detail {
 
-/// "labs/silence-sync/" → "silence-sync"
+/// Returns the last path component: "labs/silence-sync/" → "silence-sync".
 std::string lastPart(std::string folder)
 {
     while (folder.ends_with('/'))
@@ -35,7 +35,7 @@ JournaledSession::JournaledSession(std::unique_ptr<Session> session, const Sessi
 
 JournaledSession::~JournaledSession() { m_session->world().trace().unsubscribe(m_subscription); }
 
-/// A step of the world counts when it is done.
+/// Records where the exercise step started. Adds the simulation step in progress, which the world has not counted yet.
 void JournaledSession::noteStep(const Event& event)
 {
     auto now = place();

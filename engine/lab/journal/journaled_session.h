@@ -1,9 +1,9 @@
 #pragma once
 
-// A lab::Session that writes down what comes from outside. The lab's own commands (its solutions, its setup) pass
-// beside it: they follow from the rest.
+// A lab::Session decorator that records external inputs in a journal. The lab's own commands (setup and solutions) are
+// not recorded, because a replay reproduces them.
 //
-// Call it between two events: not from the answer to a request, which comes within one.
+// Call it only between events, not from a response callback, which runs inside an event.
 
 #include "exercise/snapshot.h"
 #include "lab/journal/journal.h"
@@ -12,24 +12,24 @@
 
 namespace halab::lab::journal {
 
-/// Where a step of the exercise began.
+/// The position at which a step of the exercise started.
 struct StepStart {
-    std::string step; ///< empty: none has
+    std::string step; ///< Empty if no step has started.
     Place place;
-    std::size_t entries = 0; ///< of the journal, that came before
+    std::size_t entries = 0; ///< Number of journal entries before the step.
 };
 
 class JournaledSession final : public Session {
 public:
-    /// `session` has just been opened with these options.
+    /// `session` must have just been opened with `options`.
     JournaledSession(std::unique_ptr<Session> session, const SessionOptions& options);
     ~JournaledSession() override;
 
     const Journal& journal() const { return m_journal; }
-    /// False where more has come in than a journal holds: the run cannot be repeated beyond its last entry.
+    /// Returns false if the journal overflowed. The run then cannot be replayed beyond its last entry.
     bool isComplete() const { return m_isComplete; }
-    Place place() const; ///< where the run is now
-    const StepStart& stepStart() const { return m_stepStart; } ///< of the step that has begun last
+    Place place() const; ///< Returns the run's current position.
+    const StepStart& stepStart() const { return m_stepStart; } ///< Returns where the most recent step started.
 
     World& world() override { return m_session->world(); }
     bool isSecret(const Event& event) const override { return m_session->isSecret(event); }
@@ -49,7 +49,7 @@ public:
     Status solveStep() override;
     Status play() override;
     Status tryFork(std::size_t index) override;
-    /// Of a `play`, which is written down.
+    /// Not recorded, because it results from play(), which is.
     void beginRound(const std::string& name, const std::string& title) override { m_session->beginRound(name, title); }
     bool isSolving() const override { return m_session->isSolving(); }
     bool isResuming() const override { return m_session->isResuming(); }
@@ -60,7 +60,8 @@ public:
     Status restoreNode(const std::string& node, Actor by) override;
     Result<std::string> redesign(const Redesign& change, Actor by) override;
     std::map<std::string, std::string> asLabFiles() const override { return m_session->asLabFiles(); }
-    /// With the journal, whatever the caller has. Passwords in files that somebody changed are not in it.
+    /// Returns a recording that embeds this session's journal; `other` is ignored. Passwords in edited files are
+    /// removed.
     Result<std::string> recording(const std::string& other) override;
     const Exercise& exercise() const override { return m_session->exercise(); }
     const Runner& runner() const override { return m_session->runner(); }
@@ -71,7 +72,7 @@ public:
     }
 
 private:
-    /// Lives as long as what it stands for is being done.
+    /// Marks an input as being executed for the lifetime of this object.
     class Doing {
     public:
         explicit Doing(JournaledSession& run)
@@ -87,6 +88,7 @@ private:
         JournaledSession& m_run;
     };
 
+    /// Appends `input` to the journal. Keep the result alive while executing the input.
     [[nodiscard]] Doing write(Input input);
     void noteStep(const Event& event);
 
@@ -94,12 +96,12 @@ private:
     Journal m_journal;
     StepStart m_stepStart;
     int m_subscription = 0;
-    int m_doing =
-        0; ///< inputs that are being carried out: what happens now comes of them, not of the world's next step
+    /// Number of inputs being executed. If positive, events stem from an input and not from a simulation step.
+    int m_doing = 0;
     bool m_isComplete = true;
 };
 
-/// Session::open, with somebody who writes.
+/// Opens a session like Session::open(), and wraps it in a JournaledSession.
 Result<std::unique_ptr<JournaledSession>> open(const SessionOptions& options);
 
 } // namespace halab::lab::journal

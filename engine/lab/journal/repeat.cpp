@@ -10,8 +10,9 @@ namespace halab::lab::journal {
 
 namespace repeat_detail {
 
-constexpr auto slice = std::chrono::seconds{1}; ///< of the lab's time, between two looks at who may have had enough
+constexpr auto slice = std::chrono::seconds{1}; ///< Lab time between two checks for cancellation.
 
+/// Advances a simulated world to journal positions, and reports the progress.
 class Way {
 public:
     Way(JournaledSession& run, const Place& until, const GoOn& goOn)
@@ -34,9 +35,9 @@ public:
                 return fail(ErrorKind::Canceled, "the run was not restored, because you canceled it");
             m_world.setSpeed(1);
             const auto limit = std::min<Duration>(slice, end - m_world.now());
-            // Where the steps are done before their time has come, nothing else is due: only time passes.
+            // Once the step count is reached, nothing else is due before the target time, so only time advances.
             m_isEven = !(isReached() ? m_world.runUntil(never, limit) : m_world.runUntil(isReached, limit)) &&
-                m_world.speed() > 0; // else an event has stopped it, and more may be due at that time
+                m_world.speed() > 0; // otherwise an event paused the world, and more may be due at this time
         }
         return {};
     }
@@ -51,10 +52,10 @@ private:
     World& m_world;
     const GoOn& m_goOn;
     Duration m_from, m_all;
-    bool m_isEven = false; ///< all is done that was due by now
+    bool m_isEven = false; ///< All events that are due by now have run.
 };
 
-/// Does what a journal says; answers are for nobody.
+/// Applies journal inputs to a session, and discards the results.
 class Doing {
 public:
     explicit Doing(Session& session)
@@ -89,7 +90,6 @@ private:
     Session& m_session;
 };
 
-/// Whether an entry is still to come before this place, or at it.
 bool isUntil(const Place& entry, const Place& until) { return entry.at <= until.at && entry.step <= until.step; }
 
 } // namespace repeat_detail

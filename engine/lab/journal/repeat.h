@@ -1,7 +1,7 @@
 #pragma once
 
-// Brings a run of a simulated world back: opens the lab anew and does at each place what was done there. Nothing is
-// copied, so that any place of a run can be had, and gone on from.
+// Restores a simulated run by reopening the lab and applying each journal entry at its position. No snapshots are
+// needed, so a run can be restored to any position and continued from there.
 
 #include "lab/journal/journaled_session.h"
 
@@ -9,19 +9,20 @@
 
 namespace halab::lab::journal {
 
-/// Hears now and then how much of the way is done (0–1), on the thread that repeats; to say no ends it (Canceled).
+/// Called periodically on the replaying thread with the progress from 0 to 1. Return false to cancel
+/// (ErrorKind::Canceled).
 using GoOn = std::function<bool(double done)>;
 
-/// What decides a run from its journal, the rest (the lab's folder, who listens) as given.
+/// Returns `options` with the settings that determine a run taken from `journal`. The lab folder and listeners are
+/// unchanged.
 SessionOptions optionsOf(const Journal& journal, const SessionOptions& options);
 
-/// A run that is where the journal's was at `until`, and goes on writing. Its time runs at
-/// speed 1 then.
+/// Opens a new session and replays `journal` up to `until`. The session then runs at speed 1 and continues recording.
 Result<std::unique_ptr<JournaledSession>> repeat(
     const Journal& journal, const Place& until, const SessionOptions& options, const GoOn& goOn = {});
 
-/// The same for a run that has come this far by the same journal. An error where it goes another way than the journal
-/// says: then another version of the program or of the lab has written it.
+/// Replays the remaining entries up to `until` in a run that has followed the same journal so far. Returns an error if
+/// the run diverges, which means that another version of HA Lab or of the lab wrote the journal.
 Status follow(JournaledSession& run, const Journal& journal, const Place& until, const GoOn& goOn = {});
 
 } // namespace halab::lab::journal

@@ -12,14 +12,14 @@ namespace halab::lab {
 
 namespace session_cluster_detail {
 
-constexpr std::size_t nodesMax = 60; ///< on one machine
+constexpr std::size_t nodesMax = 60; ///< Limit for a cluster that runs on one computer.
 
 auto named(std::vector<NodeSpec>& nodes, const std::string& name)
 {
     return std::ranges::find(nodes, name, &NodeSpec::name);
 }
 
-/// Whether nothing has happened to them since.
+/// Returns true if both lists have the same nodes, with equal files, arguments and machines. The order is ignored.
 bool areAsLeft(const std::vector<NodeSpec>& now, const std::vector<NodeSpec>& left)
 {
     return now.size() == left.size() && std::ranges::all_of(now, [&](const NodeSpec& one) {
@@ -29,7 +29,8 @@ bool areAsLeft(const std::vector<NodeSpec>& now, const std::vector<NodeSpec>& le
     });
 }
 
-/// A further server runs on a machine that works, where the others have machines.
+/// Picks the safest running machine for a new Prometheus or Alertmanager. Returns an empty string for other node kinds,
+/// or if the cluster has no machines.
 std::string machineFor(NodeKind kind, const Exercise& exercise, const Fleet& fleet)
 {
     const bool isServer = kind == NodeKind::Prometheus || kind == NodeKind::Alertmanager;
@@ -40,7 +41,8 @@ std::string machineFor(NodeKind kind, const Exercise& exercise, const Fleet& fle
 
 constexpr std::size_t undoneMax = 100;
 
-/// A machine or zone that has a fault stays as it is: the same nodes or machines, in the same zone.
+/// Rejects a new layout (`site` and `nodes`) that removes a switched-off or cut-off machine or zone, or changes what it
+/// contains.
 Status checkUntouched(const SiteView& now, const Exercise& before, const Site& site, const std::vector<NodeSpec>& nodes)
 {
     const auto refusal = [](const std::string& name) {
@@ -84,7 +86,8 @@ Status ClusterEditor::checkCluster() const
         "you can add, move and remove nodes only in a cluster of your own, not in an exercise");
 }
 
-/// Others get what the change of the nodes means for them; what they were given is what they have now.
+/// Applies the new specs to the existing nodes. Files and flags that the user has not edited are updated in the
+/// baseline too, so they do not show as modified.
 Status ClusterEditor::rearrange(const std::vector<NodeSpec>& wanted, Actor by)
 {
     for (const NodeSpec& one : wanted) {
@@ -117,7 +120,7 @@ Result<std::string> ClusterEditor::addNode(NodeKind kind, Actor by)
     taken.insert(m_exercise.site.zones.begin(), m_exercise.site.zones.end());
     for (const MachineSpec& machine : m_exercise.site.machines)
         taken.insert(machine.name);
-    std::vector<NodeSpec> all; // who was taken out may come back, to the same port
+    std::vector<NodeSpec> all; // includes removed nodes, whose ports stay reserved
     all.reserve(m_away.size() + m_exercise.nodes.size());
     for (const auto& [name, away] : m_away)
         all.push_back(away);
@@ -170,7 +173,7 @@ Status ClusterEditor::removeNode(const std::string& node, Actor by)
     return rearrange(*wanted, by);
 }
 
-/// A node that was away, as it is configured now that others have come and gone.
+/// Returns the spec of a removed node, updated for the nodes that were added or removed in its absence.
 Result<NodeSpec> ClusterEditor::whatItMissed(const std::string& node, std::vector<NodeSpec> past) const
 {
     const auto before = past;
@@ -198,14 +201,14 @@ Status ClusterEditor::restoreNode(const std::string& node, Actor by)
     if (found == m_removed.end())
         return fail(ErrorKind::NotFound, "“" + node + "” was not removed from this cluster");
     const auto removed = found->second;
-    // Where nothing else has happened to the others, they get back what they had.
+    // If the other nodes are unchanged since the removal, restore their previous configuration exactly.
     const bool isUntouched = session_cluster_detail::areAsLeft(m_exercise.nodes, removed.after);
     const auto itself = whatItMissed(node, removed.before);
     HALAB_TRY(itself);
     auto wanted = isUntouched ? Result<std::vector<NodeSpec>>(removed.before) : grown(m_exercise.nodes, *itself);
     HALAB_TRY(wanted);
     auto spec = *session_cluster_detail::named(*wanted, node);
-    spec.files = m_away.at(node).files; // as on its disk: what is new is written below
+    spec.files = m_away.at(node).files; // the files on its disk; the updated ones are written below
     const auto place = std::min(removed.place, m_exercise.nodes.size());
     m_exercise.nodes.insert(m_exercise.nodes.begin() + static_cast<std::ptrdiff_t>(place), spec);
     m_given.push_back(spec);

@@ -22,7 +22,9 @@ public:
     /// Adds and starts a node, and returns its name.
     Result<std::string> addNode(NodeKind kind, Actor by);
     Status removeNode(const std::string& node, Actor by);
+    /// Undoes removeNode().
     Status restoreNode(const std::string& node, Actor by);
+    /// Applies or undoes a change to the machines and zones.
     Result<std::string> redesign(const Redesign& change, Actor by);
     bool isRemoved(const std::string& node) const { return m_away.contains(node); }
 
@@ -32,32 +34,38 @@ public:
     void addToBaseline(const LabCommand& command);
 
 private:
-    /// A node that was taken out or added, and the others before and after that.
+    /// Undo data for adding or removing a node: all node specs before and after the change.
     struct Removed {
+        /// The removed node's former index in Exercise::nodes.
         std::size_t place = 0;
         bool wasUp = false;
         std::vector<NodeSpec> before, after;
     };
 
-    /// The machines and zones before a change; by node, its machine and whether it may share it.
+    /// The machines and zones before a change.
     struct Design {
         Site site;
+        /// By node name: its machine, and whether it may share that machine.
         std::map<std::string, std::pair<std::string, bool>> seats = {};
     };
 
+    /// Returns an error unless this is the user's own cluster. The nodes of an exercise are fixed.
     Status checkCluster() const;
+    /// Reconfigures the existing nodes to match `specs`, and updates the baseline of unedited files and flags.
     Status rearrange(const std::vector<NodeSpec>& wanted, Actor by);
+    /// Returns a removed node's spec, updated for the nodes that were added or removed since.
     Result<NodeSpec> whatItMissed(const std::string& node, std::vector<NodeSpec> past) const;
 
     World& m_world;
     Exercise& m_exercise;
     Fleet& m_fleet;
     SessionView& m_view;
-    std::vector<NodeSpec> m_given; ///< the nodes as the lab's file has them
+    std::vector<NodeSpec> m_given; ///< The node specs without the student's edits.
     std::map<std::string, Removed> m_removed;
-    std::map<std::string, Removed> m_added; ///< receivers: the others get their files back as they were
-    std::vector<Design> m_designs; ///< the newest last
-    std::map<std::string, NodeSpec> m_away; ///< the same nodes; the fleet still knows them
+    /// Lets removing a newly added receiver restore the other nodes' files exactly.
+    std::map<std::string, Removed> m_added;
+    std::vector<Design> m_designs; ///< Newest last.
+    std::map<std::string, NodeSpec> m_away; ///< By node name. The fleet still refers to these specs.
 };
 
 } // namespace halab::lab

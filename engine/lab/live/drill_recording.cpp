@@ -14,7 +14,7 @@ namespace drill_recording_detail {
 
 constexpr Duration slice = std::chrono::seconds{5};
 
-/// The scenario as a lab of its own, to which the cues of the run are done.
+/// Runs a drill scenario as a recorded lab session and performs the scheduled actions of one run in it.
 class Replay {
 public:
     Replay(const Scenario& scenario, const Run& run, const std::string& title)
@@ -28,6 +28,7 @@ public:
                 scenario.cluster.nodes);
     }
 
+    /// Runs one step. Returns the recording or an error at the end, and std::nullopt until then.
     std::optional<Result<std::string>> advance()
     {
         if (!m_session) {
@@ -60,7 +61,7 @@ private:
     void perform(const Cue& cue)
     {
         if (cue.silence.empty())
-            return (void)m_session->perform(cue.command, Actor::Lab); // as in the drill
+            return (void)m_session->perform(cue.command, Actor::Lab); // errors are ignored, as in the drill
         http::Request request;
         request.method = "POST";
         request.path = silencesPath;

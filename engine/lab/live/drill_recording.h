@@ -1,6 +1,7 @@
 #pragma once
 
-// The run of a drill's finding as a recording (recording/recording.h), which the window and the web page open.
+// Converts the run behind a drill finding into a recording (recording/recording.h) that the GUI and the web page can
+// open.
 
 #include "base/result.h"
 #include "drill/scenario.h"
@@ -11,11 +12,13 @@
 
 namespace halab::lab::drill {
 
-/// Each call computes for some hundredths of a second. The last one gives the bytes of the file, or the error.
+/// Builds a recording incrementally. Each call works for some tens of milliseconds and returns std::nullopt, until the
+/// last call returns the file content or an error.
 using RecordingSteps = std::function<std::optional<Result<std::string>>()>;
+/// Returns a function that replays and records `run` step by step.
 RecordingSteps beginRecording(const Scenario& scenario, const Run& run, const std::string& title);
 
-/// All steps at once.
+/// Replays and records `run` in one blocking call. Returns the content of the recording file.
 Result<std::string> record(const Scenario& scenario, const Run& run, const std::string& title);
 
 } // namespace halab::lab::drill

@@ -13,7 +13,7 @@ void NewestAlert::note(const Event& event)
     const auto alert = event.fieldText("fingerprint"), status = event.fieldText("status");
     if (m_states.size() >= alertsMax)
         m_states.clear();
-    // Prometheus repeats its alerts. Only a change is news.
+    // Prometheus resends its alerts, so only a change of status counts.
     const bool isNews = std::exchange(m_states[alert], status) != status;
     if (isNews && status == "firing") {
         m_newest = alert;

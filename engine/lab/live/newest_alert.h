@@ -1,7 +1,7 @@
 #pragma once
 
-// The alert that changed last in the whole cluster. An Alertmanager's card says what it has done about this one: a
-// number alone would hide which of them has sent the last notification.
+// Tracks the alert that most recently started firing in the cluster. Each Alertmanager's card shows how it handled this
+// alert, because a count alone would not show which of them sent the last notification.
 
 #include "host/trace.h"
 
@@ -15,13 +15,13 @@ class NewestAlert {
 public:
     void note(const Event& event);
 
-    /// The event with which it began to fire; 0 = no alert has fired yet.
+    /// Returns the event in which the alert was first received as firing, or 0 if no alert has fired yet.
     EventId firing() const { return m_firing; }
     const std::string& alertname() const { return m_alertname; }
     const std::string& instance() const { return m_instance; }
-    /// The event with which it was resolved; 0 = it still fires.
+    /// Returns the event in which the alert was first received as resolved, or 0 if it is still firing.
     EventId resolved() const { return m_resolved; }
-    /// An Alertmanager has received it since it fires.
+    /// Returns true if the Alertmanager `node` has received the alert since it started firing.
     bool isKnownTo(const std::string& node) const { return m_knownTo.contains(node); }
 
 private:

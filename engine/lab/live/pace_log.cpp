@@ -7,7 +7,7 @@ namespace halab::lab {
 namespace pace_log_detail {
 
 constexpr std::size_t entriesMax = 1000;
-// Apart, so that a lab at the edge is not told about all the time.
+// Fractions of the requested speed. The hysteresis keeps a borderline lab from being reported repeatedly.
 constexpr double slowBelow = 0.8;
 constexpr double fineFrom = 0.95;
 

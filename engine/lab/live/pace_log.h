@@ -1,6 +1,6 @@
 #pragma once
 
-// How this machine kept up with a lab: whether the speed that was asked for is reached, and how late what was due was.
+// Tracks whether this computer keeps up with a lab: whether it reaches the requested speed, and how late timers run.
 
 #include "host/world.h"
 
@@ -16,17 +16,18 @@ public:
     {
     }
 
-    /// To be called all the time. True when the lab began to run slower than asked, or keeps up again.
+    /// Samples the world's pace; call it regularly. Returns true if the lab has just fallen below the requested speed
+    /// or has just recovered.
     bool look();
 
-    /// The speed to show: what was asked for, or what is reached where that is less.
+    /// Returns the speed to display: the requested speed, or the reached speed while the lab is running slow.
     double speed() const;
-    /// For how long since then what was due had to wait for the machine; rather too much than too little.
+    /// Returns how long due timers have been delayed by this computer since `since`. May overestimate.
     Duration late(Time since) const;
 
 private:
     const World& m_world;
-    std::deque<std::pair<Time, Duration>> m_late; ///< what it came to, each time that it had grown
+    std::deque<std::pair<Time, Duration>> m_late; ///< The cumulative lag, sampled each time it grew.
     bool m_isSlow = false;
 };
 

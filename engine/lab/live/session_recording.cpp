@@ -1,4 +1,4 @@
-// What the Session takes down of itself.
+// The LabSession methods that record the session.
 
 #include "lab/live/lab_session.h"
 
@@ -19,13 +19,13 @@ RecordedLab LabSession::recordedLab() const
 
 void LabSession::recordPicture()
 {
-    // Of real time, as a window shows it. In virtual time nobody waits, and a long lab is not to cost more than it
-    // tells.
+    // Intervals between recorded snapshots. In a real-time world they are wall-clock times, as the GUI shows them. The
+    // simulated interval keeps the recording of a long lab cheap.
     constexpr auto apart = std::chrono::milliseconds{80}, apartIdle = std::chrono::milliseconds{180},
                    apartVirtual = std::chrono::milliseconds{150};
     const bool isReal = m_world->kind() != "simulated";
     const auto pace = isReal ? std::max(1.0, m_world->speed()) : 1.0;
-    // A picture costs by its links.
+    // The cost of a snapshot grows with the number of links.
     constexpr Duration apartPerLink = std::chrono::milliseconds{2}, apartMax = std::chrono::milliseconds{500};
     const auto gap = std::clamp<Duration>(apartPerLink * static_cast<Duration::rep>(m_view->linkCount()),
         !isReal        ? apartVirtual

@@ -21,7 +21,7 @@ namespace halab::lab {
 
 namespace session_view_detail {
 
-/// "01:48" since the lab began.
+/// Formats the time since the start of the lab, e.g. "01:48".
 std::string clockText(Duration d)
 {
     char out[32];
@@ -32,8 +32,8 @@ std::string clockText(Duration d)
 
 std::string shortSeconds(double s) { return Words::number(s, s < 10 && s != std::floor(s) ? 1 : 0); }
 
-/// The wait that began last among those that no decision has ended yet; null if there is none. Each group and each
-/// integration has its own.
+/// Returns the event of the member's latest peer wait that is still running, or nullptr. Each group and integration has
+/// its own wait.
 const Event* openWait(const explain::MemberState& member, Time now)
 {
     const Event* out = nullptr;
@@ -48,7 +48,8 @@ const Event* openWait(const explain::MemberState& member, Time now)
     return out;
 }
 
-/// "stopped by you, 01:48". A solution's commands are the lab's, too: a node's card has no room for more.
+/// Returns a text such as "stopped by you, 01:48". Commands of a solution are attributed to the lab, because a node's
+/// card has no space for more.
 std::string doneText(NodeState state, const std::string& by, Duration when)
 {
     if (by == actorName(Actor::Kubernetes))
@@ -62,6 +63,7 @@ std::string doneText(NodeState state, const std::string& by, Duration when)
     return filled(text, {clockText(when)});
 }
 
+/// Counts the entries of an Alertmanager API list whose status.state is `state`.
 int countState(const json::Value& list, std::string_view state)
 {
     int count = 0;
@@ -70,7 +72,8 @@ int countState(const json::Value& list, std::string_view state)
     return count;
 }
 
-/// Gossip has a link for each direction. All others are requests, which need their answers.
+/// Returns true if the link also needs the reverse direction, for responses. Only gossip has a separate link for each
+/// direction.
 bool hasAnswers(const LinkView& link) { return link.layer != LinkLayer::Gossip; }
 
 bool isBad(const LinkFaults& faults)
@@ -79,7 +82,7 @@ bool isBad(const LinkFaults& faults)
         faults.duplication > 0;
 }
 
-/// The port of its target that a link needs. A receiver that has a name for mail gets that.
+/// Returns the port of `target` that `link` connects to. A receiver with only mail aliases is reached on its mail port.
 std::uint16_t portOf(const LinkView& link, const NodeSpec& target)
 {
     const auto other = kindOf(target.kind).otherPort;
@@ -89,7 +92,8 @@ std::uint16_t portOf(const LinkView& link, const NodeSpec& target)
     return link.layer == LinkLayer::Gossip || isMail ? other : target.webPort;
 }
 
-/// "answers 503 after 20s"; empty where nobody has made it slow or faulty.
+/// Describes an injected response delay or status, e.g. "answers 503 after 20s". Returns an empty string if there is
+/// none or it is hidden.
 std::string troubleOf(const Fleet::Slot& slot)
 {
     const auto delay = slot.answerDelay.value_or(Duration::zero());
@@ -102,6 +106,7 @@ std::string troubleOf(const Fleet::Slot& slot)
     return filled(text, {std::to_string(status), formatDuration(delay)});
 }
 
+/// Returns who cut or degraded the link and when, e.g. "cut by you, 01:48".
 std::string faultText(const LinkView& link, const EventLog& events, Time start)
 {
     const auto* done = events.last(kind::linkChanged, [&](const Event& e) {
@@ -117,9 +122,9 @@ std::string faultText(const LinkView& link, const EventLog& events, Time start)
     return filled(text, {clockText(done->at - start)});
 }
 
-/// What an alert is about. One alert may be in several groups: by other routes, and with the labels of other replicas.
+/// Identifies an alert across groups. One alert can be in several groups, through different routes or replica labels.
 struct Subject {
-    std::string alertname, instance; ///< empty: any
+    std::string alertname, instance; ///< An empty value matches any value.
 
     bool fits(const Subject& other) const
     {
@@ -128,21 +133,22 @@ struct Subject {
     }
 };
 
-/// What the group of a decision or a notification is about.
+/// Extracts the alert identity from the group key of a decision or notification event.
 Subject subjectOf(const Event& event)
 {
     auto labels = explain::readGroupKey(event.fieldText("group")).values;
     return {.alertname = labels["alertname"], .instance = labels["instance"]};
 }
 
-/// The last notification that a node has sent or received after `since`; null if there is none.
+/// Returns the last event of `kind` on `node` after `since`, or nullptr.
 const Event* lastAfter(const EventLog& events, std::string_view kind, const std::string& node, EventId since)
 {
     const auto* last = events.last(kind, [&](const Event& e) { return e.node == node; });
     return last && last->id > since ? last : nullptr;
 }
 
-/// Every number of notifications is of the whole run: a restart or a new alert does not start it over.
+/// Counts the notifications that the node sent or received in the entire run. A restart or a new alert does not reset
+/// the count.
 void countNotifications(const EventLog& events, NodeView& out)
 {
     const bool isReceiver = out.kind == NodeKind::Receiver;
@@ -156,7 +162,8 @@ void countNotifications(const EventLog& events, NodeView& out)
     }
 }
 
-/// The last decision of a node after `since` that was news about `subject`: each later flush finds that all is said.
+/// Returns the last decision of `node` about `alert` after `since`, or nullptr. Skips flushes that had nothing new to
+/// send.
 const Event* decidedAfter(const EventLog& events, const std::string& node, EventId since, const Subject& subject)
 {
     const auto& all = events.of(kind::decision);
@@ -198,7 +205,7 @@ void SessionView::note(const Event& event)
         rewire(event.node);
 }
 
-/// A node has read its configuration, and may talk to others now.
+/// Recomputes the outgoing links of `node` after it has loaded its configuration.
 void SessionView::rewire(const std::string& node)
 {
     const auto now = wiringOf(m_exercise);
@@ -213,7 +220,7 @@ void SessionView::rewire(const std::string& node)
 
 const Sample* SessionView::said(const std::string& node, const std::string& path) const
 {
-    constexpr auto every = std::chrono::seconds{2}; // where nothing happens and no check depends on it
+    constexpr auto every = std::chrono::seconds{2}; // applies while the lab is idle and no check needs the path
     if (!isVirtual())
         m_poller.keep(node, path, every);
     return m_poller.known(node, path);
@@ -309,7 +316,7 @@ std::string SessionView::lifeText(const Fleet::Slot& slot) const
 
 std::string SessionView::asPublished(std::string command) const
 {
-    if (isVirtual()) // there is nothing to reach but a real cluster, with the usual ports
+    if (isVirtual()) // the command can only be meant for a real cluster, with the default ports
         return command;
     for (const auto& port : m_world.ports()) {
         const auto* spec = m_exercise.node(port.host);
@@ -385,7 +392,7 @@ void SessionView::viewAlertmanager(const Fleet::Slot& slot, NodeView& out)
         out.membersExpected += spec.kind == NodeKind::Alertmanager;
     if (const auto* status = said(name, "/api/v2/status")) {
         const auto& cluster = status->json["cluster"];
-        std::set<std::string> members; // who was killed and is back has two names until the old one is declared dead
+        std::set<std::string> members; // By address: a restarted peer has two names until the old one is declared dead.
         for (std::size_t i = 0; i < cluster["peers"].size(); ++i)
             if (const std::string address{cluster["peers"].at(i)["address"].text()};
                 !isGuest(address) && !m_fleet.isFormer(address))
@@ -415,10 +422,11 @@ void SessionView::viewAlertmanager(const Fleet::Slot& slot, NodeView& out)
     viewWait(slot, out);
 }
 
-/// The wiring has a link between any two Alertmanagers. Only their own lists of peers say who knows whom.
+/// Marks gossip links between Alertmanagers of which neither lists the other as a peer. Every pair has a link, peered
+/// or not.
 void SessionView::markStrangers(Snapshot& out) const
 {
-    std::set<std::pair<std::string, std::string>> known; // a node, and one of its peers
+    std::set<std::pair<std::string, std::string>> known; // (node, peer)
     for (const auto& node : out.nodes) {
         const bool answers = node.kind == NodeKind::Alertmanager && m_fleet.isUp(node.name);
         const auto* status = answers ? said(node.name, "/api/v2/status") : nullptr;
@@ -435,7 +443,7 @@ void SessionView::markStrangers(Snapshot& out) const
             !known.contains({link.to, link.from});
 }
 
-/// Who has joined the lab's Alertmanagers by gossip stands beside them, and is linked to those that see it.
+/// Adds a node for each external Alertmanager that joined by gossip, with links from the nodes that list it as a peer.
 void SessionView::addGuests(Snapshot& out) const
 {
     const auto own = out.nodes.size();
@@ -479,7 +487,8 @@ void SessionView::viewWait(const Fleet::Slot& slot, NodeView& out) const
     out.waitFraction = std::clamp(1 - left / whole, 0.0, 1.0);
 }
 
-/// What came of the newest alert here. Before anything came of its end, its begin is what counts.
+/// Sets the badge to how this Alertmanager handled the newest alert. Until it has decided about the resolution, the
+/// decision about the firing alert is shown.
 void SessionView::viewCommand(const Fleet::Slot& slot, NodeView& out) const
 {
     namespace detail = session_view_detail;
@@ -493,7 +502,7 @@ void SessionView::viewCommand(const Fleet::Slot& slot, NodeView& out) const
     }
     const auto* sent = detail::lastAfter(m_events, kind::notificationSent, name, since);
     const bool hasSentSince = sent && (!decided || decided->id < sent->id);
-    // Who has notified finds at later flushes that a peer has said the rest. That does not make it the quiet one.
+    // A node that has notified may deduplicate at later flushes. It must not be shown as staying quiet for that.
     const bool hasSent = hasSentSince || (sent && newest.fits(detail::subjectOf(*sent)));
     if (decided && decided->reason == reason::deduplicated && !hasSent) {
         out.badge = Words::tr("stays quiet");
@@ -534,7 +543,7 @@ void SessionView::viewPrometheus(const Fleet::Slot& slot, NodeView& out)
     }
     out.stateText = filled(Words::tr("%1 of %n target up|%1 of %n targets up", nullptr, out.targetsTotal),
         {std::to_string(out.targetsUp)});
-    said(name, "/api/v1/rules"); // only for the past: see Snapshot::answers
+    said(name, "/api/v1/rules"); // polled only so that snapshots store the response
     const auto* alerts = said(name, "/api/v1/alerts");
     if (!alerts)
         return;
@@ -544,7 +553,7 @@ void SessionView::viewPrometheus(const Fleet::Slot& slot, NodeView& out)
         out.alertsPending += state == "pending";
         out.alertsFiring += state == "firing";
     }
-    // Time may stand still at the very event, before anybody could ask again.
+    // The lab may pause at the event itself, before the next poll, so correct the counts from the trace.
     const auto isNews = [&](const char* kind) {
         const auto* event = m_events.last(kind, [&](const Event& e) { return e.node == name; });
         return event && event->at > alerts->askedAt;
@@ -570,7 +579,7 @@ void SessionView::viewPrometheus(const Fleet::Slot& slot, NodeView& out)
 void SessionView::viewReceiver(const Fleet::Slot& slot, NodeView& out)
 {
     out.stateText = out.trouble.empty() ? Words::tr("ready") : out.trouble;
-    said(slot.spec->name, "/api/notifications"); // as above, for the past
+    said(slot.spec->name, "/api/notifications"); // polled only so that snapshots store the response
     const auto* last = m_judge.last(slot.spec->name);
     if (!last)
         return;

@@ -1,7 +1,7 @@
 #pragma once
 
-// What a session shows of its nodes and links, folded from the trace and from the nodes' own answers. It only looks:
-// in a simulated world it asks the nodes nothing, or a run would depend on who has looked at it when.
+// Builds the displayed state of a session's nodes and links from the trace and from the nodes' API responses. In a
+// simulated world, taking a snapshot sends no requests; otherwise a run would depend on when it was observed.
 
 #include "cluster/nodes/fleet.h"
 #include "cluster/nodes/poller.h"
@@ -21,28 +21,31 @@ namespace halab::lab {
 
 class SessionView {
 public:
-    /// All of these have to outlive it.
+    /// All referenced objects must outlive the view.
     SessionView(
         World& world, Time startedAt, const Evidence& evidence, const Fleet& fleet, const Wires& wires, Poller& poller);
 
-    /// Each event of the trace, in order.
+    /// Must be called for each trace event, in order.
     void note(const Event& event);
-    /// Nodes have come or gone.
+    /// Recomputes all links. Call it after nodes were added or removed.
     void rewireAll() { m_wiring = wiringOf(m_exercise); }
-    /// In a simulated world: asks for what is shown, seen or not. Call all the time.
+    /// Keeps polling the displayed API paths, whether or not anyone takes snapshots. Call it regularly in a simulated
+    /// world.
     void keepAsking();
 
     std::size_t linkCount() const { return m_wiring.size(); }
 
-    /// Nodes, links, answers and times. The session adds the guide and its own state.
+    /// Returns the nodes, links, API responses and times. The session adds the guide and its own state.
     Snapshot snapshot();
-    /// The newest answer of a node's API, for somebody who only looks.
+    /// Returns the latest polled response of `node` for `path`, or nullptr. In a real-time world it also keeps the path
+    /// polled.
     const Sample* said(const std::string& node, const std::string& path) const;
-    /// Commands name the usual ports; where another program has one, they have to name the node's own.
+    /// Returns `command` with each default port that another program occupies replaced by the node's actual address.
     std::string asPublished(std::string command) const;
 
 private:
     bool isVirtual() const { return m_world.kind() == "simulated"; }
+    /// Returns true if `address` belongs to a gossip peer that is not a node of the lab.
     bool isGuest(const std::string& address) const { return m_evidence.isGuest(address); }
     void rewire(const std::string& node);
     void viewFaults(LinkView& link) const;
@@ -53,8 +56,10 @@ private:
     void viewAlertmanager(const Fleet::Slot& slot, NodeView& out);
     void viewPrometheus(const Fleet::Slot& slot, NodeView& out);
     void viewReceiver(const Fleet::Slot& slot, NodeView& out);
+    /// Returns the status text of a node that is not running, e.g. "not started".
     std::string lifeText(const Fleet::Slot& slot) const;
     void viewAddress(const Fleet::Slot& slot, NodeView& out) const;
+    /// Shows the remaining peer wait on an Alertmanager's badge, or calls fillOutcomeBadge() if it is not waiting.
     void viewWait(const Fleet::Slot& slot, NodeView& out) const;
     void viewCommand(const Fleet::Slot& slot, NodeView& out) const;
 
@@ -67,17 +72,18 @@ private:
     Poller& m_poller;
     Time m_startedAt;
     std::uint64_t m_serial = 0;
-    std::vector<LinkView> m_wiring; ///< by the configuration that each node has read last
+    std::vector<LinkView> m_wiring; ///< Derived from the configuration that each node loaded last.
+    /// The cached number of healthy targets of one Prometheus.
     struct TargetsUp {
-        std::uint64_t version = 0; ///< of the answer in which they were counted
+        std::uint64_t version = 0; ///< Version of the API response that was counted.
         int count = 0;
     };
-    std::map<std::string, TargetsUp> m_targetsUp; ///< by Prometheus
+    std::map<std::string, TargetsUp> m_targetsUp; ///< Keyed by Prometheus node name.
     Traffic m_traffic;
     NewestAlert m_newest;
     explain::NotificationJudge m_judge;
     explain::Deliveries m_deliveries;
-    std::size_t m_groups = 0; ///< that were created since m_deliveries was empty
+    std::size_t m_groups = 0; ///< Alert groups created since m_deliveries was last cleared.
 };
 
 } // namespace halab::lab

@@ -12,7 +12,7 @@ namespace halab::lab {
 
 namespace stop_points_detail {
 
-/// Gossip of what somebody has done or sent, not of who is alive.
+/// Returns true if `event` gossips a silence or a notification log entry, as opposed to membership.
 bool isToldByGossip(const Event& event)
 {
     const auto message = event.kind == kind::gossipSend ? event.fieldText("message") : std::string();
@@ -21,7 +21,8 @@ bool isToldByGossip(const Event& event)
 
 } // namespace stop_points_detail
 
-/// Members repeat what is new a few times, and who hears it repeats it, too. The first time is the one to look at.
+/// Returns true if `event` is the first time that the originator gossips an update to a peer. Retransmissions and
+/// forwarding by other members do not count.
 bool StopPoints::isFirstTelling(const Event& event)
 {
     if (!stop_points_detail::isToldByGossip(event))
@@ -36,7 +37,8 @@ bool StopPoints::isFirstTelling(const Event& event)
         !m_evidence.events().last(kind::nflogMerged, isCause);
 }
 
-/// Also where a step begins or is over, or cannot pass any more.
+/// Returns true if `event` is narrated, starts or passes a step, finishes the lab, or fails a check of the current
+/// step.
 bool StopPoints::isMoment(const Event& event) const
 {
     static constexpr std::array<std::string_view, 3> steps{kind::stepStarted, kind::stepPassed, kind::labFinished};
@@ -69,7 +71,7 @@ bool StopPoints::isBeforeStep()
 
 bool StopPoints::isAsked(const Event& event)
 {
-    const bool isTold = isFirstTelling(event); // also remembers it
+    const bool isTold = isFirstTelling(event); // also marks it as seen
     switch (m_until) {
     case RunUntil::Nothing:
         return false;
@@ -88,8 +90,9 @@ bool StopPoints::isAsked(const Event& event)
         (event.kind != kind::labPace && !sentenceOf(event).empty());
 }
 
-/// Somebody may go on without doing what the step asks for: then the lab pauses at the next such moment, too. What
-/// comes all the time marks no moment, and two servers often report the same thing at once.
+/// Returns true if `event` triggers pause `index` of `step`. A pause triggers again if the student continued without
+/// doing what the step asks. Events in quick succession do not retrigger it: some occur constantly, and two servers
+/// often report the same thing at once.
 bool StopPoints::isPause(const Step& step, std::size_t index, const Event& event)
 {
     constexpr Duration momentsApart = std::chrono::seconds{5};
@@ -128,7 +131,7 @@ bool StopPoints::isAt(const Event& event)
     const bool isWanted = isAsked(event);
     if (!isWanted && !byLab)
         return false;
-    const bool isMoment = m_until == RunUntil::Moment && !byLab; // where a step ends, the guide says how
+    const bool isMoment = m_until == RunUntil::Moment && !byLab; // at the end of a step, the guide shows the result
     if (const auto* said = m_runner.narrationAt(event.id); said && isMoment) {
         text = m_runner.narration();
         asWritten = said->say;

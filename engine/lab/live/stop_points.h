@@ -1,7 +1,7 @@
 #pragma once
 
-// Where a lab's time stands still by itself: at the next event that somebody asked for (RunUntil), and at the pauses
-// that the exercise has placed in its current step.
+// Decides when a lab pauses automatically: at the next event that the user requested (RunUntil), and at the pauses that
+// the exercise defines in its current step.
 
 #include "exercise/snapshot.h"
 #include "lab/evidence/evidence.h"
@@ -25,18 +25,23 @@ public:
     }
 
     void setUntil(RunUntil until) { m_until = until; }
+    /// Enables or disables the pauses that the exercise defines.
     void setLabPauses(bool on) { m_hasLabPauses = on; }
+    /// Sets whether the lab pauses before a time-dependent step until that step is displayed.
     void setWaitsForReader(bool on) { m_waitsForReader = on; }
-    /// Whether time stands still until the step that has just become the current one is shown.
+    /// Returns true, and records the pause, if the lab must pause until the step that just became current is displayed.
     bool isBeforeStep();
 
-    /// Whether time has to stand still at this event. Call for each, in order, while time runs.
+    /// Returns true, and records the pause, if the lab must pause at `event`. Call it for each event, in order, while
+    /// the lab runs.
     bool isAt(const Event& event);
-    /// The same before the lab's solution answers a question, which somebody may want to ask a class first.
+    /// Returns true, and records the pause, if the lab must pause before the solution answers `question`, so that a
+    /// teacher can ask the class first.
     bool isBefore(const std::string& question);
-    /// Each event, also while time stands still.
+    /// Tracks the user's actions. Call it for each event, also while the lab is paused.
     void note(const Event& event);
-    /// Why it did so last. A pause of the lab loses its words when the student has made its `when` false.
+    /// Returns the latest pause. An exercise's pause gets a generic text once the student has made its `when` condition
+    /// false.
     PauseView last() const;
 
 private:
@@ -51,15 +56,16 @@ private:
     Evidence& m_evidence;
     RunUntil m_until = RunUntil::Nothing;
     bool m_hasLabPauses = false;
+    /// Whether to pause before a time-dependent step until it is displayed.
     bool m_waitsForReader = false;
-    /// Pauses of the lab that have been, by step and index: when their event came last.
+    /// For each exercise pause that has triggered, by step id and index: when its event last occurred.
     std::map<std::pair<std::string, std::size_t>, Time> m_paused;
-    std::set<std::pair<EventId, std::string>> m_told; ///< cause and receiver of gossip
-    std::set<std::string> m_asked; ///< questions
+    std::set<std::pair<EventId, std::string>> m_told; ///< (causing event, recipient) of gossip messages already sent.
+    std::set<std::string> m_asked; ///< Questions before which the lab has already paused.
     EventId m_newest = 0;
     PauseView m_last;
-    PredicatePtr m_when; ///< of m_last, if the lab has placed it
-    EventId m_actedAt = 0; ///< the newest event that somebody has caused by hand
+    PredicatePtr m_when; ///< The `when` of m_lastPause; nullptr if it has none.
+    EventId m_actedAt = 0; ///< The latest event caused by the student or through the API.
 };
 
 } // namespace halab::lab

@@ -21,19 +21,20 @@ using std::chrono::seconds;
 
 /// A starting Prometheus makes its first scrape after 5.3 to 6.1 s.
 constexpr Duration firstScrape = seconds{6};
-/// A server waits so long for an Alertmanager that hangs before it tells the others again.
+/// Shortest safe resend delay if a node is paused: Prometheus waits this long for a hanging Alertmanager before it
+/// resends to the others.
 constexpr Duration resendForSleepers = seconds{5};
-/// A ready check that waits for a Prometheus needs it.
+/// Shortest safe timeout of a ready check that depends on a scrape.
 constexpr Duration readyLeast = seconds{10};
 
 std::string spoken(Duration d) { return formatGoDuration(d); }
 
-/// The flags that decide when something happens, the originals' defaults where no node has them.
+/// The settings of an exercise that determine its timing. Upstream defaults apply if no node sets them.
 struct Turns {
-    Duration resendDelay = minutes{1}; ///< the shortest of all servers
+    Duration resendDelay = minutes{1}; ///< The shortest of all Prometheus servers.
     Duration probeInterval = seconds{1};
     Duration repeat = std::chrono::hours{4};
-    int members = 0, servers = 0; ///< that run from the beginning
+    int members = 0, servers = 0; ///< Only nodes that run from the start.
 };
 
 Turns turnsOf(const Exercise& exercise)
@@ -61,7 +62,7 @@ Turns turnsOf(const Exercise& exercise)
     return out;
 }
 
-/// What one looks at while giving advice.
+/// The inputs of the advice rules, and the list to which they report.
 struct Desk {
     const Exercise& exercise;
     const yaml::Node& root;
@@ -86,7 +87,7 @@ struct Desk {
         const auto* all = root.find("steps");
         return all && index < all->items.size() ? &all->items[index] : nullptr;
     }
-    /// How long the last member in line waits for the others.
+    /// Returns how long the Alertmanager in the last position waits for its peers.
     Duration lastTurn() const { return intervals.peerTimeout * std::max(0, turns.members - 1); }
 };
 
@@ -100,6 +101,7 @@ void shortGroupInterval(const Desk& desk)
                 " for its turn. If an alert is resolved in this time, the receiver gets “firing” again");
 }
 
+/// Warns if repeat_interval expires between a flush and the end of the longest peer wait. Releases differ in that case.
 void reminderByTurns(const Desk& desk)
 {
     const auto& repeat = desk.turns.repeat;
@@ -121,7 +123,7 @@ bool isServer(const Exercise& exercise, const std::string& name)
     return node && node->kind == NodeKind::Prometheus;
 }
 
-/// The step whose solution does one of these commands to a Prometheus, or to anybody.
+/// Returns the index of the first step whose solution uses one of `commands`, or std::nullopt.
 std::optional<std::size_t> stepWith(
     const Exercise& exercise, std::initializer_list<std::string_view> commands, bool toServer)
 {
@@ -135,6 +137,7 @@ std::optional<std::size_t> stepWith(
     return std::nullopt;
 }
 
+/// Warns if restarting the only Prometheus takes so long that its alerts may be resolved falsely.
 void loneRestart(const Desk& desk)
 {
     const auto restart = stepWith(desk.exercise, {"start", "restart"}, true);
@@ -168,7 +171,8 @@ void shortReady(const Desk& desk)
     }
 }
 
-/// When something comes after a member's end, which the other may not know of until its turn has come.
+/// Returns when `predicate` should hold if `step` stops or kills one of two Alertmanagers, or std::nullopt for other
+/// steps. The survivor may not notice the loss before its peer wait ends.
 std::optional<Span> afterMember(const Desk& desk, const Step& step, const Predicate& predicate)
 {
     if (!step.anchor)
@@ -187,7 +191,8 @@ std::optional<Span> afterMember(const Desk& desk, const Step& step, const Predic
     return std::nullopt;
 }
 
-/// As after the end of a scraped Prometheus, for any other target.
+/// Returns when `predicate` should hold if `step` takes down a scraped receiver, calculated as for a scraped
+/// Prometheus. Returns std::nullopt for other steps.
 std::optional<Span> afterTarget(const Desk& desk, const Step& step, const Predicate& predicate)
 {
     const auto* node = step.anchor ? desk.exercise.node(step.anchor->at) : nullptr;
@@ -198,12 +203,13 @@ std::optional<Span> afterTarget(const Desk& desk, const Step& step, const Predic
     return expectedSpan(desk.intervals, twin, predicate);
 }
 
+/// Warns about checks whose time window can end before the expected event.
 void narrowWindow(const Desk& desk)
 {
     for (std::size_t i = 0; i < desk.exercise.steps.size(); ++i) {
         const auto& step = desk.exercise.steps[i];
         if (changeTheory(desk.exercise.setup) || changeTheory(step.solve))
-            return; // from here on the first configuration says nothing
+            return; // the initial configuration no longer predicts the timing
         for (const auto& check : step.checks) {
             auto span = afterTarget(desk, step, *check.predicate);
             if (!span)
@@ -218,7 +224,8 @@ void narrowWindow(const Desk& desk)
     }
 }
 
-/// The linter of deployments and `expect` have to agree: what is wrong is the lesson, and the lesson is there.
+/// Warns if the deployment linter reports an error that `expect` does not list, or if `expect` lists a rule that is not
+/// violated.
 void flaws(const Desk& desk)
 {
     const auto findings = lintNodes(desk.exercise.nodes);
@@ -236,7 +243,7 @@ void flaws(const Desk& desk)
     }
 }
 
-/// The loader takes these for empty lists.
+/// Warns about keys that should hold a list but do not. The loader treats them as empty lists.
 void ignoredValues(const Desk& desk)
 {
     const auto look = [&](const yaml::Node& map, const std::string& key) {
@@ -251,7 +258,8 @@ void ignoredValues(const Desk& desk)
         look(*desk.step(i), "hints");
 }
 
-/// Where a text goes on behind this many words: line and column. The file may break its lines elsewhere.
+/// Returns the line and column in `file` that follow the first `words` words of `text`. It counts words because the
+/// file may wrap the text differently.
 std::pair<int, int> placeOfWord(std::string_view file, const SourceText& text, std::size_t words)
 {
     constexpr std::string_view blanks = " \n";
@@ -268,7 +276,7 @@ std::pair<int, int> placeOfWord(std::string_view file, const SourceText& text, s
     for (; words > 0; --words)
         at = std::min(file.find_first_not_of(blanks, file.find_first_of(blanks, at)), file.size());
     const auto before = file.substr(0, at);
-    const auto line = before.substr(before.rfind('\n') + 1); // all of it in the first line
+    const auto line = before.substr(before.rfind('\n') + 1); // npos + 1 is 0 on the first line
     return {1 + static_cast<int>(std::ranges::count(before, '\n')),
         1 + static_cast<int>(std::ranges::count_if(line, [](char c) {
             return (static_cast<unsigned char>(c) & 0xC0) != 0x80;
@@ -298,7 +306,7 @@ std::vector<Advice> adviceFor(const Exercise& exercise)
     if (!root)
         return out;
     const detail::Desk desk{exercise, *root, intervalsOf(exercise), detail::turnsOf(exercise), out};
-    if (exercise.isCluster()) // no lesson can break in it
+    if (exercise.isCluster()) // a user's cluster has no lesson to break
         return out;
     for (const auto rule : {detail::shortGroupInterval, detail::reminderByTurns, detail::loneRestart,
              detail::sleepNeedsResend, detail::shortReady, detail::narrowWindow, detail::flaws, detail::ignoredValues})

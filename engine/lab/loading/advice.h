@@ -1,7 +1,8 @@
 #pragma once
 
-// What experience has against an author's values: combinations that each broke a lesson while exercises were measured
-// beside the real programs. A lab may want one of them, and says so in a comment: # halab: allow RULE
+// Warnings for lab authors about combinations of settings, each of which broke a lesson when exercises were measured
+// against the real programs. A lab suppresses a rule with the comment
+//   # halab: allow RULE
 
 #include "exercise/exercise.h"
 
@@ -11,15 +12,17 @@
 
 namespace halab::lab {
 
+/// One warning about a lab.yaml.
 struct Advice {
-    std::string_view rule; ///< "short-group-interval"
+    std::string_view rule; ///< Rule id, e.g. "short-group-interval".
     std::string message;
-    int line = 1, column = 1; ///< in lab.yaml
+    int line = 1, column = 1; ///< Position in lab.yaml.
 };
 
-/// Of one timing; what the lab allows is left out.
+/// Returns the warnings for the timing with which `exercise` was loaded, except for suppressed rules.
 std::vector<Advice> adviceFor(const Exercise& exercise);
-/// Texts that are hard to read (readable.h). They are English in every timing; what the lab allows is left out.
+/// Returns warnings about texts that are hard to read (readable.h), except for suppressed rules. It checks the English
+/// texts, which are the same in every timing.
 std::vector<Advice> readingAdviceFor(const Exercise& exercise);
 
 } // namespace halab::lab

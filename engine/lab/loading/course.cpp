@@ -11,11 +11,12 @@ namespace halab::lab {
 
 namespace course_detail {
 
-constexpr std::size_t chaptersMax = 100, exercisesMax = 1000; ///< of a course: more than anybody reads
+constexpr std::size_t chaptersMax = 100, exercisesMax = 1000; ///< Sanity limits, far above any real course.
 constexpr std::size_t waysMax = 10, daysMax = 10;
-constexpr int pauseMinutesMax = 240; ///< of a break or a discussion
+constexpr int pauseMinutesMax = 240; ///< Limit for a break or a discussion.
 
-/// The elements of a required list; complains where there is none.
+/// Returns the elements of the list `key`. Reports an error and returns an empty list if it is missing, empty or longer
+/// than `max`.
 const std::vector<yaml::Node>& listOf(MapReader& fields, std::string_view key, std::size_t max, Reading& reading)
 {
     static const std::vector<yaml::Node> none;
@@ -39,7 +40,8 @@ bool isFolderName(const std::string& name)
     return !name.empty() && name.front() != '.' && name.find('/') == std::string::npos;
 }
 
-/// Empty, with a complaint, if it is no folder's name or is in `named` already.
+/// Parses a folder name and adds it to `seenFolders`. Reports an error and returns an empty string if it is invalid or
+/// a duplicate.
 std::string readFolder(const yaml::Node& node, std::string_view what, std::set<std::string>& named, Reading& reading)
 {
     std::string name;
@@ -107,7 +109,7 @@ std::string folderName(const ExerciseSummary& exercise)
     return exercise.folder.substr(exercise.folder.rfind('/') + 1);
 }
 
-/// Gives its labs their minutes, and leaves out those that are missing or cannot be read. False if none is left.
+/// Fills in the minutes of the track's labs, and drops missing or unreadable labs. Returns false if no lab remains.
 bool fitTo(const std::vector<ExerciseSummary>& exercises, CourseWay& way)
 {
     for (auto& day : way.days) {

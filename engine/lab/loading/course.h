@@ -1,7 +1,7 @@
 #pragma once
 
-// The course: which exercises there are, and in which order they are taught. The exercises are found in their folders;
-// labs/course.yaml gives them their places.
+// Loads the course: the exercises and the order in which they are taught. Exercises are discovered from their folders,
+// and labs/course.yaml arranges them in chapters and tracks.
 
 #include "lab/loading/loader.h"
 
@@ -11,49 +11,52 @@
 
 namespace halab::lab {
 
-/// A chapter as course.yaml has it.
+/// A chapter as declared in course.yaml.
 struct ChapterPlan {
     std::string title;
-    std::string needs; ///< what one should know before it
-    std::vector<std::string> exercises; ///< the names of their folders
-    std::string challenge = {}; ///< the folder of the one that ends it; may be empty
+    std::string needs; ///< What students should know beforehand.
+    std::vector<std::string> exercises; ///< Folder names.
+    std::string challenge = {}; ///< Folder of the chapter's final challenge; may be empty.
 };
 
-/// A choice of labs for a given time.
+/// A schedule of selected labs that fits a given amount of teaching time.
 struct CourseWay {
+    /// A lab or a break in the schedule.
     struct Item {
-        std::string lab; ///< its folder; empty: a break
-        int minutes = 0; ///< findCourse() fills in those of a lab, with its discussion
+        std::string lab; ///< Folder of the lab; empty for a break.
+        int minutes = 0; ///< For a lab, loadCourse() fills this in, including the discussion.
     };
 
     std::string id, title, about;
-    int discussion = 0; ///< minutes after each lab
+    int discussion = 0; ///< Discussion time after each lab.
     std::vector<std::vector<Item>> days;
 };
 
+/// The parsed content of course.yaml.
 struct CoursePlan {
     std::vector<ChapterPlan> chapters;
     std::vector<CourseWay> ways;
 };
 
-/// Reads `labsFolder`/course.yaml, strictly. No chapters where there is no such file.
+/// Parses `labsFolder`/course.yaml strictly. Returns an empty plan if the file does not exist.
 Result<CoursePlan> loadCoursePlan(const Disk& disk, const std::string& labsFolder);
 
+/// A chapter with the exercises that were found on disk.
 struct Chapter {
-    std::string title; ///< empty for what no chapter names
+    std::string title; ///< Empty for the extra chapter of exercises that course.yaml does not list.
     std::string needs;
     std::vector<ExerciseSummary> exercises;
-    bool endsWithChallenge = false; ///< the last of `exercises` is one
+    bool endsWithChallenge = false; ///< The last of `exercises` is a challenge.
 };
 
 struct Course {
-    std::vector<Chapter> chapters; ///< those that have an exercise
-    std::vector<CourseWay> ways; ///< with the labs that are there
-    std::vector<std::string> awaited; ///< exercises that course.yaml names and that are not there
-    std::optional<Error> mistake; ///< in course.yaml; then all exercises stand in one chapter
+    std::vector<Chapter> chapters; ///< Only chapters with at least one exercise.
+    std::vector<CourseWay> ways; ///< Without missing or unreadable labs.
+    std::vector<std::string> awaited; ///< Listed in course.yaml, but not found on disk.
+    std::optional<Error> mistake; ///< Error in course.yaml. If set, all exercises are in one chapter.
 };
 
-/// All exercises in `labsFolder`, each once.
+/// Returns all exercises in `labsFolder`, each once, arranged according to course.yaml.
 Course findCourse(const Disk& disk, const std::string& labsFolder);
 
 } // namespace halab::lab

@@ -17,7 +17,7 @@ namespace halab::lab {
 
 namespace lab_bundle_detail {
 
-/// Then for each file "SIZE PATH\n" and its bytes.
+/// First line of a serialized bundle. For each file there follow "SIZE PATH", a newline, and the content.
 constexpr std::string_view firstLine = "halab-lab 1\n";
 constexpr char exerciseFile[] = "lab.yaml", notesFile[] = "notes.md";
 
@@ -50,7 +50,7 @@ Status checkFiles(const LabBundle::Files& files)
     return {};
 }
 
-/// The lab in its first timing, with the material of all.
+/// Loads the lab in each timing. Returns it in the first timing, with the referenced files of all timings.
 Result<Exercise> inAllTimings(const Disk& disk, const std::string& folder)
 {
     auto first = loadExercise(disk, folder);
@@ -71,7 +71,8 @@ bool isTranslation(const std::string& name)
     return parts.size() == 3 && isLanguage(parts[1]) && name == translationFile(exerciseFile, parts[1]);
 }
 
-/// Gives the files that lab.yaml reaches through ".." a place in the folder.
+/// Adds the files that lab.yaml references to `files`. Files reached through ".." move into the lab folder, and their
+/// paths in lab.yaml are rewritten.
 void takeMaterial(const LabBundle::Files& material, LabBundle::Files& files)
 {
     std::vector<std::string> outside;
@@ -81,7 +82,7 @@ void takeMaterial(const LabBundle::Files& material, LabBundle::Files& files)
         else
             files[cleanFilePath(source)] = text;
     }
-    std::ranges::stable_sort(outside, std::greater(), &std::string::size); // one may be a piece of another
+    std::ranges::stable_sort(outside, std::greater(), &std::string::size); // one path may contain another
     for (const auto& source : outside) {
         auto path = cleanFilePath("/" + source).substr(1);
         while (files.contains(path) && files[path] != material.at(source))
@@ -99,7 +100,7 @@ Result<LabBundle> LabBundle::read(const Disk& disk, const std::string& folder)
     const auto exercise = detail::inAllTimings(disk, folder);
     HALAB_TRY(exercise);
     Files files;
-    LabFiles inFolder(disk, folder); // which follows no link out of it
+    LabFiles inFolder(disk, folder); // does not follow symlinks out of the folder
     for (const auto& name : disk.list(folder)) {
         if (name != detail::exerciseFile && name != detail::notesFile && !detail::isTranslation(name))
             continue;
@@ -123,7 +124,7 @@ Result<LabBundle> LabBundle::of(Files files)
     auto& host = world->addHost({.name = "bundle", .publishedPorts = {}, .mountedFiles = std::move(mounted)});
     const auto exercise = lab_bundle_detail::inAllTimings(host.disk(), folder);
     HALAB_TRY(exercise);
-    for (const auto& [source, text] : exercise->material) // elsewhere its folder has another name, and neighbours
+    for (const auto& [source, text] : exercise->material) // the folder's name and siblings differ elsewhere
         if (std::ranges::count(splitAt(source, '/'), "..") > 0)
             return fail(ErrorKind::InvalidInput, "the file “" + source + "” is outside the lab");
     LabBundle out;

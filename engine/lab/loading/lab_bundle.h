@@ -1,7 +1,7 @@
 #pragma once
 
-// A lab as a bounded set of files that needs nothing beside them: what a class sends, a packed page holds, and a folder
-// of one's own labs is given.
+// A lab as a self-contained set of files of limited size. It is used to send a lab to a class, to embed it in a packed
+// web page, and to copy it into the user's lab folder.
 
 #include "base/result.h"
 #include "host/disk.h"
@@ -13,35 +13,37 @@
 
 namespace halab::lab {
 
-/// Always one that can be read in each of its timings, within the bounds, and with paths that stay in its folder.
+/// A validated set of lab files: the lab loads in each of its timings, is within the limits, and has no path outside
+/// its folder.
 class LabBundle {
 public:
-    /// By their paths from the lab's folder: "lab.yaml", "conf/course/rules.yml".
+    /// File contents by path relative to the lab folder, e.g. "lab.yaml" or "conf/course/rules.yml".
     using Files = std::map<std::string, std::string>;
 
     static constexpr std::size_t filesMax = 200, pathBytesMax = 200, timingsMax = 20;
-    static constexpr std::size_t bytesMax = 4UL * 1024 * 1024; ///< of all files together
-    static constexpr std::size_t packedBytesMax = bytesMax + 128UL * 1024; ///< of bytes()
+    static constexpr std::size_t bytesMax = 4UL * 1024 * 1024; ///< Limit for the total size of the files.
+    static constexpr std::size_t packedBytesMax = bytesMax + 128UL * 1024; ///< Limit for the size of toBytes().
 
-    /// lab.yaml, the files that it names, its translations and notes.md, and nothing else of the folder. A file from
-    /// "../../conf" becomes one in "conf", and lab.yaml names it so. The error says which file is in the way.
+    /// Bundles lab.yaml, the files that it references, its translations and notes.md, and nothing else from `folder`.
+    /// Files from "../../conf" move to "conf", and lab.yaml is rewritten to match. An error names the offending file.
     static Result<LabBundle> read(const Disk& disk, const std::string& folder);
-    /// Of files or bytes that come from outside.
+    /// Validates untrusted files and bundles them.
     static Result<LabBundle> of(Files files);
+    /// Parses and validates untrusted output of toBytes().
     static Result<LabBundle> fromBytes(std::string_view bytes);
 
-    /// Compressed. The same files give the same bytes.
+    /// Serializes and compresses the bundle. The same files always produce the same bytes.
     std::string bytes() const;
-    /// SHA-256 of its files and their paths, in 64 hexadecimal digits.
+    /// Returns the SHA-256 of the files and their paths as 64 hexadecimal digits.
     std::string digest() const;
     const Files& files() const { return m_files; }
-    const std::string& id() const { return m_id; } ///< as lab.yaml says
-    /// For students: notes.md is the teacher's.
+    const std::string& id() const { return m_id; } ///< The lab id from lab.yaml.
+    /// Returns a copy for students, without the teacher's notes.md.
     LabBundle withoutNotes() const;
 
-    /// Writes its files, so that `folder` holds lab.yaml. Refuses a folder that is not empty.
+    /// Writes the files so that `folder` holds lab.yaml. Returns an error if the folder is not empty.
     Status layOut(Disk& disk, const std::string& folder) const;
-    /// The same over an earlier version. Other files in the folder stay.
+    /// Writes the files over an earlier version in `folder`. Other files there are retained.
     Status writeOver(Disk& disk, const std::string& folder) const;
 
 private:

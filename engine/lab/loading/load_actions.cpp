@@ -1,4 +1,4 @@
-// What “solve”, “play” and “setup” do, an action an entry.
+// Parses the action lists `solve`, `play` and `setup` of lab.yaml. Each list entry is one action.
 
 #include "cluster/nodes/faults.h"
 #include "lab/loading/loading.h"
@@ -11,7 +11,7 @@ namespace actions_detail {
 
 using Kind = Action::Kind;
 
-/// Of “config.set”: one value in a file, or another file in its place.
+/// Parses `config.set`, which sets one value in a file or replaces the file with another.
 void newText(MapReader& fields, LabCommand& out, Reading& reading)
 {
     fields.required("file");
@@ -28,7 +28,7 @@ void newText(MapReader& fields, LabCommand& out, Reading& reading)
     fields.string("value", out.text);
 }
 
-/// Of “args.set”: a flag's value, a list of them, or nothing for a flag that is not given any more.
+/// Parses the `args` of `args.set`. Each flag has a value, a list of values, or null to remove the flag.
 void newFlags(const yaml::Node& args, FlagValues& out, Reading& reading)
 {
     if (args.kind != yaml::Node::Kind::Map)
@@ -44,6 +44,7 @@ void newFlags(const yaml::Node& args, FlagValues& out, Reading& reading)
     }
 }
 
+/// Returns the YAML key that names a fault's target, or the first end of a pair or link.
 const char* firstKeyOf(Fault::Target target)
 {
     switch (target) {
@@ -71,8 +72,8 @@ void faultValue(MapReader& fields, const Fault& fault, LabCommand& out, Reading&
             reading.complain(*node, fits.error().message);
 }
 
-/// `{node: x}` of start, stop and their like, where a plain name does too; the two ends of a link; and what else the
-/// fault's target takes.
+/// Parses a fault action: its target (`{node: x}`, a bare name, or both ends of a link) and any further parameters that
+/// the fault takes.
 void faultAction(const yaml::Node& n, const Fault& fault, Action& out, Reading& reading)
 {
     using Target = Fault::Target;
@@ -139,7 +140,7 @@ void silenceExpire(const yaml::Node& n, Action& out, Reading& reading)
     fields.finish();
 }
 
-/// Of “silences.save” and “silences.import”: where.
+/// Parses `silences.save` and `silences.import`, which only name a node.
 void silenceFile(const yaml::Node& n, Action& out, Reading& reading)
 {
     MapReader fields(n, "the action", reading);
@@ -191,6 +192,7 @@ void play(const yaml::Node& n, Action& /*out*/, Reading& reading)
     MapReader(n, "the action “play”", reading).finish();
 }
 
+/// Maps the YAML key of an action to its kind and its parser.
 struct Entry {
     const char* key;
     Kind kind;
@@ -211,7 +213,7 @@ constexpr std::array<Entry, 11> actionTable{{
     {"drill", Kind::Drill, drillAction},
 }};
 
-/// What is done for some values of variables only: {when: {cause: a cut link}, do: [ACTIONS]}.
+/// Parses actions that apply only for certain variable values: {when: {cause: a cut link}, do: [ACTIONS]}.
 void whenChosen(MapReader& fields, const yaml::Node& when, std::vector<Action>& out, Reading& reading)
 {
     std::map<std::string, std::string> values;
@@ -234,7 +236,7 @@ void action(const yaml::Node& node, std::vector<Action>& out, Reading& reading)
     }
     fields.optional("when");
     int found = 0;
-    /// The value of this key, if it is the entry's one action.
+    /// Returns the value of `key`, or nullptr if it is absent or the entry already has an action.
     const auto next = [&](std::string_view key) {
         const auto* value = fields.optional(key);
         if (value && ++found > 1)

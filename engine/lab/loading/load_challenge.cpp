@@ -1,4 +1,4 @@
-// “moves” and “lost” of a step of the kind “challenge”.
+// Parses `readMoveRules` and `lost` of a step of kind `challenge`.
 
 #include "base/text.h"
 #include "cluster/nodes/faults.h"

@@ -1,4 +1,4 @@
-// What can be tried in another run: “forks” at the end of an exercise, and the “slider” of a step.
+// Parses the variations that are tried in a separate run: the `forks` of an exercise and the `slider` of a step.
 
 #include "base/durations.h"
 #include "cluster/nodes/kinds.h"
@@ -48,7 +48,7 @@ std::vector<std::string> listOfValues(const yaml::Node& list, Reading& reading)
     return out;
 }
 
-/// A list, or one for each timing.
+/// Parses the slider's `readSliderValues`: a single list, or a map with one list for each timing.
 std::vector<std::string> values(const yaml::Node& node, Reading& reading)
 {
     if (node.kind != yaml::Node::Kind::Map)
@@ -65,7 +65,8 @@ std::vector<std::string> values(const yaml::Node& node, Reading& reading)
     return out;
 }
 
-/// What a node has without the slider; nothing where a file leaves it to the program.
+/// Returns the node's own value for the setting that `slider` controls, or std::nullopt if its file does not set one.
+/// An unset flag yields its default.
 std::optional<Duration> givenTo(const NodeSpec& node, const Slider& slider)
 {
     const auto durationOf = [](const std::string& text) {

@@ -1,5 +1,5 @@
-// “rounds” of a step: the same several times, with something else missing each time. Each round is written out here, so
-// that all who come after know actions and checks only.
+// Parses the `rounds` of a step, which repeat the same actions with a different failure each time. Rounds are expanded
+// here, so later code only deals with actions and checks.
 
 #include "lab/loading/loading.h"
 
@@ -12,7 +12,7 @@ namespace rounds_detail {
 
 constexpr std::string_view place = "{{round}}";
 
-/// With the round's name where the text has a place for it.
+/// Returns `node` with each placeholder replaced by the name of the round, recursively.
 yaml::Node writtenFor(yaml::Node node, const std::string& round)
 {
     for (auto at = node.scalar.find(place); at != std::string::npos; at = node.scalar.find(place, at + round.size()))
@@ -24,6 +24,7 @@ yaml::Node writtenFor(yaml::Node node, const std::string& round)
     return node;
 }
 
+/// A round with the actions that start and end it.
 struct Written {
     Round round;
     std::vector<Action> begin, end;
@@ -45,7 +46,7 @@ Action waits(Duration time)
     return out;
 }
 
-/// A node by its name is stopped for the time of its round.
+/// Returns the round that a bare node name stands for: the node is stopped during the round.
 Written ofNode(const std::string& node)
 {
     const auto command = [&](const char* fault) {
@@ -86,7 +87,7 @@ std::vector<Written> each(const yaml::Node& list, Reading& reading)
     return out;
 }
 
-/// The checks that judge this round, each with its number behind its id.
+/// Adds the checks of `list` that apply to `round` to the step, with `number` appended to their ids.
 void checksOf(const yaml::Node& list, const Round& round, std::size_t number, Step& out, Reading& reading)
 {
     yaml::Node own = list;
@@ -117,7 +118,7 @@ void checksOf(const yaml::Node& list, const Round& round, std::size_t number, St
     }
 }
 
-/// “in” of a check names rounds that there are.
+/// Reports each name in a check's `in` that is not one of `rounds`.
 void namesOfRounds(const yaml::Node& checkList, const std::vector<Round>& rounds, Reading& reading)
 {
     for (const auto& item : checkList.items) {

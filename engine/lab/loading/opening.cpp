@@ -21,7 +21,7 @@ template <std::size_t N> bool isOneOf(std::string_view word, const std::array<st
     return std::find(all.begin(), all.end(), word) != all.end();
 }
 
-/// Collects the places that a node would connect to.
+/// Collects the addresses outside the lab that nodes would connect to.
 class Places {
 public:
     explicit Places(const Exercise& exercise)
@@ -30,7 +30,7 @@ public:
     {
     }
 
-    /// A URL, or where `isPlace` also "host:port".
+    /// Adds `text` if it is a URL, or if it is "host:port" and `allowHostPort` is set.
     void add(const std::string& text, bool isPlace)
     {
         if (const auto url = text.find("://") != std::string::npos ? parseUrl(text) : fail(ErrorKind::NotFound, "");
@@ -46,7 +46,7 @@ public:
         }
     }
 
-    /// The values under keys that are connected to; texts for people may hold links, too.
+    /// Adds the addresses in a YAML tree. Skips keys such as annotations, whose links are only for people to read.
     void walk(const yaml::Node& node, std::string_view key)
     {
         static constexpr std::array<std::string_view, 7> texts{
@@ -62,7 +62,7 @@ public:
             walk(member.value, member.key.scalar);
     }
 
-    /// Whose configuration is read: “localhost” in it is this node.
+    /// Sets the node whose configuration is being scanned; "localhost" refers to it.
     void readsOf(const NodeSpec& node) { m_own = &node; }
 
     std::set<std::string> outside;
@@ -81,7 +81,7 @@ private:
         const bool isLab = m_exercise.node(place.host) || (m_own && !m_names.at(*m_own, place).empty()) ||
             (isLocalhost && m_own && m_own->webPort == place.port) ||
             (isMachine && std::any_of(m_exercise.nodes.begin(), m_exercise.nodes.end(), isPublished));
-        if (isLab || place.host.empty() || place.host.ends_with(".invalid")) // which nobody has (RFC 2606)
+        if (isLab || place.host.empty() || place.host.ends_with(".invalid")) // reserved by RFC 2606
             return;
         outside.insert(place.toString());
         wanted = std::max(wanted, isMachine ? Reach::Loopback : Reach::All);

@@ -14,7 +14,7 @@ constexpr std::size_t wordsMax = 25;
 
 constexpr std::string_view blanks = " \t\r\n";
 
-/// Words that HA Lab does not use for something, and the ones that it does.
+/// A term that HA Lab avoids, and the term to use instead.
 struct Better {
     std::string_view words, say;
 };
@@ -40,9 +40,9 @@ constexpr std::array<Better, 17> betterWords{{
 }};
 
 struct Sentence {
-    std::string words = " "; ///< in small letters, each with a blank behind it; code and placeholders are a dash
-    std::vector<std::size_t> places; ///< of the words
-    bool isStatement = false; ///< it ends with a full stop
+    std::string words = " "; ///< Lowercase, each followed by a space. Code and placeholders become "-".
+    std::vector<std::size_t> places; ///< Byte offset of each word in the original text.
+    bool isStatement = false; ///< True if the sentence ends with a full stop.
     bool hasColon = false;
 };
 
@@ -52,7 +52,7 @@ bool isWordLetter(char c)
     return (small >= 'a' && small <= 'z') || (c >= '0' && c <= '9');
 }
 
-/// Up to the next blank. Code and placeholders may have blanks inside.
+/// Returns the offset of the next whitespace from `at`, skipping over code spans and placeholders.
 std::size_t pieceEnd(std::string_view text, std::size_t at)
 {
     while (at < text.size() && blanks.find(text[at]) == std::string_view::npos) {
@@ -63,14 +63,15 @@ std::size_t pieceEnd(std::string_view text, std::size_t at)
     return at;
 }
 
-/// "-", "*" or "2." at the beginning of a line.
+/// Returns true for a Markdown list marker such as "-", "*" or "2.".
 bool isListMark(std::string_view piece)
 {
     return piece == "-" || piece == "*" || piece == "+" ||
         (piece.size() > 1 && piece.ends_with('.') && piece.find_first_not_of("0123456789") == piece.size() - 1);
 }
 
-/// The mark that ends a piece, behind which quotes, brackets and stars may follow; 0: none.
+/// Returns the character of ".?!:" that ends `token`, ignoring trailing quotes, brackets and asterisks, or 0 if there
+/// is none.
 char lastMark(std::string_view piece)
 {
     const auto isEnd = [](char c) {
@@ -80,7 +81,7 @@ char lastMark(std::string_view piece)
     return found == piece.rend() || isWordLetter(*found) ? '\0' : *found;
 }
 
-/// "“Beats”," → "beats"
+/// Lowercases a token and trims its punctuation: "“Beats”," → "beats". Code and placeholders become "-".
 std::string plainWord(std::string_view piece)
 {
     if (piece.find('`') != std::string_view::npos || piece.find("{{") != std::string_view::npos)
@@ -117,7 +118,7 @@ std::vector<Sentence> sentencesOf(std::string_view text)
     return out;
 }
 
-/// The word with this number.
+/// Returns the word at `index`, or an empty string if the sentence is shorter.
 std::string_view wordAt(const Sentence& sentence, std::size_t number)
 {
     std::size_t at = 1;
@@ -136,7 +137,8 @@ void longSentence(const Sentence& sentence, std::vector<HardPlace>& out)
             .at = sentence.places.front()});
 }
 
-/// "What was lost ends here." Questions, titles ("What you can do") and "What matters is the order." are fine.
+/// Reports sentences such as "What was lost ends here." Accepts questions, titles ("What you can do") and emphasis
+/// ("What matters is the order.").
 void missingNoun(const Sentence& sentence, std::vector<HardPlace>& out)
 {
     const auto isOneOf = [](std::string_view words, std::string_view word) {

@@ -1,7 +1,7 @@
 #pragma once
 
-// What makes a text hard to read: sentences that are too long, subjects without a noun, and words that have a better
-// one. The rules are few, and quiet where they are not sure: nobody listens to a judge who is often wrong.
+// Checks lab texts for readability: long sentences, subjects without a noun, and discouraged terms. The rules are few
+// and conservative, because authors ignore a linter with many false positives.
 
 #include <cstddef>
 #include <string>
@@ -11,13 +11,13 @@
 namespace halab::lab {
 
 struct HardPlace {
-    std::string_view rule; ///< "long-sentence"
+    std::string_view rule; ///< Rule id, e.g. "long-sentence".
     std::string message; ///< what is wrong, and what to write instead
-    std::size_t at = 0; ///< where it begins, in bytes
+    std::size_t at = 0; ///< Byte offset in the text.
 };
 
-/// Of an English text with Markdown, in its order. Code and placeholders count as one word, each item of a list as a
-/// sentence of its own.
+/// Returns the issues in an English Markdown text, sentence by sentence. A code span or placeholder counts as one word,
+/// and each list item as a sentence.
 std::vector<HardPlace> hardPlacesIn(std::string_view text);
 
 } // namespace halab::lab

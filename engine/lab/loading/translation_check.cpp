@@ -19,7 +19,7 @@ bool isLetter(char c)
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || static_cast<unsigned char>(c) >= 0x80;
 }
 
-/// What stands between `open` and `close`, with them; it is taken out of `text`.
+/// Removes each span from `open` to `close` from `text`, and returns the spans including their delimiters.
 Spans takeSpans(std::string& text, std::string_view open, std::string_view close)
 {
     Spans out;
@@ -34,7 +34,7 @@ Spans takeSpans(std::string& text, std::string_view open, std::string_view close
     return out;
 }
 
-/// What a text has that is no language.
+/// The markup of a text that its translation must preserve.
 struct Marks {
     explicit Marks(std::string text)
         : places(takeSpans(text, "{{", "}}"))
@@ -50,7 +50,7 @@ struct Marks {
 
 std::string listed(const Spans& spans) { return spans.empty() ? "none" : joined(spans); }
 
-/// "alertmanager-1", and not the beginning of "alertmanager-12".
+/// Returns true if `text` contains `node` as a complete word: "alertmanager-12" does not contain "alertmanager-1".
 bool names(const std::string& text, const std::string& node)
 {
     const auto goesOn = [](char c) { return isLetter(c) || isAsciiDigit(c); };
@@ -62,16 +62,16 @@ bool names(const std::string& text, const std::string& node)
     return false;
 }
 
-/// "app", "store": a word that a language may have its own for. "alertmanager-1" is none.
+/// Returns true if a node name is also a translatable word, like "app" or "store" and unlike "alertmanager-1".
 bool isWord(const std::string& node) { return std::ranges::all_of(node, isLetter); }
 
-/// Whether a text means this node. A word does so only as **word**.
+/// Returns true if `text` refers to `node`. A name that is an ordinary word counts only if written as **word**.
 bool speaksOf(const std::string& text, const std::string& node)
 {
     return isWord(node) ? text.find("**" + node + "**") != std::string::npos : names(text, node);
 }
 
-/// "15 s", "2.5 s", "90": a number, and a unit that is the same everywhere.
+/// Returns true for a number with an optional language-independent unit, e.g. "15 s", "2.5 s" or "90".
 bool isQuantity(std::string_view text)
 {
     static const std::set<std::string_view> units{"", "ms", "s", "m", "h", "d", "min"};
@@ -83,7 +83,7 @@ bool isQuantity(std::string_view text)
     return units.contains(unit);
 }
 
-/// Whether there are words in it.
+/// Returns false if, apart from markup, `text` is only a quantity or a node name, or has no letters.
 bool needsTranslation(std::string text, const std::vector<std::string>& nodes)
 {
     takeSpans(text, "{{", "}}");
@@ -91,13 +91,14 @@ bool needsTranslation(std::string text, const std::vector<std::string>& nodes)
     return !isQuantity(text) && std::ranges::find(nodes, text) == nodes.end() && std::ranges::any_of(text, isLetter);
 }
 
-/// In letters: other languages need more room than English, and a button or a row has little.
 std::size_t lengthOf(std::string_view text)
 {
     return static_cast<std::size_t>(
         std::ranges::count_if(text, [](char c) { return (static_cast<unsigned char>(c) & 0xC0) != 0x80; }));
 }
 
+/// Returns how many characters a translation of `source` may have. Other languages need more space than English, but
+/// buttons and rows have little.
 std::size_t longest(std::string_view source) { return 14 + lengthOf(source) * 3 / 2; }
 
 void compare(const Translation::Pair& pair, const std::vector<std::string>& nodes, std::vector<TranslationFault>& out)
@@ -127,7 +128,7 @@ void compare(const Translation::Pair& pair, const std::vector<std::string>& node
                 std::to_string(longest(pair.source)));
 }
 
-/// `more` behind `out`, without what is there already or has no words.
+/// Appends the texts of `more` that need translation and are not in `out` yet.
 void join(Translatable& out, const std::vector<SourceText>& more)
 {
     std::set<std::string> known;
@@ -139,7 +140,8 @@ void join(Translatable& out, const std::vector<SourceText>& more)
     }
 }
 
-/// The id of a choice may be a variable's value, and stands in its pool then. Nobody reads it.
+/// Returns true if `text` is the id of a question's choice that appears in a variable's pool. Such ids are never
+/// displayed.
 bool isHiddenId(const Exercise& exercise, const std::string& text)
 {
     const auto isInPool = [&](const Variable& one) { return std::ranges::find(one.pool, text) != one.pool.end(); };
@@ -192,7 +194,7 @@ std::vector<SourceText> missingIn(const Translation* translation, const Translat
 
 std::vector<TranslationFault> faultsOf(const Translation& translation, const Translatable& all)
 {
-    Translation known; // an index of the originals, by the same rule
+    Translation known; // indexes the originals with the same lookup rule
     for (const auto& one : all.texts)
         known.add({.source = one.text, .text = one.text, .line = one.line});
     std::vector<TranslationFault> out;

@@ -1,6 +1,6 @@
 #pragma once
 
-// What is missing in a translation, and what is odd about it.
+// Finds missing and inconsistent entries in the translation of a lab or of the course.
 
 #include "exercise/exercise.h"
 #include "lab/loading/course.h"
@@ -11,18 +11,19 @@
 
 namespace halab::lab {
 
-/// What has to be translated, and the words in it that stay as they are.
+/// The source texts to translate, and the node names that must stay untranslated in them.
 struct Translatable {
-    std::vector<SourceText> texts; ///< each once, in the order of the file
-    std::vector<std::string> names; ///< of the nodes
+    std::vector<SourceText> texts; ///< Without duplicates, in file order.
+    std::vector<std::string> names;
 };
 
-/// All texts of a lab that a reader sees, whatever its timing. Names, numbers and times are not among them.
+/// Returns all user-visible texts of the lab in `folder`, for any timing. Bare names, numbers and durations are left
+/// out.
 Result<Translatable> translatableOf(const Disk& disk, const std::string& folder);
-/// The same of the chapters and ways.
+/// Returns the user-visible texts of the course's chapters and tracks.
 Translatable translatableOf(const CoursePlan& course);
 
-/// `translation` may be null: then everything is missing.
+/// Returns the source texts that `translation` lacks, or all of them if it is nullptr.
 std::vector<SourceText> missingIn(const Translation* translation, const Translatable& all);
 
 struct TranslationFault {
@@ -30,11 +31,11 @@ struct TranslationFault {
     std::string message;
     std::string_view rule;
 };
-/// Texts that no original has any more, placeholders, code, names of nodes or buttons that differ, and what is too
-/// long.
+/// Reports obsolete entries, texts that are too long, and texts whose placeholders, code, node names or buttons differ
+/// from the original.
 std::vector<TranslationFault> faultsOf(const Translation& translation, const Translatable& all);
 
-/// As a file has them, each with an empty translation; with the file's head where there is no file yet.
+/// Formats `texts` as entries of a translation file, each with an empty translation. Set `withHeader` for a new file.
 std::string asPairs(const std::vector<SourceText>& texts, const std::string& language, bool withHead);
 
 } // namespace halab::lab

@@ -1,24 +1,25 @@
 #pragma once
 
-// An exercise as it is for a “What if”, or for one value of a slider. pilot/variation_run.h plays it.
+// Loads an exercise modified for a “What if” fork or for one value of a slider. pilot/variation_run.h runs it.
 
 #include "exercise/exercise.h"
 #include "host/disk.h"
 
 namespace halab::lab {
 
+/// Identifies a fork of a lab, or one value of a step's slider.
 struct Variation {
     std::string labFolder = {}, timing = {};
     std::uint64_t seed = 0;
-    std::size_t index = 0; ///< of a fork, or of the step that has the slider
-    std::optional<std::size_t> value = {}; ///< the slider's place; none: it is a fork
+    std::size_t index = 0; ///< Index of the fork, or of the step that has the slider.
+    std::optional<std::size_t> value = {}; ///< Index into the slider's values; std::nullopt for a fork.
 };
 
-/// Its nodes have the slider's value, and its only fork is the one to be played: the step from which that
-/// begins has its actions as the solution. The picture of the exercise is the one to be shown.
+/// Loads the exercise with the slider value applied to its nodes and only the selected fork left. The fork's actions
+/// replace the solution of the step where it starts. The exercise's diagram settings are the ones to display.
 Result<Exercise> loadVariation(const Disk& disk, const Variation& variation);
 
-/// Gives the slider's nodes among `nodes` a value. The error says why one of them cannot have it.
+/// Applies `value` to those `nodes` that the slider controls. Returns an error if one is missing or rejects the value.
 Status setValue(const Slider& slider, const std::string& value, std::vector<NodeSpec>& nodes);
 
 } // namespace halab::lab

@@ -11,8 +11,8 @@ Autopilot::Autopilot(
     : m_exercise(session.exercise())
     , m_runner(runner)
     , m_preparer(session, runner, clock, resolve, Actor::Setup)
-    // Where there is something to find out, a button does not give it away either.
-    // In a challenge, what it does is nobody's move.
+    // If the setup hides something to find out, the button acts as the setup so that it does not reveal it. In a
+    // challenge it acts as the lab, so that its actions do not count as moves.
     , m_player(session, runner, clock, resolve,
           m_exercise.isChallenge()       ? Actor::Lab
               : m_exercise.setup.empty() ? Actor::Solve
@@ -73,13 +73,13 @@ Status Autopilot::solveStep()
     if (m_resumer.isBusy() || (m_solver.isBusy() && m_solved == m_runner.currentStep()))
         return fail(ErrorKind::InvalidInput, "the step is already being solved");
     if (m_solver.isBusy())
-        m_solvedNext = m_runner.currentStep(); // it still ends with the step before
+        m_solvedNext = m_runner.currentStep(); // the solver is still finishing the previous step
     else
         beginSolving();
     return {};
 }
 
-/// The current step.
+/// Starts the solution of the current step.
 void Autopilot::beginSolving()
 {
     m_solved = m_runner.currentStep();

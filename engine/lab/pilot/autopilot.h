@@ -1,7 +1,7 @@
 #pragma once
 
-// All that the lab does by itself within one run: its setup before the first step, the finished steps of a student who
-// comes back, a step's solution, and what a step's button plays. The session owns it.
+// Performs everything that the lab does automatically within one run: the setup before the first step, the replay of
+// finished steps on resume, a step's solution, and the actions behind a step's button. Owned by the session.
 
 #include "lab/pilot/resumer.h"
 #include "lab/pilot/setup.h"
@@ -16,26 +16,27 @@ namespace halab::lab {
 
 class Autopilot {
 public:
-    /// All of these have to outlive it.
+    /// All referenced objects must outlive the autopilot.
     Autopilot(Session& session, Runner& runner, Clock& clock, const Solver::Resolve& resolve, const SavedRun& resume);
     Autopilot(const Autopilot&) = delete;
     Autopilot& operator=(const Autopilot&) = delete;
 
-    /// Student, Solving or Resuming. The other modes replace the run or lie beside it: see pilot.h.
+    /// Returns Student, Solving or Resuming. The other modes involve a second run; see LessonController.
     LabMode mode() const;
-    /// Call whenever the checks have looked.
+    /// Advances the running actions. Call it after each evaluation of the checks.
     void tick();
-    /// Adds what it is doing to the Runner's view.
+    /// Adds the autopilot's mode, progress and errors to the Runner's guide view.
     void describe(GuideView& guide) const;
 
     Setup& setup() { return m_setup; }
     Resumer& resumer() { return m_resumer; }
-    /// Is told of each question before a solution answers it.
+    /// Sets a callback that receives the id of each question before a solution answers it.
     void setBeforeAnswer(std::function<void(const std::string& question)> tell);
-    /// The student has saved this node's silences to a file. A solution may have to import them later.
+    /// Called when the student saves this node's silences to a file. Stores a copy, which a solution may need to import
+    /// later.
     void noteSavedSilences(const std::string& node);
 
-    // As the functions of Session.
+    // These implement the Session methods of the same names.
     Status solveStep();
     Status play();
     Status tryFork(std::size_t index);
@@ -47,11 +48,11 @@ private:
 
     const Exercise& m_exercise;
     Runner& m_runner;
-    Solver m_preparer, m_player, m_solver; ///< each may act while another one waits
+    Solver m_preparer, m_player, m_solver; ///< Separate solvers, so that one can act while another waits.
     Setup m_setup;
     Resumer m_resumer;
-    int m_solved = -1; ///< the step that m_solver has begun last
-    int m_solvedNext = -1; ///< that it does when it has ended
+    int m_solved = -1; ///< Index of the step that m_solver started last, or -1.
+    int m_solvedNext = -1; ///< Index of the step to solve once m_solver is idle, or -1.
 };
 
 } // namespace halab::lab

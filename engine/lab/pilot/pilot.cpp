@@ -11,7 +11,8 @@ namespace halab::lab {
 
 namespace pilot_detail {
 
-/// Of a past that is told in pieces of a second: what a change was seen after is counted in the time between two looks.
+/// The speed reported in snapshots during a replay. The replay is delivered in slices of one second, and observers
+/// derive the lab time between two snapshots from the speed.
 constexpr double repeatedSpeed = 7;
 constexpr auto solvedSlice = std::chrono::seconds{1};
 constexpr auto solvedMax = std::chrono::hours{1};
@@ -105,7 +106,7 @@ void Pilot::endRun()
     ++m_runsEnded;
 }
 
-/// `play` brings the run to where the student takes over.
+/// Opens a new run. If `play` is set, it advances the run to where the student takes over.
 void Pilot::start(const SessionOptions& options, const Play& play)
 {
     m_options = options;
@@ -113,7 +114,7 @@ void Pilot::start(const SessionOptions& options, const Play& play)
     const auto ended = m_runsEnded;
     auto run = journal::open(options);
     if (m_runsEnded != ended)
-        return; // opening lets time pass: meanwhile another lab was asked for, or none
+        return; // opening processes events, and one of them closed or replaced this lab
     if (!run)
         return m_listener.runFailed(run.error());
     m_run = std::move(*run);
@@ -124,7 +125,7 @@ void Pilot::start(const SessionOptions& options, const Play& play)
         }
         m_run->run(0, RunUntil::Nothing);
     } else if (options.runtime == "simulated") {
-        m_run->run(options.speed, RunUntil::Nothing); // the other kinds had their speed from the beginning
+        m_run->run(options.speed, RunUntil::Nothing); // other runtimes are opened with their speed
     }
     m_run->setWaitsForReader(m_waitsForReader);
     m_listener.runBegins();
@@ -142,7 +143,7 @@ Status Pilot::playUnseen(const Play& play)
 
 void Pilot::solveStep()
 {
-    (void)needsNewRun(); // the step before may have ended just now
+    (void)needsNewRun(); // the previous step may have just ended
     m_solving.begin();
 }
 
@@ -171,14 +172,14 @@ void Pilot::tryStepAgain()
 void Pilot::replayFinishedSteps()
 {
     const bool isNews = m_run && m_options.runtime == "simulated" && m_run->runner().currentStep() > 0 &&
-        !m_run->isResuming(); // on real time it is the only way
+        !m_run->isResuming(); // in real time, steps always restart like this
     m_solving = {};
     m_restart = Restart{.beginning = journal::Beginning::AsSolved, .notice = isNews ? whyNotAsItWas() : std::string()};
 }
 
 void Pilot::beginStepAgain(journal::Beginning beginning)
 {
-    m_solving = {}; // the student wants to do it
+    m_solving = {}; // the student takes over
     m_restart = Restart{.beginning = beginning};
 }
 
@@ -233,9 +234,9 @@ void Pilot::restart(journal::Beginning beginning)
         return m_listener.declined(way.error().toString());
     const auto options = journal::optionsOf(way->journal, m_options);
     m_listener.stepBeginsAgain();
-    endRun(); // both runs would want the same addresses
+    endRun(); // both runs would bind the same addresses
     if (options.runtime != "simulated")
-        return start(options); // what it plays is seen as it happens
+        return start(options); // the finished steps are replayed visibly
     start(options,
         [&](journal::JournaledSession& run, const journal::GoOn& goOn) { return journal::goBack(run, *way, goOn); });
 }

@@ -1,9 +1,10 @@
 #pragma once
 
-// Who drives a lab: the student, or the lab itself. A step that begins again does so in a new run, so the Pilot owns
-// the run and replaces it. The window, `halab run` and the tests ask it, and hear what came of that as its Listener.
+// Controls who drives a lab: the student or the lab itself. Restarting a step needs a new run, so the LessonController
+// owns the run and replaces it. The GUI, `halab run` and the tests send it requests and receive the results through a
+// Listener.
 //
-// Call it on the lab's thread, between two events.
+// Call it on the lab's thread, between events.
 
 #include "lab/journal/again.h"
 #include "lab/pilot/solving.h"
@@ -17,76 +18,80 @@ namespace halab::lab {
 
 class Pilot {
 public:
-    /// In the order in which they come when a step begins again.
+    /// Receives the controller's notifications. They are declared in the order in which they occur when a step
+    /// restarts.
     class Listener {
     public:
         virtual ~Listener() = default;
 
-        /// How far the lab is while it is Rehearsing or Repeating, from 0 to 1. False ends that.
+        /// Reports the progress of a rehearsal or replay, from 0 to 1. Return false to cancel.
         virtual bool goesOn(double /*done*/) { return true; }
-        /// Nothing has happened: to try the step again would replace the student's own files or flags.
+        /// Called instead of restarting if retrying the step would overwrite the student's own files or flags.
         virtual void editsAreAtStake() { }
         virtual void stepBeginsAgain() { }
-        /// It is still there.
+        /// Called just before the current run is destroyed.
         virtual void runEnds() { }
-        /// The events from now on are those of the next run.
+        /// Called before the next run opens. All later events belong to that run.
         virtual void runOpens() { }
-        /// Time stands still if it was played to here.
+        /// Called when the new run is ready. It is paused if it was replayed to this point.
         virtual void runBegins() { }
-        /// There is no run now.
+        /// Called if the run could not be opened or replayed. There is no run afterwards.
         virtual void runFailed(const Error& /*error*/) { }
-        /// What was asked for could not be done.
+        /// Called if a request could not be carried out.
         virtual void declined(const std::string& /*why*/) { }
-        /// It was done, but in another way than the student expects.
+        /// Called if a request was carried out differently than the student would expect.
         virtual void noticed(const std::string& /*text*/) { }
     };
 
-    /// `listener` has to outlive it.
+    /// `listener` must outlive the controller.
     explicit Pilot(Listener& listener)
         : m_listener(listener)
     {
     }
 
     LabMode mode() const;
-    /// Null while there is none, and while the lab is Repeating: nobody may act in it then.
+    /// Returns the current run. Returns nullptr if there is none, or during a replay, when callers must not act on it.
     journal::JournaledSession* run() const { return m_unseen == LabMode::Repeating ? nullptr : m_run.get(); }
-    /// Of a run that is there or is being repeated.
+    /// Returns a snapshot of the run, which must exist. Also works during a replay.
     Snapshot snapshot() const;
 
-    // Each of these ends the run before it.
+    // Each of the following methods ends the previous run.
 
     void open(const SessionOptions& options);
-    /// Goes on with a run that somebody else has opened with these options.
+    /// Takes over a run that the caller has opened with `options`.
     void adopt(std::unique_ptr<journal::JournaledSession> run, const SessionOptions& options);
-    /// The run of a journal as far as `until`. With a `fork` (≥ 0), that is tried there, and the run goes on to `end`.
+    /// Replays `journal` up to `until` in a new run. If `fork` ≥ 0, plays that fork there and continues to `end`.
     void repeat(const journal::Journal& journal, const journal::Place& until, int fork, const journal::Place& end,
         const SessionOptions& options);
-    /// A simulated lab that is solved by its own solution, from the first step to the last.
+    /// Opens a simulated lab and runs its solution from the first step to the last.
     void openSolved(const SessionOptions& options);
     void close();
 
-    // These only ask. attend() does what needs another run.
+    // The following methods only queue a request if it needs a new run; processRequests() carries it out.
 
-    /// The lab does the current step until it has passed, from its beginning where something is in the way.
+    /// Runs the solution until the current step passes, restarting the step if necessary.
     void solveStep();
-    /// The current step begins again so that it can be passed, which is rehearsed first.
+    /// Restarts the current step from a state in which it can be passed, as determined by a rehearsal.
     void tryStepAgain();
-    /// The current step begins again after the lab's own solutions of the finished ones.
+    /// Restarts the current step after replaying the finished steps with the lab's own solutions.
     void replayFinishedSteps();
     void beginStepAgain(journal::Beginning beginning);
     void skipStep();
     void setLabPauses(bool on);
-    void setWaitsForReader(bool on); ///< in this run and the next ones
+    /// Sets whether the lab pauses before a time-dependent step until it is displayed, in this and later runs.
+    void setWaitsForReader(bool on);
 
-    /// Looks after a solution. True if the run has to be replaced: for a caller who must let go of it before attend().
+    /// Polls a running solution and returns true if the run must be replaced. It lets a caller release the run before
+    /// processRequests().
     bool needsNewRun();
-    /// Call after asking for something, and then a few times a second.
+    /// Carries out pending restarts. Call it after each request, and a few times per second.
     void attend();
 
 private:
+    /// Advances a new run to the point where the student takes over.
     using Play = std::function<Status(journal::JournaledSession&, const journal::GoOn&)>;
 
-    /// A step that is to begin again, and what the student is told once it has.
+    /// A pending restart of the step, with the messages to show to the student afterwards.
     struct Restart {
         journal::Beginning beginning = journal::Beginning::AsItWas;
         std::string notice = {}, error = {};
@@ -99,8 +104,8 @@ private:
 
     Listener& m_listener;
     std::unique_ptr<journal::JournaledSession> m_run;
-    SessionOptions m_options; ///< of m_run
-    std::optional<LabMode> m_unseen; ///< Rehearsing or Repeating, while a call of this class does that
+    SessionOptions m_options; ///< The options of m_run.
+    std::optional<LabMode> m_unseen; ///< Set while a rehearsal or replay is in progress; overrides mode().
     Solving m_solving;
     std::optional<Restart> m_restart;
     std::uint64_t m_runsEnded = 0;

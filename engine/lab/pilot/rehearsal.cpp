@@ -12,10 +12,10 @@ namespace halab::lab {
 
 namespace rehearsal_detail {
 
-constexpr auto slice = std::chrono::seconds{1}; ///< of the lab's time, between two looks at the solution
-constexpr double usualSeconds = 30; ///< of a solution, whose progress nobody knows
+constexpr auto slice = std::chrono::seconds{1}; ///< Lab time between two polls of the solution.
+constexpr double usualSeconds = 30; ///< Used to estimate progress, which a solution does not report.
 
-/// Solving ends by itself: the step passes, or it asks for another beginning.
+/// Runs the current step's solution. Returns true if the step passes, and false if it needs a restart or is cancelled.
 bool solves(journal::JournaledSession& run, const journal::GoOn& goOn)
 {
     Solving solving;
@@ -40,7 +40,7 @@ journal::Beginning passableBeginning(journal::JournaledSession& run, const journ
     const auto way = journal::wayBack(run);
     if (!way || !way->until)
         return journal::Beginning::AsSolved;
-    if (run.runner().currentStep() == 0) // nothing was before it
+    if (run.runner().currentStep() == 0) // no earlier step can interfere
         return journal::Beginning::AsItWas;
     const auto firstHalf = [&](double done) { return !goOn || goOn(done / 2); };
     const auto unseen = journal::repeat(way->journal, *way->until, {.labFolder = run.exercise().folder}, firstHalf);

@@ -1,20 +1,22 @@
 #pragma once
 
-// A mistake of an earlier step can spoil the current one: a node that stayed stopped, a notification that came too
-// soon. To begin the step again as it was would then lead into the same dead end. So the lab first tries the step
-// itself, in a run that nobody sees.
+// Decides how to restart a step. A mistake in an earlier step, such as a node left stopped or a premature notification,
+// can make the current step impossible to pass. Restoring the step's original start would repeat that dead end, so the
+// lab first rehearses the step in a hidden run.
 
 #include "lab/journal/again.h"
 
 namespace halab::lab {
 
-/// AsItWas where the run can come back there, and the step's own solution passes from there. `run` stays as it is.
+/// Chooses the step's original start if it can be restored and the solution passes from there, and otherwise the state
+/// after the lab's own solutions. Does not change `run`.
 journal::Beginning passableBeginning(journal::JournaledSession& run, const journal::GoOn& goOn = {});
 
-/// What a student of a simulated lab is told whose step did not begin as it was.
+/// Returns the message for a student whose simulated step could not restart from its original state.
 std::string whyNotAsItWas();
 
-/// Whether the student has changed files or flags in the finished steps. Beginning::AsSolved replaces them.
+/// Returns true if the student changed files or flags in the finished steps. Replaying the lab's solutions would
+/// discard these edits.
 bool hasEarlierEdits(const journal::JournaledSession& run);
 
 } // namespace halab::lab

@@ -13,7 +13,7 @@ Resumer::Resumer(const SavedRun& run, const Exercise& exercise, Runner& runner, 
     , m_world(world)
     , m_hintCost(run.hintCost)
 {
-    // The last step is never among them: who has finished begins anew.
+    // The last step is never replayed: a student who has finished starts over.
     for (std::size_t i = 0;
          i < run.steps.size() && i + 1 < exercise.steps.size() && run.steps[i].id == exercise.steps[i].id; ++i)
         m_steps.push_back(run.steps[i]);
@@ -35,7 +35,7 @@ void Resumer::tick()
     const auto& saved = m_steps[m_next];
     if (!m_hasBegun)
         return begin(saved);
-    if (!m_solver.error().empty()) { // it ends here; the student does this step anew
+    if (!m_solver.error().empty()) { // stop resuming; the student redoes this step
         m_steps.resize(m_next);
         m_hints.clear();
         return end();
@@ -55,7 +55,7 @@ void Resumer::begin(const SavedStep& saved)
         if (action.kind == Action::Kind::Answer && own != saved.answers.end() && !own->second.empty())
             action.value = own->second;
     }
-    // A prediction that the exercise has got since stays unanswered: the lab's answer would pass for the student's.
+    // Leave predictions unanswered that were added since the save: the lab's answer would look like the student's.
     std::erase_if(actions, [&](const Action& action) {
         const auto* question = action.kind == Action::Kind::Answer ? m_exercise.question(action.id) : nullptr;
         return question && question->truth.kind != LaterTruth::Kind::None && !saved.solved &&
@@ -78,13 +78,13 @@ void Resumer::showHints()
     m_isOver = true;
     for (const int hint : m_hints)
         (void)m_runner.showHint(static_cast<std::size_t>(hint));
-    m_runner.payForHints(m_hintCost); // these are among them
+    m_runner.payForHints(m_hintCost); // includes the hints just shown
 }
 
 void Resumer::end()
 {
     showHints();
-    if (m_world.speed() == std::max(speed, m_speedBefore)) // nobody has chosen another meanwhile
+    if (m_world.speed() == std::max(speed, m_speedBefore)) // unless the user has changed the speed
         m_world.setSpeed(m_speedBefore);
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
-// Brings somebody who comes back to the step that they had left: does the `solve` of each finished step once more, with
-// the student's own answers, and gives the points back. It plays faster; only waiting is sped up.
+// Resumes a saved run at the step where the student left: replays the `solve` actions of each finished step with the
+// student's own answers, and restores the points. The clock runs faster meanwhile, which only shortens waits.
 
 #include "exercise/exercise.h"
 #include "host/world.h"
@@ -16,16 +16,17 @@ class Resumer {
 public:
     static constexpr double speed = 10;
 
-    /// Steps that the exercise has no more end the run there.
+    /// Replays the saved steps up to the first one that no longer matches the exercise.
     Resumer(const SavedRun& run, const Exercise& exercise, Runner& runner, Solver& solver, World& world);
 
     void tick();
-    /// Steps that are still to be played.
+    /// Returns the number of steps still to replay.
     int left() const { return static_cast<int>(m_steps.size() - m_next); }
     bool isBusy() const { return left() > 0; }
-    /// The student is at the step that was left, with the hints that were shown in it.
+    /// Returns true once the student is back at the saved step and its hints are shown again.
     bool isOver() const { return m_isOver; }
-    /// What time runs at where somebody asks for `wanted`: steps are played quickly, and then it counts.
+    /// Returns the speed to use if the user requests `requested`. During the replay that is at least replaySpeed,
+    /// unless it is a pause; the request applies afterwards.
     double speedFor(double wanted);
 
 private:
@@ -39,10 +40,10 @@ private:
     World& m_world;
     std::vector<SavedStep> m_steps;
     std::size_t m_next = 0;
-    std::vector<int> m_hints; ///< to show then
+    std::vector<int> m_hints; ///< Indices of the hints to show again after the replay.
     int m_hintCost = 0;
     double m_speedBefore = 1;
-    bool m_hasBegun = false; ///< the step m_next
+    bool m_hasBegun = false; ///< True once the replay of m_nextStep has started.
     bool m_isOver = false;
 };
 

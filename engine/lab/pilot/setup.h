@@ -1,6 +1,7 @@
 #pragma once
 
-// What a lab does before the first step, for the student to find out (`setup` in lab.yaml).
+// Performs the `setup` actions of lab.yaml before the first step. They create the situation that the student
+// investigates.
 
 #include "exercise/exercise.h"
 #include "lab/runner/solver.h"
@@ -9,22 +10,23 @@ namespace halab::lab {
 
 class Setup {
 public:
-    /// `solver` acts as Actor::Setup.
+    /// `solver` acts as Actor::ExerciseSetup.
     Setup(const Exercise& exercise, Solver& solver)
         : m_actions(exercise.setup)
         , m_solver(solver)
     {
     }
 
-    /// Files and flags at the head of the list: the nodes find them at their first start.
+    /// Applies the leading file and flag changes of the list, so that the nodes have them at their first start.
     Status layOut();
-    /// Does the rest when it is asked first, which is once everything is ready. True when that is done.
+    /// Starts the remaining actions on the first call, which must come once the lab is ready. Returns true when they
+    /// have all succeeded.
     bool isDone();
-    /// It is at it: what happens now is its own doing.
+    /// Returns true while the setup actions run, so that events can be attributed to them.
     bool isBusy() const { return m_isBusy; }
 
 private:
-    std::vector<Action> m_actions; ///< that are still to be done
+    std::vector<Action> m_actions; ///< The setup actions, without those that applyInitialConfiguration() has performed.
     Solver& m_solver;
     bool m_hasBegun = false, m_isBusy = false;
 };

@@ -12,10 +12,10 @@ namespace halab::lab {
 
 namespace solving_detail {
 
-/// Where the solution begins after it has failed. What was done in earlier steps can be in its way as well.
+/// The states to restart from, in order, after the solution failed. The second also undoes mistakes from earlier steps.
 constexpr std::array tries{journal::Beginning::AsItWas, journal::Beginning::AsSolved};
 
-/// As the guide calls a check of the current step, with this run's names.
+/// Returns the title of a check of the current step as the guide shows it, with this run's variables filled in.
 std::string titleOf(const journal::JournaledSession& run, const std::string& check)
 {
     const auto guide = run.runner().view();
@@ -24,7 +24,7 @@ std::string titleOf(const journal::JournaledSession& run, const std::string& che
     return found == checks.end() ? check : found->title;
 }
 
-/// More than any solution takes, and its checks after it.
+/// Returns a generous limit for the duration of the step's solution and its checks.
 Duration longest(const Step& step)
 {
     Duration out = std::chrono::minutes{2};
@@ -55,7 +55,7 @@ std::optional<journal::Beginning> Solving::look(journal::JournaledSession& run)
         if (m_step >= 0 && journal::isTouched(run))
             return goBack({});
     }
-    if (m_step < 0 || runner.currentStep() != m_step) { // it has passed
+    if (m_step < 0 || runner.currentStep() != m_step) { // the step has passed
         m_state = State::Idle;
         return std::nullopt;
     }
@@ -69,7 +69,7 @@ void Solving::start(journal::JournaledSession& run)
 {
     m_state = State::Running;
     m_until = run.world().now() + solving_detail::longest(*run.runner().step());
-    (void)run.solveStep(); // that can only say that it is being solved already
+    (void)run.solveStep(); // fails only if the step is already being solved
 }
 
 std::optional<journal::Beginning> Solving::goBack(const std::string& why)
@@ -82,7 +82,7 @@ std::optional<journal::Beginning> Solving::goBack(const std::string& why)
     return journal::Beginning::AsItWas;
 }
 
-/// Empty while all goes well.
+/// Returns why the solution failed, or an empty string if it has not.
 std::string Solving::failure(journal::JournaledSession& run) const
 {
     if (run.world().now() > m_until)

@@ -1,7 +1,7 @@
 #pragma once
 
-// Has the lab do the current step until it has passed, whatever was done in it before. Where the step has to begin
-// again for that, the Pilot does so and goes on with the new run.
+// Runs the current step's solution until the step passes, whatever the student did in it before. If that needs a
+// restart of the step, the LessonController performs it and continues with the new run.
 
 #include "lab/journal/again.h"
 
@@ -12,27 +12,28 @@ namespace halab::lab {
 
 class Solving {
 public:
-    /// Somebody asks for it. While a step is being solved that changes nothing.
+    /// Requests the solution of the current step. Has no effect while a step is being solved.
     void begin();
     bool isBusy() const { return m_state != State::Idle; }
 
-    /// Call after begin(), for each new run, and then now and then, between two events. Says which beginning of the
-    /// step is needed, if one is.
+    /// Advances the solution. Returns the state from which the step must restart, or std::nullopt if no restart is
+    /// needed. Call it between events: after begin(), for each new run, and periodically.
     std::optional<journal::Beginning> look(journal::JournaledSession& run);
-    /// Why it has given up, once; empty if it has not. The step is to begin again then, too.
+    /// Returns and clears the reason for giving up, or an empty string. The step is restarted in that case too.
     std::string takeError();
 
 private:
     enum class State { Idle, Asked, Waiting, Running };
 
     void start(journal::JournaledSession& run);
+    /// Returns the next starting state to try. If all have been tried, gives up and stores an error with `reason`.
     std::optional<journal::Beginning> goBack(const std::string& why);
     std::string failure(journal::JournaledSession& run) const;
 
     State m_state = State::Idle;
     int m_step = -1;
-    std::size_t m_tries = 0; ///< that began with the step
-    Time m_until = zeroTime; ///< then something is wrong
+    std::size_t m_tries = 0; ///< Restarts of m_step so far.
+    Time m_until = zeroTime; ///< The solution counts as failed after this time.
     std::string m_error;
 };
 

@@ -14,17 +14,19 @@ namespace halab::lab {
 namespace variation_run_detail {
 
 constexpr Duration slice = std::chrono::seconds{2};
-constexpr Duration timeMax = std::chrono::hours{2}; ///< of the whole run
+constexpr Duration timeMax = std::chrono::hours{2}; ///< Limit for the lab time of the entire run.
 constexpr int framesWanted = 40;
-constexpr std::size_t toldMax = 6; ///< notifications
+constexpr std::size_t toldMax = 6;
 
-/// One alert on its way to the last Alertmanager, and another one that follows from it.
+/// Estimates how long the effects of an action take: one alert passing through to the last Alertmanager, plus a second
+/// alert caused by it.
 Duration effectsIn(const Exercise& exercise)
 {
     const auto times = intervalsOf(exercise);
     return 2 * (times.seen() + times.hold + times.groupWait + times.peerTimeout) + times.groupInterval;
 }
 
+/// Fills in `summary` and `details` from the notifications received since the first frame.
 void tell(PlayedVariation& played)
 {
     const auto from = played.frames.front()->now;
@@ -67,7 +69,7 @@ Result<std::unique_ptr<VariationRun>> VariationRun::open(const Variation& variat
     return run;
 }
 
-/// Towards the step from which the fork begins, and into it.
+/// Does one slice of work towards the fork: solves the preceding steps, then starts the fork's actions.
 Status VariationRun::approach()
 {
     const auto& runner = m_session->runner();
@@ -76,7 +78,8 @@ Status VariationRun::approach()
     const auto from = std::ranges::find(steps, fork.from, &Step::id) - steps.begin();
     const auto isNext = [&] { return runner.currentStep() > m_solved && !m_session->isSolving(); };
     if (!m_session->world().runUntil([&] { return isNext() || runner.isFinished(); }, variation_run_detail::slice))
-        return runner.hasFailed() && !m_session->isSolving() ? m_session->skipStep() : Status{}; // by another value
+        // Skip a step that fails because of the changed slider value.
+        return runner.hasFailed() && !m_session->isSolving() ? m_session->skipStep() : Status{};
     m_solved = runner.currentStep();
     if (m_solved < 0 || m_solved > from)
         return fail(ErrorKind::InvalidInput, "the step “" + fork.from + "” was over before it began");

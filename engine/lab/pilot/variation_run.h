@@ -1,7 +1,7 @@
 #pragma once
 
-// Plays a “What if”, or one value of a slider, in a simulated lab of its own. It knows nothing of the student's run, so
-// it cannot change it. The steps before its own are done by the lab's solutions.
+// Runs a “What if” fork, or one value of a slider, in a separate simulated lab, so it cannot affect the student's run.
+// The preceding steps are completed with the lab's solutions.
 
 #include "exercise/snapshot.h"
 #include "lab/loading/variation.h"
@@ -12,11 +12,11 @@
 namespace halab::lab {
 
 struct PlayedVariation {
-    std::vector<Event> events; ///< of the whole run
-    std::vector<SnapshotPtr> frames; ///< from the first action to the end
+    std::vector<Event> events; ///< All events of the run, including the preceding steps.
+    std::vector<SnapshotPtr> frames; ///< Snapshots from the fork's first action to the end.
     PictureParts picture;
     std::string summary; ///< "2 notifications in 20.0 s"
-    std::string details; ///< when each of them arrived; empty where none did
+    std::string details; ///< When each notification arrived; empty if there were none.
 };
 
 class VariationRun {
@@ -25,9 +25,10 @@ public:
 
     static Result<std::unique_ptr<VariationRun>> open(const Variation& variation);
 
-    /// Lets a little of the lab's time pass, so that the caller can do other things in between. True at the end.
+    /// Runs a short slice of lab time, so that the caller can do other work in between. Returns true when the run is
+    /// finished.
     Result<bool> advance();
-    /// Once, at the end.
+    /// Moves the result out. Call it once, after advance() has returned true.
     PlayedVariation take();
 
 private:
@@ -37,10 +38,10 @@ private:
     void takeFrame() { m_played.frames.push_back(std::make_shared<const Snapshot>(m_session->snapshot())); }
 
     PlayedVariation m_played;
-    std::unique_ptr<Session> m_session; ///< writes into m_played
+    std::unique_ptr<Session> m_session; ///< Writes its events into m_result.
     Duration m_effects{}; ///< how long the effects of an action may take
-    Time m_end = zeroTime; ///< zeroTime until the fork begins
-    int m_solved = -1; ///< the step that was begun last
+    Time m_end = zeroTime; ///< When the run ends; zeroTime until the fork starts.
+    int m_solved = -1; ///< Index of the last step whose solution was started, or -1.
 };
 
 } // namespace halab::lab

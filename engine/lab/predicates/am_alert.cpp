@@ -1,4 +1,4 @@
-// am.alert: {at, match, state, equal_on, count, exactly}: an alert that an Alertmanager holds.
+// The predicate `am.alert: {at, match, state, equal_on, count, exactly}`: true if an Alertmanager has a matching alert.
 
 #include "exercise/intervals.h"
 #include "host/vocabulary.h"
@@ -66,13 +66,13 @@ private:
         return m_count.isAsked() ? m_count.judge(count, *sample) : Finding::no();
     }
 
-    /// Nothing while one of them has not answered.
+    /// Returns whether all `equal_on` nodes have the alert, or std::nullopt until each of them has responded.
     std::optional<bool> isOnOthers(const std::string& fingerprint, const Scope& scope, Evidence& evidence) const
     {
         bool equal = true;
         for (const auto& other : m_equalOn) {
             if (other == "any")
-                continue; // one is enough, and this is one
+                continue; // this node already satisfies "any"
             const auto* theirs = freshAnswer(resolveName(other, evidence).value_or(other), alertsPath, scope, evidence);
             if (!theirs)
                 return std::nullopt;
@@ -91,6 +91,7 @@ private:
 
     std::map<std::string, std::string> m_match;
     std::string m_state;
+    /// Nodes that must have the same alert.
     std::vector<std::string> m_equalOn;
     HeldCount m_count;
 };

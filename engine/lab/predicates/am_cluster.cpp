@@ -1,4 +1,4 @@
-// am.cluster: {at, members, position, status}: how an Alertmanager sees its cluster.
+// The predicate `am.cluster: {at, members, position, status}`: checks an Alertmanager's view of its cluster.
 
 #include "lab/predicates/answers.h"
 #include "lab/predicates/of_nodes.h"
@@ -29,7 +29,7 @@ private:
             return Finding::unknown();
         const auto& state = sample->json["cluster"];
         const auto& peers = state["peers"];
-        int members = 0; // guests neither help nor hurt
+        int members = 0; // peers outside the lab are not counted
         for (std::size_t i = 0; i < peers.size(); ++i)
             members += evidence.isGuest(std::string(peers.at(i)["address"].text())) ? 0 : 1;
         if (m_members >= 0 && members != m_members)
@@ -41,6 +41,7 @@ private:
         return Finding::yes(sample->askedAt);
     }
 
+    /// The expected member count and peer position; -1 if not checked.
     int m_members = -1, m_position = -1;
     std::string m_status;
 };

@@ -1,4 +1,4 @@
-// am.equal: {nodes, store}: several Alertmanagers have the same.
+// The predicate `am.equal: {nodes, store}`: true if several Alertmanagers have identical silences.
 
 #include "lab/predicates/answers.h"
 #include "lab/predicates/of_nodes.h"

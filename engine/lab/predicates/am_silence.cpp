@@ -1,4 +1,5 @@
-// am.silence: {at, match, covers, state, origin, equal_on, count, exactly}: a silence that an Alertmanager has.
+// The predicate `am.silence: {at, match, covers, state, origin, equal_on, count, exactly}`: true if an Alertmanager has
+// a matching silence.
 
 #include "host/vocabulary.h"
 #include "lab/predicates/answers.h"
@@ -10,6 +11,7 @@ namespace halab::lab {
 
 namespace am_silence_detail {
 
+/// Returns true if `matchers` has a positive matcher for each name and value in `wanted`.
 bool hasMatchers(
     const json::Value& matchers, const std::map<std::string, std::string>& wanted, const Evidence& evidence)
 {
@@ -36,7 +38,7 @@ Result<model::Matcher> matcherOf(const json::Value& written)
         written["isEqual"].boolOr(true) ? positive : negative, written["name"].text(), written["value"].text());
 }
 
-/// Whether it would silence an alert with exactly these labels, however its matchers are written.
+/// Returns true if `matchers` would silence an alert with exactly these labels, however they are written.
 bool covers(const json::Value& matchers, const std::map<std::string, std::string>& labels, const Evidence& evidence)
 {
     for (std::size_t i = 0; i < matchers.size(); ++i) {
@@ -51,7 +53,8 @@ bool covers(const json::Value& matchers, const std::map<std::string, std::string
     return true;
 }
 
-/// When this copy of a silence got its present state, by the trace.
+/// Returns when the silence reached `state` on `node` according to the trace, or the current time if the trace does not
+/// show it.
 Time since(const std::string& id, const std::string& state, const std::string& node, const Evidence& evidence)
 {
     const auto isIt = [&](const Event& e) { return e.node == node && e.fieldText("id") == id; };
@@ -130,13 +133,14 @@ private:
         return created && isNamed(created->node, m_origin, evidence);
     }
 
-    /// Nothing while one of them has not answered.
+    /// Returns whether all `equal_on` nodes have an identical silence, or std::nullopt until each of them has
+    /// responded.
     std::optional<bool> isEqualOnOthers(const json::Value& silence, const Scope& scope, Evidence& evidence) const
     {
         bool equal = true;
         for (const auto& other : m_equalOn) {
             if (other == "any")
-                continue; // one is enough, and this is one
+                continue; // this node already satisfies "any"
             const auto* theirs =
                 freshAnswer(resolveName(other, evidence).value_or(other), silencesPath, scope, evidence);
             if (!theirs)
@@ -149,6 +153,7 @@ private:
 
     std::map<std::string, std::string> m_match, m_covers;
     std::string m_state, m_origin;
+    /// Nodes that must have an identical silence.
     std::vector<std::string> m_equalOn;
     HeldCount m_count;
 };

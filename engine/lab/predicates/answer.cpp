@@ -1,5 +1,5 @@
-// answer: {id, ask, choices, is, instead, wrong, truth, was …}, {id, ask, choices, all_of, places …} or
-// {id, ask, range}: a question to the student.
+// The predicate `answer`, which asks the student a question. Its forms are {id, ask, choices, is, instead, wrong,
+// truth, was …}, {id, ask, choices, all_of, places …} and {id, ask, range}.
 
 #include "host/vocabulary.h"
 #include "lab/evidence/given_answers.h"
@@ -26,6 +26,7 @@ void range(MapReader& fields, Question& question, Reading& reading)
         reading.complain(*range, "the range of an answer must go from a smaller to a larger number");
 }
 
+/// Parses `readPredictionTruth`, which defines the observed outcome that a prediction is later compared with.
 void truth(const yaml::Node& n, LaterTruth& out, Reading& reading)
 {
     using K = LaterTruth::Kind;
@@ -53,7 +54,7 @@ void truth(const yaml::Node& n, LaterTruth& out, Reading& reading)
             "“check” that proves it");
 }
 
-/// places: {CHOICE: {at, file, path}}, or {at} for a node's flags.
+/// Parses `places: {CHOICE: {at, file, path}}`. `{at}` alone refers to a node's flags.
 void places(const yaml::Node& map, Question& question, Reading& reading)
 {
     if (map.kind != yaml::Node::Kind::Map)
@@ -72,7 +73,7 @@ void places(const yaml::Node& map, Question& question, Reading& reading)
     }
 }
 
-/// What "{{cause}}" can be; another text is what it is.
+/// Returns the pool of a variable reference such as "{{cause}}", or just `text` if it is not one.
 std::vector<std::string> valuesOf(const std::string& text, const Reading& reading)
 {
     const bool isVariable = text.starts_with("{{") && text.ends_with("}}");
@@ -80,7 +81,7 @@ std::vector<std::string> valuesOf(const std::string& text, const Reading& readin
     return pool == reading.pools.end() ? std::vector{text} : pool->second;
 }
 
-/// “choices” is a list of texts, or a map of ids and texts.
+/// Parses `choices`: a list of texts, or a map from ids to texts.
 void choices(MapReader& fields, Question& question, Reading& reading)
 {
     const auto* list = fields.optional("choices");
@@ -97,7 +98,7 @@ void choices(MapReader& fields, Question& question, Reading& reading)
     }
 }
 
-/// was: {TEXT: ID}, for answers that were given before the choices had ids.
+/// Parses `was: {TEXT: ID}`, which maps answers that were saved as text to the ids of their choices.
 void earlierTexts(const yaml::Node& map, Question& question, Reading& reading)
 {
     if (map.kind != yaml::Node::Kind::Map)
@@ -109,7 +110,8 @@ void earlierTexts(const yaml::Node& map, Question& question, Reading& reading)
     }
 }
 
-/// Every choice is right or has its words, and what is right or true is among them.
+/// Checks that each wrong choice has feedback, and that the right answers, the true answer and all feedback refer to
+/// existing choices.
 void checkChoices(const yaml::Node& n, const Question& question, Reading& reading)
 {
     const auto isChoice = [&](const std::string& text) {
@@ -125,7 +127,7 @@ void checkChoices(const yaml::Node& n, const Question& question, Reading& readin
         reading.complain(n, "an “answer” predicate with choices needs “is”, “one_of” or “all_of”");
     for (const auto& choice : question.choices) {
         const bool right = std::ranges::any_of(question.right, [&](const std::string& one) {
-            return valuesOf(one, reading) == std::vector{choice}; // whatever the seed
+            return valuesOf(one, reading) == std::vector{choice}; // right for every seed
         });
         if (!right && !question.right.empty() && !question.wrong.contains(choice))
             reading.complain(n, "the wrong choice “" + choice + "” has no feedback (key “wrong”)");
@@ -140,13 +142,13 @@ void checkChoices(const yaml::Node& n, const Question& question, Reading& readin
     }
 }
 
-/// A choice that is the right one while the cluster is in this state.
+/// A choice that becomes the right answer while `when` holds.
 struct OtherAnswer {
     std::string choice;
     PredicatePtr when;
 };
 
-/// instead: {CHOICE: CONDITION}
+/// Parses `instead: {CHOICE: CONDITION}`.
 std::vector<OtherAnswer> otherAnswers(const yaml::Node& map, const Question& question, Reading& reading)
 {
     std::vector<OtherAnswer> out;
@@ -219,12 +221,12 @@ public:
         return out;
     }
 
-    /// The last answer counts; none yet is unknown.
+    /// Evaluates the student's latest answer. The result is unknown until there is one.
     Finding judge(const Scope& /*scope*/, Evidence& evidence) const override
     {
         if (m_question.wantsAll)
             return judgeAll(evidence);
-        // Before there is an answer, so that the nodes have been asked by then.
+        // Evaluate the conditions even before there is an answer, so that the nodes have been polled by then.
         const auto other = std::ranges::find_if(
             m_others, [&](const OtherAnswer& one) { return one.when->judge({}, evidence).truth == Truth::True; });
         const auto* event = evidence.events().last(
@@ -241,7 +243,7 @@ public:
     }
 
 private:
-    /// A right one is not the end before all are there; a wrong one is told at once.
+    /// Evaluates an `all_of` question: true once all right choices are given, and false if the latest answer is wrong.
     Finding judgeAll(const Evidence& evidence) const
     {
         const auto given = givenAnswers(m_question, evidence);

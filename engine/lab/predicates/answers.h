@@ -1,6 +1,7 @@
 #pragma once
 
-// What predicates share that read the nodes' answers: how things are says their HTTP API, since when says the trace.
+// Helpers for predicates that read the nodes' API responses. The HTTP API gives the current state, and the trace gives
+// the time at which it began.
 
 #include "exercise/predicate.h"
 #include "lab/evidence/evidence.h"
@@ -14,22 +15,23 @@ namespace halab::lab {
 class MapReader;
 struct Reading;
 
-/// An answer that is young enough, or nullptr.
+/// Returns the latest response for `path` if it has status 200 and was not requested before the scope allows; otherwise
+/// nullptr.
 const Sample* freshAnswer(const std::string& node, const std::string& path, const Scope& scope, Evidence& evidence);
 
-/// Whether all of `wanted` are in a JSON map of labels; nullopt while a role is unknown.
+/// Returns whether the JSON map `labels` contains all of `wanted`, or std::nullopt if a value refers to a role that is
+/// not resolved yet.
 std::optional<bool> hasLabels(
     const json::Value& labels, const std::map<std::string, std::string>& wanted, const Evidence& evidence);
 
-/// The element of a list that has this value under a key, or nullptr.
+/// Returns the first element of the JSON array `list` whose `key` equals `value`, or nullptr.
 const json::Value* elementWith(const json::Value& list, const char* key, const std::string& value);
 
 inline constexpr char silencesPath[] = "/api/v2/silences";
 
-/// Whether two Alertmanagers tell the same of a silence.
 bool isSameSilence(const json::Value& one, const json::Value& other);
 
-/// {op: ">=", value: 3}
+/// A comparison with a constant, written as {op: ">=", value: 3}.
 class Comparison {
 public:
     void read(MapReader& fields);
@@ -40,7 +42,7 @@ private:
     double m_value = 0;
 };
 
-/// count: {op, value}: how many of the things that it holds have to be such.
+/// The optional `count: {op, value}` of a predicate: how many matching alerts or silences a node must have.
 class HeldCount {
 public:
     void read(MapReader& fields, Reading& reading);

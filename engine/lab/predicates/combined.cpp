@@ -1,4 +1,4 @@
-// all, any, not: what other predicates make together.
+// The predicates `all`, `any` and `not`, which combine other predicates.
 
 #include "lab/evidence/evidence.h"
 #include "lab/loading/loading.h"
@@ -34,10 +34,11 @@ protected:
 
     void add(PredicatePtr part)
     {
-        if (part) // else it has been complained about
+        if (part) // otherwise a parse error has been reported
             m_parts.push_back(std::move(part));
     }
 
+    /// Calls `getter` on each part and concatenates the results.
     template <class T> std::vector<T> collect(std::vector<T> (Predicate::*of)() const) const
     {
         std::vector<T> out;

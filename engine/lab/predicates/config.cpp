@@ -1,7 +1,7 @@
-// config: {at, file, path, has} or {at, flag, has}: what a node's files and flags say; with at_least: for how long, at
-// the least. They are as they were written last, whether or not the node has read them since; with in_use it has to.
-// “has” finds a piece of a text, “equals” only a whole value. What stands at a path of a file that is no YAML is not
-// known, so “not” does not hold of it either.
+// The predicate `config: {at, file, path, has}` or `{at, flag, has}`: checks a node's files or flags as last written.
+// With `in_use`, the node must also have loaded them. `has` matches a substring, `equals` a complete value, and
+// `at_least` a minimum duration. The result for a path in a file that is not valid YAML is unknown, so its `not` does
+// not hold either.
 
 #include "base/durations.h"
 #include "cluster/nodes/kinds.h"
@@ -18,7 +18,7 @@ namespace halab::lab {
 
 namespace config_predicate_detail {
 
-/// Whether a value, or one below it, has the text in it; a key counts as well.
+/// Returns true if any key or scalar in the tree contains `text`.
 bool mentions(const yaml::Node& node, const std::string& text)
 {
     if (node.kind == yaml::Node::Kind::Scalar && node.scalar.find(text) != std::string::npos)
@@ -29,7 +29,7 @@ bool mentions(const yaml::Node& node, const std::string& text)
         });
 }
 
-/// Whether a value, or one below it, is this text.
+/// Returns true if any scalar value in the tree equals `text`.
 bool holdsValue(const yaml::Node& node, const std::string& text)
 {
     return (node.kind == yaml::Node::Kind::Scalar && node.scalar == text) ||
@@ -37,7 +37,7 @@ bool holdsValue(const yaml::Node& node, const std::string& text)
         std::ranges::any_of(node.members, [&](const auto& member) { return holdsValue(member.value, text); });
 }
 
-/// The same text for two values that mean the same, in whichever order their keys are written.
+/// Serializes a YAML tree for comparison, independently of the order of its keys.
 std::string comparableText(const yaml::Node& node)
 {
     std::set<std::string> members;
@@ -56,7 +56,7 @@ bool isLongEnough(const std::string& value, Duration least)
     if (least == Duration::zero())
         return true;
     const auto time = parseDuration(value);
-    const auto goTime = time ? time : parseGoDuration(value); // of Alertmanager's flags: 1.5s
+    const auto goTime = time ? time : parseGoDuration(value); // Alertmanager's flags use Go syntax, e.g. 1.5s
     return goTime && *goTime >= least;
 }
 
@@ -84,7 +84,7 @@ private:
     Finding ofNode(const std::string& node, const Scope& /*scope*/, Evidence& evidence) const override
     {
         const auto* spec = evidence.exercise().node(node);
-        const auto text = resolveName(m_has, evidence); // it may be a {{value}} of the timing
+        const auto text = resolveName(m_has, evidence); // may be a {{value}} of the timing
         if (!spec || !text || (!m_inUse && !m_path.empty() && isUnreadable(*spec)))
             return Finding::unknown();
         const bool has = m_flag.empty() ? isInFile(*spec, *text) : isInFlags(*spec, *text);
@@ -98,7 +98,7 @@ private:
         return file != spec.files.end() && !documentOf(file->second);
     }
 
-    /// Whether none of the others that are asked has the same there.
+    /// Returns true if no other node in `at` has the same value for the setting.
     bool isAlone(const NodeSpec& spec, const Evidence& evidence) const
     {
         const auto own = valueOf(spec);
@@ -109,7 +109,7 @@ private:
         });
     }
 
-    /// One value, and a folder without its last slash.
+    /// Returns the node's value for the flag or file path as comparable text, without a trailing slash.
     std::string valueOf(const NodeSpec& spec) const
     {
         std::string out;
@@ -126,7 +126,7 @@ private:
         return out.size() > 1 && out.ends_with('/') ? out.substr(0, out.size() - 1) : out;
     }
 
-    /// Whether the node has read it since it was written last.
+    /// Returns true if the node has loaded the file or flags since they were last changed.
     bool isInUse(const std::string& node, const Evidence& evidence) const
     {
         return m_flag.empty() ? hasReadFile(node, m_file, evidence) : hasReadFlags(node, evidence);

@@ -1,4 +1,5 @@
-// decision: {at, group, outcome, reason}: an Alertmanager has decided to send, or not to.
+// The predicate `decision: {at, group, outcome, reason}`: true if an Alertmanager has made a matching decision about
+// whether to notify.
 
 #include "host/vocabulary.h"
 #include "lab/predicates/occurrence.h"

@@ -1,5 +1,5 @@
-// drill: passed. The newest drill (the action `drill`) has found nothing in the files and flags as they are now. It
-// reads only the trace, so a recording is judged without another drill.
+// The predicate `drill: passed`: true if the latest drill (started by the action `drill`) had no findings for the
+// current files and flags. It reads only the trace, so a recording can be evaluated without running the drill again.
 
 #include "base/words.h"
 #include "drill/failure.h"

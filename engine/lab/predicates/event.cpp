@@ -1,4 +1,4 @@
-// event: {kind, at, reason, match, …}: anything that the trace has a word for.
+// The predicate `event: {kind, at, reason, match, …}`: true if the trace has a matching event.
 
 #include "lab/loading/loading.h"
 #include "lab/predicates/occurrence.h"

@@ -8,7 +8,8 @@ namespace halab::lab {
 
 namespace in_use_detail {
 
-/// The last event of a kind about this node; 0 = there was none.
+/// Returns the id of the last event of `kind` on `node`, or 0. If `field` and `value` are given, the event must match
+/// them.
 EventId lastOf(std::string_view kind, const std::string& node, const Evidence& evidence, std::string_view field = {},
     std::string_view value = {})
 {

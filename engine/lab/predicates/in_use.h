@@ -1,6 +1,6 @@
 #pragma once
 
-// What is written for a node counts once the node has read it.
+// Determines from the trace whether a node has loaded its current files and flags.
 
 #include "lab/evidence/evidence.h"
 
@@ -8,11 +8,12 @@
 
 namespace halab::lab {
 
-/// Whether it has started since its flags were changed last.
+/// Returns true if `node` has started since its flags were last changed.
 bool hasReadFlags(const std::string& node, const Evidence& evidence);
-/// Whether it has started, or reloaded its files, since this one was written last; any of them where `file` is empty.
+/// Returns true if `node` has started or reloaded successfully since `file` was last written. An empty `file` stands
+/// for all its files.
 bool hasReadFile(const std::string& node, const std::string& file, const Evidence& evidence);
-/// It did not start, or its last reload failed, and its files and flags are still the same.
+/// Returns true if the last start or reload of `node` failed, and its files and flags have not changed since.
 bool hasRefused(const std::string& node, const Evidence& evidence);
 
 } // namespace halab::lab

@@ -1,5 +1,6 @@
-// lint: {rules, except, level, in_use}: the linter has nothing against the nodes, as their files and flags are now;
-// with in_use they have read them, too. While a node cannot load its file, nothing is known about that file.
+// The predicate `lint: {rules, except, level, in_use}`: true if the linter has no matching findings for the nodes'
+// current files and flags. With `in_use`, the nodes must also have loaded them. It is never true while a node cannot
+// load its file.
 
 #include "check/lab_linter.h"
 #include "exercise/map_reader.h"
@@ -60,7 +61,7 @@ public:
     }
 
 private:
-    /// By all that run: the others will read it at their start.
+    /// Returns true if all running nodes have loaded their files and flags. The others will load them when they start.
     static bool areRead(const Evidence& evidence)
     {
         return std::ranges::all_of(evidence.exercise().nodes, [&](const NodeSpec& node) {

@@ -1,4 +1,4 @@
-// metric: {at, name, op, value}: a number on a node's /metrics; the sum where several series fit.
+// The predicate `metric: {at, name, op, value}`: compares the sum of the matching series on a node's /metrics page.
 
 #include "cluster/nodes/kinds.h"
 #include "exposition/text_parser.h"
@@ -45,7 +45,7 @@ private:
 
     std::optional<double> sumOn(const std::string& page) const
     {
-        // The wanted series is written as on the page, so the same parser reads both.
+        // The selector uses the exposition format, so the same parser reads it and the page.
         const auto line = m_series + " 0\n";
         exposition::TextParser wanted(line);
         if (const auto entry = wanted.next(); !entry || *entry != exposition::EntryKind::Series)

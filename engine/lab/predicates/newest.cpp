@@ -1,5 +1,6 @@
-// newest: {kind, at, match, is, not_followed_by}: the newest such event of the whole run has the fields in `is`, and
-// none of that other kind has come since. For what holds until the next event, such as the state of a StatefulSet.
+// The predicate `newest: {kind, at, match, is, not_followed_by}`: true if the run's latest matching event has the
+// fields in `is`, and no event of kind `not_followed_by` came after it. Use it for state that lasts until the next
+// event, such as that of a StatefulSet.
 
 #include "lab/evidence/evidence.h"
 #include "lab/predicates/table.h"

@@ -1,4 +1,4 @@
-// node: {name, state}: what a node does now.
+// The predicate `node: {name, state}`: checks the current state of a node.
 
 #include "cluster/nodes/kinds.h"
 #include "lab/evidence/absence.h"
@@ -24,7 +24,7 @@ public:
         fields.finish();
     }
 
-    /// Who asks for a node's state means it, away or not.
+    /// Requires no running node, because the state is also known while a node is down.
     std::vector<std::string> needs() const override { return {}; }
     std::vector<std::string> wantsUp() const override
     {
@@ -32,7 +32,7 @@ public:
     }
 
 private:
-    static constexpr const char* away = "away"; ///< stopped, killed, paused or failed, or about to stop
+    static constexpr const char* away = "away"; ///< Matches a stopped, killed, paused, failed or stopping node.
 
     Finding ofNode(const std::string& node, const Scope& scope, Evidence& evidence) const override
     {
@@ -42,11 +42,11 @@ private:
         if (m_state == away)
             return isAway(now) || now == NodeState::Stopping ? Finding::yes(evidence.now()) : Finding::no();
         const auto state = nodeStateName(now);
-        const bool down = m_state == "stopped" && state == "killed"; // both are not there
+        const bool down = m_state == "stopped" && state == "killed"; // killed also counts as stopped
         return state == m_state || down ? Finding::yes(evidence.now()) : Finding::no();
     }
 
-    /// An Alertmanager that runs, but does not notify yet: it alone knows.
+    /// Checks whether an Alertmanager runs but does not notify yet. Only its status API reveals that.
     static Finding isSettling(const std::string& node, const Scope& scope, Evidence& evidence)
     {
         const auto* spec = evidence.exercise().node(node);

@@ -65,7 +65,7 @@ bool Notification::isOne(const Event& event, const Evidence& evidence) const
     }
     if (m_reason.empty())
         return true;
-    // The sender notes its reason when the receiver has taken the message.
+    // The sender logs its reason only after the receiver has accepted the notification.
     const auto* sent = evidence.events().first(
         kind::notificationSent, event.id, [&](const Event& e) { return e.node == event.fieldText("from"); });
     return sent && sent->reason == m_reason;

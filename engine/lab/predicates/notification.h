@@ -1,6 +1,7 @@
 #pragma once
 
-// notification: {receiver, status, match, from, reason, alerts}: a receiver was told something.
+// The predicate `notification: {receiver, status, match, from, reason, alerts}`: true if a receiver got a matching
+// notification.
 
 #include "exercise/map_reader.h"
 #include "lab/predicates/occurrence.h"
@@ -24,7 +25,7 @@ private:
     std::vector<std::string> m_receivers;
     std::map<std::string, std::string> m_match;
     std::string m_status, m_from, m_reason;
-    int m_alerts = -1; ///< how many it is about; -1 = whatever
+    int m_alerts = -1; ///< Required number of alerts in the notification; -1 for any.
 };
 
 } // namespace halab::lab

@@ -1,6 +1,6 @@
 #pragma once
 
-// What happens, and can be counted: events of one kind that fit.
+// Base class of predicates that match trace events of one kind, so that their occurrences can be counted.
 
 #include "exercise/predicate.h"
 #include "lab/evidence/evidence.h"
@@ -13,11 +13,11 @@ public:
     const Occurrence* occurrence() const final { return this; }
     bool canBeTold(const Evidence& evidence) const final { return evidence.tells(eventKind()); }
 
-    /// Every event in the scope that is one, in order of time.
+    /// Returns all matching events in `scope`, in chronological order.
     std::vector<const Event*> all(const Scope& scope, const Evidence& evidence) const;
 
 protected:
-    virtual std::string eventKind() const = 0; ///< a word of host/vocabulary.h
+    virtual std::string eventKind() const = 0; ///< Returns the kind of event to match, from host/vocabulary.h.
     virtual bool isOne(const Event& event, const Evidence& evidence) const = 0;
 };
 

@@ -8,7 +8,8 @@ namespace halab::lab {
 
 namespace of_nodes_detail {
 
-/// True when so many are, neither more nor less. `holder` is one of them.
+/// Returns a true result if exactly `wanted` of the results are true. `holder` names a node for which the predicate
+/// holds.
 Finding exactly(int wanted, const std::vector<Finding>& findings, const std::string& holder)
 {
     int held = 0;

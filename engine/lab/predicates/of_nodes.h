@@ -1,7 +1,7 @@
 #pragma once
 
-// What can be asked of a node, and so of several: it has to be true of all of them, of one where they are "any", or of
-// so many as `exactly` says.
+// Base class of predicates that are evaluated per node. They must hold for all listed nodes, for at least one if the
+// list has "any", or for the number given by `exactly`.
 
 #include "exercise/predicate.h"
 #include "lab/evidence/evidence.h"
@@ -13,16 +13,17 @@ namespace halab::lab {
 
 class MapReader;
 
-/// Which nodes "any" stands for.
+/// The kinds of node to which "any" expands.
 using NodeKinds = std::vector<NodeKind>;
 
-/// The names that `at` stands for, roles resolved; empty while one is not known.
+/// Resolves the roles and "any" in `at` to node names. Returns an empty list if a role is not resolved yet. Sets
+/// `anyIsEnough` if `at` has "any".
 std::vector<std::string> namesOf(
     const std::vector<std::string>& at, const NodeKinds& kinds, const Evidence& evidence, bool& anyIsEnough);
 
-/// True when all are, at the time of the last; one false is enough for false.
+/// Combines results with a three-valued AND. A true result has the latest of their times. An empty list is unknown.
 Finding allOf(const std::vector<Finding>& findings);
-/// True as soon as one is, at the time of the first.
+/// Combines results with a three-valued OR. A true result is the earliest true one. An empty list is unknown.
 Finding anyOf(const std::vector<Finding>& findings);
 
 class OfNodes : public Predicate {
@@ -45,7 +46,7 @@ protected:
 private:
     NodeKinds m_kinds;
     std::vector<std::string> m_at;
-    int m_exactly = -1; ///< of how many of the nodes it has to be true; -1 = all
+    int m_exactly = -1; ///< Number of nodes for which the predicate must hold; -1 if `exactly` is not set.
 };
 
 } // namespace halab::lab

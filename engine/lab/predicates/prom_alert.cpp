@@ -1,4 +1,4 @@
-// prom.alert: {at, match, state}: an alert of a Prometheus' rules.
+// The predicate `prom.alert: {at, match, state}`: true if a Prometheus has a matching pending or firing alert.
 
 #include "exercise/intervals.h"
 #include "host/vocabulary.h"
@@ -37,7 +37,7 @@ public:
 private:
     Finding ofNode(const std::string& node, const Scope& scope, Evidence& evidence) const override
     {
-        // The trace first: an alert that was pending and fires already was pending.
+        // Check the trace first, so that "pending" also matches an alert that has started firing since.
         if (const auto* event = scope.since > 0 ? happened(node, scope, evidence) : nullptr)
             return Finding::yes(event->at);
         const auto* sample = freshAnswer(node, "/api/v1/alerts", scope, evidence);

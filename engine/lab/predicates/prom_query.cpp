@@ -1,4 +1,5 @@
-// prom.query: {at, expr, op, value}: what a Prometheus answers to an expression. {{result}} is its (last) value.
+// The predicate `prom.query: {at, expr, op, value}`: compares the result of a PromQL query. {{result}} is set to the
+// value of its last element.
 
 #include "base/gotext.h"
 #include "base/url.h"
@@ -40,7 +41,7 @@ private:
         const auto& data = sample->json["data"];
         const auto& result = data["result"];
         const bool isScalar = data["resultType"].text() == "scalar";
-        // Every element of the answer has to compare; an empty answer compares with nothing.
+        // Every element must satisfy the comparison, and an empty result does not.
         const auto count = isScalar ? 1 : result.size();
         double value = 0;
         for (std::size_t i = 0; i < count; ++i) {

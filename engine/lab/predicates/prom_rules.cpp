@@ -1,5 +1,5 @@
-// prom.rules: {at, file}: each selector in the rules of this file finds a series now. A rule with a misspelt metric or
-// label loads without an error, and never fires.
+// The predicate `prom.rules: {at, file}`: true if each selector in the rule file currently matches a series. A rule
+// with a misspelt metric or label loads without an error, but never fires.
 
 #include "base/text.h"
 #include "base/url.h"
@@ -28,7 +28,8 @@ void collectSelectors(const promql::Expr& expr, std::set<std::string>& out)
         collectSelectors(**child, out);
 }
 
-/// Of each “expr” in a rule file. One that cannot be parsed has none: the server refuses it by itself.
+/// Collects the selectors of each `expr` in a rule file. Skips expressions that do not parse, which Prometheus rejects
+/// anyway.
 void collectSelectors(const yaml::Node& node, std::set<std::string>& out)
 {
     const auto* written = node.kind == yaml::Node::Kind::Map ? node.find("expr") : nullptr;

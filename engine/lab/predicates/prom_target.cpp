@@ -1,4 +1,4 @@
-// prom.target: {at, instance, health}: whether a Prometheus can scrape something.
+// The predicate `prom.target: {at, instance, health}`: checks the health of a scrape target.
 
 #include "exercise/intervals.h"
 #include "host/vocabulary.h"

@@ -1,6 +1,7 @@
 #pragma once
 
-// All kinds of predicates, by their words. A new one is a file in this folder and a line here and in table.cpp.
+// The registry of predicate kinds. To add one, create a file in this folder and list the predicate here and in
+// table.cpp.
 
 #include "exercise/map_reader.h"
 #include "exercise/predicate.h"
@@ -10,12 +11,13 @@
 
 namespace halab::lab {
 
+/// The YAML key and the parser of one kind of predicate.
 struct PredicateKind {
-    std::string_view word; ///< its key in lab.yaml
+    std::string_view word; ///< The predicate's key in lab.yaml.
     PredicatePtr (*read)(const yaml::Node& node, Reading& reading);
 };
 
-/// A predicate reads itself from the value of its key.
+/// Constructs a predicate of type T from the YAML value of its key.
 template <class T> PredicatePtr readPredicate(const yaml::Node& node, Reading& reading)
 {
     return std::make_shared<T>(node, reading);

@@ -1,4 +1,4 @@
-// ui: {opened}: the student has looked at something.
+// The predicate `ui: {opened}`: true if the student has opened the named part of the UI.
 
 #include "host/vocabulary.h"
 #include "lab/evidence/evidence.h"

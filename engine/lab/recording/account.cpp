@@ -11,9 +11,9 @@ namespace halab::lab {
 
 namespace account_detail {
 
-constexpr std::size_t momentsMax = 30; ///< a step; the rest is counted
+constexpr std::size_t momentsMax = 30; ///< Further moments are only counted.
 
-/// A picture so soon after another one would tell the same.
+/// Diagrams that are closer together than this would show the same state.
 constexpr auto apartMin = std::chrono::seconds{1};
 
 std::string capital(std::string text)
@@ -23,19 +23,20 @@ std::string capital(std::string text)
     return text;
 }
 
-/// When the last check of a step came to its verdict.
+/// The last event in which a check of a step reached a verdict, and that check's title.
 struct Decision {
     Time at = zeroTime;
     EventId event = 0;
     std::string title;
 };
 
-/// With which event a step began.
+/// The event with which a step started.
 struct Begun {
     EventId event = 0;
     std::size_t step = 0;
 };
 
+/// Distributes the events of a recording over the steps of a RecordingSummary.
 class Teller {
 public:
     explicit Teller(Account& account)
@@ -71,7 +72,7 @@ public:
     }
 
 private:
-    /// In the step in which it began.
+    /// Adds `block` as a moment to the step in which it began.
     void tell(const StoryBlock& block, Time end)
     {
         const auto next = std::ranges::upper_bound(m_begun, block.event, {}, &Begun::event);
@@ -106,10 +107,10 @@ private:
         m_account.steps[next].from = event.at;
     }
 
-    /// Where somebody did something, and where it was decided.
+    /// Selects the step's decisive moments: the last command before the verdict, and the verdict itself.
     static void choosePictures(StepAccount& step, const Decision& decision)
     {
-        const ToldMoment* command = nullptr; // the last before that: others may have been wrong ways
+        const ToldMoment* command = nullptr; // earlier commands may have been mistakes
         for (const auto& moment : step.moments) {
             if (moment.isCommand && (isZero(decision.at) || moment.at <= decision.at))
                 command = &moment;
@@ -123,8 +124,8 @@ private:
 
     Account& m_account;
     std::vector<Decision> m_decisions;
-    std::size_t m_now = static_cast<std::size_t>(-1); ///< the step
-    std::vector<Begun> m_begun; ///< in order
+    std::size_t m_now = static_cast<std::size_t>(-1); ///< Index of the current step; SIZE_MAX before the first.
+    std::vector<Begun> m_begun; ///< Sorted by event id.
     StoryReader m_story;
 };
 

@@ -1,7 +1,7 @@
 #pragma once
 
-// What there is to tell of a recorded run, for a report: step by step what was asked, done and seen, the points with
-// their reasons, and the moments at which it was decided.
+// Summarizes a recorded run for a report: the task, actions and observations of each step, the points with their
+// reasons, and the decisive moments.
 
 #include "exercise/snapshot.h"
 #include "lab/recording/recording.h"
@@ -12,36 +12,36 @@
 
 namespace halab::lab {
 
-/// A sentence about a time.
+/// One event of the run, described in a sentence.
 struct ToldMoment {
     Time at = zeroTime;
     EventId event = 0;
     std::string text;
-    bool isCommand = false; ///< somebody did it on purpose
+    bool isCommand = false; ///< True for a deliberate action, as opposed to its effects.
 };
 
 struct StepAccount {
-    StepView step; ///< as it was at the end
-    Time from = zeroTime, to = zeroTime; ///< while it was the current one; zeroTime = it never was
-    std::vector<ToldMoment> moments; ///< in order
-    std::size_t omitted = 0; ///< further ones
-    std::vector<ToldMoment> decisive; ///< of which a picture tells most
+    StepView step; ///< The step's state at the end of the run.
+    Time from = zeroTime, to = zeroTime; ///< When the step was the current one; zeroTime if it never was.
+    std::vector<ToldMoment> moments; ///< In chronological order.
+    std::size_t omitted = 0; ///< Number of moments left out of `moments`.
+    std::vector<ToldMoment> decisive; ///< The moments to illustrate with a diagram.
 };
 
 struct Account {
     RecordedLab lab;
     Duration length{};
-    GuideView guide; ///< as it is judged now
-    bool isSame = true; ///< the recording had come to the same points and verdict
-    std::vector<StepAccount> steps; ///< of a cluster to play with: one without a title
+    GuideView guide; ///< The result of evaluating the recording again.
+    bool isSame = true; ///< True if the recording stores the same points and verdict.
+    std::vector<StepAccount> steps; ///< A user's cluster has a single untitled step.
 };
 
-/// Judges the recording anew for it.
+/// Evaluates the recording's checks again and builds its summary.
 Result<Account> accountOf(const Recording& recording);
 
-/// The picture at a moment: nodes and links. The guide stays empty.
+/// Returns the nodes and links at `moment`. The snapshot's guide is empty.
 Snapshot pictureAt(const Recording& recording, Time moment);
-/// The events that were told to the student, up to a moment.
+/// Returns the events that were visible to the student, up to `moment`.
 std::vector<Event> eventsUntil(const Recording& recording, Time moment);
 
 } // namespace halab::lab

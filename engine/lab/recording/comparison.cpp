@@ -11,7 +11,7 @@ ComparedCheck::Side sideOf(const CheckView& check)
     return {.verdict = check.verdict, .earned = check.earned, .elapsed = check.elapsed};
 }
 
-/// All of a run in order.
+/// Returns the moments of all steps in chronological order.
 std::vector<ToldMoment> momentsOf(const Account& account)
 {
     std::vector<ToldMoment> out;
@@ -33,7 +33,7 @@ Result<RunComparison> compare(const Account& one, const Account& other)
     for (const auto& step : one.guide.steps) {
         const auto twin = std::ranges::find(other.guide.steps, step.id, &StepView::id);
         if (twin == other.guide.steps.end())
-            continue; // the lab has changed between them
+            continue; // the lab was edited between the runs
         for (const auto& check : step.checks) {
             const auto same = std::ranges::find(twin->checks, check.id, &CheckView::id);
             if (same != twin->checks.end())

@@ -1,6 +1,6 @@
 #pragma once
 
-// Two runs of one lab side by side: points and times by check, and the first thing that went another way.
+// Compares two runs of the same lab: the points and times of each check, and the first moment at which they differ.
 
 #include "lab/recording/account.h"
 
@@ -11,6 +11,7 @@
 namespace halab::lab {
 
 struct ComparedCheck {
+    /// The result of the check in one of the runs.
     struct Side {
         Verdict verdict = Verdict::Unknown;
         int earned = 0;
@@ -22,17 +23,17 @@ struct ComparedCheck {
     Side one, other;
 };
 
-/// What was told in one run and not at the same place in the other; an empty text: nothing more was.
+/// The first pair of moments that differ between two runs. An empty text means that the run had no further moments.
 struct FirstDifference {
     ToldMoment one, other;
 };
 
 struct RunComparison {
     std::vector<ComparedCheck> checks;
-    std::optional<FirstDifference> first; ///< none: both tell the same
+    std::optional<FirstDifference> first; ///< std::nullopt if both runs have the same moments.
 };
 
-/// Fails where these are runs of different labs.
+/// Compares two runs. Returns an error if they are of different labs.
 Result<RunComparison> compare(const Account& one, const Account& other);
 
 } // namespace halab::lab

@@ -1,7 +1,7 @@
 #pragma once
 
-// Members of a line's object, read strictly: a wrong type spoils the whole line. What has its usual value is not
-// written.
+// Reads and writes the members of one JSON line of a recording. Reading is strict: a wrong type invalidates the line.
+// Members with their default value are not written.
 
 #include "base/json.h"
 #include "base/time.h"
@@ -13,9 +13,10 @@
 
 namespace halab::lab::recording_lines {
 
-/// What a number of JSON holds exactly.
+/// Integers up to this magnitude are exact as JSON numbers.
 inline constexpr double wholeMax = 9e15;
 
+/// Reads typed members of a JSON object. A missing member yields its default; a malformed one makes isValid() false.
 class FieldReader {
 public:
     explicit FieldReader(const json::Value& object)
@@ -54,20 +55,21 @@ public:
         m_isSound = m_isSound && std::abs(found) <= wholeMax && std::trunc(found) == found;
         return m_isSound ? static_cast<std::int64_t>(found) : otherwise;
     }
-    /// Not below 0.
+    /// Reads a non-negative integer.
     std::size_t count(std::string_view key)
     {
         const auto found = whole(key);
         m_isSound = m_isSound && found >= 0;
         return m_isSound ? static_cast<std::size_t>(found) : 0;
     }
+    /// Reads an integer within ±1,000,000,000.
     int small(std::string_view key, int otherwise = 0)
     {
         const auto found = whole(key, otherwise);
         m_isSound = m_isSound && found >= -1'000'000'000 && found <= 1'000'000'000;
         return m_isSound ? static_cast<int>(found) : otherwise;
     }
-    /// A time since the start; where there is none, it is not known.
+    /// Reads a time stored as an offset from `start`. Returns zeroTime if the member is missing.
     Time time(std::string_view key, Time start) { return has(key) ? start + Duration{whole(key)} : zeroTime; }
 
 private:
@@ -75,6 +77,7 @@ private:
     bool m_isSound;
 };
 
+/// Writes members of a JSON object, omitting default values. Times are written as offsets from `start`.
 class FieldWriter {
 public:
     FieldWriter(json::Writer& out, Time start)

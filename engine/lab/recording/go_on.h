@@ -1,7 +1,6 @@
 #pragma once
 
-// A recorded run of the simulated world goes on: its lab is laid out on this machine, and what was done in it is done
-// again, up to any moment.
+// Resumes a recorded simulated run: extracts its lab to disk and replays its journal up to any moment.
 
 #include "lab/journal/repeat.h"
 #include "lab/recording/recording.h"
@@ -10,14 +9,14 @@
 
 namespace halab::lab {
 
-/// Writes the lab's files into a folder, where its `conf` stands beside `labs`. Returns the lab's own folder.
+/// Writes the lab's files to `labs` and `conf` under `folder`. Returns the lab's own folder.
 Result<std::string> layOutLab(Disk& disk, const std::string& folder, const RecordedLab& lab);
 
-/// What was done; fails with a sentence where the run cannot go on: it took place in real time, or nobody wrote it
-/// down.
+/// Returns the recording's journal. Returns a user-facing error if the run was in real time or has no journal.
 Result<journal::Journal> journalOf(const Recording& recording);
 
-/// The run as it was at `moment`. `options` say who listens, and name the lab's folder (layOutLab).
+/// Replays the run up to `moment` and returns its session. `options` supplies the listener and the folder from
+/// extractRecordedLab().
 Result<std::unique_ptr<journal::JournaledSession>> goOnFrom(
     const Recording& recording, Time moment, const SessionOptions& options);
 

@@ -34,7 +34,8 @@ std::optional<Value> valueOf(std::string_view word, const std::array<Word<Value>
     return found == words.end() ? std::nullopt : std::optional(found->first);
 }
 
-/// Numbers of 64 bits are texts: JSON's own are not that exact.
+/// Parses a decimal integer, or returns std::nullopt. 64-bit values are stored as strings because JSON numbers would
+/// lose precision.
 template <class Number> std::optional<Number> wholeOf(const std::string& text)
 {
     Number out = 0;
@@ -45,7 +46,7 @@ template <class Number> std::optional<Number> wholeOf(const std::string& text)
 
 std::string taken(json::Writer& out) { return out.endObject().take() + "\n"; }
 
-/// A text, a whole number or a yes stands for itself, any other number in brackets.
+/// Writes a string, integer or bool as itself, and a double as a one-element array so that it keeps its type.
 void writeValue(json::Writer& out, const FieldValue& value)
 {
     if (const auto* text = std::get_if<std::string>(&value))
@@ -344,8 +345,8 @@ Result<RecordedLab> readHead(const json::Value& line)
     const auto seed = detail::wholeOf<std::uint64_t>(fields.text("seed"));
     const auto started = detail::wholeOf<std::int64_t>(fields.text("started"));
     const auto isPlain = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-'; };
-    const bool isName = !out.id.empty() && std::ranges::all_of(out.id, isPlain); // of a folder, too
-    // So that no time since then leaves what a Time can hold.
+    const bool isName = !out.id.empty() && std::ranges::all_of(out.id, isPlain); // the id is also used as a folder name
+    // Leaves headroom so that later times cannot overflow Time.
     constexpr std::int64_t startedMax = std::numeric_limits<std::int64_t>::max() / 4 * 3;
     if (!fields.isSound() || !seed || !started || *started < 0 || *started > startedMax || !isName ||
         (out.runtime != "loopback" && out.runtime != "simulated" && out.runtime != "binaries"))

@@ -1,6 +1,6 @@
 #pragma once
 
-// The lines of a recording: one JSON object each. What is written here is read here.
+// Formats and parses the lines of a recording. Each line is one JSON object.
 
 #include "base/gzip_stream.h"
 #include "base/json.h"
@@ -13,14 +13,16 @@ namespace halab::lab::recording_lines {
 
 inline constexpr LineBounds bounds{.textBytesMax = 1024UL * 1024 * 1024, .lineBytesMax = 32UL * 1024 * 1024};
 
-/// Texts that several lines share have lines of their own, and numbers.
+/// Returns the number of a response body. Each body is stored in a line of its own, and other lines refer to it by
+/// number.
 using BodyNumber = std::function<std::size_t(const SharedText&)>;
+/// Returns the response body with the given number, or nullptr.
 using BodyOf = std::function<SharedText(std::size_t number)>;
 
 std::string head(const RecordedLab& lab);
 std::string file(const std::string& path, const std::string& text);
 std::string body(std::size_t number, const std::string& text);
-/// The same by what has changed since body `like`.
+/// Formats a body as a diff against the body `baseNumber`.
 std::string body(std::size_t number, std::size_t like, const TextChange& change);
 std::string event(const Event& event, Time start, bool isSecret);
 std::string fact(const Fact& fact);
@@ -31,11 +33,11 @@ std::string order(const Order& order);
 std::string view(const ViewChange& change, Time start, const BodyNumber& numberOf);
 std::string end(const RecordedResult& result, Time start);
 
-/// Of the line that begins a recording.
+/// Parses the first line of a recording.
 Result<RecordedLab> readHead(const json::Value& line);
-/// Of a body; null where the line is none, or speaks of one that is not there.
+/// Parses a body line. Returns nullptr if it is malformed or is a diff against an unknown body.
 SharedText readBody(const json::Value& value, const BodyOf& bodyOf);
-/// Nothing where the line is none of these, or has not what it needs.
+/// Parses an entry line. Returns std::nullopt if its kind is unknown or it is malformed.
 std::optional<RecordedEntry> readEntry(const json::Value& value, Time start, const BodyOf& bodyOf);
 std::optional<RecordedResult> readEnd(const json::Value& value, Time start);
 

@@ -39,7 +39,7 @@ void RecordedPicture::take(const ViewChange& change)
     if (change.site)
         m_now.site = *change.site;
     auto& machines = m_now.site.machines;
-    for (const auto& node : change.nodes) // older recordings name machines only there
+    for (const auto& node : change.nodes) // older recordings name machines only in their nodes
         if (!node.machine.empty() && std::ranges::find(machines, node.machine, &MachineView::name) == machines.end())
             machines.push_back({.name = node.machine});
     for (const auto& answer : change.answers)

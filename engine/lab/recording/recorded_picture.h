@@ -1,6 +1,6 @@
 #pragma once
 
-// The picture of a recorded run. A recording has its changes; this is what they make.
+// Reconstructs the snapshots of a recorded run by applying its ViewChange entries in order.
 
 #include "exercise/snapshot.h"
 #include "lab/recording/recording.h"
@@ -12,7 +12,7 @@ public:
     explicit RecordedPicture(const RecordedLab& lab);
 
     void take(const ViewChange& change);
-    /// Without a guide.
+    /// Returns the state after the changes applied so far. Its guide is empty.
     const Snapshot& now() const { return m_now; }
 
 private:

@@ -11,13 +11,14 @@ namespace halab::lab {
 
 namespace recorder_detail {
 
-/// A machine is always a little late. Checks need not know it better than this, and a recording gets smaller.
+/// Timer lag is rounded up to this step. There is always some lag, checks need no more precision, and the recording
+/// gets smaller.
 constexpr Duration lateStep = std::chrono::milliseconds{10};
 
-/// These depend on the answers of the nodes; the others are the Runner's own knowledge.
+/// Returns true for the roles that depend on the nodes' responses. The Runner resolves all others itself.
 bool isPlace(const std::string& role) { return role == "first" || role == "second"; }
 
-/// The lab's texts in the language in which the run is played: whoever opens it reads them.
+/// Serializes the run's translation, so that the recording can be read in the language in which it was played.
 std::string fileOf(const Translation& translation)
 {
     std::string out = "language: " + translation.language +
@@ -53,7 +54,7 @@ Recorder::Recorder(Evidence& run, const RecordedLab& lab)
 
 void Recorder::look(const std::function<void()>& update)
 {
-    const bool isWithin = !isZero(m_lookedAt); // what a check's change brings about may look again
+    const bool isWithin = !isZero(m_lookedAt); // a changed verdict can trigger another evaluation
     if (isWithin)
         return update();
     m_lookedAt = m_run.now();

@@ -1,7 +1,7 @@
 #pragma once
 
-// Stands between a running lab and its checks, and takes down what they are told. Whoever answers the same at the same
-// moments gets the same verdicts: see regrade.h.
+// Records a run. It wraps the running lab's Evidence and stores every value that the checks read. Replaying these
+// values at the same moments yields the same verdicts: see regrader.h.
 
 #include "lab/evidence/evidence.h"
 #include "lab/recording/tape.h"
@@ -16,17 +16,18 @@ namespace halab::lab {
 
 class Recorder final : public Evidence {
 public:
-    /// `run` has to outlive it, and to have its exercise.
+    /// `run` must outlive the recorder, and its exercise must already be loaded.
     Recorder(Evidence& run, const RecordedLab& lab);
 
-    /// Lets the checks look. While they do, no time passes for them.
+    /// Calls `update` to evaluate the checks, and records that evaluation. now() is frozen during the call.
     void look(const std::function<void()>& update);
     void note(const Event& event, bool isSecret);
     void note(const Order& order) { m_tape->add(order); }
-    /// Some time has passed since the last one, which may have been so long ago.
+    /// Returns true if the last snapshot is at least `interval` old and the recording has space for another.
     bool wantsPicture(Duration apart) const;
     void note(const Snapshot& picture);
 
+    /// Returns the content of the recording file for the run so far, ending with `result`.
     Result<std::string> whole(const RecordedResult& result) const { return m_tape->whole(result); }
 
     // Evidence
@@ -39,7 +40,7 @@ public:
     Duration delay() const override;
     Duration late(Time since) const override;
     bool isGuest(const std::string& address) const override;
-    /// Comes of the nodes' files and flags, which are recorded.
+    /// Needs no recording: the findings derive from the nodes' files and flags, which are recorded.
     const std::vector<LintFinding>* linted() override { return m_run.linted(); }
     double speed() const override;
     bool tells(std::string_view kind) const override { return m_run.tells(kind); }
@@ -55,13 +56,13 @@ private:
 
     Evidence& m_run;
     std::unique_ptr<Tape> m_tape;
-    Time m_lookedAt = zeroTime; ///< while the checks look
+    Time m_lookedAt = zeroTime; ///< Time of the evaluation in progress; zeroTime if there is none.
     Time m_pictureAt = zeroTime;
-    std::vector<Heard> m_heard; ///< meanwhile
-    std::set<std::string> m_changed; ///< nodes whose files or flags may be others now
+    std::vector<Heard> m_heard; ///< Events of the evaluation in progress, to be written after it.
+    std::set<std::string> m_changed; ///< Nodes whose files or flags may have changed since they were recorded.
 };
 
-/// The lab of a run that begins.
+/// Returns the metadata and files of `exercise` for a new recording.
 RecordedLab recordedLabOf(const Exercise& exercise);
 
 } // namespace halab::lab

@@ -15,7 +15,7 @@ namespace halab::lab {
 namespace recording_detail {
 
 constexpr std::size_t entriesMax = 20'000'000, filesMax = 500, bodiesMax = 2'000'000;
-/// Of what the entries take, about: a small file may hold much that is the same.
+/// Limit for the estimated memory of the entries. A small file can decompress to a lot of repeated data.
 constexpr std::size_t memoryMax = 2048UL * 1024 * 1024;
 
 tl::unexpected<Error> damaged(const std::string& what)
@@ -23,7 +23,7 @@ tl::unexpected<Error> damaged(const std::string& what)
     return fail(ErrorKind::InvalidInput, "this recording is damaged: " + what);
 }
 
-/// "labs/x/../../conf/a.yml" → "conf/a.yml"; nothing where it would lead out of the folder that holds all.
+/// Resolves "." and "..": "labs/x/../../conf/a.yml" → "conf/a.yml". Returns std::nullopt if the path escapes its root.
 std::optional<std::string> plainPath(const std::string& path)
 {
     std::vector<std::string> parts;
@@ -42,7 +42,7 @@ std::optional<std::string> plainPath(const std::string& path)
     return joined(parts, "/");
 }
 
-/// Takes the lines one by one.
+/// Builds a Recording from its lines, one at a time.
 class Reader {
 public:
     Status take(std::string_view line)
@@ -120,7 +120,7 @@ private:
         return number >= 1 && number <= m_bodies.size() ? m_bodies[number - 1] : SharedText();
     }
 
-    /// Events have growing numbers; whoever looks for one relies on it.
+    /// Returns false for an event whose id is not greater than the previous one. Event lookups rely on that order.
     bool isInOrder(const RecordedEntry& entry)
     {
         const auto* heard = std::get_if<HeardEvent>(&entry);
@@ -140,7 +140,7 @@ bool looksLikeRecording(std::string_view begin)
 {
     constexpr std::string_view first = "{\"halab_recording\":";
     std::string text;
-    // Of a file that goes on, the first bytes unpack to some text before they end too early.
+    // The prefix of a longer file decompresses to some text before it fails as truncated, so ignore the error.
     (void)eachPieceOf(begin, [&](std::string_view piece) -> Status {
         text += piece.substr(0, first.size());
         return text.size() < first.size() ? Status{} : fail(ErrorKind::Canceled, "that is enough");

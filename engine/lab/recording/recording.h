@@ -1,9 +1,9 @@
 #pragma once
 
-// A run of a lab as it lies in a file: the lab itself, all that happened, what the checks had seen, and how the picture
-// looked. It opens on any machine, and is judged again from the file alone.
+// The data model and the reader of a recording file: the lab itself, all events, the values that the checks read, and
+// the changes of the topology view. A recording opens on any computer and can be graded again from the file alone.
 //
-// docs/recordings.md has the format; recorder.h writes it.
+// docs/recordings.md describes the format; recorder.h writes it.
 
 #include "base/result.h"
 #include "exercise/cluster_view.h"
@@ -25,34 +25,36 @@ namespace halab::lab {
 
 using SharedText = std::shared_ptr<const std::string>;
 
-/// The lab, and how it was opened.
+/// The lab of a recording, and the session options with which it ran.
 struct RecordedLab {
     std::string id, title;
     std::string runtime, timing;
     std::uint64_t seed = 0;
-    bool isCluster = false; ///< one to play with, where nothing is judged
+    bool isCluster = false; ///< True for a user's own cluster, which has no checks.
     bool headless = false, solveCounts = false; ///< see SessionOptions
     Time startedAt = zeroTime;
     std::map<std::string, std::string>
-        files; ///< by their paths as seen from the lab's folder: "lab.yaml", "../../conf/…"
+        files; ///< Contents by path relative to the lab folder: "lab.yaml", "../../conf/…".
 };
 
-/// An event as it came. A secret one is what the student had to find out.
+/// A trace event in a recording. A secret event was hidden because the student had to find it out.
 struct HeardEvent {
     Event event;
     bool isSecret = false;
 };
 
-/// What Evidence answers from here on.
+/// The result of one Evidence query, valid from this entry on.
 struct Fact {
+    /// What was queried: a node's state, a role, whether a peer is external, the polling delay, the timer lag, or the
+    /// speed.
     enum class Of { State, Role, Guest, Delay, Late, Speed };
 
     Of of = Of::State;
-    std::string about; ///< a node, a role, an address, a time
+    std::string about; ///< The query's argument: a node, role, address or time.
     std::optional<std::string> is;
 };
 
-/// What a node's API had answered to a check; without a body: nothing yet.
+/// An API response that a check read. A null `body` means that there was no response yet.
 struct FactOfApi {
     std::string node, path;
     Time askedAt = zeroTime;
@@ -61,40 +63,41 @@ struct FactOfApi {
     SharedText body;
 };
 
-/// What a node is given from here on.
+/// A node's files and flags from this entry on.
 struct FactOfNode {
     std::string node;
     std::map<std::string, std::string> files;
     std::vector<std::string> flags;
 };
 
-/// The checks looked at everything, and this many of the events that follow came of it.
+/// Marks one evaluation of all checks. It caused the next `eventCount` events.
 struct Look {
     Time at = zeroTime;
     std::size_t events = 0;
 };
 
-/// How the picture changed.
+/// The difference between a snapshot and the previous one.
 struct ViewChange {
     Time at = zeroTime;
-    double speed = 1; ///< by which time ran
+    double speed = 1; ///< Speed of the lab's clock.
+    /// Nodes that are new or changed.
     std::vector<NodeView> nodes;
-    std::vector<std::string> gone; ///< nodes
-    std::vector<LinkView> links; ///< all of them; empty = as before
+    std::vector<std::string> gone;
+    std::vector<LinkView> links; ///< The complete list; empty if unchanged.
     std::vector<AnswerView> answers;
-    std::optional<SiteView> site = {}; ///< none = as before
+    std::optional<SiteView> site = {}; ///< std::nullopt if unchanged.
 };
 
 using RecordedEntry = std::variant<HeardEvent, Fact, FactOfApi, FactOfNode, Look, Order, ViewChange>;
 
-/// What the run had come to when it was saved.
+/// The result of the run at the time it was saved.
 struct RecordedResult {
     Time at = zeroTime;
     int score = 0, scoreMax = 0;
     bool isFinished = false;
     Verdict verdict = Verdict::Unknown;
-    bool isCut = false; ///< the run went on, but a recording has no more room
-    std::string journal = {}; ///< what came in from outside, as JSON (journal/journal.h); empty = nobody wrote it
+    bool isCut = false; ///< True if the run continued after the recording reached its size limit.
+    std::string journal = {}; ///< The run's inputs as JSON (journal/journal.h); empty if it had no journal.
 };
 
 struct Recording {
@@ -108,19 +111,19 @@ struct Recording {
     Duration length() const { return result.at - lab.startedAt; }
 };
 
-/// Whether a file that begins so is a recording.
+/// The number of leading bytes that looksLikeRecording() needs.
 inline constexpr std::size_t beginBytes = 4096;
 bool looksLikeRecording(std::string_view begin);
 
-/// The whole file. The error is a sentence that says whether it is none of ours, damaged, or from a later version.
+/// Parses a recording file. The user-facing error says whether it is not a recording, damaged, or from a newer version.
 Result<Recording> readRecording(std::string_view bytes);
 Result<Recording> readRecordingFile(const Disk& disk, const std::string& path);
 
-/// The exercise as it was played.
+/// Loads the exercise from the recorded files, with the recorded timing.
 Result<Exercise> exerciseOf(const RecordedLab& lab);
 
-/// The files of the lab as they have to lie beside each other to be opened: "labs/silence-sync/lab.yaml", "conf/…".
+/// Returns the lab's files by the paths that the loader expects: "labs/silence-sync/lab.yaml", "conf/…".
 std::map<std::string, std::string> layoutOf(const RecordedLab& lab);
-std::string labFolder(const RecordedLab& lab); ///< "labs/silence-sync"
+std::string labFolder(const RecordedLab& lab); ///< Returns the lab's folder in layoutOf(), e.g. "labs/silence-sync".
 
 } // namespace halab::lab

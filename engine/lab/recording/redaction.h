@@ -1,5 +1,7 @@
 #pragma once
 
+// Removes secrets from a recording before it is saved.
+
 #include "base/result.h"
 
 #include <string>

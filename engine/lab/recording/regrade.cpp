@@ -19,7 +19,8 @@ Duration spanOf(const std::string* text)
     return Duration{out};
 }
 
-/// Two events of the Runner that tell the same; their titles may have changed with the program.
+/// Returns true if `event` has this kind and the same step, check and verdict. Titles are ignored because they can
+/// differ between versions.
 bool tellTheSame(const Event& event, std::string_view kind, const Fields& fields)
 {
     if (event.kind != kind)
@@ -115,7 +116,8 @@ void Regrade::take(const FactOfNode& fact)
     node->arguments = fact.flags;
 }
 
-/// Of the next entries: events that come of what is under way, and what was asked for them.
+/// Queues up to `eventCount` following events as pending and applies the facts and responses between them. Stops at any
+/// other entry.
 void Regrade::gather(std::size_t events)
 {
     for (const auto& entries = m_recording.entries; events > 0 && m_next < entries.size(); ++m_next) {
@@ -133,7 +135,7 @@ void Regrade::gather(std::size_t events)
     }
 }
 
-/// What this version of the program would not have told, or not by itself.
+/// Applies the pending events that this version's Runner did not emit itself, and unfreezes the time.
 void Regrade::hearRest()
 {
     while (!m_own.empty()) {
@@ -155,7 +157,7 @@ void Regrade::take(const Look& look)
 
 void Regrade::take(const Order& order)
 {
-    constexpr std::size_t eventsMax = 8; // of the Runner alone; others that stand behind them come just as well now
+    constexpr std::size_t eventsMax = 8; // Enough for the Runner's own events. Reading later events early is harmless.
     ++m_changes;
     m_isActing = true;
     gather(eventsMax);
@@ -163,7 +165,8 @@ void Regrade::take(const Order& order)
     hearRest();
 }
 
-/// The Runner tells what it tells again: it gets the number that it had.
+/// Matches an event that the Runner emits with its recorded counterpart and returns the recorded id. Returns the latest
+/// id if there is no match.
 EventId Regrade::record(std::string_view kind, const Fields& fields)
 {
     const auto found = std::ranges::find_if(
@@ -178,7 +181,8 @@ EventId Regrade::record(std::string_view kind, const Fields& fields)
     return heard->event.id;
 }
 
-/// What the lab did before the first step. It was ready when it said so.
+/// Applies the pending events of the lab's setup. Returns true if the recording shows that the lab became ready in this
+/// evaluation.
 bool Regrade::prepare()
 {
     while (!m_own.empty() && m_own.front()->event.kind != kind::labReady) {

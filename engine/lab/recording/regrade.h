@@ -1,7 +1,7 @@
 #pragma once
 
-// Judges a recorded run once more, from the file alone: the same checks look at the same moments, and are told the
-// same. So the verdict is that of the run, whatever the machine and the runtime, and no node is started.
+// Grades a recorded run again from the file alone, without starting any node. The checks are evaluated at the recorded
+// moments with the recorded inputs, so the verdict is that of the original run on any computer and runtime.
 
 #include "check/lab_linter.h"
 #include "lab/evidence/evidence.h"
@@ -18,18 +18,18 @@ namespace halab::lab {
 
 class Regrade final : private Evidence {
 public:
-    /// The error is that of the lab in the recording, which cannot be read, or has nothing to judge. The recording has
-    /// to outlive this.
+    /// Returns an error if the recorded lab cannot be loaded or has no steps. `recording` must outlive the result.
     static Result<std::unique_ptr<Regrade>> begin(const Recording& recording);
     ~Regrade() override;
 
-    /// Goes on with the next entry; false at the end.
+    /// Processes the next entry. Returns false at the end.
     bool step();
+    /// Processes all remaining entries.
     void finish();
 
-    /// The guide as it was at this point of the recording.
+    /// Returns the guide as of the current position in the recording.
     GuideView guide() const { return m_runner->view(); }
-    /// Grows whenever a check, a step or the student changed the guide.
+    /// Returns a counter that grows whenever a check, a step or the student changes the guide.
     std::size_t changes() const { return m_changes; }
     Time at() const { return m_now; }
     Verdict worst() const { return m_runner->worst(); }
@@ -71,15 +71,15 @@ private:
     bool prepare();
 
     const Recording& m_recording;
-    Exercise m_exercise; ///< its nodes' files and flags are those of the moment
+    Exercise m_exercise; ///< Has the nodes' files and flags as of the current position.
     LintedNodes m_linted;
     std::size_t m_next = 0;
     Time m_now;
     EventLog m_events;
     EventId m_newest = 0;
     std::size_t m_changes = 0;
-    std::deque<const HeardEvent*> m_own; ///< what came of the look or the order that is under way, if not heard yet
-    bool m_isActing = false; ///< one of these is under way: no time passes
+    std::deque<const HeardEvent*> m_own; ///< Unprocessed events of the evaluation or command in progress.
+    bool m_isActing = false; ///< True during an evaluation or command.
     std::map<std::pair<Fact::Of, std::string>, std::optional<std::string>> m_facts;
     std::map<std::pair<std::string, std::string>, Sample> m_samples;
     std::unique_ptr<Runner> m_runner;

@@ -11,10 +11,12 @@ namespace halab::lab {
 
 namespace tape_detail {
 
-/// As people see them: the picture counts messages to half a one a second, and a wait's ring in steps of a hundredth.
+/// Rounding steps per unit, matching what the GUI can show: message rates to 0.5 per second, and peer wait progress to
+/// 0.01.
 constexpr double rateSteps = 2, waitSteps = 100;
 
-/// Bytes from which a text is told by what changed in it. What is shorter packs as well by itself.
+/// Texts of at least this size are stored as a diff against their previous version. Shorter ones compress just as well
+/// in full.
 constexpr std::size_t longFrom = 4096;
 
 double rounded(double value, double steps) { return std::round(value * steps) / steps; }
@@ -129,7 +131,7 @@ void Tape::add(const Snapshot& picture)
         change.site = m_site = picture.site;
     for (const auto& answer : picture.answers) {
         if (m_isCluster && answer.path == "/api/notifications")
-            continue; // addresses and texts of messages have the receivers' secrets in them
+            continue; // notification URLs and bodies contain the receivers' secrets
         const Asked asked{answer.node, answer.path};
         const auto number = numberOf(asked, *answer.body);
         if (std::exchange(m_answers[asked], number) != number)

@@ -9,7 +9,7 @@ namespace text_change_detail {
 
 constexpr std::size_t bytesMax = 16UL * 1024 * 1024;
 
-/// The pieces between line ends: one more than there are of these.
+/// Splits `text` at line breaks. Always returns one more element than there are breaks.
 std::vector<std::string_view> linesOf(std::string_view text)
 {
     std::vector<std::string_view> out;
@@ -22,10 +22,10 @@ std::vector<std::string_view> linesOf(std::string_view text)
     return out;
 }
 
-/// Where `line` stands near `place`; the end where it does not.
+/// Returns the index of `line` near `position`, or lines.size() if it is not found there.
 std::size_t near(const std::vector<std::string_view>& lines, std::size_t place, std::string_view line)
 {
-    constexpr std::size_t back = 8, ahead = 64; // lines that have gone or come since
+    constexpr std::size_t back = 8, ahead = 64; // allows for inserted and deleted lines
     const auto end = std::min(lines.size(), place + ahead);
     for (std::size_t i = place; i < end; ++i) {
         if (lines[i] == line)

@@ -1,6 +1,6 @@
 #pragma once
 
-// A text told by the one before it: a page of metrics is asked for every second, and few of its lines change.
+// Line-based delta encoding for response bodies. A metrics page is polled every second, but few of its lines change.
 
 #include <cstddef>
 #include <string>
@@ -10,12 +10,12 @@
 
 namespace halab::lab {
 
-/// Lines of the text before (the first of them, and how many), or new ones.
+/// Either a range of lines to copy from the previous text (first line, count), or new lines.
 using TextPart = std::variant<std::pair<std::size_t, std::size_t>, std::string>;
 using TextChange = std::vector<TextPart>;
 
 TextChange changeOf(const std::string& before, const std::string& now);
-/// False where the text before has no such lines, or too much would come of it.
+/// Writes `before` with `change` applied to `out`. Returns false if a line range is invalid or the result is too large.
 bool applyChange(const std::string& before, const TextChange& change, std::string& out);
 
 } // namespace halab::lab

@@ -134,6 +134,7 @@ LinkView readLink(const json::Value& value, FieldReader& line)
     return out;
 }
 
+/// Writes a list of machines or zones.
 template <class Place> void writePlaces(json::Writer& out, std::string_view key, const std::vector<Place>& places)
 {
     out.key(key).beginArray();
@@ -151,6 +152,7 @@ template <class Place> void writePlaces(json::Writer& out, std::string_view key,
     out.endArray();
 }
 
+/// Parses a list of machines or zones. Invalidates `line` if it is malformed.
 template <class Place> std::vector<Place> readPlaces(const json::Value& list, FieldReader& line)
 {
     std::vector<Place> out(list.size());

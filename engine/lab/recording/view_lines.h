@@ -1,6 +1,6 @@
 #pragma once
 
-// How the picture changed, as a line of a recording.
+// Parses the recording line that holds a ViewChange.
 
 #include "lab/recording/fields.h"
 #include "lab/recording/lines.h"

@@ -25,7 +25,7 @@ const Event* commandAt(EventId id, const Evidence& evidence)
     return nullptr;
 }
 
-/// Of a node that went or came with its machine.
+/// Returns true if the node of `event` went down or came up with the machine or zone `targetName`.
 bool isInPlace(const Event& event, const Fault& fault, const std::string& place, const Evidence& evidence)
 {
     const auto* machine = evidence.exercise().site.machine(event.fieldText("place"));

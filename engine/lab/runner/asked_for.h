@@ -1,18 +1,20 @@
 #pragma once
 
-// Whether a step asks for what somebody has done, by the step's own solution.
+// Determines whether a step expects a command that was performed, by comparing it with the step's solution.
 
 #include "lab/evidence/evidence.h"
 
 namespace halab::lab {
 
-/// `command`: the event that tells of it. False for one that is too old to be known.
+/// Returns true if the step's solution includes the command that the event `command` reports. Returns false if that
+/// event is no longer in the log.
 bool asksFor(const Step& step, EventId command, const Evidence& evidence);
 
-/// The same with all that the step accepts: what its button plays, what starts its clock, and a kill for a stop.
+/// Like isInSolution(), but also accepts the actions of the step's button, the event that starts its clock, and a kill
+/// in place of a stop.
 bool accepts(const Step& step, const Event& command, const Evidence& evidence);
 
-/// Whether an event takes back an earlier one: the node runs again, the link is restored, the silence has expired.
+/// Returns true if `event` undoes `earlier`: the node runs again, the link is restored, or the silence has expired.
 bool takesBack(const Event& event, const Event& earlier);
 
 } // namespace halab::lab

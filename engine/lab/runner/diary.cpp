@@ -11,7 +11,7 @@ namespace halab::lab {
 
 namespace diary_detail {
 
-/// A command of the lab, as a sentence. One that begins with the node's name keeps its small letter.
+/// Capitalizes `command` and adds a full stop. A leading node name is not capitalized.
 std::string sentence(std::string command, const std::string& node)
 {
     if (!command.empty() && command.front() >= 'a' && command.front() <= 'z' &&
@@ -40,7 +40,7 @@ void Diary::note(const Event& event, int solved, bool isSolving)
     const auto command = reload && solved >= 0 && isSolving ? reload : commandOf(event);
     if (!command)
         return;
-    // Silences and answers do not say whose they are.
+    // Silence and answer events do not name their actor.
     const auto by = event.fieldText("by");
     const bool isByLab = solved >= 0 && (by == "solve" || (isSolving && by != "student"));
     if (!isByLab) {
@@ -79,11 +79,12 @@ void Diary::hear(std::size_t step, const std::string& who, const std::string& sa
         m_complaining.erase(who);
     if (std::exchange(page.heard[who], said) == said || said.empty())
         return;
-    // Advice tells of a mistake only after the student has acted, and not while the student follows earlier advice.
+    // Advice indicates a mistake only after the student has acted, and not while the student is following earlier
+    // advice.
     if (remark == Remark::Advice && (m_lastCommandEvent == 0 || m_isRepair))
         return;
     m_complaining.insert(who);
-    // Only of an answer is it certain what the mistake was.
+    // Only for a wrong answer is the cause of the mistake certain.
     const auto answer = remark == Remark::WrongAnswer ? m_lastAnswer : std::string();
     const auto isKnown = std::ranges::any_of(
         page.wrongWays, [&](const WrongWay& way) { return way.said == said && way.answer == answer; });

@@ -13,11 +13,11 @@ namespace halab::lab {
 
 namespace drill_play_detail {
 
-/// Of the lab's time. So a simulated lab takes as long for each drill of the same nodes, and can be repeated.
+/// In lab time, so that a drill of the same nodes always takes equally long and a simulated run is reproducible.
 constexpr auto betweenSteps = std::chrono::milliseconds{10};
 constexpr std::size_t findingsMax = 3;
 
-/// The loader has seen to the words.
+/// Converts the action's failure and promise names, which the loader has validated, to drill options.
 drill::Options optionsOf(const DrillWish& wish)
 {
     drill::Options out;
@@ -31,7 +31,8 @@ drill::Options optionsOf(const DrillWish& wish)
     return out;
 }
 
-/// A run of a drill lasts a quarter of an hour. So the scrapes of a classroom's timing are slowed down again.
+/// Restores scrape and evaluation intervals that a classroom timing has shortened. Each drill run simulates 15 minutes,
+/// so short intervals would be expensive.
 std::vector<NodeSpec> unhurried(std::vector<NodeSpec> nodes)
 {
     constexpr Duration intervalMin = std::chrono::seconds{5};
@@ -50,7 +51,7 @@ std::vector<NodeSpec> unhurried(std::vector<NodeSpec> nodes)
     return nodes;
 }
 
-/// The promises that are broken, or why none could be judged.
+/// Describes the broken promises, or why none could be evaluated.
 std::string findingsIn(const drill::Report& report)
 {
     std::vector<std::string> lines;

@@ -1,7 +1,7 @@
 #pragma once
 
-// The action `drill`: a brief drill of a copy of the lab's nodes, with their files and flags as they are now. It
-// computes in short steps, so that the lab and its window go on meanwhile, and writes what it finds into the trace.
+// Runs the action `drill`: a brief drill on a copy of the lab's nodes, with their current files and flags. It works in
+// short steps so that the lab and the GUI stay responsive, and writes its findings to the trace.
 
 #include "drill/drill.h"
 #include "exercise/exercise.h"
@@ -13,7 +13,7 @@ namespace halab::lab {
 
 class DrillPlay {
 public:
-    /// `host` lends its clock and its trace.
+    /// Starts the drill, using the clock and the trace of `host`. Calls `done` when it has ended.
     DrillPlay(const Exercise& exercise, const DrillWish& wish, Host& host, std::function<void()> done);
 
 private:
@@ -23,7 +23,7 @@ private:
     drill::Drill m_drill;
     Host& m_host;
     std::function<void()> m_done;
-    std::size_t m_told = 0; ///< runs
+    std::size_t m_told = 0; ///< Completed runs as of the last progress event.
     Timer m_timer;
 };
 

@@ -19,7 +19,7 @@ bool isUnwanted(const Event* command, const IsWanted& isWanted)
     return command && command->fieldText("by") == "student" && !isWanted(*command);
 }
 
-/// What has taken a node away; null where it is there, or did not start.
+/// Returns the event that stopped, killed or paused `node`, or nullptr if it is in none of these states.
 const Event* leavingOf(const std::string& node, const Evidence& evidence)
 {
     static const std::map<NodeState, const char*> kinds{{NodeState::Stopped, kind::nodeStopped},
@@ -32,7 +32,7 @@ const Event* leavingOf(const std::string& node, const Evidence& evidence)
 
 using Ends = std::pair<std::string, std::string>;
 
-/// What has cut or blocked each link that is still so, in one direction or both.
+/// Returns, for each link that is still cut or blocked, the event that caused this in each affected direction.
 std::map<Ends, std::vector<const Event*>> cutsOf(const Evidence& evidence)
 {
     std::map<Ends, const Event*> newest;
@@ -47,8 +47,8 @@ std::map<Ends, std::vector<const Event*>> cutsOf(const Evidence& evidence)
     return out;
 }
 
-/// Those that a command switches off, or on. Machines that went off with their zone can come on singly, and the other
-/// way round.
+/// Returns the machines that `command` switches to `powerState` ("on" or "off"). Zones are expanded, because machines
+/// switched off with their zone can be switched on singly, and vice versa.
 std::vector<std::string> switchedBy(const LabCommand& command, const Site& site, const std::string& how)
 {
     std::vector<std::string> out;
@@ -59,11 +59,11 @@ std::vector<std::string> switchedBy(const LabCommand& command, const Site& site,
     return out;
 }
 
-/// The events `fault` that can be taken back, and were not.
+/// Returns the `fault` events that can be undone and have not been.
 std::vector<const Event*> standingFaults(const Evidence& evidence)
 {
     const Site site = evidence.exercise().site.completedBy(evidence.exercise().nodes);
-    std::map<std::string, const Event*> off; // by machine: what has switched it off
+    std::map<std::string, const Event*> off; // by machine: the event that switched it off
     std::vector<const Event*> out;
     for (const auto& event : evidence.events().of(kind::fault)) {
         const auto now = commandIn(event);
@@ -84,7 +84,7 @@ std::vector<const Event*> standingFaults(const Evidence& evidence)
     return out;
 }
 
-/// The word of the fault that takes back what an event tells of.
+/// Returns the name of the fault command that undoes `command`, or an empty string.
 std::string cureFor(const Event& command)
 {
     const auto all = faults();

@@ -1,7 +1,7 @@
 #pragma once
 
-// What a student has switched off although no step asked for it: a node that is away, a link that is cut. It may spoil
-// this step or a later one, and the texts of their checks cannot know that.
+// Finds faults that the student caused although no step asked for them, such as a stopped node or a cut link. They can
+// break this step or a later one, and the messages of the checks cannot account for them.
 
 #include "exercise/guide_view.h"
 #include "lab/evidence/evidence.h"
@@ -11,13 +11,14 @@
 
 namespace halab::lab {
 
-/// Whether the exercise wanted what this event tells of.
+/// Returns true if the exercise asked for the command that the event reports.
 using IsWanted = std::function<bool(const Event& command)>;
 
-/// Each with its cure, nodes first.
+/// Returns the student's unrequested faults that are still active, each with the command that repairs it. Nodes come
+/// first.
 std::vector<Obstacle> leftovers(const Evidence& evidence, const IsWanted& isWanted);
 
-/// Of a node that is away, with what brings it back.
+/// Returns an obstacle for a node that is down, with the command that brings it back.
 Obstacle absenceOf(const std::string& node, const Evidence& evidence);
 
 } // namespace halab::lab

@@ -18,11 +18,12 @@ namespace halab::lab {
 namespace moves_detail {
 
 constexpr std::size_t namesMax = 6;
-/// Of what lies between the first and the last changed line. Beyond it, all of these lines count.
+/// If more lines than this lie between the first and the last change, they all count as changed.
 constexpr std::size_t comparedMax = 2000;
 
 using Lines = std::span<const std::string>;
 
+/// Returns the lines of `text` without comments, trailing whitespace and empty lines.
 std::vector<std::string> settingsIn(const std::string& text)
 {
     std::vector<std::string> out;
@@ -35,7 +36,7 @@ std::vector<std::string> settingsIn(const std::string& text)
     return out;
 }
 
-/// Levenshtein's.
+/// Returns the Levenshtein distance between two sequences of lines.
 std::size_t distance(Lines one, Lines other)
 {
     while (!one.empty() && !other.empty() && (one.front() == other.front() || one.back() == other.back())) {
@@ -56,7 +57,7 @@ std::size_t distance(Lines one, Lines other)
     return row.back();
 }
 
-/// A flag is a line. Their order means nothing.
+/// Counts the changed lines in a node's files and flags. Each flag counts as a line, and their order is ignored.
 int changedLinesOf(const NodeSpec& given, const NodeSpec& now)
 {
     auto before = given.arguments, after = now.arguments;
@@ -100,7 +101,7 @@ void Moves::note(const Event& event)
         noteSilence(event);
 }
 
-/// An action is what one click does. So an edit counts with its reload or restart, and a link in both directions.
+/// Counts one move per click: an edit is counted with its reload or restart, and both directions of a link count once.
 void Moves::noteCommand(const LabCommand& command)
 {
     const auto* fault = faultNamed(command.fault);
@@ -122,7 +123,8 @@ void Moves::noteCommand(const LabCommand& command)
         !isWayBack && !changesConfiguration(command), std::ranges::any_of(m_rules->spared, isSpared));
 }
 
-/// Silences do not say whose they are. Those of the step's button are known by their comment.
+/// Counts a silence as a move. The event does not name its actor, so silences from the step's button are recognized by
+/// their comment.
 void Moves::noteSilence(const Event& event)
 {
     const auto isIt = [&](const Action& action) {

@@ -1,7 +1,7 @@
 #pragma once
 
-// What a Runner is asked besides looking. With the trace, and with what Evidence answers, it makes the whole guide: who
-// has the three can judge a run once more (recording/regrade.h).
+// A command to the Runner, other than evaluating its checks. These commands, the trace and the Evidence values fully
+// determine the guide, so a run can be graded again from them (recording/regrader.h).
 
 #include "lab/saved_run.h"
 
@@ -11,17 +11,18 @@ namespace halab::lab {
 
 struct Order {
     enum class Kind {
-        Hint, ///< number: which one of the current step
+        Hint, ///< `number` is the index of the hint in the current step.
         Skip,
-        Solve, ///< the lab does the current step
-        Replay, ///< the same for who comes back
+        Solve, ///< The lab starts to solve the current step.
+        Replay, ///< The lab replays the current step to resume a saved run.
         SolvingEnds,
-        GiveBack, ///< number: the step; saved: what it had earned
-        HintCost, ///< number: what hints have cost before
-        Play, ///< what the current step plays begins now
+        GiveBack, ///< `number` is the step, and `saved` holds what it had earned.
+        HintCost, ///< `number` is the points spent on hints in the saved run.
+        Play, ///< The actions of the current step's button start.
     };
 
     Kind kind = Kind::Hint;
+    /// The command's argument; see Kind.
     std::size_t number = 0;
     SavedStep saved = {};
 };

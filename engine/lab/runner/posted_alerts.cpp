@@ -12,7 +12,8 @@ namespace posted_alerts_detail {
 
 constexpr auto answerWithin = std::chrono::seconds{10};
 
-/// When the receiver may take it for over: by its own word, or after four rounds without news.
+/// Returns the `endsAt` to send: four resend intervals ahead while a repeating alert fires, and otherwise its real end,
+/// or Time::max() if it has none.
 Time endOf(const PostedAlert& alert, Time begin, Time now)
 {
     const auto over = alert.lasts > Duration::zero() ? begin + alert.lasts : Time::max();
@@ -42,7 +43,7 @@ std::uint64_t PostedAlerts::post(PostedAlert alert, std::function<void(Status)> 
         send(alert, posted_alerts_detail::bodyOf(alert, now, now), std::move(done));
         return 0;
     }
-    // Whoever posts the same again begins anew.
+    // Posting the same alert again replaces it.
     std::erase_if(m_running,
         [&](const Running& one) { return one.alert.labels == alert.labels && one.alert.nodes == alert.nodes; });
     auto& running = m_running.emplace_back();
@@ -58,7 +59,7 @@ Status PostedAlerts::end(std::uint64_t id)
     const auto found = std::ranges::find(m_running, id, &Running::id);
     if (found == m_running.end())
         return fail(ErrorKind::NotFound, "this alert is already resolved");
-    // An alert that lasts no time would have no end.
+    // A duration of zero would mean that it never ends.
     found->alert.lasts = std::max<Duration>(m_clock.now() - found->begin, std::chrono::milliseconds{1});
     round(*found, [](const Status& /*status*/) {});
     return {};

@@ -1,7 +1,7 @@
 #pragma once
 
-// Alerts that the lab posts itself: once, or again and again as a Prometheus does, which repeats what fires and says at
-// last when it ended.
+// Posts alerts from the lab directly to Alertmanagers: either once, or repeatedly with a final resolution, as
+// Prometheus does.
 
 #include "exercise/cluster_view.h"
 #include "host/clock.h"
@@ -17,11 +17,11 @@
 namespace halab::lab {
 
 struct PostedAlert {
-    std::vector<std::string> nodes; ///< Alertmanagers
+    std::vector<std::string> nodes; ///< The Alertmanagers to post to.
     std::map<std::string, std::string> labels;
-    Duration since{}; ///< it has been firing for so long already
-    Duration lasts{}; ///< from now on; 0 = no end
-    Duration every{}; ///< repeated; 0 = posted once
+    Duration since{}; ///< How long the alert has been firing when it is first posted.
+    Duration lasts{}; ///< Time from the first post to the resolution; 0 for no end.
+    Duration every{}; ///< 0 to post only once.
 };
 
 class PostedAlerts {
@@ -32,10 +32,10 @@ public:
     {
     }
 
-    /// `done` hears when each node has taken it, or what the first one said that did not. Later rounds are nobody's
-    /// errors: the next one may arrive. Returns the number of one that is repeated, for end().
+    /// Posts `alert`. Calls `done` once all nodes have accepted it, or with the first error. Errors of resends are
+    /// ignored, since the next one may arrive. Returns an id for resolve(), or 0 if the alert is posted only once.
     std::uint64_t post(PostedAlert alert, std::function<void(Status)> done);
-    /// Tells everybody who was told of it that it is over. NotFound if it is so already.
+    /// Resolves a repeating alert on all its nodes. Returns NotFound if it is already resolved.
     Status end(std::uint64_t id);
 
     struct Running {
@@ -53,7 +53,7 @@ private:
 
     Session& m_session;
     Clock& m_clock;
-    std::list<Running> m_running; ///< those that are repeated
+    std::list<Running> m_running;
     std::uint64_t m_lastId = 0;
 };
 

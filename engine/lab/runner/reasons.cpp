@@ -13,7 +13,7 @@ namespace halab::lab {
 
 namespace reasons_detail {
 
-/// In order of time; none where a check counts something else.
+/// Returns the notifications that `judges` counted, in chronological order. Empty if any check counts something else.
 std::vector<const Event*> counted(const std::vector<const Judge*>& judges, Evidence& evidence)
 {
     std::vector<const Event*> out;
@@ -28,13 +28,13 @@ std::vector<const Event*> counted(const std::vector<const Judge*>& judges, Evide
     return out;
 }
 
-/// Of the sender of a notification, about its group.
+/// Returns true if `event` is on the sender of the notification `arrival` and concerns the same group.
 bool isOwn(const Event& event, const Event& arrival)
 {
     return event.node == arrival.fieldText("from") && event.fieldText("group") == arrival.fieldText("group");
 }
 
-/// Null where its sender did not wait for a peer.
+/// Returns the peer wait that preceded the notification `arrival`, or nullptr if its sender did not wait.
 const Event* waitOf(const Event& arrival, const EventLog& events)
 {
     const auto isBefore = [&](const Event& event) { return event.id < arrival.id && isOwn(event, arrival); };
@@ -98,7 +98,7 @@ std::string fromTrace(LaterTruth::Kind truth, const std::vector<const Event*>& a
 std::string reasonFor(LaterTruth::Kind truth, const std::vector<const Judge*>& judges, Evidence& evidence)
 {
     namespace detail = reasons_detail;
-    // The real programs tell neither of their waits nor of all gossip: a missing event proves nothing there.
+    // The real programs do not report their peer waits or all gossip, so a missing event proves nothing there.
     auto read = evidence.tells(kind::notifyWait)
         ? detail::fromTrace(truth, detail::counted(judges, evidence), evidence.events())
         : std::string();

@@ -1,5 +1,7 @@
 #pragma once
 
+// Explains the actual outcome of a student's prediction.
+
 #include "exercise/question.h"
 #include "lab/checks/judge.h"
 
@@ -8,8 +10,8 @@
 
 namespace halab::lab {
 
-/// Why the truth about a prediction is as these checks have found it. It is read from the trace where they have counted
-/// notifications and the trace explains each one. Otherwise it is what the checks say when they pass.
+/// Explains the outcome that `judges` measured for a prediction. Uses the trace if they counted notifications and the
+/// trace accounts for each one; otherwise joins the messages of the checks that passed.
 std::string reasonFor(LaterTruth::Kind truth, const std::vector<const Judge*>& judges, Evidence& evidence);
 
 } // namespace halab::lab

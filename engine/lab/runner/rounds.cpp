@@ -9,8 +9,8 @@ namespace halab::lab {
 
 namespace rounds_detail {
 
-/// How often somebody was told in a round, and after how long first. What comes after the check's window may belong to
-/// the next round.
+/// Stores the number of notifications in a round and the delay of the first in `out`. Ignores those after the check's
+/// window, which may belong to the next round.
 void count(const Judge& judge, const Evidence& evidence, RoundView& out)
 {
     const auto& anchor = judge.anchor();

@@ -1,7 +1,7 @@
 #pragma once
 
-// The rounds of one step (`rounds` in lab.yaml): each has checks of its own, whose clock begins with the round's first
-// event that fits. They may be played again and again; the last trial counts.
+// Tracks the rounds of one step (`rounds` in lab.yaml). Each round has its own checks, whose clock starts at the
+// round's first matching event. A trial is one pass through all rounds; only the latest trial counts.
 
 #include "exercise/guide_view.h"
 #include "lab/checks/judge.h"
@@ -14,24 +14,24 @@ namespace halab::lab {
 
 class Rounds {
 public:
-    Rounds() = default; ///< of a step without any
+    Rounds() = default; ///< For a step without rounds.
     explicit Rounds(const Step& step)
         : m_step(&step)
     {
     }
 
-    /// Looks for what has begun from `since` on. True where a new trial has.
+    /// Updates the anchors of the rounds that started at or after `since`. Returns true if a new trial has started.
     bool look(EventId since, const Evidence& evidence);
     const Judge::Anchor& anchor(const std::string& round) const;
 
-    /// `checks` shows what `judges` say, one by one.
+    /// Returns the display state of each round. `checks` and `judges` are parallel lists.
     std::vector<RoundView> view(
         const std::vector<CheckView>& checks, const std::vector<Judge>& judges, const Evidence& evidence) const;
 
 private:
     const Step* m_step = nullptr;
-    EventId m_trial = 0; ///< the event with which it began; 0 = there was none
-    std::string m_current; ///< the round that began last
+    EventId m_trial = 0; ///< First event of the latest trial, or 0.
+    std::string m_current; ///< Name of the round that started last.
     std::map<std::string, Judge::Anchor> m_anchors;
 };
 

@@ -1,4 +1,4 @@
-// How a Runner judges the attempts at its steps, and when it begins the next one (step_attempt.h).
+// The Runner methods that evaluate the attempt at each step and decide when a new attempt starts (step_attempt.h).
 
 #include "host/vocabulary.h"
 #include "lab/runner/asked_for.h"
@@ -11,6 +11,7 @@ namespace halab::lab {
 
 namespace runner_attempts_detail {
 
+/// Returns true if the node of the event `start` has been stopped or killed since it last started.
 bool isDownAgain(const Event& start, const EventLog& events)
 {
     const auto newest = [&](const char* kind) {
@@ -29,7 +30,8 @@ StepAttempt::Outcome outcomeOf(const std::vector<Judge>& judges)
                                                            : StepAttempt::Outcome::Open;
 }
 
-/// Neither an event nor a trial begins another attempt at it. In a challenge, what has happened is not forgotten.
+/// Returns true if the step is retried automatically, because no anchor or trial can start a new attempt. Challenges
+/// are never retried.
 bool retriesByItself(const Step& step) { return !step.anchor && step.rounds.empty() && !step.challenge; }
 
 } // namespace runner_attempts_detail
@@ -47,7 +49,7 @@ void Runner::updateAnchors()
     for (std::size_t i = 0; i < m_steps.size(); ++i) {
         const auto& pattern = m_steps[i].step->anchor;
         const auto& attempt = m_steps[i].attempt;
-        if (!pattern) // its clock is the guide's; what follows may not come before it
+        if (!pattern) // its clock starts when the guide reaches the step
             continue;
         const auto from = attempt.wantsAnchorFrom(earliest);
         if (const auto* event = from ? firstFit(*pattern, *from, m_evidence) : nullptr)
@@ -82,9 +84,9 @@ void Runner::restartNow(Progress& progress, StepAttempt::Cause cause) const
     progress.attempt.restart(cause, newest(), m_evidence.now());
 }
 
-/// What somebody does before a step has asked for it counts where it goes well. Where it has failed, or the node that
-/// was started is down again, the step begins as for everybody else: with nothing done. Only a start and a reload can
-/// simply be done once more; after anything else the student has to read what went wrong.
+/// An action performed before the step asks for it counts if it succeeds. If it failed, or the started node is down
+/// again, this resets the step as if nothing had been done. That applies only to starts and reloads, which can simply
+/// be repeated; for other actions the student needs to read what went wrong.
 void Runner::forgetEarlyFailure(Progress& progress) const
 {
     auto& attempt = progress.attempt;
@@ -97,8 +99,8 @@ void Runner::forgetEarlyFailure(Progress& progress) const
         attempt.restart(StepAttempt::Cause::EarlyFailure, progress.seenSince);
 }
 
-/// A restart is no stop, and neither is a stop that ends before anything came of it. The step waits for the next one.
-/// In a challenge, it is the button that stops and starts.
+/// Discards a stop as the step's anchor if the node started again before the stop had any effect, as in a restart. The
+/// step then waits for the next stop. Does not apply to challenges, where the step's button stops and starts nodes.
 void Runner::forgetStopTakenBack(std::size_t index)
 {
     const auto& progress = m_steps[index];
@@ -121,10 +123,10 @@ void Runner::updateAttempt(Progress& progress)
 {
     namespace detail = runner_attempts_detail;
     auto& attempt = progress.attempt;
-    // What has passed before a new trial did so with another configuration.
+    // Checks that passed in an earlier trial did so with a different configuration.
     if (progress.state == StepState::Current && progress.rounds.look(progress.seenSince, m_evidence))
         attempt.restart(StepAttempt::Cause::NewTrial);
-    // No window ends before somebody has begun.
+    // A check's window must not expire before the student has acted.
     const bool mayFail = !detail::retriesByItself(*progress.step) || !isUntouched(progress);
     bool isInTime = true;
     for (auto& judge : attempt.judges())
@@ -184,8 +186,8 @@ bool Runner::isUntouched(const Progress& progress) const
         m_diary.lastCommand() == 0;
 }
 
-/// Where no event begins the step anew, the checks look again by themselves: what the machine's slowness has spoilt at
-/// once, what has failed as soon as the student does something about it.
+/// Returns true if a step without an anchor should be evaluated again: immediately if this computer was too slow, or
+/// after a failure once the student has acted.
 bool Runner::wantsRetry(const Progress& progress) const
 {
     const auto& attempt = progress.attempt;

@@ -1,4 +1,4 @@
-// What a Runner finds in the student's way.
+// The Runner methods that find obstacles: conditions that prevent the student from passing a step.
 
 #include "base/words.h"
 #include "lab/evidence/absence.h"
@@ -13,7 +13,7 @@
 
 namespace halab::lab {
 
-/// Those that are away although the lab, an invariant or a check waits for them.
+/// Returns the nodes that are down although the lab, an invariant or a check needs them.
 std::vector<Obstacle> Runner::missedNodes() const
 {
     std::vector<std::string> away;
@@ -46,7 +46,8 @@ std::vector<Obstacle> Runner::missedNodes() const
     return out;
 }
 
-/// By a step from the one in which it was done up to the next one: a student may act a step ahead.
+/// Returns true if any step from the one in which `command` was performed up to the next step accepts it. A student may
+/// act one step ahead.
 bool Runner::isWanted(const Event& command) const
 {
     const auto current = static_cast<std::size_t>(m_current);
@@ -65,14 +66,14 @@ std::vector<Obstacle> Runner::obstacles() const
     if (m_current < 0)
         return missedNodes();
     auto out = unusedChanges(m_evidence);
-    const auto add = [&](std::vector<Obstacle> more) { // a node has the first thing that is said about it
+    const auto add = [&](std::vector<Obstacle> more) { // retains only the first obstacle of each node
         for (auto& one : more) {
             if (!one.other.empty() || one.node.empty() ||
                 std::ranges::find(out, one.node, &Obstacle::node) == out.end())
                 out.push_back(std::move(one));
         }
     };
-    if (m_moves) // it asks for nothing but its goal
+    if (m_moves) // a challenge prescribes only its goal
         return out;
     add(missedNodes());
     add(leftovers(m_evidence, [this](const Event& command) { return isWanted(command); }));

@@ -1,4 +1,4 @@
-// What a Runner makes of its checks: verdicts and points.
+// The Runner methods that compute verdicts and points from its checks.
 
 #include "lab/runner/runner.h"
 
@@ -70,9 +70,9 @@ int Runner::earned(const Progress& progress) const
 
 int Runner::earned(const Progress& progress, const Judge& judge) const
 {
-    if (progress.state == StepState::Waiting) // its checks may have passed, and still begin anew
+    if (progress.state == StepState::Waiting) // its checks may have passed early, but can still be reset
         return 0;
-    if (m_moves && progress.state != StepState::Passed) // a part of a goal is worth nothing
+    if (m_moves && progress.state != StepState::Passed) // a challenge gives no partial credit
         return 0;
     if (progress.solved && !m_options.solveCounts)
         return 0;

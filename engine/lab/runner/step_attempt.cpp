@@ -10,7 +10,7 @@ namespace step_attempt_detail {
 using Phase = StepAttempt::Phase;
 using Cause = StepAttempt::Cause;
 
-/// A row for each Phase, a column for each Outcome: open, doubtful, failed, passed.
+/// The phase transitions: a row for each Phase, and a column for each Outcome in declaration order.
 constexpr std::array<std::array<Phase, 4>, 5> nextPhase{{
     {Phase::Waiting, Phase::Doubtful, Phase::Failed, Phase::Passed},
     {Phase::Running, Phase::Doubtful, Phase::Failed, Phase::Passed},
@@ -19,14 +19,14 @@ constexpr std::array<std::array<Phase, 4>, 5> nextPhase{{
     {Phase::Passed, Phase::Passed, Phase::Passed, Phase::Passed},
 }};
 
-/// What becomes of the attempt's clock.
+/// What a restart does to the attempt's clock.
 enum class Timing {
     Stays,
-    Starts, ///< with the event of the restart
-    Waits, ///< for an anchor after that event
+    Starts, ///< Start it at the event of the restart.
+    Waits, ///< Stop it until an anchor occurs after that event.
 };
 
-/// Whose verdicts are forgotten.
+/// The checks whose verdicts a restart resets.
 enum class Verdicts { None, Lost, AllButAnswers, All };
 
 struct Restart {

@@ -1,9 +1,10 @@
 #pragma once
 
-// A student's current attempt at one step: since when its clock runs, what its checks say, and how it stands.
+// The state of a student's current attempt at one step: its anchor (the event that started its clock), its checks and
+// its phase.
 //
-// It changes in two ways, and each is a table in step_attempt.cpp: note() moves it to another phase, and restart()
-// begins the next attempt. The Runner decides when.
+// applyOutcome() changes the phase, and restart() begins the next attempt. Both are defined by tables in
+// step_attempt.cpp, and the Runner decides when to call them.
 
 #include "exercise/guide_view.h"
 #include "lab/checks/judge.h"
@@ -18,66 +19,66 @@ namespace halab::lab {
 class StepAttempt {
 public:
     enum class Phase {
-        Waiting, ///< for the event that starts its clock
+        Waiting, ///< The anchor event has not occurred yet.
         Running,
-        Doubtful, ///< a check cannot be judged, because this machine was too slow
+        Doubtful, ///< A check is inconclusive because this computer was too slow.
         Failed,
-        Passed, ///< for good
+        Passed, ///< Final, even across restarts.
     };
 
-    /// What the checks say together.
+    /// The combined result of the step's checks.
     enum class Outcome { Open, Doubtful, Failed, Passed };
 
-    /// Why the next attempt begins. Each names the event that restart() is given.
+    /// Why a new attempt begins. The event to pass to restart() is given in parentheses.
     enum class Cause {
-        Untouched, ///< a step without an anchor begins, or a window has ended before the student acted: now
-        Retry, ///< a step without an anchor has not passed, and somebody has acted since: now
-        Anchor, ///< the event that fits the step's anchor
-        NewTrial, ///< the step's rounds are played again: none
-        EarlierStep, ///< the step that this one builds on has begun again: none
-        EarlyFailure, ///< it failed before the guide asked for it: the beginning of the step
-        StopTakenBack, ///< the node whose stop was the anchor runs again: its start
+        Untouched, ///< A step without an anchor starts, or a window expired before the student acted (latest event).
+        Retry, ///< A step without an anchor did not pass, and the student has acted since (latest event).
+        Anchor, ///< An event matched the step's anchor pattern (that event).
+        NewTrial, ///< The step's rounds are played again (no event).
+        EarlierStep, ///< A step that this one builds on has restarted (no event).
+        EarlyFailure, ///< The step failed before the guide reached it (first event of the step).
+        StopTakenBack, ///< The node whose stop was the anchor is running again (its start event).
     };
 
-    /// Its check has to outlive the attempt.
+    /// Adds a check, which must outlive the attempt.
     void add(const Check& check) { m_judges.emplace_back(check); }
 
-    /// `newest`: the last event of the trace.
+    /// Moves to the phase that follows from `outcome`. `newest` is the last event of the trace.
     void note(Outcome outcome, EventId newest);
     void restart(Cause cause, EventId event = 0, Time at = zeroTime, const std::string& node = {});
-    /// The step's button was pressed after this event. The next anchor then begins another attempt, also where this one
-    /// could still succeed.
+    /// Records that the step's button was pressed after the event `newest`. The next anchor then begins a new attempt,
+    /// even if this one could still pass.
     void notePlay(EventId newest) { m_playedFrom = newest + 1; }
     void forgetPlay() { m_playedFrom = 0; }
 
     Phase phase() const { return m_phase; }
-    /// It cannot pass any more.
+    /// Returns true if this attempt can no longer pass.
     bool isLost() const { return m_phase == Phase::Doubtful || m_phase == Phase::Failed; }
-    /// Whether it is lost, and the student has acted or pressed the step's button since.
+    /// Returns true if the attempt is lost and the student has since acted or pressed the step's button.
     bool isRetried(EventId lastAction) const;
-    int failures() const { return m_failures; } ///< attempts, this one included
+    int failures() const { return m_failures; } ///< Returns the number of failed attempts, including this one.
     const Judge::Anchor& anchor() const { return m_anchor; }
-    const std::string& anchorNode() const { return m_anchorNode; } ///< where the last anchor happened
-    /// From which event on an anchor would begin another attempt; nothing if none is wanted. `earliest`: the first
-    /// event after the anchor of the step before.
+    const std::string& anchorNode() const { return m_anchorNode; } ///< Returns the node of the last anchor event.
+    /// Returns the event from which to search for the anchor of a new attempt, or std::nullopt if none is needed.
+    /// `earliest` is the first event after the previous step's anchor.
     std::optional<EventId> wantsAnchorFrom(EventId earliest) const;
-    /// Whether it waits because anchorNode() was started again after this event.
+    /// Returns true if the attempt is waiting because anchorNode() was started again at or after `event`.
     bool isTakenBackAfter(EventId event) const { return m_cause == Cause::StopTakenBack && m_notBefore > event; }
 
     std::vector<Judge>& judges() { return m_judges; }
     const std::vector<Judge>& judges() const { return m_judges; }
-    /// By check: what its time is made of.
+    /// Returns the breakdown of each check's elapsed time, by check id.
     std::map<std::string, std::vector<SumPart>>& sums() { return m_sums; }
     const std::map<std::string, std::vector<SumPart>>& sums() const { return m_sums; }
 
 private:
     Phase m_phase = Phase::Waiting;
-    Cause m_cause = Cause::Untouched; ///< of the last restart
+    Cause m_cause = Cause::Untouched; ///< Cause of the last restart.
     Judge::Anchor m_anchor;
     std::string m_anchorNode;
-    EventId m_notBefore = 0; ///< earlier events are no anchor
-    EventId m_lostAt = 0; ///< the newest event at that moment
-    EventId m_playedFrom = 0; ///< 0 = the button was not pressed
+    EventId m_notBefore = 0; ///< Earlier events cannot be the anchor.
+    EventId m_lostAt = 0; ///< The latest event when the attempt was lost.
+    EventId m_playedFrom = 0; ///< First event after the step's button was pressed, or 0.
     int m_failures = 0;
     std::vector<Judge> m_judges;
     std::map<std::string, std::vector<SumPart>> m_sums;

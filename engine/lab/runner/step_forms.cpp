@@ -14,10 +14,10 @@ namespace step_forms_detail {
 
 struct Line {
     std::string text;
-    int number = 0; ///< from 1
+    int number = 0; ///< 1-based
 };
 
-/// Without comments and empty lines.
+/// Returns the trimmed lines of `file`, without comments and empty lines.
 std::vector<Line> linesOf(const std::string& file)
 {
     std::vector<Line> lines;
@@ -31,7 +31,8 @@ std::vector<Line> linesOf(const std::string& file)
     return lines;
 }
 
-/// The first line that the solution changes or deletes, or below which it adds lines; 0 = there is none.
+/// Returns the first line that the solution changes or deletes, or below which it inserts lines. Returns 0 if there is
+/// none.
 int firstChangedLine(const std::string& file, const std::string& solution)
 {
     const auto now = linesOf(file), wanted = linesOf(solution);
@@ -64,7 +65,7 @@ std::vector<SettingView> settingsOf(const Step& step, const Evidence& evidence)
     return settings;
 }
 
-/// Of the first silence that the step creates; empty if it creates none.
+/// Returns the matchers of the first silence that the step's solution creates, or an empty string.
 std::string matchersOf(const Step& step, const Evidence& evidence)
 {
     const auto action = std::ranges::find_if(

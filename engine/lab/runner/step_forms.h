@@ -1,6 +1,6 @@
 #pragma once
 
-// What the window's forms propose for a step. No lab has to say it: it follows from the step's `solve`.
+// Derives from a step's `solve` actions what the GUI's forms suggest, so that labs need not declare it.
 
 #include "exercise/guide_view.h"
 
@@ -8,8 +8,8 @@ namespace halab::lab {
 
 class Evidence;
 
-/// `step` counts from 0; -1: there is no current one. Keeps quiet about what the student has to find: the places of a
-/// step of the kind "diagnose", and all actions that depend on a variable.
+/// Returns the suggestions for the step with index `step`, or for no current step if it is -1. Omits what the student
+/// has to find out: the settings of a "diagnose" step, and all actions that depend on a variable.
 FormsView formsFor(int step, const Evidence& evidence);
 
 } // namespace halab::lab

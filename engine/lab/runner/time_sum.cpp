@@ -17,10 +17,11 @@ namespace time_sum_detail {
 
 using std::chrono::milliseconds;
 
-/// What ended with an event.
+/// A stage of the breakdown, with the event that ended it.
 struct Mark {
     const Event* event = nullptr;
     const char* text = "";
+    /// The category by which the stage is coloured, e.g. "alert" or "gossip".
     const char* meaning = "";
 };
 
@@ -30,7 +31,7 @@ std::string inWords(const Event& event)
     return sentence.empty() ? event.node + " " + event.kind : withNode(event, sentence);
 }
 
-/// The notification that the judge has found.
+/// Returns the notification that satisfied the check of `judge`, or nullptr.
 const Event* foundBy(const Judge& judge, Evidence& evidence)
 {
     const auto at = judge.anchor().at + judge.elapsed();
@@ -42,7 +43,8 @@ const Event* foundBy(const Judge& judge, Evidence& evidence)
     return nullptr;
 }
 
-/// When the target of an event went away, or came back; null: nobody did it.
+/// Returns the last event before `targetEvent` that took its scrape target down, or started it if `resolved` is set.
+/// Returns nullptr if there is none.
 const Event* commandBefore(const Event& seen, bool resolved, Evidence& evidence)
 {
     const auto node = hostOf(seen.fieldText("instance"));
@@ -56,8 +58,8 @@ const Event* commandBefore(const Event& seen, bool resolved, Evidence& evidence)
     return latest;
 }
 
-/// From the failure to the alert at the Alertmanager that flushed: seen, noticed by the rule, held for long enough,
-/// sent. Latest first.
+/// Appends, latest first, the stages from the failure until the alert reaches the Alertmanager that flushed: scrape,
+/// evaluation, pending and sending.
 void alertMarks(const Judge& judge, const Notification& wanted, const Event& flush, bool resolved, Evidence& evidence,
     std::vector<Mark>& out)
 {
@@ -77,7 +79,7 @@ void alertMarks(const Judge& judge, const Notification& wanted, const Event& flu
         return event.node == flush.node && (event.fieldText("status") == "resolved") == resolved && isWanted(event);
     });
     if (received) {
-        // Of two servers, the one counts whose alert got through.
+        // With several Prometheus servers, use the one whose alert arrived.
         const auto* own = events.first(change, since, [&](const Event& event) {
             return event.id < received->id && event.node == received->fieldText("from") && isWanted(event);
         });
@@ -111,12 +113,13 @@ void alertMarks(const Judge& judge, const Notification& wanted, const Event& flu
     if (!seen || seen->id < since)
         return;
     out.push_back({seen, Words::marked("scrape"), "scrape"});
-    // In some steps the clock runs before the student has done it.
+    // In some steps the clock starts before the student's command.
     if (const auto* command = commandBefore(*seen, resolved, evidence); command && command->id > since)
         out.push_back({command, resolved ? Words::marked("until the start") : Words::marked("until the stop"), ""});
 }
 
-/// What the sender of a notification had done about its group when it arrived; nothing without a flush.
+/// Returns the state of the sender's alert group when the notification `arrival` was received, or std::nullopt if no
+/// flush is known.
 std::optional<explain::GroupState> groupOf(const Event& end, const EventLog& events)
 {
     const auto sender = end.fieldText("from"), group = end.fieldText("group");
@@ -131,12 +134,12 @@ std::optional<explain::GroupState> groupOf(const Event& end, const EventLog& eve
     for (const auto& [id, event] : own)
         if (const auto place = deliveries.take(*event); event->kind == kind::groupFlush)
             flushed = place.group;
-    const auto* arrived = deliveries.take(end).group; // real programs do not tell of their attempts
+    const auto* arrived = deliveries.take(end).group; // the real programs do not report their attempts
     const auto* found = arrived ? arrived : flushed;
     return found && found->flush ? std::optional(*found) : std::nullopt;
 }
 
-/// From the flush to the receiver. Latest first.
+/// Appends the stages from the flush to the receiver, latest first.
 void deliveryMarks(const explain::GroupState& group, const Event& end, const EventLog& events, std::vector<Mark>& out)
 {
     out.push_back({&end, Words::marked("delivery"), "notification"});
@@ -149,17 +152,18 @@ void deliveryMarks(const explain::GroupState& group, const Event& end, const Eve
         if (delivery.wait)
             out.push_back({&attempts.front()->begin, Words::marked("wait for the peer"), "gossip"});
     }
-    // A real program does not say when its wait ends.
+    // A real Alertmanager does not report when its peer wait ends.
     if (out.size() == 1 && group.flush->field(explain::sourceField))
         out.back().text = Words::marked("from the flush to the receiver");
     const auto* settled = events.last(kind::clusterSettled, [&](const Event& event) {
         return event.id > group.flush->id && event.id < end.id && event.node == group.flush->node;
     });
-    if (settled) // before that, an Alertmanager notifies nobody
+    if (settled) // an Alertmanager sends nothing until it has settled
         out.push_back({settled, Words::marked("wait for the cluster"), "gossip"});
 }
 
-/// What the time up to an earlier flush was spent on, or why that flush did not bring the notification.
+/// Returns the label of the stage that ends with an earlier flush: what the time was spent on, or why that flush did
+/// not notify.
 const char* inVain(const explain::GroupState& earlier, const explain::GroupState& group)
 {
     for (const auto& [integration, delivery] : earlier.deliveries) {
@@ -177,8 +181,8 @@ const char* inVain(const explain::GroupState& earlier, const explain::GroupState
     return hasEnded ? Words::marked("alert still firing") : Words::marked("earlier flushes");
 }
 
-/// A new group waits for more alerts, from its creation on; an older one for the interval after its last flush.
-/// Latest first.
+/// Appends the group's stages, latest first: group_wait from the creation of a new group, or group_interval from the
+/// previous flush of an existing one.
 void groupMarks(const explain::GroupState& group, std::vector<Mark>& out)
 {
     const auto& created = group.created;
@@ -195,13 +199,13 @@ void groupMarks(const explain::GroupState& group, std::vector<Mark>& out)
         out.push_back({&*created, Words::marked("until the group is created"), "pending"});
 }
 
-/// In order of time. They point into `group`.
+/// Returns all stages in chronological order. Their events may point into `group`.
 std::vector<Mark> marksOf(const Judge& judge, const Notification& wanted, const explain::GroupState& group,
     const Event& end, Evidence& evidence)
 {
     const auto since = judge.anchor().event;
     const auto& flush = *group.flush;
-    // The timers of a node that stood still do not say what they took.
+    // If the node was paused, its timers do not explain the delay.
     const auto isOwn = [&](const Event& event) { return event.id < end.id && event.node == flush.node; };
     if (flush.id < since || evidence.events().first(kind::nodeResumed, since, isOwn))
         return {};
@@ -209,7 +213,7 @@ std::vector<Mark> marksOf(const Judge& judge, const Notification& wanted, const 
     deliveryMarks(group, end, evidence.events(), out);
     groupMarks(group, out);
     alertMarks(judge, wanted, flush, end.fieldText("status") == "resolved", evidence, ofAlert);
-    // What the group did before the alert came took none of its time.
+    // Group stages that ended before the alert arrived did not delay it.
     const auto came = ofAlert.empty() ? since : ofAlert.front().event->id;
     std::erase_if(out, [&](const Mark& mark) { return mark.event->id < came; });
     out.insert(out.end(), ofAlert.begin(), ofAlert.end());
@@ -217,7 +221,7 @@ std::vector<Mark> marksOf(const Judge& judge, const Notification& wanted, const 
     return out;
 }
 
-/// Rounds to tenths of a second so that the parts make exactly the whole, and drops what is nothing then.
+/// Rounds the parts to tenths of a second so that they add up to the rounded `total`, and drops parts that become zero.
 void roundParts(std::vector<SumPart>& parts, Duration whole)
 {
     constexpr Duration tenth = milliseconds{100};

@@ -1,5 +1,7 @@
 #pragma once
 
+// Breaks the delay of a notification down into its stages.
+
 #include "exercise/guide_view.h"
 #include "lab/checks/judge.h"
 
@@ -7,12 +9,11 @@
 
 namespace halab::lab {
 
-/// What the time was spent on between a step's anchor and the notification that its check has found: a scrape had to
-/// fail, the rule had to hold, the group had to wait … Read from the trace. Empty where it does not tell at least two
-/// parts.
+/// Splits the time from the step's anchor to the notification that `judge` found into stages (scrape, pending, group
+/// wait …), using the trace. Returns an empty list if fewer than two stages are known.
 std::vector<SumPart> timeSum(const Judge& judge, Evidence& evidence);
 
-/// A time in tenths of a second, as its sum shows it.
+/// Rounds `time` to tenths of a second, as the breakdown shows it.
 Duration tenths(Duration time);
 
 } // namespace halab::lab

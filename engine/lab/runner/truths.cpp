@@ -21,7 +21,8 @@ std::string secondsText(Duration time)
     return out;
 }
 
-/// A question that has passed with the answer for a changed cluster (`instead`) does not show what the author expects.
+/// Returns false if the check's question passed with a conditional answer (`instead`), because the cluster is then not
+/// in the state that the author expected.
 bool isAsExpected(const Judge& judge, const Evidence& evidence)
 {
     const auto* question = judge.check().predicate->question();
@@ -42,8 +43,8 @@ void Truths::look(const Question& question, const FindJudge& judge, Evidence& ev
         judges.push_back(judge(id));
     auto& known = m_known[question.id];
     known = {};
-    // What runs only in another world, or is not decided yet, tells nothing.
-    const bool isTime = truth.kind == K::Time; // the first has come, however many follow
+    // A check that is undecided, or runs only in another runtime, yields no outcome.
+    const bool isTime = truth.kind == K::Time; // only the first occurrence matters
     const auto hasPassed = [&](const Judge* j) {
         return j->verdict() == Verdict::Pass || (isTime && j->isRightSoFar());
     };

@@ -1,6 +1,6 @@
 #pragma once
 
-// What has come of the students' predictions: found in the checks that a question names, and kept.
+// Determines and stores the actual outcome of each prediction question, from the checks that the question names.
 
 #include "exercise/guide_view.h"
 #include "lab/checks/judge.h"
@@ -15,22 +15,22 @@ class Truths {
 public:
     using FindJudge = std::function<const Judge*(const std::string& checkId)>;
 
-    /// Looks whether the truth about this question is known by now.
+    /// Updates the outcome of `question` if its checks have determined it.
     void look(const Question& question, const FindJudge& judge, Evidence& evidence);
-    /// Adds it to what the guide shows of the question.
+    /// Adds the question's outcome, if known, to `view`.
     void fill(QuestionView& view) const;
-    /// The checks that have measured it; null until all of them have passed.
+    /// Returns the ids of the checks that measured the outcome of `question`, or nullptr until all of them have passed.
     const std::vector<std::string>* measuredBy(const std::string& question) const;
 
 private:
     struct Known {
         std::string text, because;
         std::vector<SumPart> sum;
-        const std::vector<std::string>* checks = nullptr; ///< the question's, once they have passed
-        bool isFinal = false; ///< nothing that comes can change it
+        const std::vector<std::string>* checks = nullptr; ///< The question's check ids; nullptr until they have passed.
+        bool isFinal = false; ///< True if later events cannot change the outcome.
     };
 
-    std::map<std::string, Known> m_known; ///< by the question's id
+    std::map<std::string, Known> m_known; ///< Keyed by question id.
 };
 
 } // namespace halab::lab

@@ -20,7 +20,7 @@ namespace event_words_detail {
 
 constexpr std::size_t identifierLength = 36, identifierShown = 8;
 
-/// Who did it, as a sentence names them; the lab's own doings are nobody's.
+/// Returns the display name of the actor `by`, or an empty string for the lab's internal actions.
 std::string who(std::string_view by)
 {
     if (by == "student")
@@ -30,7 +30,7 @@ std::string who(std::string_view by)
     return by == "solve" ? Words::tr("the lab", "by whom") : std::string();
 }
 
-/// Whom an Alertmanager lets go first, by its own position: "position 0", "positions 0 to 2".
+/// Names the positions for which an Alertmanager at `position` waits: "position 0", "positions 0 to 2".
 std::string positionsBefore(std::int64_t own)
 {
     return own <= 1 ? Words::tr("position 0") : filled(Words::tr("positions 0 to %1"), {std::to_string(own - 1)});
@@ -44,7 +44,7 @@ std::string outcome(std::string_view name)
                             : Words::tr("does not send", "an Alertmanager");
 }
 
-/// What was done to a link, or what a check says.
+/// Translates a link state or a check's verdict. Returns unknown names unchanged.
 std::string state(const std::string& name)
 {
     static const std::map<std::string_view, const char*> words{{"cut", Words::marked("cut")},
@@ -54,7 +54,8 @@ std::string state(const std::string& name)
     return found == words.end() ? name : Words::tr(found->second);
 }
 
-/// What was sent says the receiver a line above; why nothing was sent needs the whole sentence.
+/// Returns a decision's full explanation if nothing was sent. Otherwise returns only its remark, because the receiver's
+/// event shows what was sent.
 std::string more(const Event& event)
 {
     return event.fieldText("outcome") == "sent" ? event.fieldText("remark") : event.text;
@@ -68,7 +69,7 @@ std::string pace(const Event& event)
         : filled(Words::tr("%1 again", "a speed"), {spokenSpeed(reached)});
 }
 
-/// What a number counts: "2 alerts".
+/// Returns the singular noun for a count field, e.g. "alert" for "alerts", or an empty string for other fields.
 std::string nounOf(std::string_view name)
 {
     return name == "alerts" ? "alert" : name == "samples" ? "sample" : name == "members" ? "Alertmanager" : "";
@@ -76,12 +77,13 @@ std::string nounOf(std::string_view name)
 
 struct Filled {
     std::string text;
-    bool isWhole = true; ///< each field had a value
+    bool isWhole = true; ///< False if any placeholder had an empty value.
 };
 
 Filled fill(const Event& event, std::string_view text);
 
-/// Of the event `fault`, by its row. A recording of a later version may have one that has none.
+/// Formats a `fault` event with a template from the fault table. Falls back to the fault's name, since a newer
+/// recording may have unknown faults.
 std::string faultWords(const Event& event, std::string_view Fault::*which)
 {
     const auto* fault = faultNamed(event.fieldText("fault"));
@@ -89,7 +91,7 @@ std::string faultWords(const Event& event, std::string_view Fault::*which)
     return hasWords ? fill(event, Words::tr((fault->*which).data())).text : event.fieldText("fault");
 }
 
-/// A field as it is told; some are made of others.
+/// Returns the text for the placeholder `name`: an event field, or a value derived from several.
 std::string valueOf(const Event& event, std::string_view name)
 {
     if (name == "text")
@@ -158,7 +160,7 @@ Filled fill(const Event& event, std::string_view text)
     return filled;
 }
 
-/// Each state that a link is brought into is a command of its own.
+/// Returns the command template for a link change, which depends on the link's new state.
 const char* commandOnLink(const Event& event)
 {
     const auto state = event.fieldText("state");
@@ -398,7 +400,7 @@ const std::map<std::string_view, EventWords>& eventWords()
 
 namespace event_words_detail {
 
-/// A text of the table, filled with the event's fields.
+/// Translates the template `member` for the event's kind, and expands its placeholders and optional parts.
 std::string told(const Event& event, std::string_view EventWords::*which)
 {
     const auto found = eventWords().find(event.kind);
@@ -431,8 +433,9 @@ std::string sentenceOf(const Event& event)
 {
     const auto found = eventWords().find(event.kind);
     const bool isTold = found != eventWords().end() && found->second.isTold;
-    const bool isNoWait = event.kind == kind::notifyWait && event.fieldNumber("wait") <= 0; // the first in line
-    const bool isOfPlace = event.kind == kind::linkChanged && event.field("place"); // one of many
+    const bool isNoWait = event.kind == kind::notifyWait && event.fieldNumber("wait") <= 0; // position 0
+    // one of many links of a machine or zone
+    const bool isOfPlace = event.kind == kind::linkChanged && event.field("place");
     return isTold && !isNoWait && !isOfPlace ? eventInWords(event) : std::string();
 }
 
@@ -442,7 +445,8 @@ std::optional<std::string> commandOf(const Event& event)
     const bool isOnPurpose = event.kind == kind::answerGiven || event.kind == kind::silenceCreated ||
         std::ranges::find(people, event.fieldText("by")) != people.end();
     const auto found = eventWords().find(event.kind);
-    const bool cameWithPlace = event.kind != kind::fault && event.field("place"); // whose fault is the command
+    // the machine or zone fault is the command
+    const bool cameWithPlace = event.kind != kind::fault && event.field("place");
     if (!isOnPurpose || cameWithPlace || found == eventWords().end())
         return std::nullopt;
     const auto command =

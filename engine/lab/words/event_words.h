@@ -1,8 +1,8 @@
 #pragma once
 
-// The words in which events are told: one table for the console, the window, the diary and reports. Each kind of
-// host/vocabulary.h has its entry here; `{field}` stands for a field's value, and a part in [ ] is left out where one
-// of its fields is empty. host/reason_words.h has the reasons.
+// Formats events as text, from one table that the console, the GUI, the step log and reports share. Each event kind of
+// host/vocabulary.h has an entry. In a template, `{field}` is replaced by the field's value, and a part in [ ] is
+// omitted if any of its fields is empty. The texts of reasons are in the host module.
 
 #include "host/trace.h"
 
@@ -13,40 +13,43 @@
 
 namespace halab::lab {
 
-/// Whom a text is about.
+/// The grammatical subject of an event's text. It determines how the node's name is prefixed.
 enum class Subject {
-    Node, ///< the event's own: "prometheus-1 has stopped"
-    Other, ///< which the node tells of: "prometheus-1: InstanceDown fires"
-    Lab, ///< no node of it: "the link from a to b is cut"
+    Node, ///< The event's node: "prometheus-1 has stopped".
+    Other, ///< Something that the node reports on: "prometheus-1: InstanceDown fires".
+    Lab, ///< No particular node: "the link from a to b is cut".
 };
 
+/// The untranslated text templates for one kind of event.
 struct EventWords {
     std::string_view text;
-    bool isTold = false; ///< to who follows a lab: the others look good in a table only
+    bool isTold = false; ///< True if the event is shown live while a lab runs; others appear only in the event table.
     Subject subject = Subject::Node;
-    std::string_view command = {}; ///< "stopped {node}", after "You"; empty = nobody does it on purpose
-    std::string_view brief = {}; ///< in a row of its node, where there is little room: "stopped by you"
+    /// Follows "You", e.g. "stopped {node}". Empty if the event is never a deliberate action.
+    std::string_view command = {};
+    std::string_view brief = {}; ///< Short form for the node's row in the story, e.g. "stopped by you".
 };
 
 const std::map<std::string_view, EventWords>& eventWords();
 
-/// An event as its entry tells it: "finds webhook down: connection refused". Empty for a kind without an entry.
+/// Formats `event` without its node, e.g. "finds webhook down: connection refused". Returns an empty string for a kind
+/// without an entry.
 std::string eventInWords(const Event& event);
-/// The same in a few words, for a row of its node; empty where the story of a step (step_story.h) leaves it out.
+/// Returns the short form for the node's row, or an empty string if the story (step_story.h) omits this kind of event.
 std::string eventInBrief(const Event& event);
-/// The same of what a person wants to hear of as it happens; empty for the many that only look good in a table.
-/// Decisions always have a sentence, with their reason.
+/// Like formatEventText(), but returns an empty string for routine events that are not shown live. Decisions always
+/// have a text, including their reason.
 std::string sentenceOf(const Event& event);
-/// "stopped prometheus-2", "made a silence on alertmanager-1"; nothing for what nobody did on purpose.
+/// Describes a deliberate action, e.g. "stopped prometheus-2". Returns std::nullopt for any other event.
 std::optional<std::string> commandOf(const Event& event);
-/// Of a decision: "sent", "not sent", "failed".
+/// Formats the outcome of a decision as "sent", "not sent" or "failed".
 std::string outcomeInShort(std::string_view outcome);
-/// What is said of an event, as a sentence with its node in it.
+/// Prefixes the text of `event` with its node's name, according to its EventSubject.
 std::string withNode(const Event& event, const std::string& words);
 
-/// `app-1:8080` → `app-1`: in a lab, the node.
+/// Strips the port: `app-1:8080` → `app-1`. In a lab, that is the node's name.
 std::string hostOf(std::string_view instance);
-/// `{}:{job="x"}` → `{job="x"}`: what people call the group.
+/// Strips the route from a group key: `{}:{job="x"}` → `{job="x"}`.
 std::string groupInWords(std::string_view groupKey);
 
 } // namespace halab::lab

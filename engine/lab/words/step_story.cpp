@@ -91,7 +91,7 @@ const std::map<std::string_view, StoryReader::Handler>& StoryReader::handlers()
 void StoryReader::take(const Event& event)
 {
     if (event.id != 0 && event.id <= m_first)
-        clear(); // the run has begun anew
+        clear(); // a new run has started
     if (m_first == 0)
         m_first = event.id;
     m_place = m_deliveries.take(event);
@@ -214,7 +214,7 @@ void StoryReader::passStep(const Event& event)
     ++m_revision;
 }
 
-/// No row shows it. The time axis begins there.
+/// Adds a hidden block that marks where the time axis starts.
 void StoryReader::beginRound(const Event& event)
 {
     auto& block = append(event, StoryBlock::Kind::Changed);
@@ -244,7 +244,8 @@ StoryBlock* StoryReader::decisionBefore(const Event& event)
     return isOne ? &*last : nullptr;
 }
 
-/// Kubernetes decides several things at one moment. Each by itself would have no room for its words.
+/// Merges simultaneous Kubernetes decisions into one block, because separate blocks would have no space for their
+/// labels.
 void StoryReader::tellOfPod(const Event& event)
 {
     auto* block = decisionBefore(event);
@@ -261,7 +262,7 @@ void StoryReader::tellOfPod(const Event& event)
 void StoryReader::tellOnce(const Event& event)
 {
     if (event.fieldText("why") == why::noneKnownYet)
-        return; // a moment after each start and reload
+        return; // normal just after each start and reload
     const auto text = eventInBrief(event);
     const auto isOfNode = [&](const StoryBlock& block) { return block.node == event.node; };
     const auto last = std::ranges::find_if(m_blocks | std::views::reverse, isOfNode);
@@ -280,11 +281,11 @@ void StoryReader::endAbsence(const Event& event)
 void StoryReader::goAway(const Event& event)
 {
     endAbsence(event);
-    const bool losesAlerts = event.kind != kind::nodePaused && interrupt(event); // in a pause its clocks run on
+    const bool losesAlerts = event.kind != kind::nodePaused && interrupt(event); // a paused node keeps its timers
     if (event.kind != kind::nodePaused)
         std::erase_if(m_firing, [&](const auto& one) { return one.first.starts_with(keyOf(event, {})); });
     if (auto* decision = event.fieldText("by") == "kubernetes" ? decisionBefore(event) : nullptr) {
-        decision->kind = *storyKindOf(event); // the absence has the words of its reason
+        decision->kind = *storyKindOf(event); // the downtime is labelled with its reason
         decision->to = zeroTime;
         m_open.push_back(decision);
         ++m_revision;
@@ -312,18 +313,18 @@ void StoryReader::comeBack(const Event& event)
 
 void StoryReader::noteReady(const Event& event) { m_ready.insert(event.node); }
 
-/// What it reads when it starts is no news.
+/// Ignores the initial load during startup.
 void StoryReader::noteReload(const Event& event)
 {
     const bool isDone = event.fieldBool("ok");
     if (isDone && !m_ready.contains(event.node))
         return;
-    if (isDone) // groups begin anew, and a rule may be gone without a word (confirmFiring)
+    if (isDone) // groups restart, and a rule may vanish silently (see confirmFiring)
         interrupt(event);
     tell(event);
 }
 
-/// Each direction is told by itself, and a link is one thing.
+/// Combines the events of both directions into one block for the link.
 void StoryReader::noteLink(const Event& event)
 {
     const auto from = event.fieldText("from"), to = event.fieldText("to");

@@ -1,8 +1,7 @@
 #pragma once
 
-// The story of a run in a few words: what was done to the nodes, which alerts came of it, and who was notified. The
-// window, the projector and the report tell it from here. Of a flush that repeats the last one, it tells only that it
-// took place.
+// Condenses the trace into the story of a run: what was done to the nodes, which alerts resulted, and who was notified.
+// Used by the GUI, the projector and the report. A flush that repeats the previous one appears only as a tick.
 
 #include "explain/deliveries.h"
 #include "host/trace.h"
@@ -21,20 +20,21 @@
 
 namespace halab::lab {
 
-/// Of a node, or of the link between two.
+/// The blocks of one node, or of the link between `node` and `peer`.
 struct StoryRow {
     std::string node, peer;
-    std::vector<StoryBlock> blocks; ///< in the order of their beginnings
+    std::vector<StoryBlock> blocks; ///< Sorted by start time.
 };
 
-/// What a time axis covers.
+/// The time range that the story's axis covers.
 struct StoryPeriod {
     Time from = zeroTime, to = zeroTime;
 };
 
 class StoryReader {
 public:
-    static constexpr std::size_t blocksMax = 5000; ///< and as many flushes, and as many scrapes
+    /// Applies separately to blocks, flush ticks and scrapes; the oldest are dropped.
+    static constexpr std::size_t blocksMax = 5000;
 
     struct Step {
         std::string id, title;
@@ -46,20 +46,21 @@ public:
     StoryReader(const StoryReader&) = delete;
     StoryReader& operator=(const StoryReader&) = delete;
 
-    /// A run that begins anew is told from its beginning.
+    /// Processes the next trace event. Clears the story first if the event's id shows that a new run has started.
     void take(const Event& event);
     void clear();
 
     const std::vector<Step>& steps() const { return m_steps; }
-    /// What happened between two moments, and what lasted into them. Later than `until` nothing is known yet.
+    /// Returns the visible blocks that overlap the time range. Blocks that end after `until` are returned as still
+    /// open.
     std::vector<StoryBlock> blocks(Time since = zeroTime, Time until = Time::max()) const;
-    /// Those of a period, with its ticks: a row for each of `nodes` in their order, and for links and other nodes that
-    /// have blocks. Scrapes are among them where no alert is.
+    /// Returns the blocks and ticks of `period` in rows: one for each of `nodes`, in that order, and one for each link
+    /// or other node that has blocks. Scrapes are included only if there are no alerts.
     std::vector<StoryRow> rows(const std::vector<std::string>& nodes, const StoryPeriod& period, Time until) const;
-    /// The period that shows best what has come of a step: with its causes, and without the time in which somebody
-    /// only read. Of a trial it is the last round. `passedAt` is zeroTime while the step goes on.
+    /// Returns the period that best shows a step's effects: including their causes, but not idle time. For a step with
+    /// rounds, it covers the last round. `passedAt` is zeroTime until the step passes.
     StoryPeriod period(Time since, Time passedAt, Time until) const;
-    /// Another number: there is more to tell than a scrape, or something else.
+    /// Returns a counter that grows whenever the story changes, except for new scrapes.
     std::uint64_t revision() const { return m_revision; }
 
 private:
@@ -72,19 +73,20 @@ private:
     StoryBlock& open(const Event& event, StoryBlock::Kind kind);
     void end(StoryBlock* block, Time at);
     StoryBlock* find(EventId event);
-    /// Of what goes on: the block that began with an event, or that is about something.
+    /// Returns the open block that started with `event`, or nullptr.
     StoryBlock* begunBy(const std::optional<Event>& event) const;
     StoryBlock* openOf(StoryBlock::Kind kind, const std::string& node, const std::string& about) const;
-    /// Ends what a node was doing when it died or reloaded. True if a group was still waiting for its first flush.
+    /// Closes the open blocks of a node that went down or reloaded. Returns true if a group was still waiting for its
+    /// first flush.
     bool interrupt(const Event& event);
 
     void beginStep(const Event& event);
     void passStep(const Event& event);
     void beginRound(const Event& event);
-    void tell(const Event& event); ///< as it is
-    void tellOnce(const Event& event); ///< it repeats itself
+    void tell(const Event& event); ///< Appends the default block for `event`.
+    void tellOnce(const Event& event); ///< Skips a repetition of the node's last block in this step.
     void tellOfPod(const Event& event);
-    /// What Kubernetes has decided about the event's node a moment ago; null: nothing.
+    /// Returns the node's last block if it is a Kubernetes decision from within the last second; otherwise nullptr.
     StoryBlock* decisionBefore(const Event& event);
     void goAway(const Event& event);
     void comeBack(const Event& event);
@@ -109,39 +111,47 @@ private:
     void sendEntry(const Event& event);
     void mergeEntry(const Event& event);
 
+    /// Returns a lookup key made of the event's node and `about`.
     static std::string keyOf(const Event& event, const std::string& about);
     static std::string groupOf(const Event& event);
     bool isOfThisStep(const StoryBlock& block) const;
     void endAbsence(const Event& event);
     void showLink(const Event& event, const std::string& link);
-    /// An alert says it, too.
+    /// Hides the last up or down block of the alert's target, because the alert's block conveys the same.
     void hideTarget(const Event& alert);
+    /// Returns a short label for the alert, e.g. "app-1 is down" or "HighLoad for app-1".
     std::string subjectOf(const Event& alert) const;
-    /// `app`, or `app:9100` while another port of it answers.
+    /// Returns the target's host (`app`), with its port (`app:9100`) if another port of that host is up.
     std::string placeOf(const Event& event) const;
-    /// The alert that an event names still fires on this Prometheus. Its block; null where none is known.
+    /// Records that `alert` still fires on `prometheus`, reopening its block if a reload closed it. Returns the block,
+    /// or nullptr if none is known.
     StoryBlock* confirmFiring(const std::string& prometheus, const Event& alert);
-    /// The alert.post that an event follows from, also through a balancer; null where there is none.
+    /// Returns the alert.post event that caused `event`, possibly through a load balancer, or nullptr.
     const Event* postOf(const Event& event) const;
+    /// Labels the block of a received notification with its classification, e.g. "duplicate".
     void nameArrival(const explain::JudgedNotification& judged);
 
-    EventId m_first = 0; ///< that was ever taken
+    EventId m_first = 0; ///< The first event of the run; used to detect a new run.
     std::list<StoryBlock> m_blocks;
     std::vector<StoryBlock*> m_open;
     std::deque<StoryBlock> m_ticks, m_scrapes;
     std::vector<Step> m_steps;
     explain::Deliveries m_deliveries;
-    explain::Deliveries::Place m_place; ///< among them, of the event at hand
-    std::set<std::string> m_ready; ///< nodes that answer
-    std::set<std::string> m_down; ///< a Prometheus and an instance that it does not reach
-    std::set<std::string> m_up; ///< the same of one that answers
-    std::set<std::string> m_lostPeers; ///< an Alertmanager and another one
-    std::map<std::string, std::map<std::string, Event>> m_faults; ///< by link and where it leads from
-    std::set<std::string> m_routine; ///< groups whose flush under way repeats the last one
-    std::map<std::string, EventId> m_firing; ///< by Prometheus, name and instance: with which event it began
-    std::deque<Event> m_posts; ///< the last ones that left a Prometheus or a balancer
-    std::set<std::string> m_held; ///< an Alertmanager and an alert that it has received as firing
-    std::set<std::string> m_logged; ///< an Alertmanager and "nflog" or "silence": its newest one has met no cut
+    explain::Deliveries::Place m_place; ///< Where the current event belongs in m_deliveries.
+    std::set<std::string> m_ready; ///< Nodes that have finished starting.
+    std::set<std::string> m_down; ///< Keyed by nodeKey() of Prometheus and instance.
+    std::set<std::string> m_up; ///< Keyed like m_downTargets.
+    std::set<std::string> m_lostPeers; ///< Keyed by nodeKey() of an Alertmanager and the peer that it declared dead.
+    /// The event of each active fault, by link and source node.
+    std::map<std::string, std::map<std::string, Event>> m_faults;
+    std::set<std::string> m_routine; ///< Groups whose current flush repeats the previous one.
+    /// The event with which each alert began to fire, by Prometheus, alert name and instance.
+    std::map<std::string, EventId> m_firing;
+    std::deque<Event> m_posts; ///< The latest alert posts of Prometheus servers and load balancers.
+    std::set<std::string> m_held; ///< Alerts received as firing, keyed by nodeKey() of Alertmanager and fingerprint.
+    /// Local updates whose loss at a cut link has not been shown, keyed by nodeKey() of Alertmanager and "nflog" or
+    /// "silence".
+    std::set<std::string> m_logged;
     explain::NotificationJudge m_judge;
     std::uint64_t m_revision = 0;
 };

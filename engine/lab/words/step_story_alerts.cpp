@@ -1,4 +1,4 @@
-// The way of an alert in the story: scraped, pending, firing, and sent to the Alertmanagers.
+// The StoryBuilder handlers for the path of an alert: scraped, pending, firing, and sent to the Alertmanagers.
 
 #include "base/words.h"
 #include "host/vocabulary.h"
@@ -14,10 +14,11 @@ namespace halab::lab {
 namespace story_alerts_detail {
 
 constexpr std::size_t postsKept = 100;
-/// An alert that leaves its Prometheus later than this after it began to fire is sent again.
+/// A post that comes later than this after the alert started firing counts as a resend.
 constexpr auto firstPostWithin = std::chrono::milliseconds{900};
 
-/// An Alertmanager knows an alert by other labels than its Prometheus does, and so by another fingerprint.
+/// Identifies an alert without its fingerprint, which differs between Prometheus and Alertmanager because their labels
+/// do.
 std::string alertKey(const std::string& prometheus, const Event& alert)
 {
     return prometheus + "\n" + alert.fieldText("alertname") + "\n" + alert.fieldText("instance");
@@ -87,7 +88,7 @@ StoryBlock* StoryReader::confirmFiring(const std::string& prometheus, const Even
 {
     const auto known = m_firing.find(story_alerts_detail::alertKey(prometheus, alert));
     auto* block = known == m_firing.end() ? nullptr : find(known->second);
-    if (block && !block->isOpen()) { // its rule has outlived a reload
+    if (block && !block->isOpen()) { // its rule survived a reload
         block->to = zeroTime;
         m_open.push_back(block);
         ++m_revision;

@@ -1,4 +1,5 @@
-// The way of a group of alerts in the story: it waits, is flushed, and its notification is sent or not.
+// The StoryBuilder handlers for the path of an alert group: it waits, is flushed, and its notification is sent or
+// skipped.
 
 #include "base/words.h"
 #include "host/reason_words.h"
@@ -13,10 +14,10 @@ namespace halab::lab {
 
 namespace story_groups_detail {
 
-/// A group that waits shorter than this has not waited.
+/// Shorter group waits are not shown.
 constexpr auto waitMin = std::chrono::milliseconds{50};
 
-/// What the flush before had decided; null: nothing.
+/// Returns the decision of the group's previous flush for `integration`, or nullptr.
 const Event* lastDecision(const explain::GroupState& group, const std::string& integration)
 {
     if (!group.before)
@@ -25,14 +26,14 @@ const Event* lastDecision(const explain::GroupState& group, const std::string& i
     return found == group.before->deliveries.end() || !found->second.decision ? nullptr : &*found->second.decision;
 }
 
-/// Nothing new is in the group since the last flush.
+/// Returns true if `flush` has nothing new compared with the group's previous flush.
 bool isRoutine(const explain::GroupState& group, const Event& flush)
 {
     if (!group.before || !group.before->flush)
         return false;
     const auto& before = *group.before->flush;
     const auto isAsBefore = [&](const char* count) { return flush.fieldInteger(count) == before.fieldInteger(count); };
-    // Prometheus repeats resolved alerts for a quarter of an hour, and each time they make a new group.
+    // Prometheus resends resolved alerts for 15 minutes, and each resend creates a new group.
     if (flush.fieldInteger("firing") == 0 && before.fieldInteger("firing") == 0)
         return true;
     const bool isNewGroup = group.created && group.created->at > before.at;
@@ -41,7 +42,7 @@ bool isRoutine(const explain::GroupState& group, const Event& flush)
 
 } // namespace story_groups_detail
 
-/// A notification names its receiver as a regular expression: web\.hook for web.hook.
+/// Removes backslashes, because a notification has its receiver's name regex-escaped: web\.hook for web.hook.
 std::string StoryReader::groupOf(const Event& event)
 {
     auto receiver = event.fieldText("receiver");
@@ -52,7 +53,7 @@ std::string StoryReader::groupOf(const Event& event)
 void StoryReader::beginGroup(const Event& event)
 {
     if (!m_blocks.empty() && m_blocks.back().kind == StoryBlock::Kind::Arrival && m_blocks.back().event == event.cause)
-        m_blocks.pop_back(); // the wait says it, too
+        m_blocks.pop_back(); // the group wait implies the arrival
     auto& block = open(event, StoryBlock::Kind::GroupWait);
     block.about = groupOf(event);
     block.brief = Words::tr("waits", "and how long");
@@ -153,7 +154,7 @@ void StoryReader::noteArrival(const Event& event)
     auto& block = append(event, StoryBlock::Kind::Received);
     block.about = groupOf(event);
     if (const auto status = event.fieldText("status"); status == "firing" || status == "resolved")
-        block.brief = status; // else its service does not say it, and it keeps the words of its event
+        block.brief = status; // some integrations have no status; their blocks retain the event's text
 }
 
 void StoryReader::nameArrival(const explain::JudgedNotification& judged)
@@ -176,7 +177,7 @@ void StoryReader::decide(const Event& event)
     const auto about = groupOf(event);
     end(begunBy(m_place.delivery->wait), event.at);
     if (event.fieldText("outcome") == "sent")
-        return; // what was sent tells it
+        return; // the notification has its own block
     if (!m_place.delivery->attempts.empty()) {
         end(find(m_place.delivery->attempts.back()->begin.id), event.at);
         return end(openOf(StoryBlock::Kind::Retry, event.node, about), event.at);
@@ -193,7 +194,7 @@ void StoryReader::decide(const Event& event)
 
 void StoryReader::logEntry(const Event& event) { m_logged.insert(keyOf(event, "nflog")); }
 
-/// Gossip sends an entry or a silence several times, and its loss is told once.
+/// Shows that a log entry or silence is lost at a cut link. Gossip retransmits it, but the loss is shown only once.
 void StoryReader::sendEntry(const Event& event)
 {
     const auto message = event.fieldText("message");
@@ -214,7 +215,7 @@ void StoryReader::sendEntry(const Event& event)
     block.brief = isSilence ? Words::tr("silence lost") : Words::tr("log entry lost");
 }
 
-/// It is news for who waits for it.
+/// Shows a received log entry only if the node is in a visible peer wait for that group.
 void StoryReader::mergeEntry(const Event& event)
 {
     const auto about = groupOf(event);

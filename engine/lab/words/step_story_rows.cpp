@@ -1,4 +1,4 @@
-// What is shown of the story: its rows, and the period of its time axis.
+// Lays the story out for display: its rows, and the period of its time axis.
 
 #include "base/words.h"
 #include "exercise/vocabulary.h"
@@ -18,16 +18,16 @@ namespace story_rows_detail {
 using namespace std::chrono_literals;
 using Kind = StoryBlock::Kind;
 
-/// What somebody starts after so long a rest is a new story.
+/// A command after this much idle time starts a new episode; only the last one is shown.
 constexpr auto rest = 10s;
-/// The axis reaches back this far for a wait that is under way, and for the original of a duplicate.
+/// How far the axis reaches back for a wait in progress, and for the original of a duplicate.
 constexpr auto waitBack = 30s, originalBack = 120s;
-/// It goes on at least this long after the last block: what does not come is news, too.
+/// Idle time to show after the last block, because the absence of events is informative too.
 constexpr auto idleShown = 20s;
-constexpr auto ticksShown = 60s; ///< where there is nothing else
-constexpr std::size_t notificationsShown = 16; ///< so that each has room for its mark
+constexpr auto ticksShown = 60s; ///< The period shown if there are only ticks.
+constexpr std::size_t notificationsShown = 16; ///< Leaves space for the marker of each.
 
-/// `app-1:8080` → `app-1`, where no other port of it is among them.
+/// Strips the port (`app-1:8080` → `app-1`), unless `instances` has another port of the same host.
 std::string shortInstance(const std::string& instance, const std::set<std::string>& all)
 {
     const auto host = hostOf(instance);
@@ -35,7 +35,7 @@ std::string shortInstance(const std::string& instance, const std::set<std::strin
     return std::ranges::count_if(all, isOfHost) > 1 ? instance : host;
 }
 
-/// By what tells each group from the others: "app-2"; else the receiver.
+/// Names each group by the label values that distinguish it from the others, e.g. "app-2", or else by its receiver.
 std::map<std::string, std::string> groupNames(const std::set<std::string>& groups)
 {
     std::map<std::string, std::set<std::string>> values; // by label
@@ -68,13 +68,13 @@ void nameGroups(std::vector<StoryBlock>& blocks)
         return;
     auto names = groupNames(groups);
     if (std::ranges::all_of(names, [&](const auto& one) { return one.second == names.begin()->second; }))
-        return; // two routes to one receiver: the name would tell nothing apart
+        return; // e.g. two routes to one receiver: the names would all be equal
     for (auto& block : blocks)
         if (isOfGroup(block.kind))
             block.group = names[block.about];
 }
 
-/// Alerts that fire all the time take the room of one.
+/// Replaces the blocks of all alerts that have been firing since before `since` with one summary block.
 void joinOldAlerts(StoryRow& row, Time since)
 {
     const auto isOld = [&](const StoryBlock& block) {
@@ -89,7 +89,7 @@ void joinOldAlerts(StoryRow& row, Time since)
     row.blocks.insert(row.blocks.begin(), std::move(all));
 }
 
-/// A link stands below its first node.
+/// Returns the row for `block`, inserting it if needed. A link's row goes below that of its first node.
 StoryRow& rowOf(std::vector<StoryRow>& rows, const StoryBlock& block)
 {
     const auto own = std::ranges::find_if(
@@ -102,7 +102,7 @@ StoryRow& rowOf(std::vector<StoryRow>& rows, const StoryBlock& block)
     return *rows.insert(place, {.node = block.node, .peer = block.peer, .blocks = {}});
 }
 
-/// When it last did something: a wait goes on, while a state just stays.
+/// Returns the block's last activity: the end of a wait (`until` if it is still open), or the start of any other block.
 Time lastMomentOf(const StoryBlock& block, Time until)
 {
     if (!isWait(block.kind))
@@ -110,14 +110,14 @@ Time lastMomentOf(const StoryBlock& block, Time until)
     return block.isOpen() ? until : block.to;
 }
 
-/// The last thing that was started after a rest; `since` where there is none.
+/// Returns the time of the last command or new group that followed an idle gap, or `since` if there is none.
 Time lastStart(const std::vector<StoryBlock>& blocks, Time since, Time until)
 {
     Time start = since, busyUntil = zeroTime;
     for (const auto& block : blocks) {
         if (block.isReminder || block.from < since)
             continue;
-        const bool isStart = block.isCommand || block.kind == Kind::GroupWait; // an alert that is posted by hand
+        const bool isStart = block.isCommand || block.kind == Kind::GroupWait; // covers manually posted alerts
         if (isStart && (isZero(busyUntil) || block.from - busyUntil > rest))
             start = block.from;
         busyUntil = std::max(busyUntil, lastMomentOf(block, until));
@@ -125,7 +125,7 @@ Time lastStart(const std::vector<StoryBlock>& blocks, Time since, Time until)
     return start;
 }
 
-/// The earliest moment without which the blocks from `start` on are not understood.
+/// Returns the earliest time that must be shown to explain the blocks from `start` on.
 Time firstCause(const std::vector<StoryBlock>& blocks, Time since, Time start)
 {
     Time first = start;
@@ -141,7 +141,8 @@ Time firstCause(const std::vector<StoryBlock>& blocks, Time since, Time start)
     return first;
 }
 
-/// With room for the last words. There are few lengths, so that the axis seldom moves while a story grows.
+/// Returns an axis length for `needed` plus space for the last label. It uses a few fixed lengths so that the axis
+/// rarely rescales as the story grows.
 Duration axisLength(Duration needed)
 {
     static constexpr std::array lengths{15s, 20s, 25s, 30s, 40s, 50s, 60s, 75s, 90s, 120s, 150s, 180s, 240s};
@@ -177,7 +178,7 @@ std::vector<StoryRow> StoryReader::rows(
     };
     std::ranges::copy_if(m_ticks, std::back_inserter(told), isWithin);
     if (std::ranges::none_of(told, [](const StoryBlock& one) { return isOfAlert(one.kind) || isOfGroup(one.kind); })) {
-        std::erase_if(told, [](const StoryBlock& one) { // the scrapes say it, too
+        std::erase_if(told, [](const StoryBlock& one) { // the scrape ticks show the same
             return one.kind == detail::Kind::Target || one.kind == detail::Kind::TargetBack;
         });
         std::ranges::copy_if(m_scrapes, std::back_inserter(told), isWithin);
@@ -221,7 +222,7 @@ StoryPeriod StoryReader::period(Time since, Time passedAt, Time until) const
     else
         to = std::min(to, last + std::max<Duration>(detail::idleShown, last - from));
     const auto length = detail::axisLength(to - from);
-    from -= length / 30; // the first mark does not touch the names
+    from -= length / 30; // margin between the row names and the first marker
     return {.from = from, .to = from + length};
 }
 

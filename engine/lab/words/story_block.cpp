@@ -78,7 +78,7 @@ const std::map<std::string_view, Kind>& kinds()
     return all;
 }
 
-/// How long it takes, where that is part of its text.
+/// Returns the formatted duration of `block`, or an empty string if it is zero or not shown.
 std::string spanOf(const StoryBlock& block, Time now)
 {
     using std::chrono::floor, std::chrono::seconds;
@@ -97,9 +97,9 @@ std::optional<StoryBlock::Kind> storyKindOf(const Event& event)
         return std::nullopt;
     const auto by = event.fieldText("by");
     if (event.kind == kind::nodeStarted && by != "student" && by != "solve" && by != "kubernetes")
-        return std::nullopt; // the lab's own first start is no news
+        return std::nullopt; // the lab's initial start is not shown
     if (event.kind == kind::decision && (event.fieldText("outcome") == "sent" || isUsual(event.reason)))
-        return std::nullopt; // its message tells it, or the flush before did
+        return std::nullopt; // the notification or the previous flush already shows it
     return found->second;
 }
 
@@ -108,7 +108,7 @@ std::string storyWords(const StoryBlock& block, Time now)
     const auto span = story_block_detail::spanOf(block, now);
     if (span.empty())
         return block.text;
-    return block.kind == StoryBlock::Kind::TurnWait // which ends with a number
+    return block.kind == StoryBlock::Kind::TurnWait // its text ends with a number
         ? filled(Words::tr("%1: %2", "waits for position 0: 3 s"), {block.text, span})
         : block.text + " " + span;
 }

@@ -1,7 +1,7 @@
 #pragma once
 
-// What the story of a run is made of: one thing that was done or that happened, with its words. step_story.h puts them
-// together; marks on the time line are single ones.
+// One element of a run's story: an action or event, with its texts. step_story.h assembles blocks into a story; each
+// marker on the timeline is a single block.
 
 #include "explain/notification_judge.h"
 #include "host/trace.h"
@@ -18,84 +18,88 @@ struct StoryBlock {
         Stopped,
         Killed,
         Paused,
-        Back, ///< started or resumed
-        Failed, ///< did not start
-        Changed, ///< another configuration, an empty disk …
+        Back, ///< A node was started or resumed.
+        Failed, ///< A node failed to start, or its pod is failing or unschedulable.
+        Changed, ///< Any other change of a node, e.g. a new configuration or a wiped disk.
         Skewed,
+        /// A link was cut, degraded or restored.
         Link,
         LostPeer,
-        Target, ///< of a Prometheus: down
+        Target, ///< A Prometheus found a scrape target down.
         TargetBack,
         Pending,
         Firing,
         Resolved,
-        Dropped, ///< pending, and over before it fired
-        Undelivered, ///< alerts that no Alertmanager takes
-        Resent, ///< by a Prometheus, to an Alertmanager that does not have the alert
-        Arrival, ///< of a new alert, in a group that exists already
+        Dropped, ///< A pending alert ended without firing.
+        Undelivered, ///< No Alertmanager accepted the alerts.
+        Resent, ///< A Prometheus resent an alert to an Alertmanager that did not have it.
+        Arrival, ///< A new alert arrived in an existing group.
         GroupWait,
         Flush,
-        TurnWait, ///< for the Alertmanagers at earlier positions
-        Notification, ///< leaves an Alertmanager
-        Retry, ///< from a failed attempt to the last one
-        FailedRetry, ///< one of these attempts
-        Received, ///< came to a receiver
-        LogEntry, ///< of the notification log: comes from a peer, or is lost on its way
+        TurnWait, ///< An Alertmanager waits for the peers at earlier positions.
+        Notification, ///< An Alertmanager sends a notification.
+        Retry, ///< The time from a failed notification attempt to the last attempt.
+        FailedRetry, ///< One failed attempt within a Retry.
+        Received, ///< A receiver got a notification.
+        LogEntry, ///< A notification log entry arrived from a peer, or was lost in transit.
         NotSent,
         Silence,
-        Samples, ///< on their way to a store
+        Samples, ///< Remote write stalled, resumed or lost samples, or a replica was elected.
         Scrape,
     };
 
     Kind kind = Kind::Changed;
-    EventId event = 0; ///< with which it begins
-    Time from = zeroTime, to = zeroTime; ///< `to` is zeroTime while it goes on
-    std::string node; ///< whose row it is in
+    EventId event = 0; ///< The event with which the block starts.
+    Time from = zeroTime, to = zeroTime; ///< `to` is zeroTime while the block is open.
+    std::string node; ///< The node in whose row the block is shown.
     std::string peer = {}; ///< the other end of a link
-    std::string about = {}; ///< an alert's fingerprint, a group with its receiver
+    std::string about = {}; ///< What the block concerns, e.g. an alert's fingerprint, or a group and its receiver.
     std::string text = {}; ///< "not sent: already notified"
-    std::string brief = {}; ///< the same where there is little room: "already notified"
-    std::string group = {}; ///< in words, where a story has several: "app-2"
-    std::string sentence = {}; ///< all that there is to say: "alertmanager-2 does not send: …"
-    explain::NotificationKind judged = explain::NotificationKind::Firing; ///< of what was received
-    Time original = zeroTime; ///< likewise: when the one came that it repeats or contradicts
-    bool isCounted = false; ///< how long it takes is part of its text
-    bool isFailed = false; ///< a notification that nobody took, a scrape without an answer
-    bool isResolved = false; ///< a notification that says so
-    bool isReminder = false; ///< it comes of repeat_interval, or is a heartbeat
-    bool isCommand = false; ///< somebody did it on purpose
+    std::string brief = {}; ///< Short form of `text`, e.g. "already notified".
+    std::string group = {}; ///< The alert group's display name if the story has several groups, e.g. "app-2".
+    std::string sentence = {}; ///< The full description, e.g. "alertmanager-2 does not send: …".
+    explain::NotificationKind judged = explain::NotificationKind::Firing; ///< Classification of a Received block.
+    Time original = zeroTime; ///< For a Received block: when the notification arrived that it repeats or contradicts.
+    bool isCounted = false; ///< True if the block's duration is appended to its text.
+    bool isFailed = false; ///< True for a failed notification or scrape, or for lost gossip.
+    bool isResolved = false; ///< True for a resolved notification.
+    bool isReminder = false; ///< True for a notification caused by repeat_interval, or a heartbeat.
+    bool isCommand = false; ///< True for a deliberate action, as opposed to its effects.
     bool isShown = true;
 
     bool isOpen() const { return isZero(to); }
 };
 
-/// What an event is in the story by itself; nothing for the many that are no part of it, or repeat what is known.
+/// Returns the kind of block for `event` taken alone, or std::nullopt if it is not part of the story or adds nothing
+/// new.
 std::optional<StoryBlock::Kind> storyKindOf(const Event& event);
 
-/// "app-1 is down: pending 4 s". What goes on is told as it is at `now`.
+/// Returns the block's text with its duration, e.g. "app-1 is down: pending 4 s". An open block is measured up to
+/// `now`.
 std::string storyWords(const StoryBlock& block, Time now);
 
-/// The same with its group, and then in fewer and fewer words: for who has little room.
+/// Returns alternative labels for `block`, from the most detailed to the shortest, so that the caller can pick one that
+/// fits.
 std::vector<std::string> storyLabels(const StoryBlock& block, Time now);
 
-/// The same where it stands alone: "You stopped app-1", "prometheus-1: app-1 is down: pending 4 s".
+/// Returns a standalone line for `block`, e.g. "You stopped app-1" or "prometheus-1: app-1 is down: pending 4 s".
 std::string storyLine(const StoryBlock& block, Time now);
 
-/// Why nothing was sent, where the last flush has led to the same or will again.
+/// Returns true for the reasons for not sending that recur at every flush: already notified, or nothing to send.
 bool isUsual(std::string_view why);
 
-/// All that there is to say of an event: "You stopped app-1", or what its node tells.
+/// Returns the full sentence for `event`: e.g. "You stopped app-1" for a command, and otherwise its text with its node.
 std::string storySentence(const Event& event);
 
 bool isAbsence(StoryBlock::Kind kind);
-/// Of a group of alerts, on its way to a receiver.
+/// Returns true for the stages of an alert group, from the group wait to the receiver.
 bool isOfGroup(StoryBlock::Kind kind);
 bool isOfAlert(StoryBlock::Kind kind);
-/// Something is about to happen at its end.
+/// Returns true for blocks that wait for something: a pending alert, a group wait, a peer wait or a retry.
 bool isWait(StoryBlock::Kind kind);
-/// It has a beginning and an end.
+/// Returns true for blocks that have a start and an end.
 bool isLasting(StoryBlock::Kind kind);
-/// It comes again and again by a timer, and is no news.
+/// Returns true for routine, timer-driven blocks: flushes, failed retries and scrapes.
 bool isTick(StoryBlock::Kind kind);
 
 } // namespace halab::lab
