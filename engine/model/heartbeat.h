@@ -1,6 +1,6 @@
 #pragma once
 
-// What people call an alert that always fires, so that its absence means something.
+// Recognizes the conventional names of heartbeat alerts, which always fire so that their absence signals a failure.
 
 #include "base/ascii.h"
 
@@ -25,14 +25,16 @@ inline std::string lettersOf(std::string_view text)
 
 } // namespace heartbeat_detail
 
-/// "Watchdog", "dead_mans_switch". Not "HeartbeatMissing", which tells of a fault.
+/// Returns true for names such as "Watchdog" or "dead_mans_switch", but not for "HeartbeatMissing", which reports a
+/// fault.
 inline bool isHeartbeatName(std::string_view alertName)
 {
     using namespace heartbeat_detail;
     return std::ranges::find(names, lettersOf(alertName)) != names.end();
 }
 
-/// Also within a longer name or a matcher, for who has more to go by.
+/// Returns true if `text`, such as a longer name or a matcher, contains a heartbeat name. Use it only together with
+/// other evidence.
 inline bool mentionsHeartbeat(std::string_view text)
 {
     using namespace heartbeat_detail;
