@@ -18,7 +18,7 @@ bool isOfServers(std::string_view flag)
     return std::ranges::any_of(serverFlags, [&](std::string_view begin) { return flag.starts_with(begin); });
 }
 
-/// What there is to ask of an agent, behind /api/v1; the rest of the API asks the storage or rules.
+/// The paths below /api/v1 that an agent serves. The rest of the API needs the storage or the rules.
 constexpr std::array<std::string_view, 10> answered{"/targets", "/targets/metadata", "/metadata", "/scrape_pools",
     "/status/config", "/status/flags", "/status/runtimeinfo", "/status/buildinfo", "/status/walreplay", "/write"};
 

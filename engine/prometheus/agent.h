@@ -1,7 +1,7 @@
 #pragma once
 
-// --agent: a Prometheus that scrapes and sends, and answers no questions. Source: Prometheus cmd/prometheus/main.go,
-// tsdb/agent/db.go.
+// Agent mode (--agent): a Prometheus that scrapes and remote-writes, but serves no queries. Source: Prometheus
+// cmd/prometheus/main.go, tsdb/agent/db.go.
 
 #include "base/result.h"
 #include "exposition/registry.h"
@@ -16,20 +16,21 @@
 
 namespace halab::prometheus {
 
-/// Flags that only the other kind of server takes: `The following flag(s) can not be used in agent mode: ["--x"]`.
+/// Rejects flags that belong to the other mode, e.g. `The following flag(s) can not be used in agent mode: ["--x"]`.
 Status checkModeFlags(const std::vector<std::string>& arguments, const Options& options);
 
-/// `field rule_files is not allowed in agent mode`
+/// Rejects configuration that an agent does not support, e.g. `field rule_files is not allowed in agent mode`.
 Status checkAgentConfig(const Config& config);
 
-/// Where an agent keeps its log, and for how long at most.
+/// Returns the location and maximum retention of an agent's write-ahead log.
 StorageOptions agentStorage(const Options& options);
 
-/// What an agent answers where it has nothing to ask; none for what it answers as any Prometheus does.
-/// `path` without the route's prefix.
+/// Returns the response for an endpoint that is unavailable in agent mode, or std::nullopt if `path` is served
+/// normally. `path` excludes the route prefix.
 std::optional<http::Response> agentAnswer(std::string_view path);
 
-/// The oldest time that stays in an agent's log, in milliseconds since 1970. `sent`: what everybody has got.
+/// Returns the oldest timestamp to retain in an agent's write-ahead log, in Unix milliseconds. `sent` is the timestamp
+/// up to which all remote endpoints have the samples.
 std::int64_t oldestKept(const AgentOptions& options, std::int64_t sent, Time now);
 
 void declareAgentMetrics(exposition::Registry& metrics, const tsdb::Head& head);

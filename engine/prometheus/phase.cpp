@@ -6,7 +6,8 @@ namespace halab::prometheus {
 
 namespace {
 
-/// One byte, or from 255 on 0xFF and three bytes, the lowest first.
+/// Appends the length of `text`, then `text`. A length below 255 takes one byte. A larger one is written as 0xFF and
+/// three little-endian bytes.
 void appendWithLength(std::string& bytes, std::string_view text)
 {
     constexpr std::size_t longerThanAByte = 0xFF;

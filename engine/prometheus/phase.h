@@ -1,7 +1,7 @@
 #pragma once
 
-// When a server scrapes and evaluates: each target and each group of rules has a moment of its own within the interval,
-// which a hash of labels gives. Two servers meet in it only where they hash alike.
+// Computes when a server scrapes and evaluates. Each target and each rule group has its own offset (phase) within the
+// interval, derived from a hash of labels. Two servers are in phase only if their hashes give the same offset.
 
 #include "base/time.h"
 #include "model/labels.h"
@@ -13,18 +13,21 @@
 
 namespace halab::prometheus {
 
-/// XXH64 of the labels as the release lays them out in memory: name 0xFF value 0xFF …, or each text behind its length.
+/// Returns the XXH64 of the labels in the release's memory layout: either name 0xFF value 0xFF …, or each string
+/// prefixed with its length.
 std::uint64_t phaseHash(const model::Labels& labels, const Traits& traits);
 
-/// The slot of a group before or at `now`: unix time ≡ hash({file, name}) modulo the interval.
+/// Returns a rule group's last evaluation time at or before `now`. Evaluations are due when unix time ≡ hash({file,
+/// name}) modulo the interval.
 Time evaluationSlot(
     Time now, const std::string& file, const std::string& name, Duration interval, const Traits& traits);
 
-/// A server's own part of the phase of scrapes: replicas differ by host name and external labels.
+/// Returns the per-server seed of the scrape offsets. Replicas get different seeds if their host names or external
+/// labels differ.
 std::uint64_t jitterSeed(std::string_view fqdn, const model::Labels& externalLabels);
 
-/// How long a loop that starts at `now` waits for its first scrape: until
-/// unix time mod interval = (hash XOR seed) mod interval.
+/// Returns how long a scrape loop that starts at `now` waits for its first scrape. It waits until unix time mod
+/// interval = (targetHash XOR seed) mod interval.
 Duration untilFirstScrape(Time now, Duration interval, std::uint64_t targetHash, std::uint64_t seed);
 
 } // namespace halab::prometheus

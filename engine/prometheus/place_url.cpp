@@ -11,7 +11,7 @@ namespace halab::prometheus {
 
 namespace place_url {
 
-/// The digits behind the last colon; nothing where the address ends otherwise.
+/// Returns the digits after the last colon, or an empty string if the address does not end in a port.
 std::string_view portIn(std::string_view address)
 {
     const auto colon = address.rfind(':');
@@ -19,7 +19,8 @@ std::string_view portIn(std::string_view address)
     return std::ranges::all_of(port, [](char c) { return c >= '0' && c <= '9'; }) ? port : std::string_view{};
 }
 
-/// Ports that a URL may name, and that no connection can have.
+/// Returns Go's dial error for a port that is valid in a URL but cannot be connected to (0 or above 65535). Returns an
+/// empty string for a usable port.
 std::string portFault(std::string_view address, std::string_view port)
 {
     port.remove_prefix(std::min(port.find_first_not_of('0'), port.size()));
@@ -42,12 +43,12 @@ PlaceUrl placeUrl(
     };
     PlaceUrl out;
     out.text = textOf(address);
-    if (address.ends_with(':')) // requests leave out a port that is none
+    if (address.ends_with(':')) // requests omit an empty port
         address.remove_suffix(1);
     out.shown = textOf(address);
     const auto port = portIn(address);
     const auto host = port.empty() ? address : address.substr(0, address.size() - port.size() - 1);
-    // Go takes all before the last colon for the host, also where that is none: "127.0.0.1:9100:9200".
+    // Go treats everything before the last colon as the host, even if that is invalid: "127.0.0.1:9100:9200".
     const bool hasColons = !host.starts_with('[') && host.find(':') != std::string_view::npos && !port.empty();
     std::string name(host);
     if (hasColons)
@@ -79,7 +80,7 @@ PlaceUrl placeUrl(
     if (hasColons)
         out.url.host = host;
     else if (out.url.host.empty())
-        out.url.host = "localhost"; // ":9100" is a port of this machine
+        out.url.host = "localhost"; // ":9100" means a port on this machine
     return out;
 }
 

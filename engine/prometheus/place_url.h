@@ -1,7 +1,8 @@
 #pragma once
 
-// The URLs of targets and Alertmanagers. Their addresses come from files, discovery and relabelling, so they may be
-// anything: "${HOST}:9100". As in the originals such a place stays in the lists, and each request to it fails.
+// Builds the URLs of scrape targets and Alertmanagers. Their addresses come from files, discovery and relabelling, so
+// they may be invalid, such as "${HOST}:9100". As in Prometheus, such a target stays listed and every request to it
+// fails.
 
 #include "base/url.h"
 
@@ -11,13 +12,14 @@
 namespace halab::prometheus {
 
 struct PlaceUrl {
-    Url url; ///< where requests go
-    std::string text; ///< as Go's URL.String writes it, for pages, metrics and logs
-    std::string shown; ///< as the errors of requests write it
-    std::string fault; ///< why nothing can be sent there; usually empty
+    Url url; ///< the destination of requests
+    std::string text; ///< The URL as Go's URL.String formats it, for web pages, metrics and logs.
+    std::string shown; ///< the URL as it appears in request errors
+    std::string fault; ///< why no request can be sent; empty if the URL is usable
 };
 
-/// `path` and `query` are encoded. `method`: of the requests, which `fault` names.
+/// Builds a target's URL from its parts. `path` and `query` must already be encoded. `method` is the HTTP method to
+/// name in TargetUrl::error.
 PlaceUrl placeUrl(
     std::string_view method, std::string_view scheme, std::string_view address, std::string path, std::string query);
 

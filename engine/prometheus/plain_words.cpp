@@ -8,11 +8,11 @@ namespace halab::prometheus {
 namespace {
 
 struct Meaning {
-    std::string_view part; ///< of the error
+    std::string_view part;
     std::string_view words;
 };
 
-/// The first that fits counts.
+/// The first matching entry is used.
 constexpr std::array meanings{
     Meaning{"connection refused", "nothing listens there: the program is not running, or it uses another port"},
     Meaning{"invalid URL escape",

@@ -1,11 +1,13 @@
 #pragma once
 
+// Explains Prometheus' error messages to beginners.
+
 #include <string_view>
 
 namespace halab::prometheus {
 
-/// What an error of a scrape, or of a request with alerts, means for who does not know the originals' words yet. Empty
-/// where nothing can be added.
+/// Returns a plain-English explanation of an error from a scrape or from sending alerts. Returns an empty string if the
+/// error is not recognized.
 std::string_view plainWords(std::string_view error);
 
 } // namespace halab::prometheus

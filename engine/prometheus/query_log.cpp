@@ -10,7 +10,7 @@ namespace {
 
 std::string timeText(std::int64_t t) { return formatRfc3339Milli(fromUnixMilliseconds(t)); }
 
-/// {"a":"…","b":"…"}, where < and > stay as they are.
+/// Formats the pairs as {"a":"…","b":"…"} without escaping < and >.
 std::string textsJson(std::initializer_list<std::pair<std::string_view, std::string_view>> texts)
 {
     std::string out = "{";
@@ -75,7 +75,7 @@ void QueryLog::write(const AskedQuery& query, const promql::QueryStatistics& sta
         if (!error.empty())
             line.key("error").raw(json::quotePlain(error));
     };
-    constexpr std::string_view span = "0000000000000000"; // of tracing
+    constexpr std::string_view span = "0000000000000000"; // the span ID when tracing is off
     if (m_traits.logsAsSlog) {
         line.field("time", std::string_view(formatRfc3339Nano(now))).field("level", "INFO");
         line.field("source", "engine.go:662").field("msg", "promql query logged");
@@ -83,7 +83,7 @@ void QueryLog::write(const AskedQuery& query, const promql::QueryStatistics& sta
         failure();
         line.key("stats").raw(stats.text()).field("spanID", span);
         origin();
-    } else { // by name
+    } else { // keys in alphabetical order
         failure();
         if (query.origin.name == "httpRequest")
             origin();

@@ -1,7 +1,7 @@
 #pragma once
 
-// The log of queries, `query_log_file`: a JSON object a line for each that was evaluated, of clients and of rules, in
-// the form of the release that the node answers as (promql/engine.go, util/logging/file.go).
+// The query log (`query_log_file`). It has one line of JSON for each query evaluated for a client or a rule, in the
+// format of the emulated release (promql/engine.go, util/logging/file.go).
 
 #include "exposition/registry.h"
 #include "host/host.h"
@@ -14,10 +14,10 @@
 
 namespace halab::prometheus {
 
-/// Who asked, as a member of the line.
+/// The client or rule group that issued a query, as a JSON member of the log line.
 struct QueryOrigin {
-    std::string name; ///< "httpRequest" or "ruleGroup"
-    std::string json; ///< its value
+    std::string name; ///< the member's key: "httpRequest" or "ruleGroup"
+    std::string json; ///< the member's value
 
     static QueryOrigin ofClient(const std::string& ip, const std::string& method, const std::string& path);
     static QueryOrigin ofRules(const std::string& file, const std::string& group);
@@ -33,11 +33,12 @@ class QueryLog {
 public:
     QueryLog(Host& host, exposition::Registry& metrics, const Traits& traits);
 
-    /// From now on in this file; empty = none. At each reload, so that who moves the file away gets a new one.
+    /// Starts appending to `file`, or disables the log if it is empty. Called at every reload, so that a rotated file
+    /// is created again.
     Status open(const std::string& file);
     bool isOpen() const { return m_file != nullptr; }
 
-    /// `error` is empty for a query that succeeded.
+    /// Logs one query. `error` is empty if the query succeeded.
     void write(const AskedQuery& query, const promql::QueryStatistics& statistics, const std::string& error);
 
 private:

@@ -1,6 +1,6 @@
 #pragma once
 
-// Values and results of queries as API v1 writes them. The log of queries writes its statistics the same way.
+// Formats sample values and query results as the JSON of API v1. The query log uses the same format for its statistics.
 
 #include "base/json.h"
 #include "model/labels.h"
@@ -15,9 +15,9 @@ void appendSampleValue(std::string& out, double value); ///< "1", "1.5e-07", "Na
 void appendSampleTime(std::string& out, std::int64_t t); ///< "1795343793.700", "0"
 void appendLabels(std::string& out, const model::Labels& labels); ///< {"a":"b"}
 void writeLabels(json::Writer& out, const model::Labels& labels);
-/// {"resultType":…,"result":…}, with "stats" if there are any.
+/// Formats a query result as {"resultType":…,"result":…}, with "stats" unless `statistics` is nullptr.
 std::string queryData(const promql::QueryValue& value, const promql::QueryStatistics* statistics = nullptr);
-/// {"timings":{…},"samples":{…}}
+/// Writes the statistics as {"timings":{…},"samples":{…}}.
 void writeStatistics(json::Writer& json, const promql::QueryStatistics& statistics);
 
 } // namespace halab::prometheus

@@ -114,12 +114,12 @@ constexpr Traits since313()
     return traits;
 }
 
-/// The last one is the newest: a later release follows it, and begins as the one before.
+/// Oldest first. To add a release, derive it from the last one and append it.
 constexpr std::array allReleases{v2_42, since253(), since305(), since313()};
 
 constexpr Traits laterRelease = [] {
     auto traits = allReleases.back();
-    traits.number = 315; // the last one of which anything is known
+    traits.number = 315; // the newest release whose additions we know of
     traits.semantics = &promql::Semantics::v3_14;
     traits.isLater = true;
     return traits;

@@ -1,8 +1,8 @@
 #pragma once
 
-// The releases of Prometheus that a node can answer as, and what differs between them. The parts of a node ask for a
-// behaviour by its name, and by a version only for what came with it: a key, a flag, a metric. Each behaviour up to 3.5
-// was seen in the real programs. Later ones were read in the source.
+// The Prometheus releases that a node can emulate, and how they differ. Code tests a behaviour through its named flag.
+// It compares versions only for additions, such as a configuration key, a flag or a metric. Behaviours up to 3.5 were
+// observed in the real programs. Later ones were read from the source.
 
 #include "promql/semantics.h"
 
@@ -14,97 +14,126 @@
 
 namespace halab::prometheus {
 
-/// The release numbers that Traits::knows() is asked about.
+/// Release numbers to pass to Traits::isAtLeast().
 inline constexpr int v2_43 = 243, v2_44 = 244, v2_45 = 245, v2_46 = 246, v2_47 = 247, v2_49 = 249, v2_50 = 250,
                      v2_53 = 253, v2_54 = 254, v2_55 = 255, v3_0 = 300, v3_2 = 302, v3_3 = 303, v3_5 = 305, v3_6 = 306,
                      v3_7 = 307, v3_8 = 308, v3_9 = 309, v3_10 = 310, v3_12 = 312, v3_13 = 313, v3_14 = 314,
                      v3_15 = 315;
 
-/// A release as its behaviours. The number behind a behaviour is the first version that has it.
+/// The behaviours of one Prometheus release.
 struct Traits {
-    std::string_view name; ///< "3.5", of --like
-    std::string_view version; ///< "3.5.3", as the API says it
-    int number; ///< 305 for 3.5, for knows()
+    std::string_view name; ///< the value of --like, such as "3.5"
+    std::string_view version; ///< the version that the API reports, such as "3.5.3"
+    int number; ///< major * 100 + minor, so 305 for 3.5
 
-    const promql::Semantics* semantics; ///< of its PromQL
-    bool isCompared; ///< with the real program
-    /// It stands for all releases after the newest: it has the newest one's name and behaviours, knows the additions
-    /// that were announced, and passes over keys that it does not know (Config::unknownKeys).
+    const promql::Semantics* semantics; ///< the release's PromQL semantics
+    bool isCompared; ///< whether the emulation was compared with the real program
+    /// True for the entry that represents all releases after the newest emulated one. It has the newest one's name and
+    /// behaviours, accepts the announced additions, and skips unknown keys (Config::unknownKeys).
     bool isLater;
 
     // Scrapes
-    bool readsQuotedNames; ///< 2.53: {"up", "job"="a"}; its own pages say how they show names; errors show the place
-    bool readsUtf8; ///< 3.0: names of metrics and labels may be any UTF-8
-    bool writesFloatBounds; ///< 3.0: le="1" and quantile="1" of histograms and summaries are stored as "1.0"
-    bool
-        asksContentType; ///< 3.0: an answer without a known Content-Type is a failed scrape, unless a fallback is named
-    bool addsPorts; ///< until 3.0: a target without a port gets that of its scheme, in `instance`, too
-    bool countsRepeatedSeries; ///< 2.52: a series that comes twice in one answer is counted as a duplicate
-    bool prefersParamLabels; ///< 3.0: a label __param_x wins over `params`
-    bool countsFailedPages; ///< 3.0: until then a series of a page that failed counts as repeated in the next one
-    bool replacesOneLabel; ///< 3.0 (Debian's builds): of a label that a series has twice the target replaces the first
+    /// Since 2.53: scrapes accept quoted names, as in {"up", "job"="a"}, and parse errors show the location. The
+    /// server's own metrics pages state their escaping scheme.
+    bool readsQuotedNames;
+    bool readsUtf8; ///< Since 3.0: metric and label names may be any UTF-8.
+    bool writesFloatBounds; ///< Since 3.0: le="1" and quantile="1" of histograms and summaries are stored as "1.0".
+    /// Since 3.0: a scrape fails if the response has no known Content-Type, unless a fallback protocol is configured.
+    bool asksContentType;
+    /// Before 3.0: a target without a port gets its scheme's default port, also in the `instance` label.
+    bool addsPorts;
+    bool countsRepeatedSeries; ///< Since 2.52: a series that occurs twice in one response is counted as a duplicate.
+    bool prefersParamLabels; ///< Since 3.0: a __param_x label overrides the job's `params`.
+    /// Since 3.0: a failed scrape resets duplicate detection. In older releases, the series read before the failure
+    /// count as duplicates in the next scrape.
+    bool countsFailedPages;
+    /// Since 3.0 (Debian's builds): if a scraped series has the same label twice, a target label of that name replaces
+    /// only the first.
+    bool replacesOneLabel;
 
-    // Alerts on their way
-    bool drainsAlerts; ///< 2.54: a stopping server first sends what waits
-    std::size_t alertsInRequest; ///< 64; 3.4: 256
-    bool countsDropsByBlock; ///< 3.3: what no Alertmanager of a block took is dropped; nobody known is no drop
-    bool keepsKnownAlertmanagers; ///< 3.0: a reload forgets only those of changed blocks
-    bool countsFailedAlerts; ///< 3.1: notifications_errors_total counts alerts, not requests
-    bool forgetsGoneAlertmanagers; ///< 3.0: their series leave /metrics
-    bool queuesByAlertmanager; ///< 3.10: each has its own queue and sender, so one that hangs delays no other
-    bool discoversAtOnce; ///< 3.12: what discovery finds is handed on after 0.1 s, not at a tick of 5 s
+    // Sending alerts
+    bool drainsAlerts; ///< Since 2.54: the server sends its queued alerts before it stops.
+    std::size_t alertsInRequest; ///< 64, and 256 since 3.4
+    /// Since 3.3: alerts count as dropped if, in any `alertmanagers` block, no Alertmanager accepted them. Having no
+    /// discovered Alertmanager does not count as a drop.
+    bool countsDropsByBlock;
+    /// Since 3.0: a reload keeps the discovered Alertmanagers of unchanged `alertmanagers` blocks.
+    bool keepsKnownAlertmanagers;
+    bool countsFailedAlerts; ///< Since 3.1: notifications_errors_total counts alerts, not requests.
+    bool forgetsGoneAlertmanagers; ///< Since 3.0: the series about a removed Alertmanager are deleted from /metrics.
+    /// Since 3.10: each Alertmanager has its own queue and sender, so one that hangs does not delay the others.
+    bool queuesByAlertmanager;
+    /// Since 3.12: discovered Alertmanagers are forwarded after 0.1 s instead of at the next 5 s tick.
+    bool discoversAtOnce;
 
     // Rules, labels and phases
-    bool sortsSeries; ///< until 2.53: a query sees series in the order of their labels, later in that of their creation
-    bool expandsExternalLabels; ///< 3.0: $NAME of the environment, without a feature flag
-    bool hashesByLength; ///< 3.0 (Debian's builds): phases come from labels with their lengths before them
-    bool namesWrongUnits; ///< 2.53: unknown unit "x" in duration "5x"
-    bool passesOverOldKeys; ///< 2.42 alone: pass-over-unsupported leaves out what the first nodes did not have, too
-    bool restoresTemplatedLabels; ///< not from 2.53 to 3.10: `for` outlives a restart also where a label is a template
-    bool holdsAgain; ///< 3.11: a firing alert that is younger than a new, longer `for` becomes pending
-    bool readsRulesFirst; ///< 3.5: a wrong rule file ends the start before anything listens, with exit code 2
+    /// Before 2.53: a query sees series sorted by their labels. Later releases use the order of creation.
+    bool sortsSeries;
+    /// Since 3.0: environment variables ($NAME) in external labels are expanded without a feature flag.
+    bool expandsExternalLabels;
+    /// Since 3.0 (Debian's builds): the label hash for scrape and evaluation offsets prefixes each string with its
+    /// length.
+    bool hashesByLength;
+    bool namesWrongUnits; ///< Since 2.53: an invalid duration is reported as `unknown unit "x" in duration "5x"`.
+    /// Only 2.42: for compatibility, the pass-over-unsupported feature also skips some supported keys, such as
+    /// discovery, remote write and credentials.
+    bool passesOverOldKeys;
+    /// Whether an alert's `for` state is restored after a restart even if one of its labels is a template. False from
+    /// 2.53 to 3.10.
+    bool restoresTemplatedLabels;
+    /// Since 3.11: a firing alert becomes pending again if a reload raises `for` above the alert's age.
+    bool holdsAgain;
+    /// Since 3.5: an invalid rule file aborts startup with exit code 2 before any port is opened.
+    bool readsRulesFirst;
 
     // Program and API
-    bool forbidsBlindRemoteWrite; ///< 2.54: remote write judges its headers, and answers 415
-    bool blamesRangeQueries; ///< 2.52: what is wrong with a range query names the parameter, as for an instant one
-    bool namesSignals; ///< 2.53: "Received an OS signal, exiting gracefully..." signal=terminated
-    bool retriesAsAsked; ///< 2.48: remote write waits as long as Retry-After says after any failure, numbers its
-                         ///< attempts, and counts drops by reason
-    bool explainsDuplicates; ///< 2.50: a second value for one time is refused with both values
-    bool quotesRefusals; ///< 3.0: an error of remote write has all that the store says, not its first line
-    bool logsAsSlog; ///< 3.0: time=… level=INFO source=… msg=…, not ts=… caller=… level=info
+    /// Since 2.54: the remote write receiver validates the request headers and responds with 415 to unsupported ones.
+    bool forbidsBlindRemoteWrite;
+    /// Since 2.52: the error for an invalid range query names the parameter, as it does for an instant query.
+    bool blamesRangeQueries;
+    bool namesSignals; ///< Since 2.53: logs "Received an OS signal, exiting gracefully..." signal=terminated.
+    /// Since 2.48: remote write obeys Retry-After after any failure, numbers its attempts, and counts drops by reason.
+    bool retriesAsAsked;
+    bool explainsDuplicates; ///< Since 2.50: the error for a second sample at the same timestamp shows both values.
+    bool quotesRefusals; ///< Since 3.0: a remote write error includes the full response body instead of its first line.
+    /// Since 3.0: log lines have Go's slog format (time=… level=INFO source=… msg=…) instead of ts=… caller=…
+    /// level=info.
+    bool logsAsSlog;
 
-    /// Whether a key, a function or a flag that came with a version (305 is 3.5) is known.
+    /// Returns true if this release is `since` (305 for 3.5) or newer, and so has the keys, functions and flags added
+    /// then.
     bool knows(int since) const { return since <= number; }
-    /// How the server names itself to others.
+    /// Returns the User-Agent header of the server's requests.
     std::string userAgent() const { return "Prometheus/" + std::string(version); }
 };
 
-/// Those that a node can answer as, from the oldest to the newest.
+/// Returns the releases that a node can emulate, oldest first.
 std::span<const Traits> releases();
 const Traits& newestRelease();
-/// Of who names none: `halab prometheus` without --like, and nodes of labs without `like`. It is the oldest, since labs
-/// and programs were written against it before there was a choice.
+/// Returns the release used by `halab prometheus` without --like and by lab nodes without `like`. It is the oldest one,
+/// because existing labs and programs rely on its behaviour.
 const Traits& usualRelease();
-/// Null for another word than "3.5" and its like.
+/// Returns the emulated release with this name, such as "3.5", or nullptr if there is none.
 const Traits* releaseNamed(std::string_view name);
-/// Of --like, also of a later release: the usual one where nothing is said, or nothing that is known.
+/// Returns the release selected by --like, which may name a newer release than we emulate. Falls back to the default if
+/// the value is empty or unknown.
 const Traits& releaseFor(std::string_view like);
 std::vector<std::string> releaseNames();
 
-/// The newest that was compared with the real program. The course and the workshop run it.
+/// Returns the newest release that was compared with the real program. The course and the workshop use it.
 const Traits& newestComparedRelease();
-/// Whether a release (a number as in base/release_flag.h) is newer than all that a node can answer as.
+/// Returns true if `number` (see base/release_flag.h) is newer than every emulated release.
 bool isLaterRelease(int number);
-/// Whether `like` names such a release: "3.17".
+/// Returns true if `like` names a release that is newer than every emulated one, such as "3.17".
 bool namesLaterRelease(std::string_view like);
-/// As which a server of this release is read and run: the next one, which knows all of its keys. For a later release
-/// it is the newest one with `isLater` set, never an older one.
+/// Returns the emulated release to use for a server of release `number`. This is the first one at or after it, which
+/// accepts all its keys, except that 2.x never maps to 3.x. For a future release it is the newest one with
+/// `isFutureRelease` set.
 const Traits& closestRelease(int number);
-/// What --like has to say for that: the name of closestRelease(), or "3.17" for a later release.
+/// Returns the --like value that selects closestRelease(number): its name, or for example "3.17" for a future release.
 std::string likeOf(int number);
 
-/// What is said about a key or a flag that came later: "it is known since 2.53, start with --like=3.5".
+/// Returns the hint for a key or flag that needs a newer release: "it is known since 2.53, start with --like=3.5".
 std::string knownSinceText(int since);
 
 } // namespace halab::prometheus

@@ -28,7 +28,7 @@ void LongAnswers::start(const Read& read, Done done)
     m_writing[number] = runAside(
         m_host.clock(), [answer, write = material.write] { *answer = write(); },
         [this, number, answer, done = std::move(done)] {
-            const auto finished = m_writing.extract(number); // it is still calling
+            const auto finished = m_writing.extract(number); // keeps this callback alive until it returns
             startNext();
             done(std::move(*answer));
         });

@@ -1,6 +1,6 @@
 #pragma once
 
-// Answers that take long to write, but need nothing of the node once their data has been read.
+// Builds large HTTP responses on worker threads, after their data has been read on the node's thread.
 
 #include "host/aside.h"
 #include "host/host.h"
@@ -16,16 +16,17 @@ namespace halab::prometheus {
 
 class LongAnswers {
 public:
-    /// Runs on any thread, so it owns what it uses.
+    /// Builds the response. It may run on any thread, so it must own its data.
     using Write = std::function<http::Response()>;
     struct Material {
         Write write;
-        bool isShort = false; ///< written at once, which takes less than going beside the node's thread
+        /// If true, the response is built on the node's thread, which is faster than handing it to a worker.
+        bool isShort = false;
     };
-    /// Reads, on the node's thread, what the answer is made of.
+    /// Reads the data of a response. Runs on the node's thread.
     using Read = std::function<Material()>;
     using Done = std::function<void(http::Response)>;
-    /// Whether somebody still waits for the answer.
+    /// Returns true if the client is still waiting for the response.
     using IsWanted = std::function<bool()>;
 
     explicit LongAnswers(Host& host)
@@ -33,11 +34,12 @@ public:
     {
     }
 
-    /// `done` is called on the node's thread; not at all when this is destroyed. A few are written at a time, the
-    /// others wait in their order and have not been read yet; those that nobody wants any more never are.
-    /// So many series make a short answer.
+    /// A response with at most this many series counts as small.
     static constexpr std::size_t shortMax = 1000;
 
+    /// Builds a response and passes it to `done` on the node's thread, unless the queue is destroyed first. Only a few
+    /// responses are built at a time. The other requests wait in order, with their data still unread, and are dropped
+    /// if their client leaves.
     void make(Read read, Done done, IsWanted isWanted);
 
 private:

@@ -1,4 +1,5 @@
-// What is not the API: pages for a browser, health, metrics, reload, the end.
+// The management endpoints: web pages, health checks, /metrics, reload and quit. Also WAL replay status and remote
+// write.
 
 #include "exposition/program_metrics.h"
 #include "prometheus/api/api.h"
@@ -90,7 +91,7 @@ http::Response Api::quitPage(const http::Request&) const
     return text(200, "Requesting termination... Goodbye!");
 }
 
-/// Answered also while the log is being replayed.
+/// This endpoint is also available while the WAL is being replayed.
 http::Response Api::walReplay(const http::Request& request) const
 {
     const auto status = m_sources.state.storage->replayStatus();

@@ -26,7 +26,7 @@ Notifications::Notifications(Services& services)
     const auto& given = services.options.idleValues;
     if (const auto most = given.find("web.max-notifications-subscribers"); most != given.end())
         std::from_chars(most->second.data(), most->second.data() + most->second.size(), m_listenersMax);
-    // Nothing is dropped: who does not read is cut off.
+    // This counter stays 0: a subscriber that does not read is disconnected instead.
     services.metrics.counter(
         "prometheus_api_notification_updates_dropped_total", "Total number of notification updates dropped.");
     services.metrics.collect("gauge", "prometheus_api_notification_active_subscribers",
@@ -85,7 +85,7 @@ void Notifications::tell(const Listener& listener, const Notice& notice, bool is
 
 void Notifications::tellAll(const Notice& notice, bool isActive) const
 {
-    const auto listeners = m_listeners; // who does not read leaves while it is told
+    const auto listeners = m_listeners; // a copy: sending may disconnect a slow subscriber
     for (const auto& [number, listener] : listeners)
         tell(listener, notice, isActive);
 }

@@ -1,7 +1,7 @@
 #pragma once
 
-// What the head of 3.x' pages shows: that the server is starting, that a configuration did not load. Who listens hears
-// of each change. Source: Prometheus 3.5 util/notifications.
+// The status notifications in the header of the 3.x web UI, such as "starting" or "reload failed". Subscribers receive
+// every change. Source: Prometheus 3.5 util/notifications.
 
 #include "exposition/registry.h"
 #include "host/http/server.h"
@@ -24,17 +24,18 @@ class Notifications {
 public:
     explicit Notifications(Services& services);
 
-    /// Holds from now on, until it is withdrawn.
+    /// Activates a notification until withdraw() is called with the same text.
     void show(std::string_view text);
     void withdraw(std::string_view text);
-    /// A list of those that hold.
+    /// Returns the active notifications as a JSON array.
     std::string json() const;
 
-    /// False when as many listen as --web.max-notifications-subscribers allows.
+    /// Returns false if --web.max-notifications-subscribers has been reached.
     bool hasPlace() const { return m_listeners.size() < m_listenersMax; }
-    /// Sends what holds, and then each change, as server-sent events. `done` is called when the client leaves.
+    /// Sends the active notifications, and then every change, as server-sent events. Calls `onDisconnected` when the
+    /// stream ends.
     void listen(const http::Responder& responder, http::Response head, std::function<void()> done);
-    /// Nobody listens any more.
+    /// Ends the streams of all subscribers.
     void end();
 
 private:

@@ -1,4 +1,5 @@
-// parse_query: an expression as a tree, for editors. Source: Prometheus 3.5 web/api/v1/translate_ast.go.
+// The parse_query endpoint, which returns the syntax tree of an expression for editors. Source: Prometheus 3.5
+// web/api/v1/translate_ast.go.
 
 #include "base/gotext.h"
 #include "prometheus/api/api.h"
@@ -12,7 +13,7 @@ namespace {
 
 class TreeWriter {
 public:
-    /// Members in the order of their names, as Go writes a map.
+    /// Writes `expr` as a JSON object. The members are sorted by name, as when Go writes a map.
     void expression(const promql::Expr& expr)
     {
         m_out.beginObject();
@@ -65,6 +66,7 @@ private:
             m_out.null();
     }
 
+    /// Each overload writes the JSON members of one kind of syntax node.
     void members(const promql::NumberLiteral& number)
     {
         m_out.field("type", "numberLiteral").field("val", goFormatF(number.value));

@@ -1,4 +1,4 @@
-// rules and alerts.
+// The /api/v1/rules and /api/v1/alerts endpoints.
 
 #include "base/ascii.h"
 #include "base/gotext.h"
@@ -88,9 +88,10 @@ void writeRecordingRule(json::Writer& out, const Rule& rule)
     out.field("type", "recording").endObject();
 }
 
-/// What a request wants to see of the rules. Releases before 2.44 know the type alone.
+/// The filter parameters of a rules request. Releases before 2.44 filter only by type.
 struct RuleFilter {
     bool alerting = true, recording = true, withAlerts = true, keepsEmptyGroups = false;
+    /// The requested rule names, group names and files. An empty list matches everything.
     std::vector<std::string> names, groups, files;
     std::vector<std::vector<model::Matcher>> matchers;
 
@@ -110,7 +111,7 @@ private:
     }
 };
 
-/// strconv.ParseBool
+/// Parses `text` like Go's strconv.ParseBool. Returns std::nullopt if it is invalid.
 std::optional<bool> goBool(std::string_view text)
 {
     static constexpr std::array<std::string_view, 6> yes{"1", "t", "T", "TRUE", "true", "True"};
@@ -151,9 +152,9 @@ tl::expected<RuleFilter, ApiError> filterOf(
     return filter;
 }
 
-/// A page of the groups: how many, and with which it begins.
+/// The pagination parameters of a rules request.
 struct GroupPage {
-    long long limit = -1; ///< -1 = all
+    long long limit = -1; ///< maximum number of groups; -1 = unlimited
     std::string token;
 };
 
@@ -179,7 +180,7 @@ tl::expected<GroupPage, ApiError> pageOf(const ApiParameters& parameters, const 
     return page;
 }
 
-/// What a next page begins with.
+/// Returns the token that requests a page starting at `group`.
 std::string tokenOf(const RuleGroupConfig& group) { return sha1Hex(group.file + ";" + group.name); }
 
 void writeGroup(json::Writer& out, const RuleGroup& group, const RuleFilter& filter, const Traits& traits)

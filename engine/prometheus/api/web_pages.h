@@ -1,7 +1,6 @@
 #pragma once
 
-// The pages for a browser: files of engine/prometheus/ui, embedded by the build. They talk to API v1 and to nothing
-// else.
+// Serves the web UI: the files in engine/prometheus/ui, which the build embeds. The UI uses only API v1.
 
 #include "host/http/message.h"
 
@@ -11,14 +10,14 @@
 
 namespace halab::prometheus {
 
-/// Where they stand, in the words of Prometheus 2.x and 3.x. Which is shown, the page's script decides.
+/// The UI's paths in Prometheus 2.x and 3.x. All serve the same page, whose script selects the view.
 inline constexpr std::array webPagePaths{"/graph", "/query", "/alerts", "/rules", "/targets", "/service-discovery",
     "/alertmanager-discovery", "/status", "/tsdb-status", "/flags", "/config"};
 
-/// `title`: of --web.page-title; empty = our own.
+/// Returns the UI's HTML page. `title` is the value of --web.page-title, or empty for the default title.
 http::Response webPage(std::string_view title = {});
 http::Response webIcon();
-/// What the page loads from below /lib: `path` is "/script.js". 404 for what does not exist.
+/// Returns a file that the page loads from /lib, or a 404 response. `path` is, for example, "/script.js".
 http::Response webLibrary(const std::string& path);
 
 } // namespace halab::prometheus

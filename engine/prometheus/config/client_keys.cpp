@@ -18,7 +18,7 @@ bool areSeveralSet(std::initializer_list<const std::string*> texts)
     return std::ranges::count_if(texts, [](const std::string* text) { return !text->empty(); }) > 1;
 }
 
-/// Where a secret may also be the name of one in a store of secrets, which no release can ask.
+/// Visits a *_ref key, which names a secret in a secret manager. No release can resolve it, so it has no effect.
 void secretReference(Keys& keys, const char* name, std::string& reference)
 {
     keys.text(Key(name).from(253).idle(), reference);
@@ -32,7 +32,7 @@ void proxyKeys(Keys& keys, outbound::ProxyConfig& proxy)
     keys.secretsByName("proxy_connect_header", proxy.connectHeader);
 }
 
-/// A block that says nothing is none.
+/// Visits tls_config. A block that has only default values is treated as absent.
 void tlsKeys(Keys& keys, std::optional<outbound::TlsConfig>& tls)
 {
     keys.block("tls_config", "config.plain", tls);
@@ -43,6 +43,7 @@ void tlsKeys(Keys& keys, std::optional<outbound::TlsConfig>& tls)
     });
 }
 
+/// Returns an error message, or an empty string if the proxy settings are valid.
 std::string proxyComplaint(const outbound::ProxyConfig& proxy, const Traits& traits)
 {
     if (!traits.knows(v2_43))
@@ -60,7 +61,7 @@ std::string proxyComplaint(const outbound::ProxyConfig& proxy, const Traits& tra
     return {};
 }
 
-/// Headers that are the client's own business.
+/// Returns an error message if one of the headers is reserved for the client itself, otherwise an empty string.
 std::string headersComplaint(const std::map<std::string, outbound::HeaderValues>& headers)
 {
     static constexpr std::array<std::string_view, 18> reserved{"Authorization", "Host", "Content-Encoding",
@@ -75,6 +76,7 @@ std::string headersComplaint(const std::map<std::string, outbound::HeaderValues>
     return {};
 }
 
+/// Normalizes the type, which defaults to "Bearer". Returns an error message, or an empty string if the block is valid.
 std::string authorizationComplaint(outbound::Authorization& authorization)
 {
     if (areSeveralSet({&authorization.credentials.value, &authorization.credentials.file}))
@@ -104,7 +106,8 @@ std::string oauth2Complaint(const outbound::OAuth2& oauth2, const Traits& traits
         (traits.knows(v3_5) ? " using grant-type=client_credentials" : "");
 }
 
-/// The order of HTTPClientConfig.Validate.
+/// Returns the first error in the order of HTTPClientConfig.Validate, or an empty string. Also converts a bearer token
+/// into `client.authorization`.
 std::string clientComplaint(outbound::ClientConfig& client, const outbound::Text& bearer, const Traits& traits)
 {
     if (areSeveralSet({&bearer.value, &bearer.file}))
@@ -196,7 +199,7 @@ void keysOf(Keys& keys, outbound::BasicAuth& basic)
 void keysOf(Keys& keys, outbound::Authorization& authorization)
 {
     if (keys.isNew())
-        authorization.type.clear(); // completed when all is read
+        authorization.type.clear(); // validateAuthorization() sets the default
     keys.text("type", authorization.type);
     keys.secret("credentials", authorization.credentials.value);
     keys.path("credentials_file", authorization.credentials.file);
@@ -215,7 +218,7 @@ void keysOf(Keys& keys, outbound::OAuth2& oauth2)
     keys.secret(Key("client_secret").alwaysUntilVersion(305), oauth2.clientSecret.value);
     keys.path(Key("client_secret_file").alwaysUntilVersion(305), oauth2.clientSecret.file);
     keys.text(Key("client_secret_ref").from(253).alwaysUntilVersion(305).idle(), oauth2.clientSecretRef);
-    // Tokens for a signature instead of a secret.
+    // Keys for requesting tokens with a signature instead of a client secret.
     for (const char* name : {"client_certificate_key_id", "client_certificate_key", "client_certificate_key_file",
              "client_certificate_key_ref", "grant_type", "signature_algorithm", "iss", "audience"})
         keys.secret(Key(name).from(305).idle(), keys.note());

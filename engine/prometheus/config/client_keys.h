@@ -1,16 +1,17 @@
 #pragma once
 
-// How a server speaks HTTP to others: the keys that targets, Alertmanagers, discoveries and remote stores share.
-// Source of the checks: prometheus/common, config/http_config.go.
+// Describes the HTTP client keys shared by scrape jobs, Alertmanagers, discoveries and remote stores (see keys.h). The
+// validation follows config/http_config.go of prometheus/common.
 
 #include "host/outbound/client_config.h"
 #include "prometheus/config/keys.h"
 
 namespace halab::prometheus {
 
-/// `isChecked`: 2.42 does not look at those of http_sd.
+/// Visits the HTTP client keys. Validation errors are ignored if `validates` is false, as 2.42 does for http_sd.
 void clientKeys(Keys& keys, outbound::ClientConfig& client, bool isChecked = true);
 
+/// Each keysOf() overload visits the configuration keys of one block.
 void keysOf(Keys& keys, outbound::TlsConfig& tls);
 void keysOf(Keys& keys, outbound::BasicAuth& basic);
 void keysOf(Keys& keys, outbound::Authorization& authorization);

@@ -1,4 +1,4 @@
-// What a scrape job takes from `global`, and what only both together decide.
+// Applies the defaults from `global` to a scrape job and validates the result.
 // Source: config/config.go, ScrapeConfig.Validate.
 
 #include "base/gotext.h"
@@ -13,11 +13,11 @@ namespace halab::prometheus {
 
 namespace {
 
-/// In the order in which the originals list them.
+/// The scrape protocols, in the order in which Prometheus lists them.
 constexpr std::array<std::string_view, 5> knownProtocols{
     "OpenMetricsText0.0.1", "OpenMetricsText1.0.0", "PrometheusProto", "PrometheusText0.0.4", "PrometheusText1.0.0"};
 
-/// The last one came with 3.0.
+/// Returns the scrape protocols that the release supports. PrometheusText1.0.0 was added in 3.0.
 std::span<const std::string_view> protocolsOf(const Traits& traits)
 {
     return std::span(knownProtocols).first(traits.knows(v3_0) ? 5 : 4);
@@ -53,7 +53,7 @@ void takeLimits(ScrapeConfig& job, const GlobalConfig& global)
         job.scrapeFailureLogFile = global.scrapeFailureLogFile;
 }
 
-/// Of a job that names none.
+/// Returns the scrape protocols of a job that does not set its own.
 std::vector<std::string> usualProtocols(const ScrapeConfig& job, const GlobalConfig& global, const Traits& traits)
 {
     if (!global.formats.protocols.empty())
@@ -64,7 +64,7 @@ std::vector<std::string> usualProtocols(const ScrapeConfig& job, const GlobalCon
     return usual;
 }
 
-/// Which names are valid, and how others are spelt by who cannot say them.
+/// Fills in and validates the job's metric name validation scheme and escaping scheme.
 Complaint completeNames(ScrapeFormats& job, const ScrapeFormats& global)
 {
     const auto isScheme = [](const std::string& name) { return name == "utf8" || name == "legacy"; };
@@ -80,7 +80,7 @@ Complaint completeNames(ScrapeFormats& job, const ScrapeFormats& global)
     const auto isEscaping = [](const std::string& name) {
         return name == "allow-utf-8" || name == "underscores" || name == "dots" || name == "values";
     };
-    // The original names the other scheme in these two.
+    // Like Prometheus, these two messages show the validation scheme instead of the escaping scheme.
     static constexpr char wrongEscaping[] =
         " name escaping method specified, must be one of 'allow-utf-8', 'underscores', 'dots', or 'values', got ";
     std::string escaping = global.escapingScheme;

@@ -12,6 +12,7 @@ namespace halab::prometheus {
 
 namespace {
 
+/// Fills in the unset values of the `global` block and validates it.
 Complaint completeGlobal(GlobalConfig& global, const Traits& traits)
 {
     const GlobalConfig defaults;
@@ -27,13 +28,13 @@ Complaint completeGlobal(GlobalConfig& global, const Traits& traits)
     if (traits.knows(v3_8) && global.formats.validationScheme.empty())
         global.formats.validationScheme = "utf8";
     if (global.formats.protocols == unsetProtocols() && traits.knows(v3_8)) {
-        global.formats.protocols.clear(); // each job chooses
+        global.formats.protocols.clear(); // the default is chosen per job
         return {};
     }
     return checkProtocols(global.formats.protocols, traits, "global config");
 }
 
-/// alerting, storage and its two blocks stand in the file, and what they hold in Config itself.
+/// These wrappers select the keysOf() overload for a YAML block whose values are stored directly in Config.
 struct AlertingBlock {
     Config& config;
 };
@@ -47,6 +48,7 @@ struct ExemplarsBlock {
     Config& config;
 };
 
+/// Describes a YAML block whose values are stored directly in `config`. `Part` is the block's wrapper type.
 template <class Part>
 Keys::Block partOf(
     Config& config, const char* type, bool isThere, const std::function<void()>& clear,
@@ -62,7 +64,7 @@ void keysOf(Keys& keys, AlertingBlock& alerting)
 {
     Config& config = alerting.config;
     keys.relabels("alert_relabel_configs", config.alertRelabelConfigs, "empty or null alert relabeling rule");
-    // The original dies of a null element.
+    // Prometheus crashes on a null element.
     keys.list("alertmanagers",
         {"config.AlertmanagerConfigs", "config.AlertmanagerConfig", "empty or null Alertmanager section"},
         config.alertmanagers);
@@ -86,12 +88,12 @@ void keysOf(Keys& keys, ChunkEncodingBlock&)
 
 void keysOf(Keys& keys, TsdbBlock& tsdb)
 {
-    // The original prints the same in milliseconds, too.
+    // Prometheus prints the window a second time, in milliseconds.
     auto& window = tsdb.config.outOfOrderTimeWindow;
     const auto milliseconds = std::chrono::duration_cast<std::chrono::milliseconds>(window).count();
     keys.integer(Key("outofordertimewindow").always(), keys.note(milliseconds));
     keys.duration("out_of_order_time_window", window);
-    // Two keys for how samples are stored, which is our own way here.
+    // These two keys tune Prometheus' storage format, so they have no effect on ours.
     keys.number(Key("stale_series_compaction_threshold").from(310).idle(), tsdb.config.staleSeriesThreshold);
     keys.visitBlock(Key("chunk_encoding").from(313).idle(),
         partOf<ChunkEncodingBlock>(tsdb.config, "config.ChunkEncodingConfig", false, [] {}));
@@ -123,7 +125,7 @@ void keysOf(Keys& keys, StorageBlock& storage)
             makeExemplars));
 }
 
-/// Patterns may stand in the last part of a path alone.
+/// Rejects a pattern that has wildcards outside its last path component.
 Complaint checkPatterns(const std::vector<std::string>& patterns, const char* what, const char* key)
 {
     for (std::size_t item = 0; const std::string& pattern : patterns) {
@@ -169,7 +171,7 @@ GlobalConfig defaultGlobal(const Traits& traits)
 void keysOf(Keys& keys, GlobalConfig& global)
 {
     if (keys.isNew()) {
-        global.scrapeInterval = global.scrapeTimeout = global.evaluationInterval = {}; // until all is read
+        global.scrapeInterval = global.scrapeTimeout = global.evaluationInterval = {}; // defaults are set after parsing
         global.formats.protocols = keys.traits().knows(v3_8) ? unsetProtocols() : defaultProtocols(keys.traits());
     }
     keys.duration("scrape_interval", global.scrapeInterval);

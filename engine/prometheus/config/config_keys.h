@@ -1,29 +1,32 @@
 #pragma once
 
-// prometheus.yml as a whole, its jobs and its Alertmanagers.
+// Describes the keys of the top level of prometheus.yml, of its scrape jobs and of its Alertmanager blocks (see
+// keys.h).
 
 #include "prometheus/config/config.h"
 #include "prometheus/config/keys.h"
 
 namespace halab::prometheus {
 
+/// Each keysOf() overload visits the configuration keys of one block.
 void keysOf(Keys& keys, GlobalConfig& global);
 void keysOf(Keys& keys, RetentionConfig& retention);
 void keysOf(Keys& keys, ScrapeConfig& job);
 void keysOf(Keys& keys, AlertmanagerConfig& block);
 void keysOf(Keys& keys, Config& config);
 
-/// scrape_protocols where nobody sets them; empty for releases without the key.
+/// Returns the default of scrape_protocols, or an empty list if the release does not have that key.
 std::vector<std::string> defaultProtocols(const Traits& traits);
 
-/// scrape_configs, which other files may have, too.
+/// Visits the scrape_configs key, of the main file or of one of the scrape_config_files.
 void scrapeConfigsKey(Keys& keys, std::vector<ScrapeConfig>& jobs);
 
-/// What a job has until it is completed; an empty list is one that the file says.
+/// Returns the sentinel for "scrape_protocols is not set", which differs from an explicit empty list.
 std::vector<std::string> unsetProtocols();
+/// Validates scrape_protocols. `blockDescription` is used in error messages, for example "global config".
 Complaint checkProtocols(const std::vector<std::string>& protocols, const Traits& traits, const std::string& where);
 
-/// What a job takes from `global`, and whether all of it goes together.
+/// Applies the defaults from `global` to the job and validates the result.
 Complaint completeJob(ScrapeConfig& job, const GlobalConfig& global, const Traits& traits);
 
 } // namespace halab::prometheus

@@ -1,6 +1,6 @@
 #pragma once
 
-// Where targets and Alertmanagers come from, besides the lists in the file.
+// The service discovery settings of a scrape job or an Alertmanager block.
 
 #include "base/time.h"
 #include "host/outbound/client_config.h"
@@ -20,22 +20,26 @@ struct TargetGroup {
     bool operator==(const TargetGroup&) const = default;
 };
 
+/// One element of file_sd_configs.
 struct FileDiscovery {
-    std::vector<std::string> files; ///< patterns as written; the server puts the configuration's folder before them
+    /// Glob patterns. The server resolves them relative to the configuration file's directory.
+    std::vector<std::string> files;
     Duration refreshInterval = std::chrono::minutes{5};
 
     bool operator==(const FileDiscovery&) const = default;
 };
 
+/// One element of dns_sd_configs.
 struct DnsDiscovery {
     std::vector<std::string> names;
-    std::string type = "SRV"; ///< or A, AAAA, MX, NS
-    long long port = 0; ///< of all but SRV
+    std::string type = "SRV"; ///< record type: SRV, A, AAAA, MX or NS
+    long long port = 0; ///< the target port for all record types except SRV
     Duration refreshInterval = std::chrono::seconds{30};
 
     bool operator==(const DnsDiscovery&) const = default;
 };
 
+/// One element of http_sd_configs.
 struct HttpDiscovery {
     std::string url;
     Duration refreshInterval = std::chrono::seconds{60};
@@ -44,6 +48,7 @@ struct HttpDiscovery {
     bool operator==(const HttpDiscovery&) const = default;
 };
 
+/// One element of docker_sd_configs.
 struct DockerDiscovery {
     struct Filter {
         std::string name;
@@ -56,13 +61,14 @@ struct DockerDiscovery {
     long long port = 80;
     std::vector<Filter> filters;
     std::string hostNetworkingHost = "localhost";
-    bool matchFirstNetwork = true; ///< of 2.53 and later
+    bool matchFirstNetwork = true; ///< use only a container's first network; since 2.54
     Duration refreshInterval = std::chrono::seconds{60};
     outbound::ClientConfig client;
 
     bool operator==(const DockerDiscovery&) const = default;
 };
 
+/// One element of kubernetes_sd_configs.
 struct KubernetesDiscovery {
     struct Selector {
         std::string role, label, field;
@@ -71,7 +77,7 @@ struct KubernetesDiscovery {
     };
 
     std::string role; ///< node, service, pod, endpoints, endpointslice or ingress
-    std::string apiServer; ///< empty = that of the pod or of kubeconfigFile
+    std::string apiServer; ///< empty = use kubeconfigFile or the in-cluster configuration
     std::string kubeconfigFile;
     bool ownNamespace = false;
     std::vector<std::string> namespaces; ///< empty = all
@@ -82,6 +88,7 @@ struct KubernetesDiscovery {
     bool operator==(const KubernetesDiscovery&) const = default;
 };
 
+/// All supported *_sd_configs of one scrape job or Alertmanager block.
 struct Discoveries {
     std::vector<FileDiscovery> files;
     std::vector<DnsDiscovery> dns;

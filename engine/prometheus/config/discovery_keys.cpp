@@ -14,13 +14,13 @@ namespace halab::prometheus {
 
 namespace {
 
-/// A discovery that is known by its name, and finds nothing here.
+/// A discovery mechanism whose key is accepted, but which is not implemented and finds no targets.
 struct AbsentDiscovery {
     const char* key;
     int since = 0;
 };
 
-// Upstream's. Debian's builds leave some of them out: azure, consul, kuma, linode, nomad, openstack and stackit.
+// The upstream list. Debian's builds omit azure, consul, kuma, linode, nomad, openstack and stackit.
 constexpr std::array<AbsentDiscovery, 27> absentDiscoveries{{{"aws_sd_configs", 308}, {"azure_sd_configs"},
     {"consul_sd_configs"}, {"digitalocean_sd_configs"}, {"dockerswarm_sd_configs"}, {"ec2_sd_configs"},
     {"eureka_sd_configs"}, {"gce_sd_configs"}, {"hetzner_sd_configs"}, {"ionos_sd_configs"}, {"kuma_sd_configs"},
@@ -31,7 +31,7 @@ constexpr std::array<AbsentDiscovery, 27> absentDiscoveries{{{"aws_sd_configs", 
 
 constexpr char ofNull[] = "empty or null section in ";
 
-/// Files in the last part of the path alone, and of three kinds.
+/// Returns true if `path` ends in .json, .yml or .yaml and has no `*` in its directory part.
 bool isDiscoveryFile(std::string_view path)
 {
     return folderOf(path).find('*') == std::string::npos &&
@@ -73,7 +73,7 @@ Complaint checkDocker(const DockerDiscovery& discovery)
     return host ? Complaint() : Complaint(host.error().message);
 }
 
-/// Which objects may be chosen among, by the role that is looked for.
+/// Returns the roles that the selectors of a discovery with this role may have.
 std::vector<std::string_view> selectorRoles(std::string_view role)
 {
     if (role == "endpoints")
@@ -125,7 +125,8 @@ Complaint checkKubernetes(const KubernetesDiscovery& discovery)
     return checkKubernetesSelectors(discovery);
 }
 
-/// Parts of a Kubernetes discovery that are blocks of their own in the file.
+/// These wrappers select the keysOf() overload for a YAML block whose values are stored directly in
+/// KubernetesDiscovery.
 struct Namespaces {
     KubernetesDiscovery& discovery;
 };
@@ -147,7 +148,7 @@ void keysOf(Keys& keys, AttachedMetadata& attached)
         keys.idleSwitch(Key(name).from(311));
 }
 
-/// A block that the file has and the value has not: its keys stand in the value itself.
+/// Describes a YAML block whose values are stored directly in `discovery`. `Part` is the block's wrapper type.
 template <class Part> Keys::Block partOf(KubernetesDiscovery& discovery, const char* type, bool isThere)
 {
     return {.type = type,

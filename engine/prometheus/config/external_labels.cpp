@@ -7,7 +7,7 @@ namespace halab::prometheus {
 
 namespace {
 
-/// What stands behind a dollar: a name, and how many characters of the text it takes.
+/// The variable name after a `$`, and the number of characters that it occupies, including any braces.
 struct ShellName {
     std::string name;
     std::size_t length = 0;
@@ -48,7 +48,7 @@ std::string expandVariables(std::string_view text, const std::function<std::stri
         if (!name.empty())
             out += valueOf(name);
         else if (length == 0)
-            out += '$'; // no name follows: a dollar as any other character
+            out += '$'; // no name follows, so the `$` is literal
         text.remove_prefix(dollar + 1 + length);
     }
 }

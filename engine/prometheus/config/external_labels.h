@@ -1,7 +1,7 @@
 #pragma once
 
-// --enable-feature=expand-external-labels: variables of the environment in the values of external labels, so that one
-// file serves both servers of a pair.
+// Expands environment variables in the values of external labels (--enable-feature=expand-external-labels), so that
+// both servers of an HA pair can use one file.
 
 #include "host/trace.h"
 #include "model/labels.h"
@@ -13,15 +13,16 @@
 
 namespace halab::prometheus {
 
-/// Go's os.Expand: $NAME and ${NAME} become what `valueOf` says.
+/// Replaces $NAME and ${NAME} with valueOf(NAME), like Go's os.Expand.
 std::string expandVariables(std::string_view text, const std::function<std::string(const std::string&)>& valueOf);
 
-/// $$ is a dollar; a variable that is empty or not set is nothing, and the log says so.
+/// Expands the variables in the label values. $$ becomes $. An empty or unset variable expands to an empty string and
+/// logs a warning.
 model::Labels expandExternalLabels(
     const model::Labels& labels, const std::map<std::string, std::string>& environment, Tracer& trace);
 
-/// Without the feature a variable stays as it is written, and both servers of a pair have the same label: the original
-/// keeps quiet about that, and this does not.
+/// Logs a warning for each label that contains a variable. Called when expansion is off, because both servers of a pair
+/// then have the same label. Prometheus itself does not warn about this.
 void tellOfVariables(const model::Labels& labels, Tracer& trace);
 
 } // namespace halab::prometheus

@@ -1,6 +1,6 @@
 #pragma once
 
-// What a file may say and nobody here acts on: it is read, checked and printed again.
+// Configuration blocks that are parsed, validated and printed, but have no effect unless noted.
 
 #include "base/time.h"
 #include "host/outbound/client_config.h"
@@ -16,7 +16,7 @@ namespace halab::prometheus {
 
 struct RuntimeConfig {
     long long gogc = 75;
-    std::string logLevel; ///< since 3.15, and with an effect: instead of --log.level
+    std::string logLevel; ///< since 3.15; takes effect and overrides --log.level
 
     bool operator==(const RuntimeConfig&) const = default;
 };
@@ -43,7 +43,7 @@ struct TracingConfig {
     bool operator==(const TracingConfig&) const = default;
 };
 
-/// Signatures of Amazon's services.
+/// The settings for signing requests with AWS Signature Version 4.
 struct Sigv4Config {
     std::string region, accessKey, secretKey, profile, roleArn;
 
@@ -64,7 +64,7 @@ struct RemoteReadConfig {
     bool operator==(const RemoteReadConfig&) const = default;
 };
 
-/// Of a job. Histograms with buckets of their own making are not kept.
+/// A scrape job's native histogram settings. The server does not store native histograms.
 struct NativeHistogramConfig {
     std::uint64_t bucketLimit = 0;
     double minBucketFactor = 0;

@@ -53,7 +53,7 @@ Complaint checkTracing(const TracingConfig& tracing)
 
 void keysOf(Keys& keys, RuntimeConfig& runtime)
 {
-    // Until 3.15 the whole block is idle.
+    // Before 3.15 the entire block is already marked as ignored.
     keys.integer(keys.traits().knows(v3_15) ? Key("gogc").idle() : Key("gogc"), runtime.gogc);
     keys.text(Key("log_level").from(315), runtime.logLevel);
     keys.check([&level = runtime.logLevel] {

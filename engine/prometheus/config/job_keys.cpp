@@ -1,4 +1,4 @@
-// scrape_configs and the Alertmanagers: whom a server asks, and whom it tells.
+// Describes the keys of a scrape job and of an `alertmanagers` block.
 
 #include "base/gotext.h"
 #include "prometheus/config/client_keys.h"
@@ -13,7 +13,7 @@ namespace halab::prometheus {
 
 namespace {
 
-/// Upstream's histograms with buckets of their own making.
+/// Visits a job's native histogram keys.
 void histogramKeys(Keys& keys, NativeHistogramConfig& histograms)
 {
     keys.boolean(Key("scrape_classic_histograms").from(245).before(300).idle(), histograms.scrapeClassic);

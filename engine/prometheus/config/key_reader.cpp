@@ -18,7 +18,8 @@ bool saysNothing(const yaml::Node& node)
 
 namespace {
 
-/// What pass-over-unsupported has left out from the first, and programs rely on; a node with a later --like acts on it.
+/// Returns true if pass-over-unsupported skips this supported key when emulating 2.42. Existing programs rely on that.
+/// With a newer --like the key takes effect.
 bool wasAlwaysLeftOut(std::string_view key)
 {
     static constexpr std::array<std::string_view, 16> keys{"remote_write", "basic_auth", "authorization", "oauth2",
@@ -58,7 +59,6 @@ void KeyReader::read(const Key& key, yaml::Map::Use use)
     });
 }
 
-/// A key that only a later release has.
 void KeyReader::refuseLater(const Key& key)
 {
     if (m_known.contains(key.name))
@@ -224,7 +224,7 @@ void KeyReader::labels(const Key& key, model::Labels& out, const char* type)
 {
     read(key, [this, &out, type](const yaml::Node& node) {
         std::map<std::string, std::string> texts;
-        if (type == std::string_view("model.LabelSet") && !node.isNull()) // a map of Go's, which a merged one adds to
+        if (type == std::string_view("model.LabelSet") && !node.isNull()) // a Go map: a YAML merge adds to it
             for (const auto& [name, value] : out)
                 texts.emplace(name, value);
         m_reading.labels(node, type, texts);

@@ -1,6 +1,6 @@
 #pragma once
 
-// Reads a block of a file into what its description names.
+// The ConfigVisitor that parses one YAML block into the fields listed by its keysOf() function.
 
 #include "prometheus/config/keys.h"
 #include "prometheus/config/reading.h"
@@ -14,10 +14,10 @@ namespace halab::prometheus {
 
 class KeyReader final : public Keys {
 public:
-    /// `type`: Go's name of the block's type, for complaints.
+    /// `type` is the block's Go type name, for error messages.
     KeyReader(const yaml::Node& node, std::string type, Reading& reading, bool isNew = true);
 
-    /// Reads what was described, and then looks at the whole.
+    /// Parses the visited keys and, if that succeeds, runs the block's validators.
     void finish();
 
     bool isNew() const override { return m_isNew; }
@@ -48,9 +48,11 @@ public:
     void visitList(const Key& key, const List& list) override;
 
 private:
+    /// Registers `use` as the parser of the key's value, if the emulated release has that key.
     void read(const Key& key, yaml::Map::Use use);
     void readLists(
         const Key& key, const char* type, const char* listType, std::map<std::string, std::vector<std::string>>& out);
+    /// Handles a key that only other releases have. It is an error, unless unsupported keys are being skipped.
     void refuseLater(const Key& key);
 
     const yaml::Node& m_node;
@@ -63,7 +65,7 @@ private:
     std::vector<std::function<Complaint()>> m_checks;
 };
 
-/// Whether a value asks for nothing: null, or an empty list or map.
+/// Returns true if `node` is null, an empty list or an empty map.
 bool saysNothing(const yaml::Node& node);
 
 } // namespace halab::prometheus

@@ -1,8 +1,8 @@
 #pragma once
 
-// A block of the configuration is described once: its keys in the order in which the original prints them, each with
-// the releases that know it. What reads, completes and prints a configuration goes over the same descriptions,
-// keysOf().
+// The schema of prometheus.yml. Each block is described once, by a keysOf() overload that passes its keys to a
+// ConfigVisitor in the order in which Prometheus prints them. Parsing, path resolution and printing are all visitors of
+// these descriptions.
 
 #include "base/time.h"
 #include "host/outbound/client_config.h"
@@ -20,20 +20,21 @@
 
 namespace halab::prometheus {
 
-/// A version that none of our releases has reached.
+/// A version number higher than that of any emulated release.
 inline constexpr int laterVersion = 1000;
 
+/// A key of prometheus.yml, with the releases that have it. The builder methods return a modified copy.
 struct Key {
     const char* name;
-    int since = 0; ///< the version that brought it, 253 is 2.53; 0 = all have it
-    int until = 0; ///< the version that dropped or changed it; 0 = none
-    int alwaysUntil = 0; ///< before this version it is printed also where it says nothing
-    bool isIdle = false; ///< read and checked, and nothing comes of it
+    int since = 0; ///< the version that added the key (253 is 2.53); 0 = all versions
+    int until = 0; ///< the version that removed or changed the key; 0 = none
+    int alwaysUntil = 0; ///< Releases before this version print the key even if its value is empty or zero.
+    bool isIdle = false; ///< the key is parsed and validated, but has no effect
 
     constexpr Key(const char* key)
         : name(key)
     {
-    } // a name alone is a key of every release
+    } // implicit: a plain name is a key that every release has
     constexpr Key from(int version) const
     {
         Key key = *this;
@@ -52,6 +53,7 @@ struct Key {
         key.alwaysUntil = version;
         return key;
     }
+    /// Returns a copy that every release prints even if its value is empty or zero.
     constexpr Key always() const { return alwaysUntilVersion(laterVersion); }
     constexpr Key idle() const
     {
@@ -64,11 +66,12 @@ struct Key {
     bool isOf(const Traits& traits) const { return traits.knows(since) && (until == 0 || !traits.knows(until)); }
 };
 
-/// What is wrong with a block as a whole, and at which of its keys; without a text nothing is.
+/// The result of validating a configuration block. An empty `text` means that the block is valid.
 struct Complaint {
     std::string text;
+    /// The key at which the error is reported, or empty for the block itself.
     const char* key = "";
-    std::size_t item = 0; ///< of a list, from 1; 0 = all of it
+    std::size_t item = 0; ///< 1-based index in the key's list; 0 = the entire value
 
     Complaint() = default;
     Complaint(std::string message, const char* at = "", std::size_t itemOfIt = 0)
@@ -79,7 +82,8 @@ struct Complaint {
     }
 };
 
-/// Goes over the keys of a block. What it does with them is its own.
+/// Visits the keys of a configuration block. keysOf() calls one method per key, named after the value's type, and
+/// passes the field that holds the value.
 class Keys {
 public:
     explicit Keys(const Traits& traits)
@@ -91,7 +95,7 @@ public:
     Keys& operator=(const Keys&) = delete;
 
     const Traits& traits() const { return m_traits; }
-    /// The block was just made: the moment for defaults that depend on the release.
+    /// Returns true if the block was just created, so that keysOf() should set its release-dependent defaults.
     virtual bool isNew() const { return false; }
 
     virtual void text(const Key&, std::string&) { }
@@ -112,23 +116,27 @@ public:
     virtual void textsByName(const Key&, std::map<std::string, std::string>&) { }
     virtual void listsByName(const Key&, std::map<std::string, std::vector<std::string>>&) { }
     virtual void secretsByName(const Key&, std::map<std::string, std::vector<std::string>>&) { }
-    /// `type`: Go's name of it.
+    /// Visits a label set. `type` is its Go type name.
     virtual void labels(const Key&, model::Labels&, const char* /*type*/) { }
+    /// Visits a list of relabelling rules. The last argument is the error message for a null item.
     virtual void relabels(const Key&, RelabelConfigs&, const char* /*complaintOfNull*/) { }
     virtual void headers(const Key&, std::map<std::string, outbound::HeaderValues>&) { }
-    /// A key that is known by its name alone.
+    /// Visits a key whose value is accepted without being parsed or stored.
     virtual void opaque(const Key&) { }
 
-    /// Looks at the whole when all keys are read, and may complete it; a complaint refuses the block.
+    /// Registers a function that runs after all keys of the block are parsed. It may fill in defaults, and it rejects
+    /// the block by returning an error.
     virtual void check(const std::function<Complaint()>&) { }
 
-    /// A text that only the description needs, to check it or to put it elsewhere.
+    /// Returns storage for a value that has no field, because it is only validated or copied elsewhere. It lives as
+    /// long as the visitor.
     std::string& note() { return m_notes.emplace_back(); }
     long long& note(long long number) { return m_numbers.emplace_back(number); }
-    /// A switch that is read, and is not kept.
+    /// Visits a boolean key whose value is parsed and discarded.
     void idleSwitch(const Key& key) { boolean(key.idle(), m_switches.emplace_back()); }
 
-    /// A block that may be missing. Go's type, for complaints; one of its own reader is called `plain`.
+    /// Visits an optional nested block. `type` is its Go type name, for error messages. Go types with their own
+    /// unmarshaller are named `plain`.
     template <class T> void block(const Key& key, const char* type, std::optional<T>& value)
     {
         visitBlock(key,
@@ -144,7 +152,7 @@ public:
                     },
                 .describe = [&value](Keys& keys) { keysOf(keys, *value); }});
     }
-    /// A block that is always there, with its defaults; `unsaid` is what null makes of it.
+    /// Visits a nested block that always exists, with default values if the file omits it.
     template <class T> void block(const Key& key, const char* type, T& value, const T& unsaid = {})
     {
         visitBlock(key,
@@ -160,11 +168,13 @@ public:
                 .describe = [&value](Keys& keys) { keysOf(keys, value); }});
     }
 
+    /// Type-erased access to a nested block.
     struct Block {
         const char* type;
         bool isThere;
         std::function<void()> clear;
-        std::function<bool(bool anew)> make; ///< true where the value is a new one
+        /// Creates the value if it is missing, or again if `reset` is true. Returns true if the value is new.
+        std::function<bool(bool anew)> make;
         std::function<void(Keys&)> describe;
     };
     virtual void visitBlock(const Key&, const Block& block)
@@ -173,11 +183,15 @@ public:
             block.describe(*this);
     }
 
+    /// The texts used in error messages about a list.
     struct ListType {
         const char* list; ///< "[]*config.RemoteWriteConfig"
         const char* item; ///< "config.plain"
-        const char* complaintOfNull; ///< empty = a null is an element; behind a blank at its end comes the key
+        /// The error for a null item, or empty if null items are allowed. If it ends in a space, the key name is
+        /// appended.
+        const char* complaintOfNull;
     };
+    /// Visits a list of nested blocks.
     template <class T> void list(const Key& key, const ListType& type, std::vector<T>& values)
     {
         visitList(key,
@@ -188,6 +202,7 @@ public:
                 .describe = [&values](Keys& keys, std::size_t i) { keysOf(keys, values[i]); }});
     }
 
+    /// Type-erased access to a list of nested blocks.
     struct List {
         ListType type;
         std::size_t size;

@@ -20,7 +20,7 @@ tl::unexpected<Error> behind(const std::string& what, Error error)
     return tl::unexpected(std::move(error));
 }
 
-/// What a file names is seen from its folder.
+/// Resolves the paths in a configuration file relative to the file's directory.
 class PathCompleter final : public Keys {
 public:
     PathCompleter(const std::string& file, const Traits& traits)
@@ -46,11 +46,11 @@ private:
     std::string m_folder;
 };
 
-/// The jobs of scrape_config_files, behind those of the configuration itself.
+/// Appends the jobs from scrape_config_files to those of the main file.
 Status addScrapeConfigFiles(
     const Disk& disk, Config& config, const Traits& traits, std::vector<std::string>* withoutEffect, bool passesOver)
 {
-    std::map<std::string, std::string> places; // of the names
+    std::map<std::string, std::string> places;
     for (const ScrapeConfig& job : config.scrapeConfigs)
         places.emplace(job.jobName, "main config file");
     for (const std::string& pattern : config.scrapeConfigFiles) {

@@ -1,7 +1,6 @@
 #pragma once
 
-// What a server reads when it starts and when it is reloaded: its configuration file, and the rule files that this
-// names.
+// Loads a server's configuration file and the rule files that it refers to, at startup and on reload.
 
 #include "host/disk.h"
 #include "prometheus/config/config.h"
@@ -13,14 +12,15 @@
 
 namespace halab::prometheus {
 
-/// The file alone. Paths in it are seen from its folder, and are printed so, too.
+/// Loads the configuration file and its scrape_config_files, but not the rule files. Paths are resolved relative to the
+/// file's directory, and are later printed that way.
+/// If `skipsUnsupported` is true, unsupported keys are skipped instead of rejected (skip_unsupported.h). `ignoredKeys`
+/// receives the locations of keys that have no effect.
 /// Errors: `open FILE: …`, `parsing YAML file FILE: …`.
-/// `passesOver`: what this program does not support is left out instead of refused (passing_over.h).
-/// `withoutEffect` gets the places of what nothing comes of.
 Result<Config> loadConfigFile(const Disk& disk, const std::string& file, const Traits& traits, bool passesOver = false,
     std::vector<std::string>* withoutEffect = nullptr);
 
-/// In the order of the patterns, below each by name.
+/// Loads the rule files in the order of the rule_files patterns, and by file name within each pattern.
 /// Errors: `error retrieving rule files for PATTERN: …`, `error loading rules, previous rule set restored: …`.
 Result<std::vector<RuleGroupConfig>> loadRuleFiles(const Disk& disk, const Config& config, const Traits& traits,
     const promql::Semantics& semantics, std::vector<UnknownKey>* unknownKeys = nullptr);

@@ -1,6 +1,6 @@
 #pragma once
 
-// Other people's configurations ask for more than this version can do.
+// Lenient parsing for third-party configurations that use features which this program does not support.
 
 #include "prometheus/config/config.h"
 
@@ -10,12 +10,12 @@
 
 namespace halab::prometheus {
 
-/// The feature of a node that reads its configuration so.
+/// The --enable-feature value that turns on lenient parsing.
 inline constexpr char passOverFeature[] = "pass-over-unsupported";
 
-/// As readConfig(), but what only other releases of Prometheus know is left out instead of refused, and so is what this
-/// program cannot do: "prometheus.yml:12: consul_sd_configs". As 2.42 it also leaves out
-/// discovery, remote write and credentials.
+/// Parses a configuration like readConfig(), but skips keys that only other releases have or that this program does not
+/// support. `skippedKeys` receives entries such as "prometheus.yml:12: consul_sd_configs". When emulating 2.42, it also
+/// skips discovery, remote write and credentials.
 Result<Config> readConfigPassingOver(
     std::string_view text, std::string_view file, std::vector<std::string>& passedOver, const Traits& traits);
 

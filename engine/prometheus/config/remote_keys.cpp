@@ -26,7 +26,7 @@ Complaint checkRemoteWrite(const RemoteWriteConfig& config, const Traits& traits
     return {};
 }
 
-/// Who signs its requests has no other way to say who it is.
+/// Rejects sigv4 in combination with another authentication method.
 Complaint checkSigner(const RemoteWriteConfig& config, const Traits& traits)
 {
     const auto& client = config.client;
@@ -70,7 +70,6 @@ void setDefaults(RemoteWriteConfig& config, const Traits& traits)
 
 } // namespace
 
-/// Headers that the protocol sets itself.
 Complaint checkRemoteHeaders(const std::map<std::string, std::string>& headers)
 {
     static constexpr std::array<std::string_view, 13> reserved{"host", "content-encoding", "content-length",

@@ -1,17 +1,18 @@
 #pragma once
 
-// remote_write.
+// Describes the keys of remote_write (see keys.h).
 
 #include "prometheus/config/keys.h"
 #include "prometheus/config/remote_write_config.h"
 
 namespace halab::prometheus {
 
+/// Each keysOf() overload visits the configuration keys of one block.
 void keysOf(Keys& keys, QueueConfig& queue);
 void keysOf(Keys& keys, MetadataConfig& metadata);
 void keysOf(Keys& keys, RemoteWriteConfig& config);
 
-/// Headers that the protocol sets itself, in remote_read, too.
+/// Rejects custom headers of remote_write or remote_read that are reserved for the protocol.
 Complaint checkRemoteHeaders(const std::map<std::string, std::string>& headers);
 
 } // namespace halab::prometheus

@@ -1,7 +1,7 @@
 #pragma once
 
-// An element of remote_write. The defaults are those of 2.44 and later; the reader puts those of 2.42 in their place
-// where a node answers as that release.
+// The settings of one element of remote_write. The queue defaults are those of 2.44 and later. The parser replaces the
+// defaults that differ in the emulated release.
 
 #include "base/time.h"
 #include "host/outbound/client_config.h"
@@ -14,13 +14,13 @@
 namespace halab::prometheus {
 
 struct QueueConfig {
-    long long capacity = 10'000; ///< samples a shard holds
+    long long capacity = 10'000; ///< samples buffered per shard
     long long maxShards = 50, minShards = 1;
     long long maxSamplesPerSend = 2'000;
     Duration batchSendDeadline = std::chrono::seconds{5};
     Duration minBackoff = std::chrono::milliseconds{30}, maxBackoff = std::chrono::seconds{5};
     bool retryOnRateLimit = false; ///< retry_on_http_429
-    Duration sampleAgeLimit{}; ///< 0 = none
+    Duration sampleAgeLimit{}; ///< 0 = no limit
 
     bool operator==(const QueueConfig&) const = default;
 };
@@ -28,7 +28,7 @@ struct QueueConfig {
 struct MetadataConfig {
     bool send = true;
     Duration sendInterval = std::chrono::minutes{1};
-    long long maxSamplesPerSend = 500; ///< 2.53: 2000
+    long long maxSamplesPerSend = 500; ///< the default is 2000 since 2.44
 
     bool operator==(const MetadataConfig&) const = default;
 };
@@ -38,7 +38,7 @@ struct RemoteWriteConfig {
     Duration remoteTimeout = std::chrono::seconds{30};
     std::map<std::string, std::string> headers;
     RelabelConfigs writeRelabelConfigs;
-    std::string name; ///< empty = a hash of the whole, as the original draws it
+    std::string name; ///< empty = use a hash of this configuration, as Prometheus does
     bool sendExemplars = false, sendNativeHistograms = false, roundRobinDns = false;
     std::string protobufMessage = "prometheus.WriteRequest"; ///< or io.prometheus.write.v2.Request
     QueueConfig queue;

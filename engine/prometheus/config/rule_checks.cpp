@@ -9,6 +9,7 @@ namespace halab::prometheus {
 
 namespace rule_places {
 
+/// Returns "line:column: ", or "0:0: " for nullptr.
 std::string place(const yaml::Node* node)
 {
     return node ? std::to_string(node->line) + ":" + std::to_string(node->column) + ": " : "0:0: ";
@@ -35,7 +36,7 @@ bool RuleChecks::isLabelName(std::string_view name) const
 void RuleChecks::checkGroup(const yaml::Node& node, const RuleGroupConfig& group, const Texts& labels, bool isRepeated)
 {
     m_where.clear();
-    // 3.x has lost the place.
+    // Prometheus 3.x reports these errors at 0:0.
     const auto where = place(m_traits.readsUtf8 ? nullptr : &node);
     if (group.name.empty())
         add(&node, where + "Groupname must not be empty");
@@ -111,7 +112,7 @@ void RuleChecks::checkLabels(const yaml::Node* labels, const Texts& texts)
 void RuleChecks::checkTemplates(const yaml::Node& node, const RuleConfig& rule)
 {
     const std::string templateName = "__alert_" + rule.alert;
-    // The check of files hands the parser's own words on, without what an expansion says first.
+    // Rule file validation reports the parser's message without the prefix that template expansion adds.
     const std::string prefix = "error parsing template " + templateName + ": ";
     const auto checkAll = [&](const char* key, const char* what, const Texts& texts) {
         for (const auto& [name, text] : texts) {

@@ -1,7 +1,6 @@
 #pragma once
 
-// Complaints about rules that are well-formed YAML: what is missing, what does not go together, names, expressions and
-// templates.
+// Validates rules after their YAML has been parsed: missing and conflicting fields, names, expressions and templates.
 
 #include "base/result.h"
 #include "base/yaml.h"
@@ -15,7 +14,7 @@ namespace halab::prometheus {
 
 class RuleChecks {
 public:
-    /// `errors` gets the complaints; traits and semantics outlive the checks.
+    /// Errors are appended to `errors`. It, `traits` and `semantics` must outlive the validator.
     RuleChecks(std::string file, const Traits& traits, const promql::Semantics& semantics, std::vector<Error>& errors)
         : m_file(std::move(file))
         , m_traits(traits)
@@ -24,9 +23,9 @@ public:
     {
     }
 
-    /// `node`: of a group.
+    /// Validates the name and labels of a group. `node` is the group's YAML node.
     void checkGroup(const yaml::Node& node, const RuleGroupConfig& group, const Texts& labels, bool isRepeated);
-    /// `node`: of the rule.
+    /// Validates the rule at `index` in the group. `node` is the rule's YAML node.
     void check(const yaml::Node& node, const RuleGroupConfig& group, std::size_t index);
 
 private:

@@ -9,7 +9,7 @@ namespace halab::prometheus {
 
 namespace {
 
-constexpr std::size_t targetsToldMax = 10; ///< by name, in one event
+constexpr std::size_t targetsToldMax = 10; ///< the most targets that one trace event lists by address
 
 template <class Config> void addSources(const std::vector<Config>& configs, std::vector<SourceConfig>& out)
 {
@@ -27,7 +27,6 @@ std::vector<SourceConfig> sourcesOf(const Discoveries& discoveries)
     return out;
 }
 
-/// The addresses in a list, each once.
 std::set<std::string> addressesIn(const std::vector<TargetGroup>& groups)
 {
     std::set<std::string> out;
@@ -36,7 +35,7 @@ std::set<std::string> addressesIn(const std::vector<TargetGroup>& groups)
     return out;
 }
 
-/// Those of the first that the second has not.
+/// Returns the addresses that are not in `excluded`.
 std::vector<std::string> without(const std::set<std::string>& these, const std::set<std::string>& those)
 {
     std::vector<std::string> out;
@@ -52,7 +51,7 @@ std::size_t countTargets(const std::vector<TargetGroup>& groups)
     return count;
 }
 
-/// "a:80, b:80 and 12 more"
+/// Formats the targets as "a:80, b:80 and 12 more".
 std::string shortList(const std::vector<std::string>& targets)
 {
     std::string out;
@@ -86,7 +85,7 @@ void Discovery::start(Duration interval)
     forwardSoon();
 }
 
-/// After a pause that grows by half while changes keep coming, and is short again after a quiet interval.
+/// The delay grows by 50% while changes keep arriving, and is reset after an interval without changes.
 void Discovery::forwardSoon()
 {
     const bool isSooner = m_name == "notify" && m_services.options.traits().discoversAtOnce;
@@ -113,7 +112,7 @@ void Discovery::forward()
     m_forward(groups);
 }
 
-/// Until 3.0 nobody hears of a job of whose sources none has spoken yet.
+/// Before 3.0, a job without static targets is omitted until one of its sources has reported.
 TargetGroups Discovery::all() const
 {
     TargetGroups out = m_lists;

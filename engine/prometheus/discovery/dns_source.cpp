@@ -15,7 +15,8 @@ std::string withoutDot(std::string name)
     return name;
 }
 
-/// Addresses alone share their labels, and then a group.
+/// Adds the target for a DNS record to `out`. Consecutive records with the same labels, such as A records, share a
+/// group.
 void addRecord(const std::string& name, const dns::Record& record, std::uint16_t port, std::vector<TargetGroup>& out)
 {
     model::Labels labels{{"__meta_dns_name", name}};

@@ -1,6 +1,6 @@
 #pragma once
 
-// dns_sd_configs: targets are the records of names (discovery/dns).
+// Implements dns_sd_configs, which discovers targets from DNS records (Prometheus' discovery/dns).
 
 #include "host/dns/message.h"
 #include "prometheus/discovery/source.h"
@@ -23,7 +23,7 @@ private:
     DnsDiscovery m_config;
     dns::Type m_type;
     std::vector<Call> m_calls;
-    std::size_t m_waiting = 0; ///< names without an answer
+    std::size_t m_waiting = 0;
 };
 
 } // namespace halab::prometheus

@@ -12,8 +12,9 @@ namespace halab::prometheus {
 namespace {
 
 constexpr std::size_t dockerAnswerBytesMax = 64UL * 1024 * 1024;
+/// The Prometheus releases that added support for shared container networks and for match_first_network.
 constexpr int sharesNetworksSince = 300, firstNetworkSince = 254;
-constexpr char placeOfUnixSockets[] = "api.moby.localhost"; ///< as Docker's own clients call it in requests
+constexpr char placeOfUnixSockets[] = "api.moby.localhost"; ///< the Host that Docker's own clients send
 
 } // namespace
 
@@ -24,7 +25,7 @@ DockerSource::DockerSource(DockerDiscovery config, SourceSetting setting)
 {
 }
 
-/// unix:///var/run/docker.sock, tcp://127.0.0.1:2375, http:// and https://.
+/// Accepts unix:///var/run/docker.sock, tcp://127.0.0.1:2375, and http:// and https:// URLs.
 Status DockerSource::readPlace()
 {
     constexpr std::string_view unixScheme = "unix://";
@@ -76,7 +77,7 @@ void DockerSource::requestContainers()
         });
 }
 
-/// {"label":{"a=b":true}}
+/// Formats the filters as {"label":{"a=b":true}}. Returns an empty string if there are none.
 std::string DockerSource::filters() const
 {
     std::map<std::string, std::set<std::string>> values;
@@ -110,7 +111,7 @@ void DockerSource::request(const std::string& method, const std::string& path, T
     request.responseBytesMax = dockerAnswerBytesMax;
     request.socketPath = m_socketPath;
     m_call = m_client->send(std::move(request), [then = std::move(then)](const Result<http::Response>& answer) {
-        const auto next = then; // it may end the call that holds this function
+        const auto next = then; // the callback may destroy the call that owns this lambda
         next(answer);
     });
 }
@@ -133,7 +134,7 @@ void DockerSource::requestList(const std::string& path, const std::string& what,
         }
         auto list = error.empty() ? json::parse(answer->body) : fail(ErrorKind::Network, error);
         if (!list) {
-            m_version.clear(); // another one may answer the next time
+            m_version.clear(); // a different daemon version may respond next time
             return answeredWith(m_config.host, what + list.error().message);
         }
         then(std::move(*list));

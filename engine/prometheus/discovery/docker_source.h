@@ -1,6 +1,6 @@
 #pragma once
 
-// docker_sd_configs: the containers of a Docker daemon (discovery/moby).
+// Implements docker_sd_configs, which discovers the containers of a Docker daemon (Prometheus' discovery/moby).
 
 #include "base/json.h"
 #include "prometheus/discovery/source.h"
@@ -22,16 +22,17 @@ private:
 
     Status readPlace();
     void request(const std::string& method, const std::string& path, Then then);
-    /// Asks for a list; what goes wrong ends the question, told behind `what`.
+    /// Requests a JSON list and passes it to `callback`. On an error, it fails the refresh with a message that starts
+    /// with `errorPrefix`.
     void requestList(const std::string& path, const std::string& what, std::function<void(json::Value)> then);
     void requestContainers();
     std::string filters() const;
 
     DockerDiscovery m_config;
     std::unique_ptr<outbound::Client> m_client;
-    Url m_place; ///< of the daemon
-    std::string m_socketPath; ///< where it has no address
-    std::string m_version; ///< of its API, once it is known: "/v1.43"
+    Url m_place;
+    std::string m_socketPath; ///< the daemon's Unix socket; empty for TCP
+    std::string m_version; ///< such as "/v1.43"; empty until the daemon has reported it
     Call m_call;
 };
 

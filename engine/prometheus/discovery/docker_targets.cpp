@@ -31,7 +31,7 @@ std::uint16_t portOf(const json::Value& value)
     return number > 0 && number <= portMax ? static_cast<std::uint16_t>(number) : 0;
 }
 
-/// The labels of each network, by its identifier.
+/// Returns the labels of each network, by network ID.
 std::map<std::string, DockerLabels> networkLabels(const json::Value& networks)
 {
     std::map<std::string, DockerLabels> out;
@@ -48,7 +48,7 @@ std::map<std::string, DockerLabels> networkLabels(const json::Value& networks)
     return out;
 }
 
-/// Goes through what Docker answered.
+/// Builds targets from the responses of the Docker API.
 class DockerReader {
 public:
     DockerReader(const json::Value& containers, const json::Value& networks, const DockerRules& rules)
@@ -86,10 +86,10 @@ private:
         }
     }
 
-    /// Its own, or those of the container whose network it shares.
+    /// Returns the container's networks, or those of the container whose network it shares.
     const json::Value& networksOf(const json::Value& container) const
     {
-        constexpr int sharesMax = 16; ///< they may go round in a circle
+        constexpr int sharesMax = 16; ///< the references may form a cycle
         constexpr std::string_view sharing = "container:";
         const json::Value* of = &container;
         for (int i = 0; m_rules.followsSharedNetworks && i < sharesMax; ++i) {

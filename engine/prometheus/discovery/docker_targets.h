@@ -1,6 +1,6 @@
 #pragma once
 
-// What Docker says of its containers and networks, as targets.
+// Converts Docker's lists of containers and networks into targets.
 
 #include "base/json.h"
 #include "prometheus/config/discovery_config.h"
@@ -10,13 +10,14 @@
 namespace halab::prometheus {
 
 struct DockerRules {
-    long long port = 80; ///< of containers that publish none
+    long long port = 80; ///< used for containers without a TCP port
     std::string hostNetworkingHost;
-    bool takesFirstNetwork = false; ///< by name, of a container in several
-    bool followsSharedNetworks = false; ///< since 3.0: a container in another's network has the other's address
+    bool takesFirstNetwork = false; ///< use only a container's first network, by name
+    /// Since 3.0: a container that shares another container's network gets that container's address.
+    bool followsSharedNetworks = false;
 };
 
-/// One a container, network and TCP port. Both are Docker's own answers.
+/// Returns one target per container, network and TCP port. `containers` and `networks` are responses of the Docker API.
 std::vector<TargetGroup> dockerTargets(
     const json::Value& containers, const json::Value& networks, const DockerRules& rules);
 

@@ -89,7 +89,7 @@ Result<std::vector<TargetGroup>> FileSource::targetsIn(const std::string& file, 
     return readYamlTargets(text, file, takesUtf8);
 }
 
-/// Each time: another source that read the same file may have gone, and its series with it.
+/// Runs after every scan, because another source that read the same file removes the series when it is destroyed.
 void FileSource::tellTimes() const
 {
     for (const auto& [file, what] : m_seen)

@@ -1,7 +1,8 @@
 #pragma once
 
-// file_sd_configs: lists of targets in files of JSON or YAML (discovery/file). The original is told of changes by the
-// system and hands them on every five seconds; here the files are looked at right before that.
+// Implements file_sd_configs, which reads targets from JSON or YAML files (Prometheus' discovery/file). Prometheus
+// watches the files and forwards changes every five seconds. This class polls the files just before changes are
+// forwarded.
 
 #include "prometheus/discovery/source.h"
 
@@ -22,15 +23,17 @@ public:
     void lookAgain() override;
 
 private:
-    /// As a file was when it was read.
+    /// The state of a file when it was last read.
     struct Seen {
         RealFile real;
         std::uint64_t hash = 0;
-        double changedAt = 0; ///< in seconds since 1970, when its targets were last understood; 0 = never
+        /// The Unix modification time of the last version that was parsed successfully, or 0 if there is none.
+        double changedAt = 0;
     };
 
+    /// Reads the matching files that have changed, or all of them if `force` is true.
     void look(bool readsAll);
-    /// Reads it where it has changed, or else all the same.
+    /// Reads `file` if it has changed or `force` is true, and records its state in `states`.
     void read(const std::string& file, bool readsAll, std::map<std::string, Seen>& seen);
     Result<std::vector<TargetGroup>> targetsIn(const std::string& file, std::string_view text) const;
     void tellTimes() const;
@@ -38,7 +41,7 @@ private:
 
     FileDiscovery m_config;
     std::map<std::string, Seen> m_seen;
-    Duration m_readAt{}; ///< the last time that all of them were read
+    Duration m_readAt{}; ///< in elapsed time
 };
 
 } // namespace halab::prometheus

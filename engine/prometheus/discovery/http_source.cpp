@@ -10,7 +10,7 @@ namespace halab::prometheus {
 
 namespace {
 
-/// application/json, with no charset but utf-8.
+/// Returns true for application/json without a charset or with charset=utf-8.
 bool isJsonType(std::string_view type)
 {
     const std::string plain = lowerCase(type);

@@ -1,6 +1,6 @@
 #pragma once
 
-// http_sd_configs: a server is asked for a list of targets (discovery/http).
+// Implements http_sd_configs, which fetches a target list from a URL (Prometheus' discovery/http).
 
 #include "prometheus/discovery/source.h"
 

@@ -11,9 +11,10 @@ namespace halab::prometheus {
 
 namespace {
 
+/// The Prometheus release from which the endpoint roles include init containers.
 constexpr int initContainersSince = 300;
 
-/// A kind of objects in the API, and the role whose selectors are for it.
+/// A resource type of the Kubernetes API, and the role whose selectors apply to it.
 struct Kind {
     std::string_view role, group, plural;
     bool isInNamespace = true;
@@ -112,7 +113,7 @@ std::set<std::string> KubernetesSource::waitingNamespaces() const
     return waiting;
 }
 
-/// Each namespace counts once its lists have come, whatever becomes of the others.
+/// Reports the targets of each namespace once its lists have arrived, without waiting for the other namespaces.
 void KubernetesSource::lookAgain()
 {
     const auto waiting = waitingNamespaces();

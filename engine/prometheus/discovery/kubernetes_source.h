@@ -1,6 +1,7 @@
 #pragma once
 
-// kubernetes_sd_configs: the objects of a cluster, as its API tells of them (discovery/kubernetes).
+// Implements kubernetes_sd_configs, which discovers targets by watching the Kubernetes API (Prometheus'
+// discovery/kubernetes).
 
 #include "prometheus/discovery/kubernetes/targets.h"
 #include "prometheus/discovery/kubernetes/watch.h"
@@ -22,9 +23,12 @@ public:
     void lookAgain() override;
 
 private:
+    /// Creates the watches, one per namespace, that keep `cache` up to date with the objects of a role.
     void watch(const char* name, kubernetes::Objects& into);
+    /// Returns the name under which this source reports its targets: "ROLE of HOST:PORT".
     std::string place() const;
-    /// Namespaces of which something has not been listed yet, as those that the account may not read; "" for all.
+    /// Returns the namespaces for which an initial list is still missing, for example because access is denied. ""
+    /// stands for all namespaces.
     std::set<std::string> waitingNamespaces() const;
 
     KubernetesDiscovery m_config;
@@ -34,7 +38,7 @@ private:
     kubernetes::Cluster m_cluster;
     std::vector<std::unique_ptr<kubernetes::Watch>> m_watches;
     KubernetesQueue m_queue;
-    Duration m_changedAt{}; ///< when the first of the changes came that no target has been made of
+    Duration m_changedAt{}; ///< when the oldest unprocessed change arrived
     bool m_hasChanged = false;
 };
 

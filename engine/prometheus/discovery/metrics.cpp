@@ -8,12 +8,12 @@ struct SourceCounter {
     const char* name;
     const char* help;
     int since = 0;
-    int until = 10'000; ///< the first that is without it
+    int until = 10'000;
 };
 
 constexpr char discoveredTargets[] = "prometheus_sd_discovered_targets";
 
-/// There from the first, whatever the configuration asks for.
+/// Counters that exist from startup, whichever discovery mechanisms are configured.
 constexpr SourceCounter sourceCounters[] = {
     {"prometheus_sd_azure_failures_total", "Number of Azure service discovery refresh failures.", 0, 253},
     {"prometheus_sd_dns_lookup_failures_total", "The number of DNS-SD lookup failures."},
@@ -44,14 +44,14 @@ KubernetesQueue::KubernetesQueue(exposition::Registry& registry, const std::stri
     , work(registry.summary("prometheus_sd_kubernetes_workqueue_work_duration_seconds",
           "How long processing an item from the work queue takes.", {}, {"queue_name"}, {role}))
 {
-    // Nothing is left unfinished when the page is made.
+    // These gauges stay 0, because no work is in progress while /metrics is written.
     registry.gauge("prometheus_sd_kubernetes_workqueue_unfinished_work_seconds",
         "How long an item has remained unfinished in the work queue.", {"queue_name"}, {role});
     registry.gauge("prometheus_sd_kubernetes_workqueue_longest_running_processor_seconds",
         "Duration of the longest running processor in the work queue.", {"queue_name"}, {role});
 }
 
-// Names and texts: /metrics of Prometheus 2.42, 2.53 and 3.5.
+// The names and help texts are from /metrics of Prometheus 2.42, 2.53 and 3.5.
 DiscoveryMetrics::DiscoveryMetrics(exposition::Registry& registry, const std::string& name, const Traits& traits)
     : m_registry(registry)
     , m_name(name)
@@ -88,7 +88,7 @@ void DiscoveryMetrics::discovered(const std::string& config, std::size_t targets
         .set(static_cast<double>(targets));
 }
 
-/// Later releases mean to, and do not: their series stay as they were.
+/// Since 2.53, Prometheus tries to remove the series but fails to, so it keeps its last value.
 void DiscoveryMetrics::forget(const std::string& config)
 {
     if (!m_keepsGone)

@@ -1,5 +1,7 @@
 #pragma once
 
+// The prometheus_sd_* metrics of service discovery.
+
 #include "exposition/registry.h"
 #include "prometheus/traits.h"
 
@@ -7,10 +9,11 @@
 
 namespace halab::prometheus {
 
-/// How many changes of a kind of objects a cluster has told.
+/// Returns the counter of Kubernetes events ("add", "update" or "delete") for a role.
 exposition::Scalar& kubernetesEvents(exposition::Registry& registry, const std::string& role, const char* event);
 
-/// Of a role's changes: they wait here until targets are made of them. Source: the work queue of Kubernetes' client-go.
+/// Metrics about a role's changes that wait to be converted into targets. They mirror the work queue metrics of
+/// Kubernetes' client-go.
 struct KubernetesQueue {
     KubernetesQueue(exposition::Registry& registry, const std::string& role);
 
@@ -20,20 +23,20 @@ struct KubernetesQueue {
     exposition::Summary& work;
 };
 
-/// Counters of one discovery manager. References into the server's registry.
+/// Updates the metrics of one discovery manager in the server's registry.
 struct DiscoveryMetrics {
-    /// `name`: scrape or notify.
+    /// `name` is the manager's name: "scrape" or "notify".
     DiscoveryMetrics(exposition::Registry& registry, const std::string& name, const Traits& traits);
 
-    /// So many lists of the configuration: each tells it once, and then that it has ended.
+    /// Counts two received updates per static target list: one for its targets and one for its end.
     void received(std::size_t lists);
-    /// A source has spoken.
+    /// Counts an update received from a source.
     void received();
-    /// The lists were handed on.
+    /// Counts an update forwarded to the consumer.
     void sent();
-    /// So many targets for a job, or for a block of Alertmanagers.
+    /// Sets the number of discovered targets of a job or an Alertmanager block.
     void discovered(const std::string& config, std::size_t targets);
-    /// The configuration is without it.
+    /// Removes the series of a job or block that is no longer configured, if the emulated release does so.
     void forget(const std::string& config);
 
 private:

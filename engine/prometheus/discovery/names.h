@@ -1,11 +1,13 @@
 #pragma once
 
+// Converts discovered names into label names.
+
 #include <string>
 #include <string_view>
 
 namespace halab::prometheus {
 
-/// What may stand in a label's name: all else becomes an underscore ("app.kubernetes.io/name").
+/// Replaces each character that is invalid in a label name with an underscore, as needed for "app.kubernetes.io/name".
 inline std::string labelNameOf(std::string_view text)
 {
     std::string out(text);

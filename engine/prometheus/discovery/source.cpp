@@ -12,7 +12,7 @@ namespace halab::prometheus {
 
 namespace {
 
-/// The source for each kind of configuration.
+/// A visitor of SourceConfig that creates the matching source.
 class SourceMaker {
 public:
     explicit SourceMaker(SourceSetting setting)

@@ -1,6 +1,6 @@
 #pragma once
 
-// What finds targets besides the lists in the configuration: one file a mechanism behind one interface.
+// The common interface of the service discovery mechanisms. Each mechanism is implemented in its own file.
 
 #include "base/time.h"
 #include "host/trace.h"
@@ -17,23 +17,25 @@
 
 namespace halab::prometheus {
 
-/// What prometheus.yml says of one source.
+/// The configuration of one target source: an element of a *_sd_configs list.
 using SourceConfig = std::variant<FileDiscovery, DnsDiscovery, HttpDiscovery, DockerDiscovery, KubernetesDiscovery>;
 
-/// Whom a source works for, and who hears of what it finds.
+/// The services and callbacks that the discovery manager gives to a target source.
 struct SourceSetting {
     Services& services;
     std::string manager; ///< "scrape" or "notify"
-    std::string config; ///< the first job that wants it
-    /// All that a place of this source names now, a file say; nothing takes away what it named before.
+    std::string config; ///< the first job that uses this source
+    /// Receives all current targets of one origin, such as a file, a DNS name or a URL. An empty list removes its
+    /// previous targets.
     std::function<void(const std::string& place, std::vector<TargetGroup> groups)> found;
-    /// A place could not be asked: what it named stays.
+    /// Called when an origin could not be read. Its previous targets are retained.
     std::function<void(const std::string& place, const std::string& error)> failed;
 };
 
+/// The base class of the discovery mechanisms. It reports targets through the callbacks of its context.
 class TargetSource {
 public:
-    /// `mechanism` as log lines and metrics name it: "file".
+    /// `mechanism` is the name used in logs and metrics, such as "file".
     TargetSource(SourceSetting setting, std::string mechanism)
         : m_setting(std::move(setting))
         , m_mechanism(std::move(mechanism))
@@ -44,7 +46,7 @@ public:
     TargetSource& operator=(const TargetSource&) = delete;
 
     virtual void start() = 0;
-    /// What was found will be handed on now: who reads files looks whether they have changed.
+    /// Called just before the targets are forwarded, so that the source can check for changes and report them.
     virtual void lookAgain() { }
 
 protected:
@@ -64,7 +66,7 @@ private:
     std::string m_mechanism;
 };
 
-/// A source that is asked at once and then every interval (discovery/refresh).
+/// A source that refreshes its targets at startup and then once per interval (Prometheus' discovery/refresh).
 class AskedSource : public TargetSource {
 public:
     AskedSource(SourceSetting setting, std::string mechanism, Duration interval);
@@ -72,10 +74,10 @@ public:
     void start() override;
 
 protected:
-    /// Begins a question; answered() ends it.
+    /// Starts a refresh. The implementation must end it with finishRefresh() or failRefresh().
     virtual void ask() = 0;
     void answered();
-    /// The whole question failed, of which `place` is told.
+    /// Ends the refresh as failed, and reports the error for `origin`.
     void answeredWith(const std::string& place, const std::string& error);
     Duration interval() const { return m_interval; }
 
@@ -89,7 +91,7 @@ private:
 };
 
 std::unique_ptr<TargetSource> makeSource(const SourceConfig& config, SourceSetting setting);
-/// "file_sd_configs"
+/// Returns the source's key in prometheus.yml, such as "file_sd_configs".
 std::string_view keyOf(const SourceConfig& config);
 
 } // namespace halab::prometheus

@@ -21,7 +21,7 @@ bool isListLabel(const std::string& name, bool takesUtf8)
     return takesUtf8 ? !name.empty() && isValidUtf8(name) : model::isValidLabelName(name);
 }
 
-/// encoding/json's name for the kind of a value.
+/// Returns the name that Go's encoding/json uses for the type of `value`.
 std::string_view jsonKind(const json::Value& value)
 {
     return value.object() ? "object"

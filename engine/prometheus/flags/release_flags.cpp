@@ -11,16 +11,19 @@ namespace halab::prometheus {
 namespace {
 
 struct FlagRow : ReleaseFlag {
-    const char* idle = nullptr; ///< the default of a flag that has no effect here; "true" and "false" are switches
+    /// The default value of a flag that has no effect here, or nullptr for other flags. "true" and "false" make it a
+    /// boolean flag.
+    const char* idle = nullptr;
 };
 
+/// Describes a flag whose first release is known only approximately.
 constexpr ReleaseFlag about(std::string_view name, int since)
 {
     return {name, since, ReleaseFlag::never, {}, ReleaseFlag::Note::About};
 }
 
-/// The flags that not all releases have, and those that have no effect here. A release has those of upstream's build,
-/// and what Debian's has besides: use-lockfile and web.local-assets.
+/// The flags that only some releases have, and the flags that have no effect here. A release has the flags of the
+/// upstream build plus Debian's additions: use-lockfile and web.local-assets.
 constexpr auto flagRows = std::to_array<FlagRow>({
     {{"agent", 300}},
     {about("alertmanager.drain-notification-queue-on-shutdown", 254)},
@@ -68,7 +71,7 @@ constexpr auto flagRows = std::to_array<FlagRow>({
     {{"web.user-assets"}, ""},
 });
 
-/// Null: every release has it, or none.
+/// Returns the flag's entry in flagRows, or nullptr if it has none because all releases or no release have the flag.
 const FlagRow* rowOf(std::string_view flag)
 {
     const auto* found = std::ranges::find(flagRows, flag, &FlagRow::name);
@@ -82,7 +85,7 @@ std::vector<std::pair<std::string, std::string>> valuesOf(Options options)
     return flags.values();
 }
 
-/// Of --web.remote-write-receiver.accepted-protobuf-messages.
+/// Validates the values of --web.remote-write-receiver.accepted-protobuf-messages.
 Status checkMessages(const std::vector<std::string>& messages)
 {
     const Options usual(newestRelease());
@@ -102,7 +105,7 @@ struct FeatureRow : ReleaseFlag {
 };
 
 constexpr auto featureRows = std::to_array<FeatureRow>({
-    // Ours, and those that have an effect here.
+    // Our own features, and those that have an effect here.
     {{passOverFeature}, FeatureKind::Works},
     {{"promql-3"}, FeatureKind::Works},
     {{"agent", 0, 300}, FeatureKind::Works},
@@ -118,7 +121,7 @@ constexpr auto featureRows = std::to_array<FeatureRow>({
     {{"remote-write-receiver", 0, 300, "web.enable-remote-write-receiver"}, FeatureKind::Works},
     {{"promql-at-modifier", 0, 300}, FeatureKind::Usual},
     {{"promql-negative-offset", 0, 300}, FeatureKind::Usual},
-    // What the originals have besides.
+    // Prometheus' other features.
     {{"auto-gomaxprocs", 0, 300}},
     {{"auto-gomemlimit", 250, 300}},
     {{"concurrent-rule-eval", 251}},
@@ -134,7 +137,7 @@ constexpr auto featureRows = std::to_array<FeatureRow>({
     {{"otlp-write-receiver", 247, 253, "web.enable-otlp-receiver"}},
     {{"type-and-unit-labels", 304}},
     {{"use-uncached-io", 305}},
-    // After 3.5; the first release that has each may be a later one.
+    // Added after 3.5, possibly later than the release given here.
     {about("fast-startup", 306)},
     {about("histograms-st-encoding", 314)},
     {about("promql-binop-fill-modifiers", 306)},
@@ -181,7 +184,7 @@ Status checkRelease(const Options& options)
 std::vector<std::pair<std::string, std::string>> flagsOfRelease(Options options)
 {
     const Traits& traits = options.traits();
-    if (traits.knows(v3_8)) { // they show what is in force
+    if (traits.knows(v3_8)) { // these releases report the effective retention
         const Retention retention = retentionOf(options.storage);
         options.storage.retentionTime = retention.time;
         options.storage.retentionSizeBytes = retention.sizeBytes;

@@ -1,6 +1,7 @@
 #pragma once
 
-// What the releases' flags and features differ in, and those that are taken for the sake of command lines alone.
+// The command-line flags and features that differ between Prometheus releases, and the flags that are accepted only for
+// compatibility.
 
 #include "base/flags.h"
 #include "base/release_flag.h"
@@ -14,29 +15,33 @@
 
 namespace halab::prometheus {
 
-/// Flags whose subject this program does not have: taken with their defaults, so that a command line works unchanged.
+/// Registers the flags that have no effect in this program, with their defaults, so that a Prometheus command line
+/// works unchanged.
 void bindIdleFlags(Flags& flags, Options& options);
 
-/// Refuses flags that the release of --like does not have, in kingpin's words.
+/// Rejects flags that the release selected by --like does not have, if their value differs from the default. Uses
+/// kingpin's error messages.
 Status checkRelease(const Options& options);
 
-/// Name and value of the flags that the release has.
+/// Returns the name and value of each flag that the emulated release has.
 std::vector<std::pair<std::string, std::string>> flagsOfRelease(Options options);
 
-/// What the releases know of a flag; nothing for one that none of them has, and our nodes neither.
+/// Returns which releases have the flag, or std::nullopt if neither Prometheus nor our nodes have it.
 std::optional<ReleaseFlag> releaseFlag(std::string_view name);
-/// The same of a name of --enable-feature; null for one that is not known here.
+/// Returns which releases have this --enable-feature value, or nullptr if it is unknown.
 const ReleaseFlag* releaseFeature(std::string_view name);
 
-/// What a release says of a name of --enable-feature.
+/// How a node supports an --enable-feature value when it emulates a given release.
 enum class FeatureKind {
     Works,
-    Absent, ///< the original has it, and we do not
-    Usual, ///< always on
+    Absent, ///< Prometheus has the feature, but this program does not
+    Usual,
+    /// The release does not have the feature.
     Unknown,
 };
 FeatureKind kindOf(std::string_view feature, const Traits& traits);
-/// The release's warning about a feature that a key or a flag has replaced; null for others.
+/// Returns the release's warning about a feature that was replaced by a configuration key or a flag, or nullptr if
+/// there is none.
 const char* replacedFeatureWarning(std::string_view feature, const Traits& traits);
 
 } // namespace halab::prometheus

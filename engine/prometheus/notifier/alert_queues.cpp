@@ -58,7 +58,7 @@ Call postAlerts(Services& services, outbound::Client& client, const Alertmanager
         });
 }
 
-// Of copies: what one block changes is not the others' business (upstream's 2.51 to 3.6 mix them up).
+// Works on copies, so that one block's relabelling does not affect the others. (In upstream 2.51 to 3.6 it does.)
 std::vector<OutgoingAlert> relabelledFor(const AlertmanagerConfig& config, std::vector<OutgoingAlert> alerts)
 {
     std::erase_if(alerts, [&](OutgoingAlert& alert) { return !relabel(alert.labels, config.alertRelabelConfigs); });

@@ -1,6 +1,7 @@
 #pragma once
 
-// Where alerts wait for the Alertmanagers, and what all releases do alike: one request, and a queue that is full.
+// The interface of the queues that send alerts to Alertmanagers, and the code that all releases share: posting a batch
+// and handling a full queue.
 
 #include "prometheus/config/config.h"
 #include "prometheus/notifier/payload.h"
@@ -16,61 +17,65 @@
 
 namespace halab::prometheus {
 
-/// An element of `alertmanagers`, with those that discovery has found for it.
+/// One element of `alertmanagers`, with the Alertmanagers discovered for it.
 struct AlertmanagerBlock {
     AlertmanagerConfig config;
     std::vector<AlertmanagerTarget> targets;
-    std::shared_ptr<outbound::Client> client; ///< outlives its calls, whatever a reload does
+    std::shared_ptr<outbound::Client> client; ///< shared, so that pending requests survive a reload
 };
 using AlertmanagerBlocks = std::vector<AlertmanagerBlock>;
 
-/// Belongs to a Notifier, whose blocks it reads.
+/// Queues alerts and sends them. It is owned by a Notifier and reads that Notifier's blocks.
 class AlertQueues {
 public:
     virtual ~AlertQueues() = default;
 
-    /// The blocks or their targets have changed.
+    /// Called when the blocks or their targets have changed.
     virtual void update() = 0;
-    /// False: whoever sends has to wait until it is told to go on. The alerts are kept until then.
+    /// Queues the alerts. Returns false if the caller must wait for the resume callback before it adds more. The alerts
+    /// are retained in that case, too.
     virtual bool add(std::vector<OutgoingAlert> alerts) = 0;
-    /// `done` may destroy the queues.
+    /// Drains or discards the queued alerts, then calls `done`, which may destroy this object.
     virtual void stop(std::function<void()> done) = 0;
 };
 
-/// Until 3.9: one queue and one batch at a time, to all Alertmanagers at once. The slowest holds up the others.
+/// Creates the queue of releases up to 3.9. It sends one batch at a time to all Alertmanagers, so the slowest one
+/// delays the others.
 std::unique_ptr<AlertQueues> makeSharedQueue(Services& services, const AlertmanagerBlocks& blocks);
-/// Since 3.10: a queue for each Alertmanager. `goOn` ends the wait of those whom add() has told to wait.
+/// Creates the queues of 3.10 and later, one per Alertmanager. `onResume` is called when callers to which add()
+/// returned false may continue.
 std::unique_ptr<AlertQueues> makeOwnQueues(
     Services& services, const AlertmanagerBlocks& blocks, std::function<void()> goOn);
 
-/// Alerts as one request carries them.
+/// A batch of alerts, encoded for one request to an Alertmanager.
 struct AlertRequest {
-    /// `alerts` is not empty.
+    /// `alerts` must not be empty.
     AlertRequest(const std::vector<OutgoingAlert>& alerts, const AlertmanagerConfig& config);
 
     std::int64_t count = 0, resolved = 0;
-    std::string alertName; ///< of the first
+    std::string alertName;
     std::string payload;
     Duration timeout;
-    EventId cause = 0; ///< of the newest change that it tells
+    EventId cause = 0; ///< the trace event of the latest alert change in the batch
 };
 
-/// One request, without a second try. The trace and the log hear of it. `done` says whether the alerts were taken.
+/// Posts a batch to one Alertmanager, without retries. Traces the outcome and logs a failure. `done` receives whether
+/// the alerts were accepted.
 Call postAlerts(Services& services, outbound::Client& client, const AlertmanagerTarget& target,
     const AlertRequest& alerts, std::function<void(bool isTaken)> done);
 
-/// Copies as the block's own alert_relabel_configs leave them.
+/// Returns the alerts after applying the block's own alert_relabel_configs, which may drop some.
 std::vector<OutgoingAlert> relabelledFor(const AlertmanagerConfig& config, std::vector<OutgoingAlert> alerts);
 
-/// Takes the oldest off the queue, as many as a request may carry.
+/// Removes and returns the oldest alerts of the queue, up to the batch size.
 std::vector<OutgoingAlert> takeBatch(std::deque<OutgoingAlert>& queue, const Options& options);
 
-/// Appends alerts; the oldest give way where there is no room. Gives their number. `url`: of the Alertmanager whose
-/// queue it is; empty for the shared one.
+/// Appends alerts to the queue, dropping the oldest if it overflows. Returns the number dropped. `url` identifies the
+/// queue's Alertmanager, and is empty for the shared queue.
 std::size_t enqueue(
     Services& services, std::deque<OutgoingAlert>& queue, std::vector<OutgoingAlert> alerts, const std::string& url);
 
-/// Records that `count` alerts, beginning with `first`, are not sent.
+/// Records in the trace that `count` alerts, starting with `first`, will not be delivered.
 void tellLost(Services& services, std::size_t count, const OutgoingAlert& first, std::string_view why);
 
 } // namespace halab::prometheus

@@ -1,6 +1,6 @@
 #pragma once
 
-// Figures about the way of alerts, by the URL of an Alertmanager. They are in the server's registry.
+// The prometheus_notifications_* metrics in the server's registry, mostly labelled with an Alertmanager's URL.
 
 #include "base/time.h"
 #include "exposition/registry.h"
@@ -20,15 +20,15 @@ struct NotifierMetrics {
 
     exposition::Scalar& sent(const std::string& url) const;
     exposition::Scalar& errors(const std::string& url) const;
-    /// How long a request took.
+    /// Records how long a request took.
     void took(const std::string& url, Duration time) const;
-    // Of the shared queue, and of a queue of one Alertmanager.
+    // The functions without a URL are for the shared queue. The others are for the queue of one Alertmanager.
     exposition::Scalar& dropped() const;
     exposition::Scalar& dropped(const std::string& url) const;
     void queueLengthBy(std::function<std::size_t()> length) const;
     exposition::Scalar& queueLength(const std::string& url) const;
 
-    /// Its counters are there from now on; how long it takes, from the first request on.
+    /// Creates the counters for an Alertmanager. Its latency series appear with the first request.
     void declare(const std::string& url) const;
     void forget(const std::string& url) const;
 

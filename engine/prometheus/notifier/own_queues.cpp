@@ -13,7 +13,7 @@ namespace halab::prometheus {
 
 namespace {
 
-/// The alerts of one Alertmanager: one request at a time. A batch that fails is lost to it.
+/// Queues the alerts for one Alertmanager and sends them, one request at a time. A failed batch is not retried.
 class SendLoop {
 public:
     SendLoop(Services& services, const AlertmanagerBlock& block, AlertmanagerTarget target)
@@ -38,13 +38,13 @@ public:
             wake();
     }
 
-    /// It takes nothing from its queue any more. A request that is under way goes on, and is not counted.
+    /// Stops sending from the queue. A request in flight continues, but is not counted in the metrics.
     void stop()
     {
         m_isStopped = true;
         m_wake.stop();
     }
-    /// After stop(): sends the next batch, beside a request that is still under way.
+    /// Sends the next batch after stop(), in parallel with any request still in flight.
     void drainOne(std::function<void()> done) { send(m_drain, std::move(done)); }
     void discard()
     {
@@ -62,7 +62,8 @@ private:
         bool isOpen = false;
     };
 
-    // Later, not from here: the rule has not stored its samples yet, or the last call is still on the stack.
+    // Sending is deferred to the event loop, because the rule has not stored its samples yet or the previous request's
+    // callback is still running.
     void wake()
     {
         m_wake = afterWithoutCause(m_services.host, Duration{}, [this] {
@@ -104,8 +105,9 @@ private:
     bool m_isStopped = false;
 };
 
-/// The queue of an Alertmanager that is gone is sent to its old address first, under the lock that all sending needs:
-/// meanwhile the others get nothing new, and rules with alerts wait.
+/// Manages one SendLoop per Alertmanager. When an Alertmanager is removed, its queue is first drained to its old
+/// address. Prometheus does that under the lock that all sending needs, so meanwhile the other Alertmanagers get no new
+/// alerts and the rules that have alerts wait.
 class OwnQueues final : public AlertQueues {
 public:
     OwnQueues(Services& services, const AlertmanagerBlocks& blocks, std::function<void()> goOn)
@@ -123,7 +125,9 @@ public:
 private:
     using Loops = std::vector<std::unique_ptr<SendLoop>>;
 
+    /// Stops the loops and queues them for draining.
     void letGo(Loops loops);
+    /// Sends the next batch of a retired loop. When none is left, resumes normal sending or completes stop().
     void drain();
     void drainLater();
     bool isUsed(const std::string& url) const;
@@ -132,10 +136,11 @@ private:
     const AlertmanagerBlocks& m_blocks;
     std::function<void()> m_goOn;
     NotifierMetrics m_metrics;
-    std::vector<Loops> m_loops; ///< by block
+    std::vector<Loops> m_loops; ///< indexed like m_blocks
     std::deque<std::unique_ptr<SendLoop>> m_leaving; ///< the first one is being drained
-    Loops m_gone; ///< until their last request has ended
-    std::vector<OutgoingAlert> m_held; ///< at most one evaluation of each group, which then waits
+    Loops m_gone; ///< kept alive until their last request has ended
+    /// Alerts added during a drain. Each rule group contributes at most one evaluation, because it then waits.
+    std::vector<OutgoingAlert> m_held;
     bool m_isDraining = false;
     Timer m_next;
     std::function<void()> m_stopped; ///< set while stopping
@@ -200,7 +205,7 @@ void OwnQueues::drain()
     }
     const bool hasWaited = std::exchange(m_isDraining, false);
     if (const auto stopped = std::exchange(m_stopped, {})) {
-        m_gone.clear(); // a request that is under way is not awaited
+        m_gone.clear(); // cancels any request in flight
         return stopped();
     }
     if (!hasWaited)

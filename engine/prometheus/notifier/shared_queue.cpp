@@ -30,14 +30,15 @@ public:
     void stop(std::function<void()> done) override;
 
 private:
-    /// Alerts on their way to all Alertmanagers.
+    /// The batch of alerts that is being sent to all Alertmanagers.
     struct Batch {
         std::vector<OutgoingAlert> alerts;
         Duration begin{};
         std::vector<std::shared_ptr<outbound::Client>> clients;
         std::vector<Call> calls;
         std::size_t waiting = 0;
-        std::vector<bool> hasHeard; ///< of each block that was asked, whether somebody took them
+        /// For each block that the batch was sent to, whether one of its Alertmanagers accepted it.
+        std::vector<bool> hasHeard;
     };
 
     void wake();
@@ -60,7 +61,7 @@ private:
 bool SharedQueue::add(std::vector<OutgoingAlert> alerts)
 {
     m_metrics.dropped().add(static_cast<double>(enqueue(m_services, m_queue, std::move(alerts), {})));
-    // Not from here: the rule that calls has not stored its samples yet.
+    // Defer sending: the calling rule has not stored its samples yet.
     if (!m_queue.empty() && !m_batch && !m_wake.isRunning())
         wake();
     return true;
@@ -149,15 +150,15 @@ void SharedQueue::answered(std::size_t block, const std::string& url, double cou
         m_batch->hasHeard[block] = true;
     else
         m_metrics.errors(url).add(m_traits.countsFailedAlerts ? count : 1);
-    // Counted as sent also when it failed.
+    // Alerts count as sent even if the request failed.
     m_metrics.sent(url).add(count);
     m_metrics.took(url, m_services.host.clock().elapsed() - m_batch->begin);
     if (--m_batch->waiting == 0)
         finishBatch();
 }
 
-/// Until 3.3 one who took the alerts was enough. Since then each block needs one, and a batch that nobody was to get is
-/// not counted.
+/// Before 3.3, a batch counts as dropped if no Alertmanager accepted it. Since 3.3, it counts as dropped if any block
+/// failed to accept it, but not if it had no recipients.
 void SharedQueue::finishBatch()
 {
     const std::vector<bool>& heard = m_batch->hasHeard;
@@ -168,7 +169,7 @@ void SharedQueue::finishBatch()
     if (isLostToAll && !m_blocks.empty())
         tellLost(m_services, m_batch->alerts.size(), m_batch->alerts.front(),
             heard.empty() ? why::noneKnownYet : "no Alertmanager accepted them; active alerts are sent again");
-    // The batch holds the call whose answer this is.
+    // The batch owns the request whose callback is running, so it is released later.
     wake();
 }
 

@@ -19,7 +19,7 @@ std::string alertsPath(const AlertmanagerConfig& config)
     return path + "/api/" + config.apiVersion + "/alerts";
 }
 
-/// Null where relabelling drops it.
+/// Builds the target for one address. If relabelling drops it, returns std::nullopt and sets `droppedUrl`.
 Result<std::optional<AlertmanagerTarget>> makeTarget(
     const AlertmanagerConfig& config, const TargetGroup& group, const std::string& address, std::string& dropped)
 {

@@ -1,6 +1,7 @@
 #pragma once
 
-// From what discovery names to the Alertmanagers that alerts are sent to (notifier.go, AlertmanagerFromGroup).
+// Converts discovered target groups into the Alertmanager URLs that alerts are sent to (notifier.go,
+// AlertmanagerFromGroup).
 
 #include "base/result.h"
 #include "prometheus/config/config.h"
@@ -15,9 +16,9 @@ namespace halab::prometheus {
 using AlertmanagerTarget = PlaceUrl;
 
 struct FoundAlertmanagers {
-    std::vector<AlertmanagerTarget> targets; ///< each once
-    std::vector<std::string> dropped; ///< by relabelling
-    std::vector<Error> faults; ///< of those that are none
+    std::vector<AlertmanagerTarget> targets; ///< without duplicates
+    std::vector<std::string> dropped; ///< the URLs dropped by relabelling
+    std::vector<Error> faults; ///< one for each invalid target
 };
 
 FoundAlertmanagers findAlertmanagers(const AlertmanagerConfig& config, const std::vector<TargetGroup>& groups);

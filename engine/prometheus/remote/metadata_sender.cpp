@@ -27,7 +27,7 @@ void MetadataSender::stop()
 
 void MetadataSender::beginRound()
 {
-    if (m_delivery) // the last round is not through yet
+    if (m_delivery) // the previous round has not finished
         return;
     m_left = m_known();
     sendPart();
@@ -63,7 +63,7 @@ void MetadataSender::answered(const WriteDelivery::Answer& answer, std::size_t c
             {{"count", static_cast<std::int64_t>(count)}, {"err", answer.error}});
     }
     m_left.erase(m_left.begin(), m_left.begin() + static_cast<std::ptrdiff_t>(count));
-    // The delivery is what calls.
+    // Deferred, because sendNextBatch() destroys the delivery that is calling us.
     m_next = afterWithoutCause(m_route.services.host, Duration::zero(), [this] { sendPart(); });
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
-// What targets say of their metrics, sent from time to time: protocol 1.0 alone. Source: Prometheus 2.42
-// storage/remote/metadata_watcher.go.
+// Periodically sends the metadata of scraped metrics to a remote store. Used only with remote write protocol 1.0.
+// Source: Prometheus 2.42 storage/remote/metadata_watcher.go.
 
 #include "prometheus/remote/write_delivery.h"
 #include "prometheus/remote/write_metrics.h"
@@ -15,16 +15,17 @@ namespace halab::prometheus {
 
 class MetadataSender {
 public:
-    /// What there is now, sorted, each once.
+    /// Returns the current metadata, sorted and without duplicates.
     using Known = std::function<std::vector<OutgoingMetadata>()>;
 
-    /// All of it outlives the sender.
+    /// All arguments must outlive the sender.
     MetadataSender(const WriteRoute& route, WriteMetrics& metrics, const Known& known);
 
     void start();
     void stop();
 
 private:
+    /// Starts sending all current metadata, unless the previous round is still in progress.
     void beginRound();
     void sendPart();
     void answered(const WriteDelivery::Answer& answer, std::size_t count);
@@ -32,7 +33,7 @@ private:
     const WriteRoute& m_route;
     WriteMetrics& m_metrics;
     const Known& m_known;
-    std::vector<OutgoingMetadata> m_left; ///< of this round
+    std::vector<OutgoingMetadata> m_left; ///< the rest of the current round
     std::unique_ptr<WriteDelivery> m_delivery;
     Ticker m_ticker;
     Timer m_next;

@@ -11,7 +11,7 @@ namespace halab::prometheus {
 
 namespace {
 
-/// prometheus.MetricMetadata.MetricType, by its number.
+/// The names of prometheus.MetricMetadata.MetricType, indexed by enum value.
 constexpr std::array<std::string_view, 8> metricTypes{
     "unknown", "counter", "gauge", "histogram", "gaugehistogram", "summary", "info", "stateset"};
 
@@ -57,7 +57,7 @@ private:
     std::string m_series, m_value, m_scratch;
 };
 
-/// Texts are sent once, and called by their number.
+/// Encodes a protocol 2.0 request, in which each string is sent once in a symbol table and referenced by its index.
 class MessageV2 {
 public:
     std::string write(std::span<const OutgoingSample> samples)

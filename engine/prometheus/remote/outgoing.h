@@ -1,7 +1,7 @@
 #pragma once
 
-// What remote write sends, and its two messages: prometheus.WriteRequest of protocol 1.0,
-// io.prometheus.write.v2.Request of 2.0. Each sample is a series of its own, as the original sends it.
+// The data that remote write sends, and its encoding as prometheus.WriteRequest (protocol 1.0) or
+// io.prometheus.write.v2.Request (2.0). As in Prometheus, each sample is encoded as a separate series.
 
 #include "model/labels.h"
 #include "prometheus/scrape/cache.h"
@@ -14,13 +14,13 @@
 
 namespace halab::prometheus {
 
-/// A sample or an exemplar on its way out.
+/// A sample or an exemplar to be sent by remote write.
 struct OutgoingSample {
     model::Labels series;
     std::int64_t t = 0; ///< milliseconds since 1970
     double v = 0;
     bool isExemplar = false;
-    model::Labels exemplar; ///< its own labels
+    model::Labels exemplar;
 };
 
 struct OutgoingMetadata {
@@ -32,16 +32,16 @@ struct OutgoingMetadata {
 
 enum class WriteProtocol { V1, V2 };
 
-/// "prometheus.WriteRequest", as protobuf_message names it.
+/// The message names, as used in protobuf_message.
 inline constexpr std::string_view messageV1 = "prometheus.WriteRequest";
 inline constexpr std::string_view messageV2 = "io.prometheus.write.v2.Request";
 
 std::string writeMessage(std::span<const OutgoingSample> samples, WriteProtocol protocol);
-/// Of protocol 1.0: in 2.0 series carry it themselves, which the original does only with the feature
-/// metadata-wal-records.
+/// Encodes metadata as a protocol 1.0 message. In 2.0 each series carries its own metadata, which Prometheus sends only
+/// with the metadata-wal-records feature.
 std::string writeMetadataMessage(std::span<const OutgoingMetadata> metadata);
 
-/// What came and what waits, counted apart.
+/// Separate counts of samples and of exemplars.
 struct OutgoingCount {
     std::int64_t samples = 0, exemplars = 0;
 };

@@ -13,7 +13,7 @@ std::string nameOfQueue(const RemoteWriteConfig& config, const Traits& traits)
 {
     if (!config.name.empty())
         return config.name;
-    // What `remote_write` prints of this element alone, taken out of its list.
+    // Print a configuration with only this element, and strip the list indentation from it.
     Config alone;
     alone.remoteWrites = {config};
     const auto printed = printConfig(alone, traits);
@@ -58,7 +58,7 @@ RemoteWriter::RemoteWriter(Services& services, Storage& storage, MetadataSender:
 
 RemoteWriter::~RemoteWriter() { m_storage.onLogged({}); }
 
-/// Of what is not here; dashboards ask for them.
+/// These metrics are for features that we lack. They stay 0, but dashboards query them.
 void RemoteWriter::declareMetrics()
 {
     m_services.metrics.counter("prometheus_remote_storage_histograms_in_total",
@@ -89,7 +89,7 @@ void RemoteWriter::tick()
 
 void RemoteWriter::apply(const Config& config)
 {
-    m_source.folder = m_storage.logFolder(); // an agent has one of its own
+    m_source.folder = m_storage.logFolder(); // agent mode uses a different directory
     if (m_source.startedAt == 0)
         m_source.startedAt = unixMilliseconds(m_services.host.clock().now());
     const bool sameLabels = config.global.externalLabels == m_externalLabels;
@@ -136,7 +136,7 @@ std::int64_t RemoteWriter::sentBefore() const
 void RemoteWriter::retire(std::unique_ptr<WriteQueue> queue)
 {
     m_retired.push_back(std::move(queue));
-    // A queue that has come to its end is what calls.
+    // Defer the cleanup, because it destroys the queue that makes this callback.
     m_retired.back()->stop(m_services.options.remoteFlushDeadline,
         [this] { m_unwind = m_services.host.clock().after(Duration::zero(), [this] { forgetFinished(); }); });
 }

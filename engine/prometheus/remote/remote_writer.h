@@ -1,6 +1,7 @@
 #pragma once
 
-// remote_write: what is appended here is sent to other servers. A queue for each element of the configuration.
+// Implements remote_write, which forwards appended samples to other servers. Each configured endpoint has its own
+// queue.
 // Source: Prometheus 2.42 storage/remote/write.go.
 
 #include "prometheus/config/config.h"
@@ -18,22 +19,24 @@ namespace halab::prometheus {
 
 class RemoteWriter {
 public:
-    /// `metadata`: what the targets say of their metrics. The storage tells of what it logs from now on.
+    /// Subscribes to the storage's WAL writes. `metadata` provides the metadata of the scraped metrics.
     RemoteWriter(Services& services, Storage& storage, MetadataSender::Known metadata);
     ~RemoteWriter();
 
-    /// The storage is open. Queues whose settings stay as they were go on; the others send what they have, and new ones
-    /// begin with what is appended from now on.
+    /// Applies a configuration. The storage must be open. Unchanged queues keep running, the other old ones are flushed
+    /// and stopped, and new ones start with the samples appended from now on.
     void apply(const Config& config);
-    /// What has been sent by everybody, in milliseconds since 1970; 0 where somebody has sent nothing yet.
+    /// Returns the time up to which every queue has sent samples, in Unix milliseconds. Returns 0 if there is no queue
+    /// or one has not sent anything yet.
     std::int64_t sentBefore() const;
-    /// Sends what waits, for at most --storage.remote.flush-deadline; then `done`.
+    /// Flushes the queues for at most --storage.remote.flush-deadline, then calls `done`.
     void stop(std::function<void()> done);
 
 private:
     void declareMetrics();
     void logged(const tsdb::CommitRecords& records);
     void tick();
+    /// Stops a queue and keeps it alive until it is flushed.
     void retire(std::unique_ptr<WriteQueue> queue);
     void forgetFinished();
     std::unique_ptr<WriteQueue> begin(const RemoteWriteConfig& config);
@@ -46,13 +49,14 @@ private:
     model::Labels m_externalLabels;
     std::map<std::pair<std::string, std::string>, std::weak_ptr<WriteMetrics>> m_metrics; ///< by name and URL
     std::vector<std::unique_ptr<WriteQueue>> m_queues;
-    std::vector<std::unique_ptr<WriteQueue>> m_retired; ///< until they have sent what they had
+    std::vector<std::unique_ptr<WriteQueue>> m_retired; ///< stopped queues that are still flushing
     std::function<void()> m_stopped;
     Ticker m_ticker;
     Timer m_unwind;
 };
 
-/// The name of a queue that has none of its own: the first six digits of the MD5 of its settings as they are printed.
+/// Returns the queue's configured name or, if it has none, the first six hex digits of the MD5 of its printed
+/// configuration.
 std::string nameOfQueue(const RemoteWriteConfig& config, const Traits& traits);
 
 } // namespace halab::prometheus

@@ -10,7 +10,7 @@ namespace halab::prometheus {
 
 namespace {
 
-/// Senders name their cluster themselves.
+/// Limits memory use, because senders choose their own cluster names.
 constexpr std::size_t clustersMax = 1000;
 
 } // namespace
@@ -23,7 +23,7 @@ ReplicaElection::ReplicaElection(const ReplicaOptions& options, Disk& disk)
         recall();
 }
 
-/// What cannot be read is forgotten: then whoever sends first is elected.
+/// Unreadable state is ignored. The first replica that sends is then elected.
 void ReplicaElection::recall()
 {
     const auto text = m_disk.read(m_options.file);
@@ -37,7 +37,7 @@ void ReplicaElection::recall()
                 replica, fromUnixMilliseconds(static_cast<std::int64_t>(elected["noted"].numberOr(0)))};
 }
 
-/// A disk that does not take it costs the memory alone.
+/// A write error is ignored, because it only means that the elections do not survive a restart.
 void ReplicaElection::remember() const
 {
     if (m_options.file.empty())
@@ -75,7 +75,7 @@ ReplicaElection::Verdict ReplicaElection::judge(const std::string& cluster, cons
             remember();
         return {.isTaken = true, .elected = replica};
     }
-    // A decision knows only the rivals that have sent since the one before.
+    // A decision considers only the other replicas that have sent since the previous decision.
     const Time decision = nextDecision(std::exchange(elected.rivalAt, now).value_or(now));
     if (decision > now || decision - elected.seenAt < std::max(m_options.failoverTimeout, m_options.updateTimeout))
         return {.isTaken = false, .elected = elected.replica};

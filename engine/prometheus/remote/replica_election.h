@@ -1,8 +1,9 @@
 #pragma once
 
-// Of several Prometheus servers that send the same, a common store takes the samples of one: Mimir's and Cortex' "HA
-// tracker". Source: Mimir 2.x pkg/distributor/ha_tracker.go, without its jitter. It decides once an update timeout: the
-// elected replica is replaced if it has been silent for the failover timeout by then, and another one has been sending.
+// Elects the one Prometheus replica per cluster whose samples a shared store accepts, like the "HA tracker" of Mimir
+// and Cortex. A decision is made once per update timeout: the elected replica is replaced if it has sent nothing for
+// the failover timeout and another replica has been sending. Source: Mimir 2.x pkg/distributor/ha_tracker.go, without
+// its jitter.
 
 #include "base/time.h"
 #include "host/disk.h"
@@ -16,25 +17,26 @@ namespace halab::prometheus {
 
 class ReplicaElection {
 public:
+    /// Whether the samples of one request are accepted, and which replica is elected after it.
     struct Verdict {
         bool isTaken = true;
-        std::string elected; ///< whose samples are taken now
-        bool isNew = false; ///< it was elected just now
-        std::string before = {}; ///< whose were until now, where that changed
-        Duration silence{}; ///< for how long nothing of theirs had come
+        std::string elected;
+        bool isNew = false; ///< this request caused an election
+        std::string before = {}; ///< the replaced replica; empty unless this is a failover
+        Duration silence{}; ///< how long the replaced replica had sent nothing
     };
 
-    /// Knows who was elected before a restart, where the options name a file for that.
+    /// Restores the elected replicas from the state file, if the options specify one.
     ReplicaElection(const ReplicaOptions& options, Disk& disk);
 
-    /// Samples of this replica have come.
+    /// Called when samples from `replica` arrive. Updates the election and returns whether to accept them.
     Verdict judge(const std::string& cluster, const std::string& replica, Time now);
 
 private:
     struct Elected {
         std::string replica;
-        Time seenAt = zeroTime; ///< the file has it once an update timeout
-        std::optional<Time> rivalAt = {}; ///< the last request of another replica
+        Time seenAt = zeroTime; ///< saved to the state file once per update timeout
+        std::optional<Time> rivalAt = {}; ///< the time of the last request from any other replica
     };
 
     Time nextDecision(Time after) const;

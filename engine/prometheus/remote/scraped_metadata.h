@@ -1,5 +1,7 @@
 #pragma once
 
+// Collects the metric metadata that remote write sends.
+
 #include "prometheus/remote/outgoing.h"
 #include "prometheus/scrape/pool.h"
 
@@ -7,7 +9,7 @@
 
 namespace halab::prometheus {
 
-/// What the targets that are scraped now say of their metrics: sorted, each once.
+/// Returns the metric metadata of all active scrape targets, sorted and without duplicates.
 std::vector<OutgoingMetadata> metadataOf(const ScrapeManager& scrapes);
 
 } // namespace halab::prometheus

@@ -9,11 +9,11 @@ namespace halab::prometheus {
 namespace {
 
 constexpr double newestWeight = 0.2;
-/// Fewer or more by less than this are not worth the change.
+/// A relative change of the shard count up to this size is not worth resharding.
 constexpr double tolerance = 0.3;
-/// Of what waits, so much is to be caught up with in a second.
+/// The fraction of the backlog to send per second.
 constexpr double catchUp = 0.05;
-/// Who is further behind keeps its shards.
+/// A queue that lags further behind than this does not reduce its shards.
 constexpr double delayMax = 10;
 
 } // namespace

@@ -1,7 +1,8 @@
 #pragma once
 
-// How many shards a queue of remote write needs: from how many samples come and go, and how long a sample takes.
-// Source: Prometheus 2.42 storage/remote/queue_manager.go, ewma.go; 3.5 alike.
+// Calculates how many shards a remote write queue needs, from the incoming and outgoing sample rates and the time spent
+// per sample.
+// Source: Prometheus 2.42 storage/remote/queue_manager.go and ewma.go; 3.5 is the same.
 
 #include "base/time.h"
 
@@ -10,10 +11,10 @@
 
 namespace halab::prometheus {
 
-/// So often the shards are reckoned anew.
+/// How often the number of shards is recalculated.
 inline constexpr Duration shardUpdateInterval = std::chrono::seconds{10};
 
-/// A rate a second, as a weighted average over the ticks.
+/// A per-second rate, as an exponentially weighted moving average. Call tick() once per shardUpdateInterval.
 class AveragedRate {
 public:
     void add(double events) { m_new += events; }
@@ -27,7 +28,7 @@ private:
 
 class ShardCount {
 public:
-    /// Samples that left, taken or refused for good, and how long that took in all.
+    /// Records a batch that was accepted or permanently rejected, and the total time that sending it took.
     void sent(std::int64_t samples, Duration took)
     {
         m_out.add(static_cast<double>(samples));
@@ -36,11 +37,11 @@ public:
     void dropped() { m_dropped.add(1); }
 
     struct Wanted {
-        std::optional<double> exact; ///< nothing is known before anything was sent
+        std::optional<double> exact; ///< the unrounded estimate; std::nullopt until something was sent
         long long shards = 1;
     };
-    /// Once an interval. `in`: samples that come in a second; `delay`: how far the newest that was sent is behind the
-    /// newest that came, in seconds.
+    /// Returns the number of shards to use. Call it once per shardUpdateInterval. `incomingRate` is in samples per
+    /// second. `delaySeconds` is how far the newest sent sample lags behind the newest appended one.
     Wanted reckon(double in, double delay, long long now, long long least, long long most);
 
 private:

@@ -1,7 +1,7 @@
 #pragma once
 
-// Protocol Buffers' wire format, written as the code that gogo/protobuf generates for Go does: fields in order, those
-// with their zero value left out.
+// Writes the Protocol Buffers wire format like the Go code that gogo/protobuf generates: fields are in order, and those
+// with a zero value are omitted.
 
 #include <bit>
 #include <cstdint>
@@ -10,7 +10,7 @@
 
 namespace halab::prometheus {
 
-/// Writes the fields of one message behind what `out` holds.
+/// Appends the fields of one protobuf message to `out`.
 class WireWriter {
 public:
     explicit WireWriter(std::string& out)
@@ -39,7 +39,7 @@ public:
         if (!value.empty())
             bytes(field, value);
     }
-    /// Also where it is empty: elements of a list, messages within.
+    /// Writes a length-delimited field even if it is empty, as needed for repeated fields and nested messages.
     void bytes(int field, std::string_view value)
     {
         tag(field, 2);

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::size_t refusalBytesMax = 1024;
 constexpr std::size_t answerBytesMax = 1024 * 1024;
-/// Nobody waits longer because a server says so.
+/// A longer Retry-After is capped to this.
 constexpr long long pauseSecondsMax = 24LL * 3600;
 
 std::optional<long long> readNumber(const std::string& text)
@@ -22,7 +22,7 @@ std::optional<long long> readNumber(const std::string& text)
     return error == std::errc{} && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
 }
 
-/// "Sun, 06 Nov 1994 08:49:37 GMT" in seconds since 1970.
+/// Parses a date such as "Sun, 06 Nov 1994 08:49:37 GMT" into Unix seconds. Returns std::nullopt if it is invalid.
 std::optional<std::int64_t> readHttpDate(const std::string& text)
 {
     constexpr std::string_view months = "JanFebMarAprMayJunJulAugSepOctNovDec";
@@ -39,7 +39,8 @@ std::optional<std::int64_t> readHttpDate(const std::string& text)
     return at ? std::optional(at->seconds) : std::nullopt;
 }
 
-/// Retry-After: seconds, or a date. 0 for none that is in the future.
+/// Returns the delay that Retry-After requests, as seconds or as a date. Returns 0 if the header is missing, invalid or
+/// in the past.
 Duration askedPause(const http::Response& response, Time now)
 {
     const auto text = response.headers.value("Retry-After");
@@ -49,7 +50,7 @@ Duration askedPause(const http::Response& response, Time now)
     return std::chrono::seconds{std::clamp(wait, 0LL, pauseSecondsMax)};
 }
 
-/// What the server explains: its first line, or since 3.0 all of it.
+/// Returns the first line of the response body, or all lines as in 3.0 and later, up to errorBodyBytesMax.
 std::string explanation(const http::Response& response, bool isWhole)
 {
     const auto& body = response.body;
@@ -61,6 +62,7 @@ std::string explanation(const http::Response& response, bool isWhole)
     return line;
 }
 
+/// Returns the count in the X-Prometheus-Remote-Write-KIND-Written header, or 0 if it is missing.
 std::int64_t written(const http::Response& response, const char* what)
 {
     const auto text = response.headers.value(std::string("X-Prometheus-Remote-Write-") + what + "-Written");
@@ -139,7 +141,8 @@ WriteDelivery::Answer WriteDelivery::judgeStatus(const http::Response& response)
     return answer;
 }
 
-/// The pause before the next attempt, and a longer one for the time after it.
+/// Returns `retryAfter` if it is positive, otherwise the current backoff. The next backoff is twice that, up to
+/// max_backoff.
 Duration WriteDelivery::pauseAfter(Duration asked)
 {
     const auto pause = asked > Duration::zero() ? asked : m_backoff;
@@ -159,7 +162,7 @@ void WriteDelivery::answered(const Result<http::Response>& response)
         ++m_attempt;
         m_again = m_route.services.host.clock().after(answer.pause, [this] { attempt(); });
     }
-    const auto tell = m_hooks.answered; // it may drop this
+    const auto tell = m_hooks.answered; // a copy, because the callback may destroy this object
     tell(answer);
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
-// One message of remote write, until the store has taken it or refused it for good. Source: Prometheus 2.42
-// storage/remote/client.go, queue_manager.go (sendWriteRequestWithBackoff); what later ones do, by release.
+// Sends one remote write message and retries until the store accepts it or rejects it permanently. Source: Prometheus
+// 2.42 storage/remote/client.go and queue_manager.go (sendWriteRequestWithBackoff), with the changes of later releases.
 
 #include "base/url.h"
 #include "host/outbound/client.h"
@@ -16,13 +16,13 @@
 
 namespace halab::prometheus {
 
-/// Where a queue sends to. Owned by the queue, outlives its deliveries.
+/// The destination of a remote write queue. The queue owns it, and it outlives the queue's deliveries.
 struct WriteRoute {
     Services& services;
     const RemoteWriteConfig& config;
-    std::string name; ///< of the queue, in logs and metrics
+    std::string name; ///< the queue's name in logs and metrics
     Url url;
-    std::string shownUrl; ///< without its password
+    std::string shownUrl; ///< the URL without its password
     std::string to; ///< the store's name, for the trace
     WriteProtocol protocol = WriteProtocol::V1;
     outbound::Client& client;
@@ -32,25 +32,26 @@ struct WriteRoute {
 
 class WriteDelivery {
 public:
-    /// What came of an attempt.
+    /// The outcome of one attempt to send the message.
     struct Answer {
-        std::string error; ///< empty: taken
-        bool isFinal = false; ///< taken, or refused for good; otherwise there will be another attempt
-        Duration pause{}; ///< before that
-        Duration took{}; ///< the attempt
-        std::optional<OutgoingCount> written; ///< what a store of protocol 2.0 says that it has taken
+        std::string error; ///< empty if the message was accepted
+        bool isFinal = false; ///< true if accepted or permanently rejected; false if a retry follows
+        Duration pause{};
+        Duration took{};
+        std::optional<OutgoingCount> written; ///< the counts that a protocol 2.0 store reports as written
     };
     struct Hooks {
-        /// The message of an attempt, from 0 on; what is empty ends the delivery without an answer.
+        /// Returns the message for an attempt, numbered from 0. An empty message ends the delivery with
+        /// onNothingToSend().
         std::function<std::string(int attempt)> message;
-        /// After each attempt. The last may drop the delivery.
+        /// Called after each attempt. After the final one it may destroy the delivery.
         std::function<void(const Answer&)> answered;
         std::function<void()> nothingLeft;
     };
 
     WriteDelivery(const WriteRoute& route, Hooks hooks);
     void begin() { attempt(); }
-    std::size_t bytes() const { return m_bytes; } ///< of the last attempt, compressed
+    std::size_t bytes() const { return m_bytes; } ///< the compressed size of the last attempt
 
 private:
     void attempt();

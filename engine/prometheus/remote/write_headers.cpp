@@ -18,7 +18,7 @@ Error unacceptable(std::string text)
     return {.kind = ErrorKind::Unsupported, .message = std::move(text), .file = {}};
 }
 
-/// The message's name; in the original's own way: blanks are part of names.
+/// Returns the protobuf message name in a Content-Type. As in Prometheus, spaces around parameters are not trimmed.
 Result<std::string> messageNamed(const std::string& type)
 {
     const auto parts = splitAt(type, ';');
@@ -47,8 +47,8 @@ Result<WriteProtocol> protocolOf(const http::Request& request, const Options& op
 {
     const auto type = trimSpace(request.headers.value("Content-Type"));
     if (!options.traits().forbidsBlindRemoteWrite) {
-        // The original answers 204 to a message of 2.0, and stores nothing. Ours says so, as a later one that takes 1.0
-        // alone.
+        // These Prometheus releases respond with 204 to a 2.0 message and store nothing. We reject it instead, like a
+        // later release that accepts only 1.0.
         const auto parsed = parseMediaType(type);
         const auto name = parsed.parameters.find("proto");
         if (name == parsed.parameters.end() || name->second == messageV1)

@@ -1,7 +1,7 @@
 #pragma once
 
-// What the headers of a remote write request say of its body, judged as the node's release does: until 2.54 nobody
-// looked at them. Source: Prometheus 3.5 storage/remote/write_handler.go.
+// Validates the headers of an incoming remote write request for the emulated release. Prometheus ignored them before
+// 2.54. Source: Prometheus 3.5 storage/remote/write_handler.go.
 
 #include "base/result.h"
 #include "host/http/message.h"
@@ -10,7 +10,7 @@
 
 namespace halab::prometheus {
 
-/// In which protocol the body is. An error is what a status 415 says.
+/// Returns the protocol version of the request body. An error holds the message for an HTTP 415 response.
 Result<WriteProtocol> protocolOf(const http::Request& request, const Options& options);
 
 } // namespace halab::prometheus

@@ -84,19 +84,19 @@ WriteMetrics::WriteMetrics(exposition::Registry& registry, const Traits& traits,
         ofReader(true, "notifications_skipped_total",
             "The number of WAL write notifications that the Watcher has skipped due to already being in a WAL read "
             "routine.");
-    if (!m_traits.retriesAsAsked) // later they appear with the first drop
+    if (!m_traits.retriesAsAsked) // in later releases these series appear with the first drop
         dropped(WriteDrop::ByRelabelling, {});
 }
 
 WriteMetrics::~WriteMetrics()
 {
     for (const auto& [name, values] : m_series)
-        if (name != skippedName) // which stays, as in the original
+        if (name != skippedName) // Prometheus does not remove this one either
             m_registry.remove(name, values);
 }
 
-/// Of what reads the log for this queue. Looked for each time: a queue that is replaced by one of the same name takes
-/// the series with it when it goes, which is later.
+/// Returns a prometheus_wal_watcher_* metric of this queue. It is looked up on every call, because a replaced queue of
+/// the same name removes the series when it is finally destroyed.
 exposition::Scalar& WriteMetrics::ofReader(bool isCounter, std::string_view name, std::string_view help)
 {
     const std::pair series("prometheus_wal_watcher_" + std::string(name), exposition::LabelValues{m_labels.front()});
@@ -170,7 +170,7 @@ exposition::Histogram& WriteMetrics::duration()
         {0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 25, 60, 120, 300}, {"remote_name", "url"}, m_labels);
 }
 
-/// Of native ones, which nobody here has: dashboards ask for them.
+/// We have no native histograms, so these metrics stay 0, but dashboards query them.
 void WriteMetrics::declareHistograms()
 {
     scalar(true, "histograms_total", "Total number of histograms sent to remote storage.");

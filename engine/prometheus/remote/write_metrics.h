@@ -1,7 +1,7 @@
 #pragma once
 
-// What /metrics says of one queue of remote write; its series leave with it. Names and texts: /metrics of Prometheus
-// 2.42, 2.53 and 3.5.
+// The metrics of one remote write queue. Their series are removed when the queue is destroyed. The names and help texts
+// are from /metrics of Prometheus 2.42, 2.53 and 3.5.
 
 #include "exposition/registry.h"
 #include "prometheus/remote/outgoing.h"
@@ -15,7 +15,7 @@
 
 namespace halab::prometheus {
 
-/// Samples and exemplars have the same figures side by side.
+/// A pair of corresponding metrics, one for samples and one for exemplars.
 struct CountedBoth {
     exposition::Scalar& samples;
     exposition::Scalar& exemplars;
@@ -27,7 +27,7 @@ struct CountedBoth {
     }
 };
 
-/// Why something that was read from the log is not sent.
+/// Why a sample or exemplar that was read from the WAL is not sent.
 enum class WriteDrop { ByRelabelling, TooOld, UnknownSeries };
 
 class WriteMetrics {
@@ -38,12 +38,13 @@ public:
     WriteMetrics& operator=(const WriteMetrics&) = delete;
 
     void dropped(WriteDrop why, const OutgoingCount& count);
-    /// The newest sample that was sent, in seconds since 1970; 0 for none. Until 3.5 only then on the page.
+    /// Returns the timestamp of the newest sent sample in Unix seconds, or 0 if there is none. Before 3.5, its gauge
+    /// appears only after the first send.
     double highestSent() const { return m_highestSent == nullptr ? 0 : m_highestSent->value(); }
     void sent(double newest);
-    /// A sample of this time was put into a shard. On the page since 3.7.
+    /// Records that a sample with this timestamp was added to a shard. The gauge exists since 3.7.
     void queued(std::int64_t milliseconds);
-    /// A record of the log, of this type and in this segment.
+    /// Counts a record that was read from the WAL, and updates the current segment.
     void read(tsdb::wal::RecordType type, tsdb::wal::SegmentIndex segment);
     void failedToRead();
 
@@ -59,7 +60,7 @@ private:
     const Traits& m_traits;
     exposition::LabelValues m_labels; ///< remote_name, url
     exposition::Scalar *m_highestSent = nullptr, *m_highestQueued = nullptr;
-    std::vector<std::pair<std::string, exposition::LabelValues>> m_series; ///< to be removed
+    std::vector<std::pair<std::string, exposition::LabelValues>> m_series; ///< removed by the destructor
 
 public:
     CountedBoth total, failed, retried, pending;

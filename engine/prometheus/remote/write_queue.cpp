@@ -11,9 +11,9 @@ namespace halab::prometheus {
 
 namespace {
 
-/// Records that are read before others get their turn.
+/// The number of WAL records to read before yielding to the event loop.
 constexpr int recordsInTurn = 50;
-/// Series whose samples have left the head are forgotten when there are so many more than it has.
+/// Series that have left the head are evicted once the cache has this many more series than the head.
 constexpr std::size_t deadSeriesMax = 10'000;
 
 Url urlOf(const RemoteWriteConfig& config)
@@ -22,7 +22,7 @@ Url urlOf(const RemoteWriteConfig& config)
     return url ? std::move(*url) : Url{};
 }
 
-/// A series' own labels win.
+/// Adds the external labels that the series does not already have.
 model::Labels withExternal(const model::Labels& series, const model::Labels& external)
 {
     if (external.empty())
@@ -80,7 +80,7 @@ void WriteQueue::learn(tsdb::SeriesRef ref, const model::Labels& labels)
     m_series[ref] = {isKept ? std::move(sent) : model::Labels(), !isKept};
 }
 
-/// What the log says of series stands before its end: the head knows them.
+/// The queue starts after the WAL records of the existing series, so it takes them from the head.
 void WriteQueue::learnAll()
 {
     using Times = std::numeric_limits<std::int64_t>;
@@ -89,7 +89,7 @@ void WriteQueue::learnAll()
         learn(all.ref(i), all.labels(i));
 }
 
-/// Only where nothing is left to read that may speak of them.
+/// Evicts only when the WAL is fully read, because unread records may still refer to the series.
 void WriteQueue::forgetDead()
 {
     if (m_tail.place() < m_source.end() || m_series.size() < m_services.head.stats().series + deadSeriesMax)
@@ -108,7 +108,7 @@ void WriteQueue::read()
     const auto written = end();
     for (int records = 0; m_wantedShards == 0; ++records) {
         if (!takeRecords())
-            return; // a shard will call when it has room
+            return; // onShardProgress() resumes reading
         if (records == recordsInTurn) {
             wake();
             return;
@@ -137,7 +137,7 @@ void WriteQueue::read()
         finish();
 }
 
-/// What is left of the record that was read last. False where a shard has no room.
+/// Enqueues the rest of the last decoded record. Returns false if a shard is full.
 bool WriteQueue::takeRecords()
 {
     const auto records = m_decoder.records();
@@ -161,7 +161,7 @@ bool WriteQueue::take(tsdb::SeriesRef ref, OutgoingSample sample)
     const OutgoingCount one{sample.isExemplar ? 0 : 1, sample.isExemplar ? 1 : 0};
     auto found = m_series.find(ref);
     if (found == m_series.end())
-        if (const auto labels = m_services.head.labelsOf(ref)) { // it had no samples when this queue began
+        if (const auto labels = m_services.head.labelsOf(ref)) { // the series had no samples when the queue started
             learn(ref, *labels);
             found = m_series.find(ref);
         }
@@ -206,7 +206,7 @@ bool WriteQueue::isThrough() const
     return std::ranges::all_of(m_shards, &WriteShard::isEmpty) && m_tail.place() >= end();
 }
 
-/// Nothing waits for a full batch any more.
+/// Makes the shards send without waiting for full batches.
 void WriteQueue::hurryShards()
 {
     for (const auto& shard : m_shards)
@@ -222,7 +222,7 @@ void WriteQueue::startShards(long long count)
     m_metrics.shards.set(static_cast<double>(count));
 }
 
-/// Old and new ones never send at the same time: a series' samples stay in order.
+/// The old shards are flushed before the new ones start, so that the samples of a series stay in order.
 void WriteQueue::reshard(long long count)
 {
     const auto now = std::ssize(m_shards);
@@ -247,7 +247,7 @@ void WriteQueue::tick()
         m_metrics.shardsDesired.set(*wanted.exact);
     if (wanted.shards == now || m_wantedShards > 0 || m_until)
         return;
-    // More shards help nobody whose store does not answer.
+    // More shards do not help if the store is not responding.
     const auto elapsed = m_services.host.clock().elapsed();
     if (elapsed - m_lastAnswer > 2 * m_config.queue.batchSendDeadline || m_isStuck)
         return m_route.log("warn", "Skipping resharding, last successful send was beyond threshold", {});
@@ -275,7 +275,7 @@ void WriteQueue::stop(Duration limit, std::function<void()> done)
     m_until = m_source.end();
     m_stopped = std::move(done);
     m_metadata.stop();
-    m_wantedShards = 0; // those that there are will do
+    m_wantedShards = 0; // cancel any pending resharding
     m_limit = m_services.host.clock().after(limit, [this] {
         m_route.log(
             "error", "Failed to flush all samples on shutdown", {{"count", static_cast<std::int64_t>(waiting())}});

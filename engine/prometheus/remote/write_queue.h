@@ -1,8 +1,8 @@
 #pragma once
 
-// One element of remote_write: reads the write-ahead log at its own pace and hands what it finds to its shards. While
-// they are full it reads no further, so that what waits, waits in the log and not in memory. Source: Prometheus 2.42
-// storage/remote/queue_manager.go, tsdb/wlog/watcher.go.
+// The queue of one remote_write endpoint. It tails the write-ahead log (WAL) and distributes the samples to its shards.
+// It stops reading while a shard is full, so that the backlog stays in the WAL and not in memory. Source: Prometheus
+// 2.42 storage/remote/queue_manager.go, tsdb/wlog/watcher.go.
 
 #include "prometheus/remote/metadata_sender.h"
 #include "prometheus/remote/write_shard.h"
@@ -18,38 +18,40 @@
 
 namespace halab::prometheus {
 
-/// What all queues are fed from.
+/// The input that all remote write queues share.
 struct WriteSource {
-    std::string folder; ///< of the log
-    std::function<tsdb::wal::LogPlace()> end; ///< how far it is written
-    MetadataSender::Known metadata; ///< of the targets
-    AveragedRate samplesIn; ///< ticks every shardUpdateInterval
-    double newestIn = 0; ///< the newest sample that came, in seconds since 1970
-    std::int64_t startedAt = 0; ///< of the server, in milliseconds since 1970: older samples are not sent
+    std::string folder;
+    std::function<tsdb::wal::LogPlace()> end; ///< returns the current end of the WAL
+    MetadataSender::Known metadata; ///< provides the metadata of the scraped metrics
+    AveragedRate samplesIn; ///< the rate of appended samples; ticked every shardUpdateInterval
+    double newestIn = 0; ///< of the newest appended sample, in Unix seconds
+    std::int64_t startedAt = 0; ///< The server's start time in Unix milliseconds. Older samples are not sent.
 };
 
 class WriteQueue {
 public:
-    /// Begins behind the end of the log. `source` and `services` outlive it.
+    /// Starts reading at the current end of the WAL. `source` and `services` must outlive the queue.
     WriteQueue(Services& services, WriteSource& source, RemoteWriteConfig config, model::Labels externalLabels,
         std::string name, std::shared_ptr<WriteMetrics> metrics);
     ~WriteQueue();
 
     const RemoteWriteConfig& config() const { return m_config; }
-    /// The log has more.
+    /// Schedules reading of the WAL. Called when it has new records.
     void wake();
-    /// Every shardUpdateInterval, after the source's own tick.
+    /// Reshards if needed and evicts dead series. Called every shardUpdateInterval, after the source's rate has been
+    /// updated.
     void tick();
-    /// The newest sample that was sent, in milliseconds since 1970; 0 for none.
+    /// Returns the timestamp of the newest sent sample in Unix milliseconds, rounded down to a second, or 0 if there is
+    /// none.
     std::int64_t sentBefore() const { return static_cast<std::int64_t>(m_metrics.highestSent()) * 1000; }
-    /// Sends what is in the log until now, for at most `limit`; then `done`, within which this has to live on. What is
-    /// left then is lost.
+    /// Sends everything up to the current end of the WAL, then calls `done`, which must not destroy the queue. Samples
+    /// that are still unsent after `timeout` are lost.
     void stop(Duration limit, std::function<void()> done);
     bool isOver() const { return m_isOver; }
 
 private:
     struct Series {
-        model::Labels labels; ///< as they are sent
+        model::Labels labels; ///< after external labels and relabelling are applied
         bool isDropped = false;
     };
 
@@ -58,6 +60,7 @@ private:
     void forgetDead();
     void read();
     bool takeRecords();
+    /// Adds a sample to its shard, or drops it if its series is unknown or dropped. Returns false if the shard is full.
     bool take(tsdb::SeriesRef ref, OutgoingSample sample);
     void shardChanged();
     void hurryShards();
@@ -67,6 +70,7 @@ private:
     void finish();
     bool isThrough() const;
     std::size_t waiting() const;
+    /// Returns the WAL position up to which the queue reads.
     tsdb::wal::LogPlace end() const { return m_until ? *m_until : m_source.end(); }
 
     Services& m_services;
@@ -75,21 +79,22 @@ private:
     const model::Labels m_externalLabels;
     const std::unique_ptr<outbound::Client> m_client;
     WriteRoute m_route;
-    const std::shared_ptr<WriteMetrics> m_sharedMetrics; ///< with a queue of the same name that is still ending
+    /// May be shared with a queue of the same name that is still flushing.
+    const std::shared_ptr<WriteMetrics> m_sharedMetrics;
     WriteMetrics& m_metrics;
     ShardCount m_rates;
     ShardNews m_news;
 
     tsdb::wal::LogTail m_tail;
     tsdb::wal::RecordDecoder m_decoder;
-    std::size_t m_nextSample = 0, m_nextExemplar = 0; ///< of the record that was read last
+    std::size_t m_nextSample = 0, m_nextExemplar = 0; ///< indexes into the last decoded record
     std::unordered_map<tsdb::SeriesRef, Series> m_series;
     std::vector<std::unique_ptr<WriteShard>> m_shards;
-    long long m_wantedShards = 0; ///< while the old ones empty themselves; else 0
-    bool m_isStalled = false; ///< a shard is full
+    long long m_wantedShards = 0; ///< the new shard count while the old shards are flushed; otherwise 0
+    bool m_isStalled = false; ///< reading is paused because a shard is full
     bool m_isStuck = false; ///< the last attempt failed
     bool m_isOver = false;
-    std::optional<tsdb::wal::LogPlace> m_until; ///< where a queue that stops ends
+    std::optional<tsdb::wal::LogPlace> m_until; ///< the end of the WAL when stop() was called
     Duration m_lastAnswer;
     std::function<void()> m_stopped;
     MetadataSender m_metadata;

@@ -5,7 +5,7 @@ namespace halab::prometheus {
 
 namespace {
 
-/// Reads a message of 2.0, whose labels are pairs of numbers in the table of texts.
+/// Decodes the series of a protocol 2.0 message, whose labels are pairs of indexes into the symbol table.
 class RequestReaderV2 {
 public:
     RequestReaderV2(WriteRequest& out, const std::vector<std::string_view>& symbols)

@@ -39,7 +39,7 @@ void WriteShard::hurry()
         begin();
 }
 
-/// Up to the next tick: the original's runs whether there is anything or not.
+/// Waits only until the next multiple of the deadline, because Prometheus' timer also runs while the shard is empty.
 void WriteShard::waitForMore()
 {
     auto& host = m_route.services.host;
@@ -67,7 +67,7 @@ void WriteShard::begin()
     m_delivery->begin();
 }
 
-/// sample_age_limit: looked at before each attempt.
+/// Applies sample_age_limit. Called before each attempt.
 void WriteShard::dropOld()
 {
     const auto limit = m_route.config.queue.sampleAgeLimit;
@@ -122,7 +122,8 @@ void WriteShard::answered(const WriteDelivery::Answer& reply)
     auto answer = reply;
     const auto count = countOf(m_batch);
     OutgoingCount taken = answer.error.empty() ? count : OutgoingCount{};
-    // A store that knows protocol 2.0 says what it has taken; one that does not may answer 204 and keep nothing.
+    // A protocol 2.0 store reports what it has written. A store without 2.0 support may respond with 204 and store
+    // nothing.
     if (answer.written)
         taken = *answer.written;
     if (answer.error.empty() && answer.written && taken.samples + taken.exemplars == 0)
@@ -141,7 +142,7 @@ void WriteShard::answered(const WriteDelivery::Answer& reply)
         m_metrics.retried.add(count);
         return;
     }
-    // As in the original, also of what was refused for good.
+    // As in Prometheus, these metrics include permanently rejected batches.
     m_metrics.bytes.add(static_cast<double>(m_delivery->bytes()));
     const auto newest = std::ranges::max_element(m_batch, {}, &OutgoingSample::t)->t / 1000;
     m_metrics.sent(static_cast<double>(newest));
@@ -158,7 +159,7 @@ void WriteShard::endBatch()
 {
     m_batch.clear();
     m_ticksSince = m_route.services.host.clock().elapsed();
-    // The delivery is what calls.
+    // Deferred, because the delivery to be destroyed is calling us.
     m_next = afterWithoutCause(m_route.services.host, Duration::zero(), [this] {
         m_delivery.reset();
         m_isBusy = false;
@@ -166,7 +167,7 @@ void WriteShard::endBatch()
             begin();
         else if (!m_waiting.empty())
             waitForMore();
-        m_news.changed(); // the queue may end this shard now
+        m_news.changed(); // may destroy this shard
     });
 }
 

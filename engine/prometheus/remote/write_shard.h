@@ -1,7 +1,7 @@
 #pragma once
 
-// One of the shards of a queue: samples wait here until there are enough for a request, or long enough; one request is
-// on its way at a time, so that a series' samples stay in order.
+// One shard of a remote write queue. It buffers samples until a batch is full or the send deadline expires. Only one
+// request is in flight at a time, so that the samples of a series stay in order.
 
 #include "prometheus/remote/shard_count.h"
 #include "prometheus/remote/write_delivery.h"
@@ -14,21 +14,21 @@
 
 namespace halab::prometheus {
 
-/// What the shards of a queue tell it.
+/// The callbacks through which shards notify their queue.
 struct ShardNews {
     std::function<void(const WriteDelivery::Answer&)> answered;
-    std::function<void()> changed; ///< there is room again, or nothing is left
+    std::function<void()> changed; ///< a batch has ended, so the shard may have space or be empty
 };
 
 class WriteShard {
 public:
-    /// All of it outlives the shard.
+    /// All arguments must outlive the shard.
     WriteShard(const WriteRoute& route, WriteMetrics& metrics, ShardCount& rates, const ShardNews& news);
 
     bool hasRoom() const { return m_waiting.size() < m_room; }
-    /// `cause`: the event that the sample comes from.
+    /// Buffers a sample. `cause` is the trace event that produced it.
     void add(OutgoingSample sample, EventId cause);
-    /// Sends what is there without waiting for more.
+    /// From now on, sends the buffered samples without waiting for a full batch.
     void hurry();
     bool isEmpty() const { return m_waiting.empty() && !m_isBusy; }
     std::size_t size() const { return m_waiting.size() + m_batch.size(); }
@@ -49,11 +49,12 @@ private:
     std::size_t m_sendMax, m_room;
     std::deque<OutgoingSample> m_waiting;
     std::vector<OutgoingSample> m_batch;
-    std::string m_message; ///< of the batch
+    std::string m_message; ///< the encoded batch, cached for retries
     std::unique_ptr<WriteDelivery> m_delivery;
     EventId m_cause = 0, m_sent = 0;
     bool m_isHurried = false, m_isBusy = false;
-    Duration m_ticksSince; ///< the deadline's phase: it runs from the start, and anew from each answer
+    /// The time from which batch_send_deadline repeats: the shard's creation, and then the end of the last batch.
+    Duration m_ticksSince;
     Duration m_batchBegan{};
     Timer m_deadline, m_next;
 };

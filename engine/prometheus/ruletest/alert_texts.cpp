@@ -13,7 +13,7 @@ namespace halab::prometheus {
 
 namespace alert_texts {
 
-// Where promtool does not ask whether a terminal reads, neither do we.
+// Like promtool, we use colours without checking that the output is a terminal.
 constexpr std::string_view missing = "\033[0;31m", besides = "\033[0;32m", changed = "\033[0;33m", plain = "\033[0m";
 
 std::string coloured(std::string_view colour, std::string_view text)
@@ -64,7 +64,7 @@ std::string differenceOf(const AlertTexts& expected, const AlertTexts& got)
         "}");
 }
 
-/// An alert of one side alone: each of its lines has the colour, behind its indent.
+/// Formats an alert that is in only one of the lists. Each line is coloured after its indentation.
 std::string whole(std::string_view colour, const AlertTexts& alert)
 {
     std::string out;
@@ -118,7 +118,7 @@ std::string alertsText(const std::vector<AlertTexts>& alerts, const Traits& trai
 
 std::string alertsDifference(const std::vector<AlertTexts>& expected, const std::vector<AlertTexts>& got)
 {
-    // Where a side has none, promtool takes one without labels, which then differs in each of them.
+    // promtool replaces an empty list with one alert without labels, so that every label shows as a difference.
     const std::vector<AlertTexts> none(1);
     const auto& wanted = expected.empty() ? none : expected;
     const auto& there = got.empty() ? none : got;

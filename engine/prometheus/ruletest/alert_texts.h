@@ -1,6 +1,6 @@
 #pragma once
 
-// What rule tests expect and get, as promtool prints it.
+// Formats the expected and actual alerts of rule tests as promtool prints them.
 
 #include "model/labels.h"
 #include "prometheus/traits.h"
@@ -18,20 +18,21 @@ struct AlertTexts {
     auto operator<=>(const AlertTexts&) const = default;
 };
 
-/// `{a="b", c="d"}`, empty values included. Since 3.0 other names than `[a-zA-Z_][a-zA-Z0-9_]*` are quoted.
+/// Formats the pairs as `{a="b", c="d"}`, including empty values. Since 3.0, names that do not match
+/// `[a-zA-Z_][a-zA-Z0-9_]*` are quoted.
 std::string pairsText(const LabelPairs& pairs, const Traits& traits);
 
-/// A numbered list over several lines.
+/// Formats the alerts as a numbered, multi-line list.
 std::string alertsText(const std::vector<AlertTexts>& alerts, const Traits& traits);
 
-/// The two lists as one in JSON. Terminals show in red what is missing, in green what is there besides, and in yellow
-/// what is different.
+/// Returns a JSON diff of the two lists with ANSI colours: red for missing, green for unexpected and yellow for changed
+/// entries.
 std::string alertsDifference(const std::vector<AlertTexts>& expected, const std::vector<AlertTexts>& got);
 
-/// For readers that are no terminals.
+/// Removes the colour codes that formatAlertDiff() adds, for output that does not go to a terminal.
 std::string withoutColours(std::string text);
 
-/// Each new line of `lines` begins with `by`.
+/// Inserts `indent` after each newline. The first line is not indented.
 std::string indented(std::string_view lines, std::string_view by);
 
 } // namespace halab::prometheus

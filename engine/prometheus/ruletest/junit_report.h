@@ -1,6 +1,6 @@
 #pragma once
 
-// The results of rule tests for the pages of a pipeline, in JUnit's XML.
+// Formats the results of rule tests as JUnit XML, for CI systems.
 
 #include <string>
 #include <vector>
@@ -12,12 +12,12 @@ struct RuleTestCase {
     std::vector<std::string> failures;
 };
 
-/// A file of tests.
+/// The results of one test file.
 struct RuleTestSuite {
     std::string file;
-    std::string time; ///< when its tests began: 2006-01-02T15:04:05; empty where it was not read
+    std::string time; ///< formatted as 2006-01-02T15:04:05; empty if the file could not be read
     std::vector<RuleTestCase> cases;
-    std::string error; ///< why nothing was tested
+    std::string error; ///< why the tests could not run; empty if they did
 
     bool isGood() const;
 };

@@ -1,6 +1,6 @@
 #pragma once
 
-// The file of scrape_failure_log_file: a JSON object a line for each request that failed.
+// Writes scrape_failure_log_file, which has one line of JSON for each failed scrape request.
 
 #include "host/host.h"
 
@@ -11,7 +11,7 @@ namespace halab::prometheus {
 
 class FailureLog {
 public:
-    /// A file that cannot be opened is told in the node's log.
+    /// Opens the file for appending. If that fails, the error goes to the node's log and write() does nothing.
     FailureLog(Host& host, const std::string& path, std::string job);
 
     void write(const std::string& target, const std::string& error);

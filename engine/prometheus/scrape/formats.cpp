@@ -14,7 +14,7 @@ struct Protocol {
     std::string_view name;
     std::string_view mediaType;
     exposition::Format format;
-    bool hasEscaping; ///< of names; only the versions 1.0.0 know it
+    bool hasEscaping; ///< whether the media type takes an `escaping` parameter; only 1.0.0 does
 };
 
 using exposition::Format;
@@ -48,7 +48,7 @@ std::vector<const Protocol*> wantedProtocols(const ScrapeFormats& formats, const
     return wanted;
 }
 
-/// The media types that a scrape knows by name.
+/// Returns std::nullopt unless `type` is one of the two text media types.
 std::optional<Format> knownFormat(std::string_view type)
 {
     if (type == "application/openmetrics-text")
@@ -71,7 +71,8 @@ std::string acceptOf(const ScrapeFormats& formats, const Traits& traits)
         return earlyAccept;
     const std::string_view usualEscaping = readsAnyName(formats, traits) ? "allow-utf-8" : "underscores";
     const std::string escaping(formats.escapingScheme.empty() ? usualEscaping : formats.escapingScheme);
-    // The first gets one tenth more than the release knows protocols, PrometheusProto among them.
+    // The first q value, in tenths, is the number of protocols that the release has (including PrometheusProto) plus
+    // one.
     int weight = traits.readsUtf8 ? 6 : 5;
     std::string accept;
     for (const Protocol* protocol : wantedProtocols(formats, traits)) {

@@ -1,7 +1,7 @@
 #pragma once
 
-// In which formats a target is asked for its page, and as what its answer is read. Source: scrape/scrape.go
-// of 2.42, 2.53 and 3.5.
+// Content negotiation for scrapes: which formats are requested, and how the response is parsed. Source:
+// scrape/scrape.go of 2.42, 2.53 and 3.5.
 
 #include "base/result.h"
 #include "exposition/parser.h"
@@ -12,17 +12,18 @@
 
 namespace halab::prometheus {
 
-/// The Accept field of a scrape. PrometheusProto, which this program does not read, is left out.
+/// Returns the Accept header of a scrape. It omits PrometheusProto, which this program cannot parse.
 std::string acceptOf(const ScrapeFormats& formats, const Traits& traits);
 
-/// What a Content-Type means. Error: 3.x refuses what it does not know, unless the job names a fallback.
+/// Returns the format for a response's Content-Type. Protobuf is an error. In 3.x an unknown type is also an error,
+/// unless the job has a fallback protocol.
 Result<exposition::Format> formatOfAnswer(
     const std::string& contentType, const ScrapeFormats& formats, const Traits& traits);
 
-/// The rules by which the page itself is read.
+/// Returns the release's rules for parsing a scrape response.
 exposition::Rules pageRules(const Traits& traits);
 
-/// Whether names may be any UTF-8.
+/// Returns true if the job accepts any UTF-8 in metric and label names.
 inline bool readsAnyName(const ScrapeFormats& formats, const Traits& traits)
 {
     return traits.readsUtf8 && !formats.readsLegacyNames();

@@ -2,7 +2,7 @@
 
 namespace halab::prometheus {
 
-// Names and texts: /metrics of Prometheus 2.42.
+// The names and help texts are from /metrics of Prometheus 2.42.
 AppendMetrics::AppendMetrics(exposition::Registry& r)
     : m_registry(r)
     , m_outOfOrder(r.counter("prometheus_tsdb_out_of_order_samples_total",
@@ -17,7 +17,7 @@ AppendMetrics::AppendMetrics(exposition::Registry& r)
     , m_exemplarsOutOfOrder(r.counter("prometheus_tsdb_exemplar_out_of_order_exemplars_total",
           "Total number of out of order exemplar ingestion failed attempts."))
 {
-    r.counter("prometheus_tsdb_out_of_order_samples_total", {}, {"type"}, {"histogram"}); // which no sample here is
+    r.counter("prometheus_tsdb_out_of_order_samples_total", {}, {"type"}, {"histogram"}); // always 0
 }
 
 void AppendMetrics::count(tsdb::AppendOutcome outcome) const
@@ -26,7 +26,7 @@ void AppendMetrics::count(tsdb::AppendOutcome outcome) const
         m_outOfOrder.add();
     else if (outcome == tsdb::AppendOutcome::OutOfBounds)
         m_outOfBounds.add();
-    else if (outcome == tsdb::AppendOutcome::TooOld) // not there before the first, as in the original
+    else if (outcome == tsdb::AppendOutcome::TooOld)
         m_registry
             .counter("prometheus_tsdb_too_old_samples_total",
                 "Total number of out of order samples ingestion failed attempts with out of support enabled, but "

@@ -1,6 +1,6 @@
 #pragma once
 
-// What the head takes and refuses, counted for all who append to it: scrapes, rules, remote write.
+// Counts the outcomes of appends to the TSDB head, for scrapes, rules and remote write alike.
 
 #include "exposition/registry.h"
 #include "tsdb/head.h"
@@ -19,7 +19,7 @@ private:
     exposition::Scalar& m_outOfOrder;
     exposition::Scalar& m_outOfBounds;
     exposition::Scalar& m_exemplars;
-    exposition::Scalar& m_exemplarsIn; ///< the same, as remote storage counts it
+    exposition::Scalar& m_exemplarsIn; ///< the same count under its remote storage name
     exposition::Scalar& m_exemplarsOutOfOrder;
 };
 

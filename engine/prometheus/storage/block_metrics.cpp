@@ -12,7 +12,7 @@ struct BlockFamily {
     const char* help;
 };
 
-// Names, texts and buckets: /metrics of Prometheus 2.42.
+// The names, help texts and buckets are from /metrics of Prometheus 2.42.
 constexpr BlockFamily blockFamilies[] = {
     {"counter", "prometheus_remote_storage_histograms_in_total",
         "HistogramSamples in to remote storage, compare to histograms out for queue managers."},
@@ -47,7 +47,7 @@ constexpr BlockFamily blockFamilies[] = {
         "Total number of compactions done on overlapping blocks."},
 };
 
-/// `count` bounds, each `factor` times the one before.
+/// Returns `count` bucket bounds from `start`, each `factor` times the previous one.
 std::vector<double> exponentialBounds(double start, double factor, int count)
 {
     std::vector<double> bounds(static_cast<std::size_t>(count), start);

@@ -1,11 +1,13 @@
 #pragma once
 
+// Placeholder metrics for the TSDB features that this storage lacks.
+
 #include "exposition/registry.h"
 
 namespace halab::prometheus {
 
-/// The families of what this storage does not do: blocks, their compaction, samples out of order. They stand at 0, as
-/// in an original that is younger than its first block, so that rules and dashboards about them find something.
+/// Declares the metrics about blocks, compaction and too-old samples. They start at 0, as in a Prometheus that has not
+/// written its first block, so that rules and dashboards find the series.
 void declareBlockMetrics(exposition::Registry& metrics);
 
 } // namespace halab::prometheus

@@ -1,3 +1,5 @@
+// The storage metrics that depend on the emulated release.
+
 #include "prometheus/storage/storage.h"
 
 namespace halab::prometheus {
@@ -9,7 +11,7 @@ using Log = tsdb::wal::WriteAheadLog;
 
 struct LogFamily {
     const char* type;
-    const char* name; ///< behind prometheus_tsdb_wal_ or prometheus_tsdb_out_of_order_wbl_
+    const char* name; ///< the suffix after prometheus_tsdb_wal_ or prometheus_tsdb_out_of_order_wbl_
     const char* help;
     int since;
     double (*value)(const Log&);
@@ -25,7 +27,7 @@ constexpr LogFamily sizes[] = {
         [](const Log& log) { return static_cast<double>(log.writes().partBytes); }},
 };
 
-/// Those that the other log has always had.
+/// Metrics of the out-of-order log that mirror those which the main WAL has in every release.
 constexpr LogFamily lateFamilies[] = {
     {"counter", "completed_pages_total", "Total number of completed pages.", 0,
         [](const Log& log) { return static_cast<double>(log.writes().completedPages); }},
@@ -43,11 +45,11 @@ constexpr LogFamily lateFamilies[] = {
 
 } // namespace release_metrics
 
-// Names and texts: /metrics of Prometheus 2.42, 2.53 and 3.5.
+// The names and help texts are from /metrics of Prometheus 2.42, 2.53 and 3.5.
 void Storage::declareReleaseMetrics(exposition::Registry& metrics, const Traits& traits)
 {
     using namespace release_metrics;
-    // Later releases have native histograms there, which show nothing but the last bucket.
+    // Later releases use a native histogram here, which shows only the +Inf bucket.
     metrics.histogram("prometheus_tsdb_tombstone_cleanup_seconds",
         "The time taken to recompact blocks to remove tombstones.",
         traits.knows(v2_53) ? std::vector<double>{}
@@ -66,7 +68,7 @@ void Storage::declareReleaseMetrics(exposition::Registry& metrics, const Traits&
     for (const auto& family : lateFamilies)
         declare("prometheus_tsdb_out_of_order_wbl_", family, &Storage::m_lateLog);
 
-    // Native histograms are counted beside the others, and there are none.
+    // Newer releases count native histograms separately. That count is always 0 here.
     const bool hasTypes = traits.knows(v2_53), hasHistograms = traits.knows(v3_5);
     const std::vector<std::string> type = hasTypes ? std::vector<std::string>{"type"} : std::vector<std::string>{};
     metrics.collect("counter", "prometheus_tsdb_head_out_of_order_samples_appended_total",
@@ -79,8 +81,7 @@ void Storage::declareReleaseMetrics(exposition::Registry& metrics, const Traits&
     if (!traits.knows(v2_53))
         return;
     metrics
-        .gauge(
-            "prometheus_tsdb_head_chunks_storage_size_bytes", "Size of the chunks_head directory.") // not written here
+        .gauge("prometheus_tsdb_head_chunks_storage_size_bytes", "Size of the chunks_head directory.") // we have none
         .set(0);
     metrics.counter("prometheus_tsdb_mmap_chunks_total", "Total number of chunks that were memory-mapped.");
     metrics.collect(

@@ -49,7 +49,7 @@ Result<Access> accessInPod(
     return access;
 }
 
-/// A kubeconfig file: named clusters, users, and contexts that join them.
+/// Reads a kubeconfig file, which has named clusters and users, and contexts that pair them.
 class KubeConfig {
 public:
     KubeConfig(const yaml::Node& root, std::string file)
@@ -58,6 +58,7 @@ public:
     {
     }
 
+    /// Returns the access settings of the current context.
     Result<Access> access() const
     {
         const std::string context = text(m_root, "current-context");
@@ -93,7 +94,7 @@ private:
         return nullptr;
     }
 
-    /// A file, or its content in Base64.
+    /// Returns the decoded Base64 content of KEY-data if there is any, otherwise the file path in KEY.
     outbound::Text fileOrData(const yaml::Node& map, const std::string& key) const
     {
         outbound::Text out;

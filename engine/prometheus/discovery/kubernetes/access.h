@@ -1,6 +1,6 @@
 #pragma once
 
-// Where a cluster's API is, and who we are to it.
+// Determines the address of the Kubernetes API server and the credentials for it.
 
 #include "base/url.h"
 #include "host/disk.h"
@@ -15,11 +15,11 @@ namespace halab::prometheus::kubernetes {
 struct Access {
     Url server;
     outbound::ClientConfig client;
-    std::string ownNamespace; ///< of the pod that we run in, where the configuration asks for it
+    std::string ownNamespace; ///< The namespace of the pod that this server runs in. Empty unless own_namespace is set.
 };
 
-/// From `api_server`, from a kubeconfig file, or from what Kubernetes gives each pod. Errors in the words of the
-/// original's client where it has any.
+/// Returns the access settings from the kubeconfig file, from `api_server`, or else from the pod's service account.
+/// Errors use the messages of Prometheus' client if it has one.
 Result<Access> accessOf(
     const KubernetesDiscovery& config, const Disk& disk, const std::map<std::string, std::string>& environment);
 

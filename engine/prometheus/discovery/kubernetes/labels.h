@@ -1,6 +1,6 @@
 #pragma once
 
-// Labels of discovered objects while they are put together.
+// Builds the __meta_kubernetes_* labels of a discovered target.
 
 #include "base/json.h"
 #include "prometheus/config/discovery_config.h"
@@ -13,17 +13,18 @@ namespace halab::prometheus::kubernetes {
 
 class MetaLabels {
 public:
-    /// __meta_kubernetes_NAME
+    /// Sets the label __meta_kubernetes_NAME.
     void set(std::string_view name, std::string value);
     void setFlag(std::string_view name, bool value) { set(name, value ? "true" : "false"); }
     void setPlain(std::string_view name, std::string value) { m_labels[std::string(name)] = std::move(value); }
-    /// The name, the labels and the annotations of an object: __meta_kubernetes_KIND_label_X and so on.
+    /// Adds the name, labels and annotations of an object, as __meta_kubernetes_KIND_label_X and so on.
     void addMetadata(const json::Value& object, std::string_view kind);
-    /// Each text of a map twice: PREFIX_X with its value, PRESENT_X as "true".
+    /// Adds two labels for each key X of a JSON object: `prefix` + X with its value, and `presentPrefix` + X with
+    /// "true".
     void addTexts(const json::Value& texts, const std::string& prefix, const std::string& present);
     void add(const MetaLabels& others);
 
-    /// One target with these labels.
+    /// Returns a group with one target that has this address and these labels.
     TargetGroup at(std::string address) const;
 
 private:

@@ -15,7 +15,7 @@ constexpr std::array<std::string_view, 22> ballast{"affinity", "args", "command"
     "startupProbe", "state", "terminationMessagePath", "tolerations", "volumeDevices", "volumeMounts", "volumes",
     "volumesAttached", "volumesInUse"};
 
-/// Their members have names that people chose.
+/// Maps with user-defined keys, from which nothing may be stripped.
 constexpr std::array<std::string_view, 3> texts{"annotations", "deprecatedTopology", "labels"};
 
 } // namespace

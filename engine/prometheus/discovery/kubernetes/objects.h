@@ -1,6 +1,7 @@
 #pragma once
 
-// The objects of a Kubernetes API as they are kept: JSON, by namespace and name, without what no target is made of.
+// The cache of Kubernetes API objects. They are stored as JSON by namespace and name, without the fields that discovery
+// does not use.
 
 #include "base/json.h"
 
@@ -21,7 +22,7 @@ struct ObjectKey {
 using Objects = std::map<ObjectKey, json::Value>;
 
 ObjectKey keyOf(const json::Value& object);
-/// Without environments, volumes, probes and the like, which are most of a pod.
+/// Returns a copy without environment variables, volumes, probes and similar fields, which make up most of a pod.
 json::Value withoutBallast(const json::Value& value);
 
 } // namespace halab::prometheus::kubernetes

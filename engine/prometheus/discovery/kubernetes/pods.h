@@ -1,6 +1,6 @@
 #pragma once
 
-// Pods and their containers, which several roles tell of.
+// Extracts the containers and meta labels of pods, for the pod, endpoints and endpointslice roles.
 
 #include "prometheus/discovery/kubernetes/labels.h"
 
@@ -17,7 +17,7 @@ struct ContainerPort {
 
 struct Container {
     std::string name, image, id;
-    bool isInit = false; ///< it runs before the others, or beside them
+    bool isInit = false; ///< an init container, which may be a sidecar
     std::vector<ContainerPort> ports;
 };
 
@@ -27,7 +27,7 @@ MetaLabels podLabels(const json::Value& pod);
 MetaLabels containerLabels(const Container& container);
 MetaLabels portLabels(const ContainerPort& port);
 
-/// A port's number; 0 for what is none.
+/// Returns `value` as a port number, or 0 if it is not a valid port.
 std::uint16_t portIn(const json::Value& value);
 
 } // namespace halab::prometheus::kubernetes

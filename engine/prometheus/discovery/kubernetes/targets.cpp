@@ -23,7 +23,7 @@ const json::Value& find(const Objects& objects, const std::string& nameSpace, co
 
 std::string withPort(const std::string& host, std::uint16_t port) { return Endpoint{host, port}.toString(); }
 
-/// Makes the targets of one role.
+/// Builds the targets of one role.
 class RoleReader {
 public:
     RoleReader(const Cluster& cluster, const RoleRules& rules)
@@ -54,7 +54,7 @@ private:
                 (this->*read)(object);
     }
 
-    /// Of an object in a namespace: the latter's name, and what is known of it where that is wanted.
+    /// Returns the labels for the object's namespace: its name and, if attach_metadata requests it, its metadata.
     MetaLabels inNamespace(const json::Value& object) const
     {
         MetaLabels labels;
@@ -121,7 +121,7 @@ private:
     void readPod(const json::Value& pod)
     {
         const std::string ip = pod["status"]["podIP"].text();
-        if (ip.empty()) // it is starting, or was evicted
+        if (ip.empty()) // the pod is starting or was evicted
             return;
         MetaLabels labels = inNamespace(pod);
         labels.add(podLabels(pod));
@@ -132,7 +132,7 @@ private:
             own.set("pod_container_id", container.id);
             own.setFlag("pod_container_init", container.isInit);
             if (container.ports.empty())
-                m_out.push_back(own.at(ip)); // who wants it adds a port
+                m_out.push_back(own.at(ip)); // relabelling can add a port
             for (const ContainerPort& port : container.ports) {
                 own.add(portLabels(port));
                 m_out.push_back(own.at(withPort(ip, port.number)));
@@ -160,7 +160,7 @@ private:
         }
     }
 
-    /// "*.example.com" stands for one more part.
+    /// Returns true if the ingress's `tls` list covers `host`. The wildcard in "*.example.com" matches one DNS label.
     static bool isSecret(const json::Value& tls, const std::string& host)
     {
         const auto dot = host.find('.');
@@ -172,11 +172,11 @@ private:
         return false;
     }
 
-    /// Whose pods have been named already, and by which ports.
+    /// The pods that endpoints have referred to so far, with the ports that they used.
     using SeenPods = std::map<ObjectKey, std::set<std::uint16_t>>;
 
-    /// Adds what is known of the pod that an endpoint leads to. As in the original the container's port has the
-    /// protocol of the endpoint's: one container may have a number twice, as DNS servers do.
+    /// Adds the labels of the pod that an endpoint refers to. As in Prometheus, the container port gets the endpoint's
+    /// protocol, because a container may use one port number with two protocols, as DNS servers do.
     void addPodOf(const json::Value& reference, std::optional<std::uint16_t> port, const std::string& protocol,
         MetaLabels& labels, SeenPods& seen)
     {
@@ -207,7 +207,7 @@ private:
             labels.setFlag("pod_container_init", container.isInit);
     }
 
-    /// The ports of these pods that no endpoint names.
+    /// Adds a target for each container port of these pods that no endpoint uses.
     void addOtherPorts(const SeenPods& seen, const MetaLabels& labels)
     {
         for (const auto& [key, ports] : seen) {

@@ -1,6 +1,6 @@
 #pragma once
 
-// What each role makes of the objects of a cluster. The names of the labels are those of Prometheus' documentation.
+// Converts cached Kubernetes objects into the targets of a role. The label names follow Prometheus' documentation.
 
 #include "prometheus/config/discovery_config.h"
 #include "prometheus/discovery/kubernetes/objects.h"
@@ -11,16 +11,20 @@
 
 namespace halab::prometheus::kubernetes {
 
-/// All that a role looks at; what it does not is empty.
+/// The cached objects of a cluster. The kinds that the role does not need are empty.
 struct Cluster {
     Objects nodes, namespaces, services, pods, endpoints, endpointSlices, ingresses;
 };
 
 struct RoleRules {
     std::string role;
+    /// The attach_metadata settings: whether targets get the labels of their node and of their namespace.
     bool attachesNode = false, attachesNamespace = false;
-    bool knowsInitContainers = false; ///< since 3.0, of the roles endpoints and endpointslice; that of pods always did
-    std::set<std::string> waitingNamespaces{}; ///< whose lists have not all come: nothing is made of what is there
+    /// Whether the endpoints and endpointslice roles include init containers, as they do since 3.0. The pod role always
+    /// does.
+    bool knowsInitContainers = false;
+    /// Namespaces whose initial lists are incomplete. Their objects are skipped.
+    std::set<std::string> waitingNamespaces{};
 };
 
 std::vector<TargetGroup> targetsOf(const Cluster& cluster, const RoleRules& rules);

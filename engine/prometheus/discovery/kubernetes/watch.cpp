@@ -11,10 +11,11 @@ constexpr std::size_t pageBytesMax = 256UL * 1024 * 1024;
 constexpr std::size_t eventBytesMax = 16UL * 1024 * 1024;
 constexpr char pageObjects[] = "500";
 constexpr Duration listTime = std::chrono::seconds{60};
-constexpr std::chrono::seconds watchTime{300}; ///< then the server ends a watch, and the next one begins
+constexpr std::chrono::seconds watchTime{300}; ///< the server then ends the watch, and we start a new one
+/// How much longer than watchTimeout the client waits for the server to end a watch.
 constexpr Duration watchGrace = std::chrono::seconds{30};
 constexpr Duration patienceMin = std::chrono::seconds{1}, patienceMax = std::chrono::seconds{30};
-constexpr int goneStatus = 410; ///< the server has forgotten what followed this version
+constexpr int goneStatus = 410; ///< HTTP 410 Gone: the resource version is too old to watch from
 
 std::string statusText(const http::Response& answer)
 {
@@ -71,7 +72,7 @@ void Watch::list(const std::string& next)
     m_call = m_client.send(std::move(wanted), [this](const Result<http::Response>& answer) { listed(answer); });
 }
 
-/// What /metrics says of the requests; `began` in elapsed time.
+/// `startedAt` is in elapsed time.
 void Watch::count(const Result<http::Response>& answer, Duration began) const
 {
     auto& metrics = m_services.metrics;
@@ -130,7 +131,7 @@ void Watch::replace()
     m_listing.clear();
     m_patience = {};
     if (!std::exchange(m_isComplete, true))
-        m_listener.changed("list"); // an empty one, too
+        m_listener.changed("list"); // even if the list is empty
 }
 
 void Watch::watch()
@@ -169,7 +170,6 @@ void Watch::listSoon()
         m_services.host.clock().after(lasted < patienceMin ? patienceMin : Duration::zero(), [this] { list({}); });
 }
 
-/// False where the list has to be asked for anew.
 bool Watch::heardEvent(std::string_view line)
 {
     const auto event = json::parse(line);
@@ -206,7 +206,7 @@ void Watch::ended(const Result<http::Response>& answer)
     heard(answer->body);
     if (m_isOutdated)
         return;
-    // A server that ends each watch at once is not asked without a pause.
+    // Avoid a busy loop if the server ends every watch immediately.
     const Duration lasted = m_services.host.clock().elapsed() - m_watchedAt;
     m_again = m_services.host.clock().after(lasted < patienceMin ? patienceMin : Duration::zero(), [this] { watch(); });
 }

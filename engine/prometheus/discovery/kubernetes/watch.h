@@ -1,6 +1,6 @@
 #pragma once
 
-// One kind of objects of a Kubernetes API, kept as they are now: listed, and then watched for what changes.
+// Keeps a cache of one Kubernetes resource type up to date: lists the objects, then watches them for changes.
 // https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes
 
 #include "host/host.h"
@@ -12,7 +12,7 @@
 
 namespace halab::prometheus::kubernetes {
 
-/// What to ask for.
+/// Selects the objects to list and watch.
 struct Resource {
     std::string group; ///< "/api/v1", "/apis/discovery.k8s.io/v1"
     std::string plural; ///< "pods"
@@ -23,17 +23,18 @@ struct Resource {
 class Watch {
 public:
     struct Listener {
-        /// "add", "update" or "delete"
+        /// Called with "add", "update" or "delete" for each change, and once with "list" when the first list is
+        /// complete.
         std::function<void(const char* what)> changed;
         std::function<void(const std::string& error)> failed;
     };
 
-    /// `into` may be shared with watches of other namespaces. All of it outlives this.
+    /// `cache` may be shared with the watches of other namespaces. All references must outlive the watch.
     Watch(
         Services& services, outbound::Client& client, Url server, Resource resource, Objects& into, Listener listener);
 
     void begin() { list({}); }
-    /// Whether it has been listed once.
+    /// Returns true once the first list is complete.
     bool isComplete() const { return m_isComplete; }
     const std::string& nameSpace() const { return m_resource.nameSpace; }
 
@@ -43,13 +44,15 @@ private:
     void list(const std::string& next);
     void listed(const Result<http::Response>& answer);
     void replace();
-    /// Not from within an answer, and after a watch that ended at once not without a pause.
+    /// Lists again from the event loop, outside the current response callback. Waits first if the watch ended almost
+    /// immediately.
     void listSoon();
     void watch();
     void heard(const std::string& bytes);
+    /// Applies one watch event to the cache. Returns false if the objects must be listed again.
     bool heardEvent(std::string_view line);
     void ended(const Result<http::Response>& answer);
-    /// Lists anew, later each time.
+    /// Reports the error and lists again, with exponential backoff.
     void failWith(const std::string& error);
 
     Services& m_services;
@@ -58,9 +61,9 @@ private:
     Resource m_resource;
     Objects& m_objects;
     Listener m_listener;
-    Objects m_listing; ///< pages so far
-    std::string m_version; ///< of the newest change that is known
-    std::string m_buffer; ///< an event that has not come whole
+    Objects m_listing; ///< from the pages received so far
+    std::string m_version; ///< of the latest known change
+    std::string m_buffer; ///< a partly received event
     bool m_isComplete = false, m_isOutdated = false;
     Duration m_patience{};
     Duration m_listedAt{}, m_watchedAt{}; ///< in elapsed time
