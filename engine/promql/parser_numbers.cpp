@@ -10,13 +10,14 @@
 #include <cmath>
 #include <cstdlib>
 
-// The part of the parser that is about numbers and durations, and what is calculated with them in brackets.
+// The part of the PromQL parser that handles numbers, durations and duration expressions.
 
 namespace halab::promql {
 
 namespace number_literals {
 
-/// Go's strconv.ParseInt with base 0 of what the lexer takes for a number: decimal, 0x…, octal with a leading 0.
+/// Parses a number token like Go's strconv.ParseInt with base 0: decimal, 0x…, or octal with a leading 0. Returns false
+/// if it is not an integer.
 bool parseInteger(const std::string& text, double& value)
 {
     const bool hexadecimal = text.size() > 2 && text[0] == '0' && (text[1] == 'x' || text[1] == 'X');
@@ -33,13 +34,14 @@ bool parseInteger(const std::string& text, double& value)
     return true;
 }
 
+/// Returns the precedence of an operator in a duration expression, or 0 if the token is not an arithmetic operator.
 int precedenceOfLengths(Token token)
 {
     const bool calculates = Token::Add <= token && token <= Token::Pow;
     return calculates ? precedenceOf(token) : 0;
 }
 
-constexpr double secondsMax = 9223372036.854775807; // as Go's durations
+constexpr double secondsMax = 9223372036.854775807; // the limit of Go's time.Duration
 
 } // namespace number_literals
 
@@ -70,7 +72,7 @@ bool Parser::durationSeconds(const Item& item, double& seconds)
         failAt(item, parsed.error().message);
         return false;
     }
-    // Whole seconds and the rest apart, as Go's Duration.Seconds.
+    // Convert the seconds and the nanoseconds separately, like Go's Duration.Seconds.
     constexpr std::int64_t second = 1'000'000'000;
     const std::int64_t whole = parsed->count() / second, rest = parsed->count() % second;
     seconds = static_cast<double>(whole) + static_cast<double>(rest) / 1e9;
@@ -91,7 +93,7 @@ Parser::Node Parser::number()
 
 std::int64_t Parser::Length::milliseconds() const
 {
-    // What is written is rounded to nanoseconds first, as it is printed.
+    // A literal is first rounded to nanoseconds, as it is when printed.
     return isCalculated ? static_cast<std::int64_t>(seconds * 1000)
                         : static_cast<std::int64_t>(std::round(seconds * 1e9)) / 1'000'000;
 }
@@ -122,7 +124,7 @@ bool Parser::offsetLength(const Wanted& wanted, Length& out)
     }
     if (!m_semantics.mixesNumbersAndDurations)
         return positiveLength(wanted, out);
-    // What follows belongs to the selector: `x offset 1m * 2` is twice x.
+    // A following operator applies to the selector: `x offset 1m * 2` doubles x.
     return sign.token == Token::LeftParen ? lengthInParentheses(wanted, out) : lengthLiteral(wanted, out);
 }
 

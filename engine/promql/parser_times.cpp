@@ -4,7 +4,7 @@
 #include <cstdio>
 #include <limits>
 
-// The part of the parser that is about the time of a selection: ranges, subqueries, offset and @.
+// The part of the PromQL parser that handles ranges, subqueries, and the offset and @ modifiers.
 
 namespace halab::promql {
 
@@ -12,14 +12,14 @@ namespace {
 
 constexpr double int64Limit = 9223372036854775808.0;
 
-/// The modifiers of a selector, a range of it, or a subquery; null for anything else.
+/// Returns the time modifiers of a vector selector, range selector or subquery, or nullptr for any other expression.
 TimeModifier* timeOf(Expr& expr)
 {
     if (auto* vector = expr.as<VectorSelector>())
         return &vector->time;
     if (auto* subquery = expr.as<Subquery>())
         return &subquery->time;
-    // The tree is not shared while it is being parsed: the selector below is ours to change.
+    // The tree is not shared during parsing, so it is safe to modify the inner selector.
     if (auto* matrix = expr.as<MatrixSelector>())
         return &const_cast<Expr&>(*matrix->selector).as<VectorSelector>()->time;
     return nullptr;
@@ -59,7 +59,7 @@ Parser::Node Parser::matrix(Node operand, std::size_t bracketPosition, const Len
         failAt(bracketPosition, m_end, "ranges only allowed for vector selectors");
     else if (selector->time.offset != 0)
         failAt(bracketPosition, m_end, "no offset modifiers allowed before range");
-    else if (selector->time.at == TimeModifier::At::Timestamp) // the original forgets start() and end()
+    else if (selector->time.at == TimeModifier::At::Timestamp) // Prometheus does not check start() and end() here
         failAt(bracketPosition, m_end, "no @ modifiers allowed before range");
     if (failed())
         return nullptr;

@@ -25,7 +25,7 @@ struct Semantics::Table {
         return s;
     }
 
-    /// How 3.x evaluates, whatever it reads.
+    /// Returns the evaluation behaviour of 3.x with the grammar of 2.42.
     static constexpr Semantics evaluatedAnew()
     {
         Semantics s;
@@ -61,7 +61,7 @@ struct Semantics::Table {
         return s;
     }
 
-    /// With what changed after 3.5 in the evaluation.
+    /// Adds the evaluation changes made after 3.5.
     static constexpr Semantics ahead(Semantics s)
     {
         s.settlesParameters = true;

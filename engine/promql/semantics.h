@@ -1,7 +1,7 @@
 #pragma once
 
-// What differs between the versions of PromQL. Parser, functions and evaluation ask for a behaviour by its name; nobody
-// compares versions. Each behaviour was seen in the real programs 2.42, 2.53 and 3.5, or read in the source of 3.13.
+// The differences between PromQL versions. The parser, functions and evaluator test named behaviours instead of
+// comparing versions. Each behaviour was observed in Prometheus 2.42, 2.53 and 3.5, or read from the source of 3.13.
 
 namespace halab::promql {
 
@@ -9,69 +9,90 @@ namespace native {
 class Store;
 }
 
-/// The number behind a behaviour is the first version that has it. Without any it is 2.42, which only the table in
-/// semantics.cpp begins with: everybody else says whose PromQL is meant.
+/// The behaviours of one PromQL version. The defaults are those of 2.42. The default constructor is private, so that
+/// callers must choose a version explicitly.
 struct Semantics {
-    int number = 242; ///< 305 for 3.5: which functions there are
+    int number = 242; ///< the release number (305 for 3.5), which selects the available functions
 
     // Grammar
-    bool quotesNames = false; ///< 2.53: {"a.b"}, {"a.b"="c"}
-    bool quotesGroupedLabels = false; ///< 2.55: by ("a.b"), on ("a.b")
-    bool mixesNumbersAndDurations = false; ///< 3.0: 5m is 300, x[300] is x[5m], and 1_000 has its digits in groups
-    bool limitsSeries = false; ///< 2.54: limitk and limit_ratio are aggregations
-    bool quotesFaultyParts =
-        false; ///< 2.53: errors quote a regular expression as it is written, and name an unknown unit
-    int atSign = 57385; ///< errors call @ by this number, because no version has a name for it
+    bool quotesNames = false; ///< Since 2.53: {"a.b"} and {"a.b"="c"}.
+    bool quotesGroupedLabels = false; ///< Since 2.55: by ("a.b") and on ("a.b").
+    /// Since 3.0: numbers and durations are interchangeable, so 5m is 300 and x[300] is x[5m]. Numbers may contain
+    /// underscores: 1_000.
+    bool mixesNumbersAndDurations = false;
+    bool limitsSeries = false; ///< Since 2.54: limitk and limit_ratio exist.
+    /// Since 2.53: parse errors quote a regular expression as it was written, and name an unknown duration unit.
+    bool quotesFaultyParts = false;
+    /// The token number that parse errors print for @, because no version has a name for that token.
+    int atSign = 57385;
 
-    // What --enable-feature switches on
-    bool hasExperimentalFunctions = false; ///< promql-experimental-functions, known since 2.49
-    bool calculatesDurations = false; ///< promql-duration-expr, known since 3.4: x[5m * 2]
+    // Enabled with --enable-feature
+    bool hasExperimentalFunctions = false; ///< promql-experimental-functions, available since 2.49
+    bool calculatesDurations = false; ///< promql-duration-expr, available since 3.4: x[5m * 2]
 
-    // What is selected
-    bool opensWindows = false; ///< 3.0: a sample that is exactly as old as the range or the lookback is outside
-    bool holdsWindows = false; ///< 2.51: x[5m] @ t is the same at every step, whatever stands around it
-    bool matchesLineBreaks = false; ///< 3.0: a dot of a regular expression is any character
-    bool takesAnyLabelName = false; ///< 3.0: label_replace(x, "a.b", …)
+    // Selection
+    /// Since 3.0: a sample that is exactly as old as the range or the lookback delta is excluded.
+    bool opensWindows = false;
+    /// Since 2.51: x[5m] @ t selects the same window at every step, whatever the enclosing expression is.
+    bool holdsWindows = false;
+    bool matchesLineBreaks = false; ///< Since 3.0: a dot in a regular expression also matches a newline.
+    bool takesAnyLabelName = false; ///< Since 3.0: functions accept any label name, as in label_replace(x, "a.b", …).
 
-    // What is made of it
-    bool dropsNameOfAtan2 = false; ///< 2.47
-    bool extrapolatesFirst = false; ///< 2.51: rate goes half a step back before it asks where a counter was zero
-    bool compensatesSums = false; ///< 2.55: sum and avg keep what rounding would lose
-    bool spreadsInfinities = false; ///< 3.0: the deviation of one infinity or NaN is NaN, not 0
-    bool forgivesRounding = false; ///< 2.49: buckets that shrink by a rounding error are equal
-    bool takesFractionsOfBuckets = false; ///< 3.4: histogram_fraction of classic histograms
-    bool keepsFirstParameter = false; ///< 2.53 alone: an aggregation's parameter is that of the first step at all steps
-    bool replacesWorst = false; ///< 2.53: topk puts a better element where the worst was, and NaN is never better
-    bool repeatsJoined = false; ///< 2.53 alone: label_join may give one series twice
-    bool holdsInfinities = false; ///< 3.0: what is left of a sum that overflowed does not make its deviation NaN
-    bool asksLimitsLate = false; ///< 3.5: topk(NaN, x) is an error only where there is an x
+    // Evaluation
+    bool dropsNameOfAtan2 = false; ///< Since 2.47: atan2 drops the metric name.
+    /// Since 2.51: rate() limits its extrapolation to half a sample interval before it clamps it to the counter's zero
+    /// point.
+    bool extrapolatesFirst = false;
+    bool compensatesSums = false; ///< Since 2.55: sum and avg compensate for rounding errors.
+    /// Since 3.0: the standard deviation of a single infinity or NaN is NaN instead of 0.
+    bool spreadsInfinities = false;
+    /// Since 2.49: histogram bucket counts that decrease only by a rounding error are treated as equal.
+    bool forgivesRounding = false;
+    bool takesFractionsOfBuckets = false; ///< Since 3.4: histogram_fraction accepts classic histograms.
+    /// Only 2.53: an aggregation uses its parameter's value from the first step for all steps.
+    bool keepsFirstParameter = false;
+    /// Since 2.53: topk overwrites the worst element of its heap with a better one, and NaN never counts as better.
+    bool replacesWorst = false;
+    bool repeatsJoined = false; ///< Only 2.53: label_join may return two series with the same labels.
+    /// Since 3.0: in stdvar_over_time and stddev_over_time, the compensation term of a sum that overflowed does not
+    /// make the result NaN.
+    bool holdsInfinities = false;
+    bool asksLimitsLate = false; ///< Only 3.5: topk(NaN, x) is an error only at steps at which x has elements.
 
-    // What is said beside it
-    bool annotates = false; ///< 2.48: warnings and infos
-    bool annotatesEarly = false; ///< 2.53 alone: rate speaks of a name even where one sample gives no result
-    bool quotesLabelTwice = false; ///< 2.53 alone: count_values about its label
-    bool tellsInfosApart = false; ///< 2.54: infos are no warnings
-    bool namesMendedHistograms = false; ///< 2.54: the info on buckets that had to be mended says whose
+    // Annotations and messages
+    bool annotates = false; ///< Since 2.48: queries return warnings and infos.
+    /// Only 2.53: rate() reports a metric name that does not look like a counter even if a single sample gives no
+    /// result.
+    bool annotatesEarly = false;
+    bool quotesLabelTwice = false; ///< Only 2.53: count_values quotes an invalid label name twice in its error.
+    bool tellsInfosApart = false; ///< Since 2.54: infos are returned separately from warnings.
+    /// Since 2.54: the info about repaired non-monotonic buckets includes the metric name.
+    bool namesMendedHistograms = false;
 
     // After 3.5
-    bool settlesParameters = false; ///< start(), end() and what never changes are found in an aggregation's parameter
-    bool unwrapsStrings = false; ///< ("a") is "a"
-    bool countsLostMatches = false; ///< a second match is an error even where a comparison leaves it out
-    bool callsInDurations = false; ///< x[max_of(step(), 5m)], x[range()], where durations are calculated
-    bool annotatesAnew = false; ///< warns of sort in a range query, and knows where a subquery stands
+    /// Whether start(), end() and step-invariant subexpressions are also resolved in an aggregation's parameter.
+    bool settlesParameters = false;
+    bool unwrapsStrings = false; ///< Whether a parenthesized string query, ("a"), evaluates to "a" instead of failing.
+    /// Whether a duplicate vector match is an error even if the comparison filters it out.
+    bool countsLostMatches = false;
+    /// Whether duration expressions may call functions: x[max_of(step(), 5m)], x[range()].
+    bool callsInDurations = false;
+    /// Whether annotations warn about sort in a range query, give the position of a subquery, and omit an empty metric
+    /// name.
+    bool annotatesAnew = false;
 
     static const Semantics v2_42, v2_53, v3_5, v3_13, v3_14;
     static const Semantics& newest();
     /// --enable-feature=promql-3: the grammar and the functions of 2.42, evaluated as the newest versions do.
     static const Semantics v3;
 
-    // Of a range query, in seconds: what step() and range() are in a duration
+    // The step and the length of a range query in seconds: the values of step() and range() in a duration expression.
     double queryStep = 0, queryRange = 0;
 
-    // Of a unit test of rules
-    native::Store* histograms = nullptr; ///< there may be native histograms, and they are here
+    native::Store* histograms = nullptr; ///< The store of native histograms. It is nullptr except in rule unit tests.
 
 private:
+    /// Builds the predefined versions, in semantics.cpp.
     struct Table;
     constexpr Semantics() = default;
 };

@@ -6,14 +6,15 @@
 #include <algorithm>
 #include <cmath>
 
-// limitk and limit_ratio: some elements, kept as they are. limitk takes the first ones, limit_ratio those whose labels
-// draw a lot below the ratio: always the same, in every group and on every server.
+// The limitk and limit_ratio aggregations, which return a subset of the elements unchanged. limitk selects the first k
+// of each group. limit_ratio selects by a hash of the labels, so its choice is the same in every group and on every
+// server.
 
 namespace halab::promql {
 
 namespace some_aggregations {
 
-/// Between 0 and 1. From labels with their lengths before them, as the original keeps them.
+/// Hashes the labels to a value between 0 and 1. Each string is prefixed with its length, as Prometheus stores labels.
 double lotOf(const model::Labels& labels)
 {
     constexpr std::size_t longLength = 255;
@@ -32,7 +33,7 @@ double lotOf(const model::Labels& labels)
     return static_cast<double>(xxh64(bytes)) / 18446744073709551615.0;
 }
 
-/// The ratio of a step, between −1 and 1.
+/// Clamps `ratio` to [-1, 1] and adds an annotation if that changes it. Returns an error for NaN.
 Result<double> ratioOf(const AggregationContext& context, double ratio)
 {
     if (std::isnan(ratio))
@@ -43,7 +44,7 @@ Result<double> ratioOf(const AggregationContext& context, double ratio)
     return capped;
 }
 
-/// The first elements of each group at a step; the others go.
+/// Keeps the first `k` elements of each group at `step`, and removes the others.
 void keepFirst(
     Block& block, const std::vector<std::uint32_t>& groupOf, std::size_t groups, std::size_t step, std::size_t k)
 {
@@ -53,7 +54,8 @@ void keepFirst(
             block.cells(row)[step - row.first] = absentCell();
 }
 
-/// A negative ratio takes those that the positive one would leave: limit_ratio(0.1, x) or limit_ratio(-0.9, x) is x.
+/// Keeps the elements at `step` whose hash fraction is below `ratio`. A negative ratio selects from the other end, so
+/// that limit_ratio(0.1, x) and limit_ratio(-0.9, x) together give x.
 void keepDrawn(Block& block, const std::vector<double>& lots, std::size_t step, double ratio)
 {
     for (std::size_t i = 0; i < block.rows.size(); ++i) {

@@ -4,7 +4,8 @@
 #include <map>
 #include <unordered_map>
 
-// info(): series get labels of the info metrics (target_info, if nothing else is asked for) of their instance and job.
+// The info() function. It adds to each series the labels of the info metrics (by default target_info) that have the
+// same instance and job.
 
 namespace halab::promql {
 
@@ -25,7 +26,7 @@ std::string identityOf(const model::Labels& labels)
 
 class Enrichment {
 public:
-    /// `info` has the times of its samples for values.
+    /// The values in `info` are the timestamps of its samples.
     Enrichment(const std::vector<model::Matcher>& matchers, const Block& info)
         : m_matchers(matchers)
         , m_info(info)
@@ -36,7 +37,8 @@ public:
             std::ranges::all_of(matchers, [](const auto& matcher) { return matcher.name() == model::metricNameLabel; });
     }
 
-    /// What an element is called at a step; nothing if it has no such info and must have it.
+    /// Returns `base` plus its info labels at `step`, or std::nullopt if the matchers require info labels and there are
+    /// none.
     Result<std::optional<model::Labels>> labelsOf(const model::Labels& base, std::size_t step) const
     {
         const bool isInfo = std::ranges::all_of(m_matchers,
@@ -76,7 +78,7 @@ private:
                 std::ranges::any_of(m_matchers, [&](const auto& matcher) { return matcher.name() == label; }));
     }
 
-    /// Of each info metric the series whose sample is the newest.
+    /// Returns, for each info metric, the series with the newest sample at `step`. A tie is an error.
     Result<Newest> newestByName(const std::vector<const Row*>& rows, std::size_t step) const
     {
         Newest newest;

@@ -7,13 +7,15 @@
 #include <charconv>
 #include <set>
 
-// Histograms as text. Source: Prometheus 3.5 FloatHistogram.TestExpression, promql/parser/lex.go.
+// Parses and formats native histograms as text. Source: Prometheus 3.5 FloatHistogram.TestExpression,
+// promql/parser/lex.go.
 
 namespace halab::promql::native {
 
 namespace descriptions {
 
-constexpr std::array<std::string_view, 4> hints{"unknown", "reset", "not_reset", "gauge"}; ///< in the order of Hint
+/// indexed by CounterResetHint
+constexpr std::array<std::string_view, 4> hints{"unknown", "reset", "not_reset", "gauge"};
 
 std::string listText(const std::vector<double>& values)
 {
@@ -23,8 +25,8 @@ std::string listText(const std::vector<double>& values)
     return out + "]";
 }
 
-/// From the first bucket with observations to the last one. Like the original, the buckets that were left out count as
-/// if all of them were in the first gap.
+/// Appends the offset and the counts from the first to the last non-empty bucket. As in Prometheus, all omitted buckets
+/// are printed in the first gap.
 void addBuckets(std::vector<std::string>& parts, const Counts& counts, const std::string& prefix)
 {
     const auto isFull = [](const auto& bucket) { return bucket.second != 0; };
@@ -35,7 +37,7 @@ void addBuckets(std::vector<std::string>& parts, const Counts& counts, const std
     while (!isFull(*last))
         --last;
     std::vector<double> values;
-    std::size_t gap = 0; ///< where the first one is
+    std::size_t gap = 0; ///< the position of the first gap
     for (auto bucket = first; bucket <= last; ++bucket) {
         if (gap == 0 && bucket->first != first->first + static_cast<std::int32_t>(values.size()))
             gap = values.size();
@@ -50,6 +52,7 @@ void addBuckets(std::vector<std::string>& parts, const Counts& counts, const std
 
 bool isLetter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
 
+/// Parses the `{{…}}` notation of a native histogram. The private parse functions return false after setting m_error.
 class Reader {
 public:
     explicit Reader(std::string_view text)
@@ -142,7 +145,7 @@ private:
         return true;
     }
 
-    /// The text of a number, with its sign.
+    /// Consumes and returns the text of a number, including its sign.
     std::string_view numberText()
     {
         const auto begin = m_at;
@@ -166,7 +169,7 @@ private:
 
     bool wholeNumber(int& out)
     {
-        constexpr int most = 1 << 20; ///< beyond all numbers of buckets
+        constexpr int most = 1 << 20; ///< larger than any bucket index
         const auto begin = m_at;
         const auto text = numberText();
         const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
@@ -201,7 +204,7 @@ private:
     }
 
     std::string_view m_text;
-    std::size_t m_at = 2; ///< behind the braces
+    std::size_t m_at = 2; ///< starts after "{{"
     Histogram m_out;
     std::vector<double> m_positive, m_negative;
     int m_offset = 0, m_negativeOffset = 0;

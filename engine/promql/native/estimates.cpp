@@ -17,7 +17,7 @@ constexpr double nan = std::numeric_limits<double>::quiet_NaN();
 
 bool hasZero(const Bucket& bucket) { return bucket.lower <= 0 && bucket.upper >= 0; }
 
-/// The zero bucket ends at 0 where all other observations are on one side.
+/// Cuts the zero bucket off at 0 if all other buckets are on one side of it.
 void narrowZero(const Histogram& histogram, Bucket& bucket)
 {
     if (histogram.negative.empty() && !histogram.positive.empty())
@@ -26,7 +26,8 @@ void narrowZero(const Histogram& histogram, Bucket& bucket)
         bucket.upper = 0;
 }
 
-/// Where a share of a bucket's observations ends. Buckets of powers are even on a logarithmic scale.
+/// Estimates the value below which `fraction` of the bucket's observations lie. Exponential buckets are interpolated on
+/// a logarithmic scale.
 double valueWithin(const Histogram& histogram, const Bucket& bucket, double share)
 {
     if (histogram.isCustom() || hasZero(bucket))
@@ -36,7 +37,7 @@ double valueWithin(const Histogram& histogram, const Bucket& bucket, double shar
     return bucket.lower > 0 ? goExp2(lower + (upper - lower) * share) : -goExp2(upper + (lower - upper) * (1 - share));
 }
 
-/// How many of a bucket's observations are up to a value that is in it.
+/// Estimates how many of the bucket's observations are at most `value`, which must lie in the bucket.
 double countUpTo(const Histogram& histogram, const Bucket& bucket, double value)
 {
     if (histogram.isCustom() || hasZero(bucket))
@@ -77,7 +78,7 @@ double quantileOf(const Histogram& histogram, double q)
         return infinity;
     if (histogram.count == 0 || std::isnan(q))
         return nan;
-    // From the nearer end. Observations that are no numbers count, and are in no bucket.
+    // Search from the nearer end. NaN observations are part of the count, but are in no bucket.
     const bool isFromBelow = std::isnan(histogram.sum) || q < 0.5;
     auto buckets = bucketsOf(histogram);
     if (!isFromBelow)

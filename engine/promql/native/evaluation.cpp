@@ -13,7 +13,7 @@ namespace evaluation {
 
 constexpr Outcome nothing{.value = 0, .keep = false, .isNothing = true};
 
-/// Leaves numbers alone.
+/// Removes the histograms from the block, leaving only floats.
 void eraseHistograms(Block& block)
 {
     for (double& value : block.values)
@@ -22,6 +22,7 @@ void eraseHistograms(Block& block)
     block.tidy();
 }
 
+/// Stores the sum or mean of the histograms and returns it boxed. Returns an absent cell if they are incompatible.
 double boxOf(Store& store, const std::vector<const Histogram*>& all, bool isMean)
 {
     Histogram out;
@@ -31,7 +32,8 @@ double boxOf(Store& store, const std::vector<const Histogram*>& all, bool isMean
     return store.add(std::move(out));
 }
 
-/// The sums or means of the histograms of each group. Where they do not fit together, the numbers go, too.
+/// Returns the sum or mean of each group's histograms. If they are incompatible at a step, the group's floats at that
+/// step are removed from `block`, too.
 Block totals(const AggregationContext& context, Block& block)
 {
     Store& store = *context.semantics.histograms;
@@ -45,7 +47,7 @@ Block totals(const AggregationContext& context, Block& block)
     Block out;
     std::vector<double> cells(context.steps);
     std::vector<bool> isWithout(members.size());
-    std::uint32_t next = 0; // groups are numbered as they are met
+    std::uint32_t next = 0; // groups are numbered in order of first appearance
     for (std::size_t i = 0; i < block.rows.size() && !context.stop.isStopped(); ++i) {
         if (groupOf[i] != next)
             continue;
@@ -64,7 +66,7 @@ Block totals(const AggregationContext& context, Block& block)
     return out;
 }
 
-/// Where a group has numbers and histograms at one step, it has no result.
+/// Removes both results if a group has floats and histograms at the same step.
 void dropMixed(Block& numbers, Block& histograms)
 {
     for (const Row& number : numbers.rows)
@@ -84,14 +86,15 @@ void dropMixed(Block& numbers, Block& histograms)
 
 using Points = std::span<const model::Sample>;
 
-/// How a series of histograms has moved within a window.
+/// Computes the change of a histogram series over a window, correcting for resets if `isCounter`. Returns false if
+/// there are fewer than two samples, any floats, or incompatible histograms.
 bool movement(const Store& store, Points points, bool isCounter, Histogram& out)
 {
     if (points.size() < 2 || !std::ranges::all_of(points, [](const auto& one) { return isBox(one.v); }))
         return false;
     const auto at = [&](std::size_t i) -> const Histogram& { return store.at(points[i].v); };
     Histogram previous = at(0);
-    if (isCounter && isReset(at(1), previous)) { // then nothing of the first one counts
+    if (isCounter && isReset(at(1), previous)) { // after a reset the first sample is ignored
         previous = {};
         previous.schema = at(1).schema;
         previous.bounds = at(1).bounds;
@@ -116,7 +119,7 @@ bool movement(const Store& store, Points points, bool isCounter, Histogram& out)
     return true;
 }
 
-/// Between the last two samples.
+/// Computes irate or idelta from the last two samples. Returns false if there is no result.
 bool lastMovement(const Store& store, Points points, bool isRate, Histogram& out)
 {
     if (points.size() < 2)
@@ -135,7 +138,8 @@ bool lastMovement(const Store& store, Points points, bool isRate, Histogram& out
     return true;
 }
 
-/// `differs` of two neighbours; a number and a histogram always do.
+/// Counts the pairs of adjacent samples for which the predicate of their type is true. A float next to a histogram
+/// always counts.
 template <class Numbers, class Histograms>
 double countPairs(const Store& store, Points points, Numbers numbersDiffer, Histograms histogramsDiffer)
 {
@@ -151,7 +155,7 @@ double countPairs(const Store& store, Points points, Numbers numbersDiffer, Hist
     return count;
 }
 
-/// What a function of histograms says of one, at a step.
+/// Returns the result of the call's histogram_* function for one histogram at `step`.
 double numberOf(const BlockCall& call, const Histogram& histogram, std::size_t step)
 {
     const std::string_view name = call.call.function->name;
@@ -256,7 +260,7 @@ bool callWindow(const Function& function, const Window& window, double& result)
             [](const Histogram& previous, const Histogram& current) { return !areEqual(current, previous); });
     if (name == "resets" || name == "changes")
         return true;
-    // Numbers and histograms are alike to these, and to the others there are only numbers.
+    // These functions treat histograms like floats. All others ignore histograms.
     const std::array<std::string_view, 5> alike{
         "absent_over_time", "count_over_time", "first_over_time", "last_over_time", "present_over_time"};
     if (std::ranges::find(alike, name) != alike.end())

@@ -1,6 +1,7 @@
 #pragma once
 
-// What operators, aggregations and functions make of native histograms. Each is asked only where there is a store.
+// Evaluates operators, aggregations and functions on native histograms. They are used only if Semantics::histograms is
+// set.
 // Source: Prometheus 3.5 promql/engine.go, functions.go.
 
 #include "promql/evaluation/operators.h"
@@ -15,20 +16,20 @@ namespace halab::promql::native {
 bool hasHistogram(std::span<const double> values);
 bool hasHistogram(std::span<const model::Sample> samples);
 
-/// At least one of the operands is a histogram.
+/// Applies a binary operator. At least one operand must be a boxed histogram.
 Outcome operate(Store& store, Token op, double left, double right);
 
-/// The sum or the mean of a block with histograms. Nothing where numbers and histograms are treated alike, or where
-/// numbers alone count: then the block has no histograms any more.
+/// Returns the sum or avg of a block that contains histograms. In all other cases it returns std::nullopt, and the
+/// caller must run the float aggregation. If that aggregation ignores histograms, they are first removed from `block`.
 std::optional<Result<Block>> aggregate(const AggregationContext& context, Block& block);
 
-/// A function of a window with a histogram.
+/// Evaluates a range function on a window that contains a histogram. Returns false if there is no result.
 bool callWindow(const Function& function, const Window& window, double& result);
-/// Takes the histograms out of a call's arguments, unless the function treats them as numbers. Gives what the function
-/// makes of them.
+/// Removes the histograms from a call's arguments, unless the function treats them like floats. Returns the results for
+/// them if it is a histogram_* function, otherwise an empty block.
 Block takeHistograms(const BlockCall& call);
 
-/// As a label has it.
+/// Formats a float or a boxed histogram for use as a label value.
 std::string textOf(const Semantics& semantics, double value);
 
 } // namespace halab::promql::native

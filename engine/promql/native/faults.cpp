@@ -6,7 +6,8 @@
 #include <string>
 #include <string_view>
 
-// What a database refuses. Source: Prometheus 3.5 model/histogram, FloatHistogram.Validate.
+// Validates native histograms as the TSDB does. Each function returns an error message, or an empty string if its input
+// is valid. Source: Prometheus 3.5 model/histogram, FloatHistogram.Validate.
 
 namespace halab::promql::native {
 

@@ -5,13 +5,13 @@
 #include <cmath>
 #include <limits>
 
-// What is made of histograms: sums, differences, and whether a counter was reset.
+// Arithmetic on native histograms, and counter reset detection.
 
 namespace halab::promql::native {
 
 namespace arithmetic {
 
-/// Adds counts to others, both in order.
+/// Returns a + factor * b, bucket by bucket. Both must be sorted by index.
 Counts merged(const Counts& a, const Counts& b, double factor)
 {
     Counts out;
@@ -30,6 +30,7 @@ Counts merged(const Counts& a, const Counts& b, double factor)
     return out;
 }
 
+/// Returns the counts for a schema that is lower by `steps`.
 Counts reduced(const Counts& counts, int steps)
 {
     Counts out;
@@ -45,7 +46,8 @@ Counts reduced(const Counts& counts, int steps)
 
 double lowerBoundOf(const Histogram& histogram, std::int32_t number) { return upperBoundOf(histogram, number - 1); }
 
-/// What the zero bucket would hold if it were wider. It may have to grow further, to the end of a bucket.
+/// Returns the count and threshold that the zero bucket would have if it were widened to `threshold`. A threshold
+/// inside a non-empty bucket is raised to that bucket's upper bound.
 std::pair<double, double> zeroCountUpTo(const Histogram& histogram, double threshold)
 {
     while (threshold != histogram.zeroThreshold) {
@@ -61,7 +63,7 @@ std::pair<double, double> zeroCountUpTo(const Histogram& histogram, double thres
                     continue;
                 if (own != 0) {
                     threshold = upper;
-                    hasGrown = side == &histogram.negative; // then the positive side is looked at again
+                    hasGrown = side == &histogram.negative; // the positive side must then be scanned again
                 }
                 break;
             }
@@ -79,7 +81,8 @@ void widenZero(Histogram& histogram, double threshold)
             *side, [&](const auto& bucket) { return lowerBoundOf(histogram, bucket.first) < histogram.zeroThreshold; });
 }
 
-/// Gives both zero buckets one width. The count of the other one is returned, which itself stays.
+/// Widens the zero bucket of `histogram` to a threshold that suits both histograms. Returns the zero count that `other`
+/// would have with that threshold.
 double reconcileZero(Histogram& histogram, const Histogram& other)
 {
     double count = other.zeroCount;
@@ -109,7 +112,7 @@ bool isLess(const Counts& current, const Counts& previous)
     });
 }
 
-/// Without what the zero bucket has.
+/// Returns the buckets that are not covered by a zero bucket with this threshold.
 Counts beyond(const Histogram& histogram, const Counts& counts, double threshold)
 {
     Counts out;
@@ -118,7 +121,8 @@ Counts beyond(const Histogram& histogram, const Counts& counts, double threshold
     return out;
 }
 
-/// A bound between 0.5 and 1, rounded as in the original's table: each further root divides all parts once more.
+/// Returns the mantissa, between 0.5 and 1, of a bucket's upper bound. It is built from repeated square roots of 2, so
+/// that it is rounded like Prometheus' table.
 double boundWithin(int schema, std::int32_t number)
 {
     double root = 2;

@@ -15,6 +15,7 @@ namespace halab::promql::native {
 
 namespace selected {
 
+/// The parts of a histogram that a function needs.
 enum class Wish { Unknown, Counts, Buckets };
 
 Wish wishOf(const Expr& expr)
@@ -42,7 +43,8 @@ Histogram countsOf(const Histogram& histogram)
 const VectorSelector* countedAlone(const Expr& expr)
 {
     using selected::Wish;
-    // Each with what the nearest call around it asks for; the expression as a whole does not count.
+    // Each node is paired with what the nearest enclosing call needs. A call at the root counts only if it is
+    // step-invariant.
     std::vector<std::pair<const Expr*, Wish>> open{{&expr, Wish::Unknown}};
     while (!open.empty()) {
         const auto [at, around] = open.back();
@@ -64,7 +66,7 @@ void keepCounts(Store& store, std::span<double> values)
             value = store.add(selected::countsOf(store.at(value)));
 }
 
-/// Without buckets nobody sees a reset any more: so it is said.
+/// A reset may be undetectable without the buckets, so it is recorded in the hint.
 void keepCounts(Store& store, std::vector<model::Sample>& samples)
 {
     const Histogram* previous = nullptr;
@@ -94,7 +96,7 @@ void forgetHints(Store& store, std::vector<model::Sample>& samples)
 void settleHints(Store& store, std::vector<model::Sample>& samples)
 {
     const Histogram* previous = nullptr;
-    std::pair<double, double> last{}; // a histogram that is repeated is stored once
+    std::pair<double, double> last{}; // the last original and adjusted value, so that repeats are stored once
     for (auto& sample : samples) {
         if (!isBox(sample.v)) {
             previous = nullptr;

@@ -1,6 +1,7 @@
 #pragma once
 
-// Native histograms on their way from the database or a subquery to a function: some lose a part of what they say.
+// Reproduces how native histograms lose their buckets or reset hints when Prometheus reads them from the TSDB or from a
+// subquery.
 // Source: Prometheus 3.5 promql/engine.go, promql/histogram_stats_iterator.go.
 
 #include "model/sample.h"
@@ -12,16 +13,18 @@
 
 namespace halab::promql::native {
 
-/// The selector of which only counts and sums are read, because histogram_count() or the like asks for no more; null
-/// for none. The original looks at the first selector alone.
+/// Returns the selector whose buckets need not be read, because it is inside histogram_count(), histogram_sum() or
+/// histogram_avg(). Returns nullptr if there is none. Like Prometheus, it considers only the first selector.
 const VectorSelector* countedAlone(const Expr& expr);
+/// Replaces each boxed histogram with one that has only its count, sum and reset hint.
 void keepCounts(Store& store, std::span<double> values);
 void keepCounts(Store& store, std::vector<model::Sample>& samples);
 
-/// What a subquery gives does not say whether a counter was reset.
+/// Sets the hints of counter histograms to Unknown, as they are in the result of a subquery.
 void forgetHints(Store& store, std::vector<model::Sample>& samples);
 
-/// The database knows only whether a histogram follows the one before it: hints change to what it gives back.
+/// Replaces the hints with those that the TSDB would return. It knows only whether a histogram continues the previous
+/// one, so a counter's hint becomes NotReset or Unknown.
 void settleHints(Store& store, std::vector<model::Sample>& samples);
 
 } // namespace halab::promql::native

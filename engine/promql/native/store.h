@@ -1,7 +1,7 @@
 #pragma once
 
-// Native histograms among doubles: a cell or a sample that stands for one is a NaN with its number in the store. Only
-// the semantics of a unit test of rules have a store, so that everybody else pays for one look at a null pointer.
+// Represents native histograms as doubles by NaN-boxing: a histogram value is a NaN whose payload is an index into a
+// HistogramStore. Only rule unit tests have a store, so other queries pay only for a null check.
 
 #include "promql/native/histogram.h"
 
@@ -12,7 +12,8 @@
 
 namespace halab::promql::native {
 
-/// A signalling NaN, as the staleness marker is: no arithmetic gives one.
+/// The bit pattern of a boxed histogram. Like the staleness marker it is a signalling NaN, which arithmetic never
+/// produces.
 inline constexpr std::uint64_t boxBits = 0x7ff4000000000000ULL;
 inline bool isBox(double value) { return std::bit_cast<std::uint64_t>(value) >> 48 == boxBits >> 48; }
 
@@ -20,6 +21,7 @@ class Store {
 public:
     static constexpr std::size_t histogramsMax = 500'000;
 
+    /// Stores a histogram and returns the NaN-boxed value that refers to it.
     double add(Histogram histogram)
     {
         m_all.push_back(std::move(histogram));
@@ -29,11 +31,11 @@ public:
     {
         return m_all[static_cast<std::size_t>(std::bit_cast<std::uint64_t>(box) & ~boxBits)];
     }
-    /// Whoever goes on in steps stops then.
+    /// Returns true if the limit is exceeded. add() does not enforce it, so callers must check it and stop.
     bool isFull() const { return m_all.size() > histogramsMax; }
 
 private:
-    std::deque<Histogram> m_all; ///< they stay where they are
+    std::deque<Histogram> m_all; ///< a deque, so that references stay valid
 };
 
 } // namespace halab::promql::native
