@@ -19,7 +19,7 @@ int hexDigit(char c)
                                 : -1;
 }
 
-/// "=5BFIRING:1=5D_all" → "[FIRING:1] all"
+/// Decodes the Q encoding of RFC 2047: "=5BFIRING:1=5D_all" → "[FIRING:1] all".
 std::string fromQuoted(std::string_view text)
 {
     std::string out;
@@ -36,7 +36,7 @@ std::string fromQuoted(std::string_view text)
     return out;
 }
 
-/// "=?utf-8?q?…?=" in plain; words one after the other belong together.
+/// Decodes encoded words such as "=?utf-8?q?…?=". Whitespace between adjacent encoded words is removed.
 std::string decoded(std::string_view text)
 {
     std::string out;
@@ -64,7 +64,7 @@ std::string decoded(std::string_view text)
     return out;
 }
 
-/// "<team@example.org>" without its brackets, and without what follows them.
+/// Returns the address between the angle brackets, as in "<team@example.org>", or an empty string if there is none.
 std::string addressIn(std::string_view line)
 {
     const auto begin = line.find('<');
@@ -82,7 +82,7 @@ std::string headerOf(std::string_view mail, std::string_view name)
         auto end = mail.find('\n');
         while (
             end != std::string_view::npos && end + 1 < mail.size() && (mail[end + 1] == ' ' || mail[end + 1] == '\t'))
-            end = mail.find('\n', end + 1); // it goes on
+            end = mail.find('\n', end + 1); // a folded header continues on the next line
         const auto line = mail.substr(0, end);
         const auto colon = line.find(':');
         if (colon != std::string_view::npos && equalIgnoringCase(line.substr(0, colon), name)) {
@@ -102,7 +102,7 @@ struct MailServer::Session {
     std::unique_ptr<Stream> stream;
     std::string input, text, recipients;
     bool isInData = false;
-    Timer reply; ///< that is held back
+    Timer reply; ///< sends a delayed reply
 };
 
 MailServer::MailServer(Host& host, Take take)

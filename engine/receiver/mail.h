@@ -1,7 +1,7 @@
 #pragma once
 
-// A mailbox for everybody: SMTP (RFC 5321) as far as a client needs it that sends a message. It offers
-// neither TLS nor a login.
+// A minimal SMTP server (RFC 5321) that accepts mail for any recipient. It implements only what a sending client needs,
+// without TLS or authentication.
 
 #include "host/host.h"
 
@@ -14,14 +14,15 @@
 namespace halab::receiver {
 
 struct Mail {
-    std::string subject; ///< decoded
+    std::string subject; ///< with RFC 2047 encoded words decoded
     std::string recipients; ///< "team@example.org, boss@example.org"
-    std::string text; ///< with its headers
+    std::string text; ///< the complete message, including its headers
 };
 
 class MailServer {
 public:
     static constexpr std::size_t sessionsMax = 100, mailBytesMax = 8 * 1024 * 1024;
+    /// The SMTP reply to a received message, and how long to wait before sending it.
     struct Reply {
         std::string text = "250 2.0.0 Ok: queued";
         Duration delay{};
@@ -40,7 +41,7 @@ private:
 
     void accept(std::unique_ptr<Stream> stream);
     void read(std::uint64_t id, std::string_view bytes);
-    /// False: the session has ended.
+    /// Handles one SMTP command or one line of the message. Returns false if the client has quit.
     bool obey(Session& session, const std::string& line);
 
     Host& m_host;
@@ -50,7 +51,8 @@ private:
     std::uint64_t m_nextSession = 1;
 };
 
-/// The value of a message's header, its encoded words (RFC 2047) in plain; empty if it has none.
+/// Returns the value of a header with its encoded words (RFC 2047) decoded, or an empty string if the header is
+/// missing.
 std::string headerOf(std::string_view mail, std::string_view name);
 
 } // namespace halab::receiver
