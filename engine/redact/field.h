@@ -8,8 +8,8 @@
 
 namespace halab::redact {
 
-/// A position in a configuration. It decides from the keys above a value whether that value is a secret.
-/// A default-constructed Field is the root of a document. The items of a list share the Field of their list.
+/// A position in a configuration. It decides from the keys above a value whether that value is a secret. A
+/// default-constructed ConfigField is the root of a document. The items of a list share the field of their list.
 class Field {
 public:
     /// Returns the field at a dotted path, such as "receivers.0.slack_configs.0.api_url".
@@ -22,15 +22,18 @@ public:
     bool holdsSettings() const { return m_children == Children::Settings; }
     /// Returns whether the field holds a URL that lets anybody who knows it post messages.
     bool holdsWebhookUrl() const;
-    /// Returns whether the field holds a name or an expression, which a wrong guess would break.
+    /// Returns whether the field holds a name or an expression, which would break if it were redacted by mistake.
     bool holdsCode() const;
-    /// Returns whether `value` is a secret as a whole in this field.
+    /// Returns whether the entire `value` is a secret in this field.
     bool isSecret(std::string_view value, Scope scope) const;
 
     auto operator<=>(const Field&) const = default;
 
 private:
+    /// How certain it is that the field's value is a secret. IfDistinctive means that it is one if it is neither short
+    /// nor made of ordinary words.
     enum class Secrecy { None, Suspected, IfDistinctive, Certain };
+    /// What the keys below this field are. With Inherit, they get this field's secrecy.
     enum class Children { Settings, Labels, Parameters, Headers, Inherit };
 
     Secrecy secrecyOfChild(const std::string& key) const;

@@ -32,6 +32,7 @@ template <class Predicate> bool replaceQuoted(std::string& message, std::string_
 
 } // namespace
 
+/// Returns the redaction policy for error messages and warnings.
 Policy messagePolicy() { return {.scope = Scope::Recognized, .comments = Comments::Redact, .placeholder = secretMark}; }
 
 SecretSet findSecretsInFiles(const std::map<std::string, std::string>& files)
@@ -48,7 +49,7 @@ std::string redactMessage(std::string_view message, const SecretSet& secrets)
     TextRedactor redactor(messagePolicy());
     std::string text(message);
 
-    // Go's URL parser quotes the whole URL, and then the part that it refuses. Any part of an invalid URL may be
+    // Go's URL parser quotes the whole URL, and then the part that it rejects. Any part of an invalid URL may be
     // secret.
     const bool quotesSecretUrl = replaceQuoted(text, "parse \"", [&](const std::string& url) {
         return url.find("://") != std::string::npos || url.find('@') != std::string::npos || secrets.anyStartsWith(url);

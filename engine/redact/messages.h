@@ -14,7 +14,7 @@ namespace halab::redact {
 /// Returns the policy with which a Redactor collects the secrets for the functions below.
 Policy messagePolicy();
 
-/// Returns the secrets of files, which are given by name.
+/// Returns the secrets in `files`, which maps file names to their contents.
 SecretSet findSecretsInFiles(const std::map<std::string, std::string>& files);
 
 /// Removes `secrets`, the parts of them that a parser's error quotes, and the credentials of any URL.

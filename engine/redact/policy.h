@@ -1,11 +1,12 @@
 #pragma once
 
-// The choices that an output has when it redacts. What counts as a secret is decided by this library alone.
+// Options that control how an output is redacted. What counts as a secret is decided by this library alone.
 
 #include <string>
 
 namespace halab::redact {
 
+/// Selects which values are redacted.
 enum class Scope {
     /// Values that their field or form identifies as secret. For files that must keep their meaning, such as exports.
     Recognized,
@@ -13,6 +14,7 @@ enum class Scope {
     Suspected,
 };
 
+/// Selects what happens to the comments of a redacted YAML file.
 enum class Comments {
     Redact, ///< Removes the secrets from comments, and any comment on the line of a secret.
     KeepProse, ///< Keeps only comments of ordinary words, and only in files without secrets.
@@ -29,6 +31,7 @@ struct Policy {
     std::string publishedText = {};
 
     bool usesStandIns() const { return placeholder.empty(); }
+    /// Returns the text that replaces a secret.
     std::string replacement() const { return usesStandIns() ? "removed" : placeholder; }
 };
 

@@ -41,6 +41,7 @@ FileFormat detectFormat(const std::string& name, const std::string& content, Sco
     return scope == Scope::Suspected ? FileFormat::Opaque : FileFormat::Text;
 }
 
+/// Returns the offset just past the YAML document that starts at `begin`.
 std::size_t findDocumentEnd(const std::string& text, std::size_t begin)
 {
     auto end = text.find("\n---", begin);

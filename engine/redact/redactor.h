@@ -19,6 +19,7 @@
 
 namespace halab::redact {
 
+/// Removes secrets from files, values and command-line arguments, and records what it has removed.
 class Redactor {
 public:
     explicit Redactor(Policy policy = {})
@@ -26,10 +27,11 @@ public:
     {
     }
 
-    /// Returns the file in UTF-8 without its secrets. Lines keep their numbers, except after a stand-in key outside
-    /// YAML.
+    /// Returns the file in UTF-8 without its secrets. Line numbers are preserved, unless a PEM block in a non-YAML file
+    /// is replaced by a stand-in of a different length.
     std::string redactFile(const std::string& name, const std::string& content);
-    /// `path` is a flag, a label or a dotted path such as "global.smtp_auth_password". It is empty for free text.
+    /// Returns `value` without its secrets. `source` names the file or node that it comes from. `path` is a flag, a
+    /// label or a dotted path such as "global.smtp_auth_password"; it is empty for free text.
     std::string redactValue(const std::string& source, const std::string& path, const std::string& value);
     /// Redacts a command-line argument of the form "--name=value".
     std::string redactArgument(const std::string& source, const std::string& argument);
@@ -38,15 +40,18 @@ public:
     SecretSet secrets() const;
     /// Returns a line for each removal, for the user: "rules.yml, line 3: password".
     const std::vector<std::string>& removals() const { return m_removals; }
-    /// Lists something that the caller has removed itself.
+    /// Adds a line to removals(), unless it is already listed. Callers use this for data that they removed themselves.
     void addRemoval(const std::string& source, const std::string& description);
 
 private:
+    /// Redacts each document of the YAML file `name`.
     std::string redactDocuments(const std::string& name, const std::string& text);
 
     TextRedactor m_text;
+    /// All values after redaction, one per line. secrets() uses them to detect passwords that are also in use as names.
     std::string m_remainingText;
     std::vector<std::string> m_removals;
+    /// The entries of m_removals, for deduplication.
     std::set<std::string> m_listedRemovals;
 };
 

@@ -19,6 +19,7 @@ namespace {
 
 constexpr std::size_t minPatternLength = 4;
 
+/// Returns a 16-bit hash of the first minPatternLength bytes of `text`.
 std::size_t hashPrefix(const char* text)
 {
     std::uint32_t prefix = 0;
@@ -51,6 +52,7 @@ bool isWholeWord(std::string_view text, std::size_t begin, std::size_t end)
         (end == text.size() || !continuesWord(text[end]));
 }
 
+/// Returns the forms in which `value` may appear: verbatim, escaped for YAML, JSON or a URL, and in Base64.
 std::vector<std::string> spellingsOf(std::string_view value)
 {
     const auto unquoted = [](const std::string& quoted) { return quoted.substr(1, quoted.size() - 2); };

@@ -19,15 +19,19 @@ namespace halab::redact {
 /// so it is only found as a whole word, and not at all if it has fewer than four bytes or is in use as a name.
 class SecretSet {
 public:
-    /// `source` names the file or node for error messages.
+    /// Registers the secret `value`, whose copies are to be replaced by `replacement`. `source` names its file or node
+    /// for error messages.
     void add(std::string_view value, const std::string& replacement, const std::string& source);
     /// Stops searching for the non-distinctive values that occur in `publicText`.
     void ignoreNamesIn(std::string_view publicText);
 
     bool empty() const { return m_values.empty(); }
+    /// Returns whether any secret starts with `prefix`. Returns false for an empty prefix.
     bool anyStartsWith(std::string_view prefix) const;
 
+    /// Returns `text` with all secrets replaced.
     std::string replaceIn(std::string_view text) const { return replace(text, Search::All); }
+    /// Returns `text` with only the distinctive secrets replaced.
     std::string replaceDistinctiveIn(std::string_view text) const { return replace(text, Search::Distinctive); }
     /// Replaces only within the string values of a JSON text, so that its structure stays valid.
     std::string replaceInJson(std::string_view text) const;
@@ -37,8 +41,10 @@ public:
     Status verifyAbsent(std::string_view output, const std::string& outputName) const;
 
 private:
+    /// Selects whether a search covers all secrets or only the distinctive ones.
     enum class Search { All, Distinctive };
 
+    /// Describes one encoding of a secret. The text to search for is its key in m_patterns.
     struct Pattern {
         std::string replacement, source;
         bool isDistinctive = false;
@@ -52,10 +58,14 @@ private:
     std::vector<Match> findAll(std::string_view text, Search search) const;
     std::string replace(std::string_view text, Search search) const;
 
+    /// The secrets, without any encoding.
     std::set<std::string, std::less<>> m_values;
-    std::map<std::string, Pattern, std::less<>> m_patterns; ///< By each spelling of each value.
-    std::set<std::size_t, std::greater<>> m_lengths; ///< Of the patterns, longest first.
-    std::bitset<1 << 16> m_prefixHashes; ///< Rules out most offsets of a text without a lookup.
+    /// Has one entry for each encoding of each secret, keyed by the encoded text.
+    std::map<std::string, Pattern, std::less<>> m_patterns;
+    std::set<std::size_t, std::greater<>> m_lengths; ///< The lengths of the keys of m_patterns, longest first.
+    /// Has a bit set for the hash of each pattern's first four bytes. Rules out most offsets of a text without a map
+    /// lookup.
+    std::bitset<1 << 16> m_prefixHashes;
 };
 
 } // namespace halab::redact

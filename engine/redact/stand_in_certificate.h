@@ -1,7 +1,7 @@
 #pragma once
 
-// What takes the place of certificates and keys that a configuration names: programs look whether they can be read.
-// Made for this file alone; nobody trusts it, and nothing is kept with it.
+// A placeholder certificate and key that replace those of a configuration, because the servers check that they can be
+// loaded. The pair was generated only for this file: nothing trusts it, and it protects nothing.
 
 namespace halab::redact {
 

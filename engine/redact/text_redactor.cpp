@@ -19,6 +19,7 @@ constexpr std::string_view pemBegin = "-----BEGIN ";
 /// The bcrypt hash of "removed", so that a client with the redacted password is still accepted.
 constexpr std::string_view standInHash = "$2b$04$removedremovedremoved.pjzF0GCM2khxAYLPd5BqUBhJ7O8rbHS";
 
+/// A half-open range of byte offsets in a text.
 struct Range {
     std::size_t begin = 0, end = 0;
 
@@ -28,11 +29,13 @@ struct Range {
 
 bool isWordCharacter(char c) { return isAlphanumeric(c) || c == '_' || c == '-'; }
 
+/// Returns the offset of the first of `characters` at or after `from`, or text.size() if there is none.
 std::size_t findOrEnd(std::string_view text, std::string_view characters, std::size_t from)
 {
     return std::min(text.find_first_of(characters, from), text.size());
 }
 
+/// Returns a string of as many newlines as `text` contains.
 std::string lineBreaksOf(std::string_view text)
 {
     std::string breaks(static_cast<std::size_t>(std::ranges::count(text, '\n')), '\n');
@@ -91,8 +94,8 @@ Range findAssignedValue(std::string_view text, Range name)
     return {begin, std::min(text.substr(0, end).find("{{", begin), end)}; // template actions must stay complete
 }
 
-/// Narrows an assigned value to a recognized secret. Sentences and PromQL also have "token: expired" and
-/// `secret="tls"`.
+/// Returns the part of an assigned value that is a recognized secret, or an empty range. The name alone is not enough,
+/// because sentences and PromQL also contain "token: expired" and `secret="tls"`.
 Range confirmAssignedSecret(std::string_view text, Range name, Range value)
 {
     const auto before = lineBefore(text, name.begin);
@@ -107,7 +110,7 @@ Range confirmAssignedSecret(std::string_view text, Range name, Range value)
     return isDistinctive(firstWord.in(text)) ? firstWord : Range{};
 }
 
-/// Returns the secret that `word` announces, or an empty range.
+/// Returns the secret that follows a keyword such as "Bearer" or "password" at `word`, or an empty range.
 Range findSecretAfter(std::string_view text, Range word, Strictness strictness)
 {
     constexpr std::size_t minBearerLength = 8; // not "Bearer token"
@@ -136,6 +139,7 @@ Range findSecretAfter(std::string_view text, Range word, Strictness strictness)
     return {};
 }
 
+/// Returns whether the word looks like an access token.
 bool isToken(std::string_view text, Range word, Strictness strictness)
 {
     constexpr std::size_t minTokenLength = 20;
@@ -149,7 +153,8 @@ bool isToken(std::string_view text, Range word, Strictness strictness)
     return !isHost && looksGenerated(name, minTokenLength) && !camelCaseName.matches(name); // Http5xxErrorRateTooHigh
 }
 
-/// Without the enclosing keys, any "url:" may be that of a webhook.
+/// Returns whether `offset` follows a key such as "url:". Without the enclosing keys, any such URL may be that of a
+/// webhook.
 bool followsWebhookKey(std::string_view text, std::size_t offset)
 {
     static const Regex key = *Regex::compile(R"((?:^|\W|api_|webhook_)url["']?: *["']?$)");

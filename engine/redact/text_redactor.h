@@ -14,9 +14,10 @@ namespace halab::redact {
 /// Redacts single values and unstructured text, and collects what it removes. Redactor applies it to whole files.
 class TextRedactor {
 public:
-    /// How readily a part of a text is taken for a secret.
+    /// Controls how aggressively parts of a text are classified as secrets.
     enum class Strictness {
-        Recognized, ///< See Scope.
+        Recognized, ///< See RedactionScope::Recognized.
+        /// See RedactionScope::Suspected.
         Suspected,
         Unparsed, ///< For YAML with a syntax error: also every URL path, anchored value and suspicious name.
     };
@@ -44,7 +45,9 @@ public:
     static std::size_t findUrlEnd(std::string_view text, std::size_t separator);
 
 private:
+    /// Records `secret` in secrets() and returns its replacement.
     std::string replaceSecret(std::string_view secret);
+    /// Redacts text without PEM blocks, word by word.
     std::string redactWords(std::string_view text, Strictness strictness);
     std::string redactPemBlock(std::string_view block);
     std::string redactUserInfo(std::string_view userInfo);
@@ -54,7 +57,8 @@ private:
     Policy m_policy;
     SecretSet m_secrets;
     std::string m_source;
-    std::map<std::string, std::size_t> m_pathNumbers; ///< Keeps different webhooks distinct.
+    /// The number given to each redacted URL path, so that different webhooks stay distinct.
+    std::map<std::string, std::size_t> m_pathNumbers;
 };
 
 } // namespace halab::redact

@@ -29,7 +29,8 @@ bool isKnownWebhook(const std::string& host, const std::string& path)
     return false;
 }
 
-/// A host without a dot is a node of a lab or a service next to the servers.
+/// Returns whether `host` has no dot and is no IPv6 address. Such a host is a lab node or a service next to the
+/// servers.
 bool isLocalHost(const std::string& host) { return host.find_first_of(".[") == std::string::npos; }
 
 bool isSecretPath(const std::string& host, const std::string& path, bool isWebhook, bool includesSuspected)

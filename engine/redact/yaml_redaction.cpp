@@ -89,6 +89,7 @@ std::optional<std::string> editScalarSource(std::string source, const std::strin
     return source;
 }
 
+/// Holds the state of one redactYaml() call.
 class YamlRedaction {
 public:
     YamlRedaction(const std::string& text, TextRedactor& redactor)
@@ -105,12 +106,15 @@ public:
     }
 
 private:
+    /// The quoting style in which replaced scalars are written.
     enum class Style { Original, DoubleQuoted };
 
+    /// The redacted text of a scalar, and the key that it belongs to.
     struct Replacement {
         std::string key, text;
     };
 
+    /// Redacts the document through its syntax tree. Returns false if it cannot be parsed or rewritten.
     bool redactParsed()
     {
         auto tree = yaml::parseSyntax(m_text, yaml::Dialect::GoV3);
@@ -136,6 +140,7 @@ private:
         return true;
     }
 
+    /// Redacts the document as unstructured text. This is the fallback for redactParsed().
     void redactUnparsed()
     {
         constexpr auto strictness = TextRedactor::Strictness::Unparsed;
@@ -145,13 +150,15 @@ private:
         m_result.changedUnparsedText = m_result.text != withoutComments;
     }
 
+    /// Returns the text of the node at `index`, after redaction.
     const std::string& valueOf(std::size_t index) const
     {
         const auto replacement = m_replacements.find(index);
         return replacement == m_replacements.end() ? m_tree[index].text : replacement->second.text;
     }
 
-    /// Children are queued in reverse, so that they are visited in document order.
+    /// Redacts a scalar, or queues the children of any other node. They are queued in reverse, so that they are visited
+    /// in document order.
     void visit(std::size_t index, const Field& field)
     {
         const auto& node = m_tree[index];
@@ -177,8 +184,8 @@ private:
         }
     }
 
-    /// Handles maps that name their value's field: {name: DB_PASSWORD, value: …}, {target_label: __param_token,
-    /// replacement: …}.
+    /// Returns the field that a map names for its value, as in {name: DB_PASSWORD, value: …} or {target_label:
+    /// __param_token, replacement: …}. Returns std::nullopt for other maps.
     std::optional<Field> findNamedField(const yaml::SyntaxNode& map) const
     {
         for (std::size_t i = 0; i + 1 < map.children.size(); i += 2) {
@@ -225,6 +232,7 @@ private:
         return (!m_hasSecrets && m_result.text == m_text) || parsesAsIntended(m_result.text);
     }
 
+    /// Returns whether `text` parses to the original nodes with the replacements applied.
     bool parsesAsIntended(const std::string& text) const
     {
         const auto tree = yaml::parseSyntax(text, yaml::Dialect::GoV3);
@@ -247,7 +255,7 @@ private:
                                                                        : stripComment(comment);
     }
 
-    /// `text` lies between two scalars, so each "#" after white space starts a comment.
+    /// Redacts the comments in `text`. It lies between two scalars, so each "#" after white space starts a comment.
     std::string redactComments(std::string_view text)
     {
         std::string out;
@@ -273,7 +281,7 @@ private:
     yaml::SyntaxTree m_tree;
     std::vector<std::pair<std::size_t, Field>> m_pending; ///< Nodes to visit. Alias chains are too deep for recursion.
     std::set<std::pair<std::size_t, Field>> m_visitedAliases;
-    std::map<std::size_t, Replacement> m_replacements; ///< By the index of the scalar.
+    std::map<std::size_t, Replacement> m_replacements; ///< Keyed by the scalar's index in m_tree.
     bool m_hasSecrets = false, m_lineHasSecret = false;
     RedactedDocument m_result;
 };

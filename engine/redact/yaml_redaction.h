@@ -10,6 +10,7 @@
 namespace halab::redact {
 
 struct RedactedDocument {
+    /// The line and key of a value that was redacted.
     struct Change {
         int line = 0;
         std::string key;
