@@ -17,10 +17,12 @@ namespace {
 
 namespace am = alertmanager;
 
-constexpr std::size_t workMax = 2'000'000; ///< evaluations of rules, and alerts in evaluations and flushes
+/// Limit on the work of one case, counted in rule evaluations plus alerts evaluated or flushed.
+constexpr std::size_t workMax = 2'000'000;
+/// Limit on the total size of the rendered notifications of one case.
 constexpr std::size_t draftBytesMax = 128 * 1024 * 1024;
 
-/// Takes what the real notifier would send, and answers that it has arrived.
+/// Passes the message that the wrapped notifier would send to a callback, and reports success without sending it.
 class DraftingNotifier : public am::Notifier {
 public:
     using Drafted = std::function<void(const am::MessageContext&, const am::Alerts&, Result<Draft>)>;
@@ -41,7 +43,8 @@ public:
     {
         m_drafted(context, alerts, draft(context, alerts));
         auto answer = std::make_unique<Answering>();
-        answer->timer = m_clock.after({}, [done = std::move(done)] { Done{done}({}); }); // which drops the timer
+        // Calls a copy, because the callback destroys the timer.
+        answer->timer = m_clock.after({}, [done = std::move(done)] { Done{done}({}); });
         return answer;
     }
 
@@ -55,7 +58,7 @@ private:
     Drafted m_drafted;
 };
 
-/// A host on which each file of a secret exists, with a text that fits every use.
+/// Returns a host on which each secret file of `config` exists, with placeholder content that is valid for its setting.
 HostSpec hostWithStandIns(const am::Config& config)
 {
     HostSpec spec{.name = "alertmanager"};
@@ -68,6 +71,7 @@ HostSpec hostWithStandIns(const am::Config& config)
     return spec;
 }
 
+/// Holds the state of one simulateTestCase() call.
 class RehearsalRun {
 public:
     RehearsalRun(const RehearsalParts& parts, const TestCase& test)
@@ -130,7 +134,8 @@ private:
     const am::Traits& traits() const { return m_routing.traits(); }
     Duration elapsed() const { return m_world->now() - m_test.start(); }
 
-    /// False if a bound was reached.
+    /// Runs the simulation until `time` after the start of the case. Returns false if a work or memory limit was
+    /// exceeded.
     bool passTo(Duration time)
     {
         return !m_world->runUntil([this] { return m_work > workMax || m_bytes > draftBytesMax; }, time - elapsed());
@@ -153,6 +158,7 @@ private:
         return std::make_unique<DraftingNotifier>(m_host.clock(), am::makeNotifier(parts, config), drafted);
     }
 
+    /// Puts `alert` into the store. If it fires for the first time, also records its origin and its groups.
     void put(am::Alert alert, const std::function<std::string()>& place)
     {
         if (auto& story = m_out.alerts[alert.labels]; !story.firedAt) {
@@ -167,6 +173,7 @@ private:
         m_store.put(std::move(alert));
     }
 
+    /// Records the suppression reason of each alert that is flushed for the first time.
     void flushed(const Event& flush)
     {
         m_work += static_cast<std::size_t>(flush.fieldInteger("alerts")) + 4; // an empty flush is work, too
@@ -180,6 +187,7 @@ private:
         }
     }
 
+    /// Evaluates the rules over the input series of the case, and forwards their alerts.
     Status playRules()
     {
         if (m_test.series.input.empty())
@@ -203,7 +211,7 @@ private:
         return {};
     }
 
-    /// What Prometheus' notifier does with it, without relabelling.
+    /// Forwards a rule's alert as Prometheus' notifier does, but without relabelling. A pending alert is only recorded.
     void take(
         const prometheus::ActiveAlert& active, const prometheus::Rule& rule, const std::function<std::string()>& place)
     {
@@ -231,6 +239,7 @@ private:
         put(std::move(alert), place);
     }
 
+    /// Returns "file:line: " for the rule at `index` of `group`, or "file: " if the line is unknown.
     std::string placeOfRule(const prometheus::RuleGroupConfig& group, std::size_t index)
     {
         const auto [document, isNew] = m_ruleFiles.try_emplace(group.file);
@@ -248,7 +257,7 @@ private:
 
     void noteGroups(const am::Dispatcher& dispatcher)
     {
-        std::vector<const Route*> routes; // ours, which outlive the dispatcher's
+        std::vector<const Route*> routes; // These routes outlive the dispatcher's own.
         m_routing.root().walk([&](const Route& route) { routes.push_back(&route); });
         for (const auto& [key, group] : dispatcher.groups()) {
             const auto firing = std::ranges::count_if(
@@ -262,6 +271,7 @@ private:
 
     struct Members {
         const Route* route = nullptr;
+        /// The labels and route of each alert that awaits its first flush.
         std::vector<std::pair<model::Labels, const Route*>> unflushed;
     };
 
@@ -274,8 +284,10 @@ private:
     exposition::Registry m_metrics;
     am::Marker m_marker;
     am::AlertStore m_store;
-    std::map<std::pair<std::string, std::string>, Members> m_groups; ///< by key and receiver
+    std::map<std::pair<std::string, std::string>, Members> m_groups; ///< Keyed by group key and receiver.
+    /// Cache of parsed rule files, keyed by path.
     std::map<std::string, yaml::Node> m_ruleFiles;
+    /// Checked against workMax and draftBytesMax.
     std::size_t m_work = 0, m_bytes = 0;
     Rehearsal m_out;
 };

@@ -1,7 +1,7 @@
 #pragma once
 
-// One case, played by the store, dispatcher and pipeline of one Alertmanager in a simulated world. Each integration
-// writes its message, and none sends it. Files of secrets are never read.
+// Runs one notification test case through the alert store, dispatcher and pipeline of one Alertmanager in a simulated
+// world. Integrations render their messages but do not send them. Secret files are never read.
 
 #include "alertmanager/notify/notifier.h"
 #include "prometheus/ruletest/rule_test_group.h"
@@ -9,40 +9,46 @@
 
 namespace halab::deploy::routetest {
 
-/// What happened in it. Times count from the start of the case.
+/// The outcome of simulating a test case. Times are relative to the start of the case.
 struct Rehearsal {
     struct Notification {
         Duration at{};
-        std::string receiver, integration, status; ///< "pager", "slack[0]", "firing"
+        std::string receiver, integration, status; ///< For example "pager", "slack[0]" and "firing".
         const Route* route = nullptr;
         model::Labels group;
+        /// The rendered message, or the rendering error.
         Result<alertmanager::Notifier::Draft> draft;
     };
+    /// An aggregation group of the dispatcher.
     struct Group {
         const Route* route = nullptr;
         model::Labels labels;
         int alerts = 0;
     };
-    /// An alert, and what became of it.
+    /// Records when an alert fired and whether it was suppressed.
     struct Story {
-        std::string origin; ///< "rules.yml:4: {…} fires after 5m"
-        std::optional<Duration> firedAt; ///< none: it was only pending
-        std::map<int, std::string> held; ///< by Route::index(): what kept it back at its first flush; empty = nothing
+        std::string origin; ///< Describes where the alert came from: "rules.yml:4: {…} fires after 5m".
+        std::optional<Duration> firedAt; ///< std::nullopt if the alert was only pending.
+        /// Why the alert was suppressed at its first flush, keyed by Route::index(). The reason is empty if it was not
+        /// suppressed.
+        std::map<int, std::string> held;
     };
 
     std::vector<Notification> notifications;
-    std::vector<Group> groups; ///< with alerts that fire at the end
+    std::vector<Group> groups; ///< The groups that have firing alerts at the end of the case.
     std::map<model::Labels, Story> alerts;
 };
 
+/// The inputs that all cases of a test file share.
 struct RehearsalParts {
     const Routing& routing;
     const TestFile& file;
-    const Names& templates; ///< patterns, as seen from the working folder
-    const prometheus::RuleTestContext& rules; ///< its host has the files
+    const Names& templates; ///< Glob patterns, relative to the working directory.
+    const prometheus::RuleTestContext& rules; ///< Rule and template files are read from its host's disk.
 };
 
-/// An error if a rule or the input is wrong, or if the case is too large.
+/// Simulates `test`. Returns an error if a rule or the input is invalid, or if the case exceeds the work or memory
+/// limit.
 Result<Rehearsal> rehearse(const RehearsalParts& parts, const TestCase& test);
 
 } // namespace halab::deploy::routetest

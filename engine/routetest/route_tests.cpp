@@ -14,7 +14,8 @@ namespace halab::deploy::routetest {
 
 namespace {
 
-/// A pattern that finds nothing is an error: the tests would pass without these files.
+/// Returns the files that match `patterns`. A pattern without a match is an error, because the tests could pass without
+/// its files.
 Result<Names> filesOf(const Disk& disk, const TestFile& file, const std::vector<TestFile::Path>& patterns)
 {
     Names all;
@@ -27,7 +28,8 @@ Result<Names> filesOf(const Disk& disk, const TestFile& file, const std::vector<
     return all;
 }
 
-/// The patterns of the configuration, then those of the test file. The former may name folders of a server.
+/// Returns the template patterns of the configuration, then those of the test file, after checking that the templates
+/// load. The former need not match a file, because they may name directories on a server.
 Result<Names> templatesOf(
     Disk& disk, const Routing& routing, const TestFile& file, const prometheus::RuleTestOutput& output)
 {
@@ -45,7 +47,8 @@ Result<Names> templatesOf(
     return patterns;
 }
 
-/// A failure quotes notifications, which may contain secrets of the configuration or its templates.
+/// Redacts the failure messages of `suite`. They quote notifications, which may contain secrets of the configuration or
+/// its templates.
 void redactFailures(
     const Disk& disk, const alertmanager::Config& config, const Names& templates, prometheus::RuleTestSuite& suite)
 {

@@ -1,7 +1,7 @@
 #pragma once
 
-// Unit tests of routes, inhibition and notifications: `halab test notifications`. Results are printed and returned as
-// those of rule tests are.
+// Implements `halab test notifications`: unit tests of routes, inhibition and notifications. Results are printed and
+// returned in the same form as those of rule tests.
 
 #include "alertmanager/traits.h"
 #include "prometheus/ruletest/rule_tests.h"
@@ -9,13 +9,15 @@
 namespace halab::deploy::routetest {
 
 struct Choices {
-    std::string configFile; ///< in place of each file's `config_file`
-    std::vector<std::string> run; ///< cases whose name matches one of these expressions; empty = all
+    std::string configFile; ///< If not empty, overrides `config_file` in each test file.
+    /// Only cases whose name matches one of these regular expressions run. If empty, all run.
+    std::vector<std::string> run;
     const alertmanager::Traits& alertmanager;
-    const prometheus::Options& prometheus; ///< only its release and features count
+    const prometheus::Options& prometheus; ///< Only the release and the feature flags are used.
 };
 
-/// Reads the files from the host's disk, and uses nothing else of it. An error: a pattern of `run` is wrong.
+/// Runs the test files, which are read from the host's disk, and returns one suite per file. Returns an error if one of
+/// `options.casePatterns` is invalid.
 Result<std::vector<prometheus::RuleTestSuite>> runTests(Host& host, const std::vector<std::string>& files,
     const prometheus::RuleTestOutput& output, const Choices& choices);
 

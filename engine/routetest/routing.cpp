@@ -13,7 +13,8 @@ namespace halab::deploy::routetest {
 
 namespace {
 
-/// "needs team="db", but the alert has team="web""; empty if all match.
+/// Describes the first matcher that does not match: "needs team="db", but the alert has team="web"". Returns an empty
+/// string if all match.
 std::string firstMiss(const std::vector<model::Matcher>& matchers, const model::Labels& alert)
 {
     const auto miss = std::ranges::find_if(matchers, [&](const model::Matcher& one) { return !one.matches(alert); });
@@ -123,7 +124,8 @@ std::string Routing::intervalsText(const Route& route, Time now) const
     return placeOf(route) + "this route has no time intervals, and they are not inherited";
 }
 
-/// What stops the alert on the way down to the route; empty if it gets there.
+/// Describes what stops the alert on its path from the root to `route`. Returns an empty string if it reaches the
+/// route.
 std::string Routing::whyNotTaken(const Route& route, const model::Labels& alert) const
 {
     const auto* parent = written(route).parent;
@@ -208,7 +210,7 @@ std::string Holds::silence(const model::Labels& alert, Time now) const
 Names Holds::whyNotInhibited(const model::Labels& alert) const
 {
     const auto& rules = m_routing.config().inhibitRules;
-    Names close, far; // rules whose target the alert is come first
+    Names close, far; // Rules that target the alert take precedence.
     for (std::size_t i = 0; i < rules.size(); ++i) {
         const auto place = m_routing.placeOf("inhibit_rules", i);
         if (const auto miss = firstMiss(rules[i].allTargetMatchers(), alert); !miss.empty()) {
@@ -220,7 +222,7 @@ Names Holds::whyNotInhibited(const model::Labels& alert) const
             return std::ranges::find_if(
                 rules[i].equal, [&](const std::string& name) { return other.labels.get(name) != alert.get(name); });
         };
-        const TestAlert* source = nullptr; // the one that comes closest
+        const TestAlert* source = nullptr; // The source alert that comes closest to inhibiting it.
         for (const auto& other : m_test.alerts)
             if (other.fires && model::matchesAll(sources, other.labels) &&
                 (source == nullptr || differing(other) > differing(*source)))

@@ -1,6 +1,7 @@
 #pragma once
 
-// An Alertmanager's configuration under test: what its own parts decide about an alert, and which lines made them.
+// Explains how the Alertmanager configuration under test routes or suppresses an alert, and which of its lines are
+// responsible.
 
 #include "alertmanager/dispatch/route.h"
 #include "alertmanager/inhibit/inhibitor.h"
@@ -13,9 +14,10 @@ namespace halab::deploy::routetest {
 
 using alertmanager::Route;
 
+/// An Alertmanager configuration with its route tree and source locations.
 class Routing {
 public:
-    /// The error has no secret of the file.
+    /// Loads the configuration in `file`. Secrets are redacted from the error message.
     static Result<std::unique_ptr<Routing>> load(
         const Disk& disk, const std::string& file, const alertmanager::Traits& traits);
     Routing(alertmanager::Config config, const alertmanager::Traits& traits);
@@ -24,49 +26,57 @@ public:
     const alertmanager::Traits& traits() const { return m_traits; }
     const Route& root() const { return *m_root; }
 
-    /// "alertmanager.yml:12: route {team="db"} → db-pager"
+    /// Returns a line such as "alertmanager.yml:12: the route {team="db"} leads to db-pager".
     std::string text(const Route& route) const;
-    /// Where its group_by is written, there or above it.
+    /// Describes the route's group_by and where it is set, on the route itself or on an ancestor.
     std::string groupByText(const Route& route) const;
-    /// Why the time intervals of a route mute it at `now`, or do not.
+    /// Explains why the route's time intervals do or do not mute it at `now`.
     std::string intervalsText(const Route& route, Time now) const;
     bool isMuted(const Route& route, Time now) const;
-    /// "alertmanager.yml:30: " of an entry of `receivers` or `inhibit_rules`.
+    /// Returns a prefix such as "alertmanager.yml:30: " for entry `index` of `list`, which is "receivers" or
+    /// "inhibit_rules".
     std::string placeOf(std::string_view list, std::size_t index) const;
     std::string placeOfReceiver(const std::string& name) const;
-    /// For each route of a receiver, why it does not take the alert.
+    /// Returns, for each route to `receiver`, the reason why the alert does not take it.
     Names whyNotTo(const std::string& receiver, const model::Labels& alert) const;
 
 private:
-    /// By Route::index().
+    /// A route with its configuration and its parent, which is nullptr for the root.
     struct Written {
         const Route* route;
         const alertmanager::RouteConfig* config;
         const Route* parent;
     };
+    /// Adds `route` and its descendants to m_routeEntries.
     void note(const Route& route, const alertmanager::RouteConfig& config, const Route* parent);
     const Written& written(const Route& route) const { return m_written[static_cast<std::size_t>(route.index())]; }
+    /// Returns "file:line: " for the route, or for its setting `key`.
     std::string placeOf(const Route& route, const char* key = "") const;
     std::string whyNotTaken(const Route& route, const model::Labels& alert) const;
 
     const alertmanager::Config m_config;
     const alertmanager::Traits& m_traits;
     std::unique_ptr<Route> m_root;
+    /// Indexed by Route::index().
     std::vector<Written> m_written;
+    /// The parsed configuration file, for line numbers.
     yaml::Node m_document;
 };
 
-/// What keeps the alerts of one case from being notified. Each answer is a line with its place; empty: nothing does.
+/// Explains which inhibit rule or silence suppresses an alert of one test case. Each reason is a line that starts with
+/// its source location.
 class Holds {
 public:
     /// `routing` and `test` must outlive this.
     Holds(const Routing& routing, const TestCase& test, std::string file);
 
-    /// It may inhibit others from now on.
+    /// Registers an alert that may inhibit others from now on.
     void add(const alertmanager::AlertPtr& alert);
+    /// Describes what inhibits the alert at `now`. Returns an empty string if it is not inhibited.
     std::string inhibition(const model::Labels& alert, Time now) const;
+    /// Describes what silences the alert at `now`. Returns an empty string if it is not silenced.
     std::string silence(const model::Labels& alert, Time now) const;
-    /// For each rule, why it does not inhibit the alert.
+    /// Returns, for each inhibit rule, the reason why it does not inhibit the alert.
     Names whyNotInhibited(const model::Labels& alert) const;
 
 private:
@@ -76,10 +86,10 @@ private:
     std::vector<alertmanager::InhibitRule> m_rules;
 };
 
-/// As a sender would hand it in at the start of the case.
+/// Converts a test alert to the alert that a client would post at the start of the case.
 alertmanager::Alert alertOf(const TestAlert& alert, const TestCase& test);
 
-/// "tests.yml:7: "
+/// Returns a message prefix such as "tests.yml:7: ".
 std::string placeText(const std::string& file, int line);
 
 } // namespace halab::deploy::routetest

@@ -17,8 +17,9 @@ namespace {
 using lab::MapReader;
 using Node = yaml::Node;
 
-constexpr std::size_t entriesMax = 10'000; ///< of each list
+constexpr std::size_t entriesMax = 10'000; ///< Limit on the length of each list in a test file.
 constexpr std::size_t complaintsMax = 20, complaintLettersMax = 400;
+/// Limit on an expected number of alerts or notifications.
 constexpr int countMax = 1'000'000;
 constexpr Duration spanMax = std::chrono::days{31};
 
@@ -57,7 +58,7 @@ public:
     }
 
 private:
-    /// False if there is no such key.
+    /// Calls `onItem` for each item of the list under `key`. Returns false if the key is missing.
     bool each(MapReader& fields, const std::string& key, const std::function<void(const Node&)>& use)
     {
         const auto* list = fields.optional(key);
@@ -99,7 +100,7 @@ private:
         return fields.boolean(key, value) ? std::optional(value) : std::nullopt;
     }
 
-    /// An empty value is no label, as in the API.
+    /// Validates the label names, and reports errors at `node`. Labels with an empty value are dropped, as in the API.
     model::Labels labelsOf(const std::map<std::string, std::string>& pairs, const Node& where)
     {
         std::vector<model::Labels::Pair> kept;
@@ -135,6 +136,7 @@ private:
         return all;
     }
 
+    /// Reads one case of the `verify` format.
     TestCase verifyCase(const Node& node)
     {
         TestCase out;
@@ -164,6 +166,7 @@ private:
         return out;
     }
 
+    /// Reads one case of the `tests` format.
     TestCase testCase(const Node& node)
     {
         TestCase out;
@@ -325,7 +328,8 @@ private:
     TestFile m_file;
 };
 
-/// The line of a `---` behind which there is more to read; 0 if there is none. Only the first document is loaded.
+/// Returns the line of a `---` that starts another non-empty YAML document, or 0 if there is none. The loader would
+/// ignore that document.
 int secondDocument(std::string_view text, const Node& root)
 {
     int start = 0;
@@ -354,7 +358,7 @@ Result<TestFile> readTestFile(std::string_view text, const std::string& name, al
 {
     const auto root = yaml::load(text, name, yaml::Dialect::GoV3);
     HALAB_TRY(root);
-    if (root->kind != Node::Kind::Map) // without its text: it may be any file
+    if (root->kind != Node::Kind::Map) // The error quotes no content, because this could be any file.
         return fail(
             ErrorKind::InvalidInput, name + ":1:1: the file has no cases: it needs the key “tests” or “verify”");
     if (const int line = secondDocument(text, *root); line > 0)

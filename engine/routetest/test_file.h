@@ -1,7 +1,7 @@
 #pragma once
 
-// Tests of notifications as values. Two formats are read: `tests` of Alertmanager's pull request 5175, with further
-// keys of our own, and `verify` of its pull request 4822. docs/notification-tests.md describes them.
+// The data model and parser of notification test files. Two formats are supported: `tests` from Alertmanager's pull
+// request 5175, extended with our own keys, and `verify` from its pull request 4822. See docs/notification-tests.md.
 
 #include "alertmanager/config/matcher_utf8.h"
 #include "prometheus/ruletest/test_file.h"
@@ -15,18 +15,20 @@ namespace halab::deploy::routetest {
 
 using Names = std::vector<std::string>;
 
+/// An input alert of a test case, with the expectations about it.
 struct TestAlert {
     int line = 0;
     model::Labels labels;
     std::map<std::string, std::string> annotations;
-    bool fires = true; ///< false: it is only asked about, and inhibits nothing
+    bool fires = true; ///< If false, the alert's expectations are checked, but it does not fire or inhibit others.
+    /// Relative to the start of the case. If std::nullopt, the alert fires throughout.
     std::optional<Duration> endsAfter;
 
-    // What is expected of it at the start of the case.
-    Names receivers; ///< empty: nothing
+    // The remaining fields are expectations about the alert at the start of the case.
+    Names receivers; ///< Not checked if empty.
     std::optional<bool> isInhibited, isSilenced, isMuted;
     std::optional<Names> mutedReceivers;
-    std::vector<Names> groupBy; ///< sorted; one list for all of its routes, or one for each
+    std::vector<Names> groupBy; ///< Sorted label names: either one list for all matching routes, or one list per route.
 
     bool expects() const;
 };
@@ -34,56 +36,63 @@ struct TestAlert {
 struct TestSilence {
     int line = 0;
     std::vector<model::Matcher> matchers;
+    /// Relative to the start of the case. If std::nullopt, the silence never ends.
     std::optional<Duration> endsAfter;
 };
 
+/// An aggregation group that must have firing alerts at the end of the case.
 struct ExpectedGroup {
     int line = 0;
     std::string receiver;
     model::Labels labels;
-    int alerts = 0; ///< 0: any number
+    int alerts = 0; ///< 0 accepts any number.
 };
 
 struct ExpectedNotification {
     int line = 0;
     std::string receiver;
-    std::string integration; ///< "slack" or "slack[1]"; empty: any
+    std::string integration; ///< For example "slack" or "slack[1]". If empty, any integration matches.
     std::string status = "firing";
+    /// Substrings that the message must and must not contain.
     Names contains, lacks;
-    std::optional<Duration> after, within; ///< of the first one that fits
-    int count = 0; ///< of those that fit; 0: one or more
+    /// The earliest and latest time of the first matching notification, from the start of the case.
+    std::optional<Duration> after, within;
+    int count = 0; ///< The expected number of matching notifications. 0 means at least one.
 };
 
 struct TestCase {
     int line = 0;
     std::string name;
+    /// The start time from the `at` key, if it is set.
     std::optional<Time> at;
     Duration duration = std::chrono::hours{1};
     std::vector<TestAlert> alerts;
     std::vector<TestSilence> silences;
-    prometheus::RuleTestGroup series; ///< its input, with interval and external labels
+    prometheus::RuleTestGroup series; ///< The input series for the rules, with their interval and the external labels.
     std::optional<std::vector<ExpectedGroup>> groups;
     std::optional<std::vector<ExpectedNotification>> notifications;
 
-    /// Without `at` it is always the same time, so that the result does not depend on the day.
+    /// Returns the start time. Without `at` it is a fixed time, so that the result does not depend on the current date.
     Time start() const { return at.value_or(Time{std::chrono::seconds{1'767'225'600}}); }
 };
 
 struct TestFile {
-    /// A path as it is seen from the working folder.
+    /// A path relative to the working directory, and the line of the test file that names it.
     struct Path {
         std::string path;
         int line = 0;
     };
 
     std::string name;
+    /// The Alertmanager configuration from `config_file`. The path is empty if the key is missing.
     Path config;
-    std::vector<Path> ruleFiles, templateFiles; ///< patterns
+    std::vector<Path> ruleFiles, templateFiles; ///< Glob patterns.
     Duration evaluationInterval = std::chrono::minutes{1};
     std::vector<TestCase> cases;
 };
 
-/// Strictly: an unknown key, a file without cases and a case that expects nothing are errors, each with its place.
+/// Parses a test file strictly. An unknown key, a file without cases and a case without expectations are errors, which
+/// include their location.
 Result<TestFile> readTestFile(std::string_view text, const std::string& name, alertmanager::MatcherMode mode);
 
 } // namespace halab::deploy::routetest

@@ -13,8 +13,8 @@ namespace halab::deploy::routetest {
 
 namespace {
 
-constexpr std::size_t failuresMax = 100; ///< of one case
-constexpr std::size_t reasonsMax = 60, lineLettersMax = 500; ///< of one failure
+constexpr std::size_t failuresMax = 100; ///< Limit on the failures that are reported per case.
+constexpr std::size_t reasonsMax = 60, lineLettersMax = 500; ///< Limits on the explanation lines of one failure.
 
 using Routes = std::vector<const Route*>;
 using Notification = Rehearsal::Notification;
@@ -74,7 +74,7 @@ public:
     }
 
 private:
-    /// `got` may be empty: then `expected` says all.
+    /// Records a failure at `line` of the test file. If `got` is empty, `expected` is the complete message.
     void complain(int line, const std::string& expected, const std::string& got, Names reasons = {})
     {
         if (++m_count > failuresMax)
@@ -112,7 +112,8 @@ private:
         complain(alert, "goes to " + listText(alert.receivers), listText(got), std::move(reasons));
     }
 
-    /// An alert that is expected at its receivers must not be held back, unless that is expected, too.
+    /// Checks inhibition and silencing. An alert with expected receivers must not be suppressed, unless that is
+    /// expected, too.
     void checkHolds(const TestAlert& alert)
     {
         const auto isAsked = [&](const std::optional<bool>& expected) { return expected || !alert.receivers.empty(); };
@@ -167,6 +168,7 @@ private:
                 std::move(reasons));
     }
 
+    /// Simulates the case, and checks the expected groups and notifications.
     void checkRehearsal()
     {
         auto played = rehearse(m_parts, m_test);
@@ -213,7 +215,8 @@ private:
                 {m_routing.text(*one.route), m_routing.groupByText(*one.route)});
     }
 
-    /// Complains if it does.
+    /// Records a failure and returns true if the case has no `at`, although a route of a firing alert has time
+    /// intervals.
     bool dependsOnTheDay()
     {
         return std::ranges::any_of(m_played.alerts, [&](const auto& alert) {
@@ -228,7 +231,8 @@ private:
         });
     }
 
-    /// Complains once for each integration whose message has an error.
+    /// Returns whether all notifications were rendered. Records one failure for each integration with a rendering
+    /// error.
     bool areAllWritten()
     {
         std::set<std::pair<std::string, std::string>> failed;
@@ -281,6 +285,7 @@ private:
         return one.draft->text.find(part) != std::string::npos;
     }
 
+    /// Returns the lines that show a notification's route and message in a failure.
     Names linesOf(const Notification& one) const
     {
         Names lines{m_routing.text(*one.route), m_routing.placeOfReceiver(one.receiver) + "this receiver would send:"};
@@ -304,11 +309,12 @@ private:
         return lines;
     }
 
-    /// The alerts that were routed to a receiver, and what held them back. If there are none: where the others went.
+    /// Describes the alerts that were routed to `receiver`, and what suppressed them. If there are none, describes
+    /// where the other alerts went.
     Names storiesOf(const std::string& receiver) const
     {
         if (m_count >= failuresMax)
-            return {}; // nobody would see them
+            return {}; // The failure will not be printed.
         Names theirs, others;
         for (const auto& [labels, story] : m_played.alerts) {
             const auto routes = m_routing.root().match(labels);
@@ -343,7 +349,7 @@ private:
     Holds m_holds;
     Rehearsal m_played;
     Names m_failures;
-    std::size_t m_count = 0; ///< also of those that are not shown
+    std::size_t m_count = 0; ///< Includes the failures beyond failuresMax, which are not printed.
 };
 
 } // namespace

@@ -1,10 +1,13 @@
 #pragma once
 
+// Checks the expectations of one notification test case.
+
 #include "routetest/rehearsal.h"
 
 namespace halab::deploy::routetest {
 
-/// Every expectation of the case that does not hold: what was expected, what came, and the lines that decided.
+/// Returns a message for each failed expectation of `test`: the expected and the actual result, and the configuration
+/// lines that caused it.
 Names failuresOf(const RehearsalParts& parts, const TestCase& test);
 
 } // namespace halab::deploy::routetest
